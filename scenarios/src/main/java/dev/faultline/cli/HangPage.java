@@ -85,7 +85,8 @@ public final class HangPage {
         result.operations(),
         List.of(),
         result.leaders(),
-        result.levels());
+        result.levels(),
+        result.readings());
   }
 
   private static final class Reached extends RuntimeException {

@@ -53,6 +53,8 @@ public final class Circumstances {
           draft.chance = recording.chance();
           draft.duration = recording.duration();
           draft.workload = recording.workload();
+          draft.measure = recording.measure();
+          draft.history = recording.history();
           draft.operations = recording.operations();
           draft.faults = recording.faults();
           draft.recovery = recording.recovery();
@@ -68,7 +70,7 @@ public final class Circumstances {
 
   /** The list is a recording; the fingerprint of this run is not known yet. */
   private Recording marked(Recording mark) {
-    return new Recording(mark.version(), 0);
+    return mark.withFingerprint(0);
   }
 
   private void requireService(Scenario other, String label, Protocols protocols) {

@@ -84,7 +84,7 @@ public final class Glossary {
 
   /** The names of a protocol's rules that apply to its usual configuration. */
   public static <C extends Record> List<String> rules(Protocol<C> protocol) {
-    List<NodeId> servers = Roster.numbered("n", USUAL_SERVERS);
+    List<NodeId> servers = new TiersForm(protocol.tiers()).sized(USUAL_SERVERS);
     return protocol.deploy(protocol.defaults(), servers, Optional.empty()).invariants().stream()
         .map(Invariant::name)
         .toList();

@@ -99,7 +99,7 @@ final class Language {
     return new Language(
         forms,
         systems,
-        new WorkloadForm(offered, forms),
+        new WorkloadForm(offered, protocol.multiplexes(), forms),
         service.stream().toList(),
         Judged.of(protocol.name(), deployment, service),
         Vocabulary.of(deployment),
@@ -117,7 +117,7 @@ final class Language {
     return new Language(
         forms,
         new SystemForm(protocols, forms),
-        new WorkloadForm(services, forms),
+        new WorkloadForm(services, true, forms),
         services,
         new Judged("", List.of(), List.of(), true, true),
         Vocabulary.ANY,

@@ -14,6 +14,7 @@ import dev.faultline.simulation.Healing;
 import dev.faultline.simulation.Protocol;
 import dev.faultline.simulation.RunSettings;
 import dev.faultline.simulation.Upgradable;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -134,12 +135,14 @@ final class Preparation {
         scenario.clocks(),
         scenario.system().serviceTime(),
         actions(scenario.faults()),
-        rules(scenario.faults()),
+        scenario.recorded().isPresent() ? List.of() : rules(scenario.faults()),
         scenario.workload(),
         scenario.operations(),
-        scenario.recorded().isPresent(),
+        scenario.recorded().isPresent() && !scenario.drawsOperations(),
         scenario.recovery(),
-        scenario.bounds());
+        scenario.bounds(),
+        scenario.measure().map(MeasureSection::from).orElse(Duration.ZERO),
+        scenario.retention());
   }
 
   private static List<FaultAction> actions(List<Fault> faults) {

@@ -1,11 +1,24 @@
 package dev.faultline.scenario;
 
 import dev.faultline.values.About;
+import java.util.Optional;
 
 /**
  * The mark of a scenario that a run wrote down: its faults and operations are what happened, and
- * nothing is drawn in their place. A replay by the same version has the same fingerprint.
+ * nothing else is drawn in their place. A replay by the same version has the same fingerprint.
  */
 public record Recording(
     @About("The program that ran it.") String version,
-    @About("The fingerprint of the run, 16 hexadecimal digits.") long fingerprint) {}
+    @About("The fingerprint of the run, 16 hexadecimal digits.") long fingerprint,
+    @About("Its operations are not listed: the workload draws the same ones again.")
+        Optional<Boolean> generated) {
+  /** For a run whose operations are listed. */
+  public Recording(String version, long fingerprint) {
+    this(version, fingerprint, Optional.empty());
+  }
+
+  /** The same mark for a run with another fingerprint. */
+  public Recording withFingerprint(long other) {
+    return new Recording(version, other, generated);
+  }
+}

@@ -4,6 +4,7 @@ import dev.faultline.clock.ClockSettings;
 import dev.faultline.disk.DiskSettings;
 import dev.faultline.random.Chance;
 import dev.faultline.simulation.Healing;
+import dev.faultline.simulation.Retention;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.simulation.RunSettings.Bounds;
 import dev.faultline.values.About;
@@ -34,6 +35,10 @@ public record Scenario(
     @About("The clocks of all nodes.") ClockSettings clocks,
     @About("What clients do; without, there are none unless operations name them.")
         Optional<WorkloadSettings> workload,
+    @About("When latency, availability and the load of servers are measured.")
+        Optional<MeasureSection> measure,
+    @About("Is each operation kept, or only counted unless a check reads them?")
+        Optional<Retention> history,
     @About("Explicit operations instead of generated ones.") List<PlannedOperation> operations,
     @About("What goes wrong.") List<Fault> faults,
     @About("What is judged; when left out, all that can be.") List<Check> checks,
@@ -52,6 +57,68 @@ public record Scenario(
     checks = List.copyOf(checks);
   }
 
+  /** One that says nothing of measuring and of its history. */
+  public Scenario(
+      String name,
+      String about,
+      Optional<Recording> recorded,
+      long seed,
+      Optional<Chance> chance,
+      Duration duration,
+      SystemSection system,
+      NetworkSection network,
+      DiskSettings disk,
+      ClockSettings clocks,
+      Optional<WorkloadSettings> workload,
+      List<PlannedOperation> operations,
+      List<Fault> faults,
+      List<Check> checks,
+      Expectation expect,
+      Healing recovery,
+      Bounds bounds,
+      Optional<FuzzSection> fuzz,
+      Optional<Found> found) {
+    this(
+        name,
+        about,
+        recorded,
+        seed,
+        chance,
+        duration,
+        system,
+        network,
+        disk,
+        clocks,
+        workload,
+        Optional.empty(),
+        Optional.empty(),
+        operations,
+        faults,
+        checks,
+        expect,
+        recovery,
+        bounds,
+        fuzz,
+        found);
+  }
+
+  /** What is kept of operations; unless it says, a summary where clients draw many at once. */
+  public Retention retention() {
+    boolean many = drawsOperations() && workload.filter(load -> load.open().most() > 1).isPresent();
+    return history.orElse(many ? Retention.SUMMARY : Retention.FULL);
+  }
+
+  /** Do operations come from the workload's generator, rather than from a list? */
+  boolean drawsOperations() {
+    return operations.isEmpty()
+        && recorded.map(mark -> mark.generated().orElse(false)).orElse(true);
+  }
+
+  /** The same scenario, keeping so much of its operations; it runs alike. */
+  public Scenario keeping(Retention other) {
+    return edited(draft -> draft.history = Optional.of(other));
+  }
+
   /** The same scenario under another seed. */
   public Scenario withSeed(long other) {
     return edited(draft -> draft.seed = other);
@@ -59,17 +126,21 @@ public record Scenario(
 
   /**
    * What a run of this scenario wrote down: with the run's seed, and with the faults and operations
-   * that happened in place of what drew them.
+   * that happened in place of what drew them. Where only a summary is kept, the generator stays and
+   * draws the same operations again.
    *
    * @param version the program that ran it
    */
   public Scenario recording(RunResult result, String version) {
+    boolean listed = retention() == Retention.FULL;
+    Optional<Boolean> generated =
+        !listed && drawsOperations() ? Optional.of(true) : Optional.empty();
     return edited(draft -> {
       draft.seed = result.seed();
-      draft.operations = result.operations();
+      draft.operations = listed ? result.operations() : operations;
       draft.faults = result.actions().stream().<Fault>map(Fault.Once::new).toList();
       draft.fuzz = Optional.empty();
-      draft.recorded = Optional.of(new Recording(version, result.fingerprint()));
+      draft.recorded = Optional.of(new Recording(version, result.fingerprint(), generated));
     });
   }
 

@@ -4,6 +4,7 @@ import dev.faultline.clock.ClockSettings;
 import dev.faultline.disk.DiskSettings;
 import dev.faultline.random.Chance;
 import dev.faultline.simulation.Healing;
+import dev.faultline.simulation.Retention;
 import dev.faultline.simulation.RunSettings.Bounds;
 import dev.faultline.workload.PlannedOperation;
 import dev.faultline.workload.WorkloadSettings;
@@ -24,6 +25,8 @@ public final class ScenarioDraft {
   public DiskSettings disk;
   public ClockSettings clocks;
   public Optional<WorkloadSettings> workload;
+  public Optional<MeasureSection> measure;
+  public Optional<Retention> history;
   public List<PlannedOperation> operations;
   public List<Fault> faults;
   public List<Check> checks;
@@ -45,6 +48,8 @@ public final class ScenarioDraft {
     disk = from.disk();
     clocks = from.clocks();
     workload = from.workload();
+    measure = from.measure();
+    history = from.history();
     operations = from.operations();
     faults = from.faults();
     checks = from.checks();
@@ -68,6 +73,8 @@ public final class ScenarioDraft {
         disk,
         clocks,
         workload,
+        measure,
+        history,
         operations,
         faults,
         checks,

@@ -9,6 +9,9 @@ import dev.faultline.scenario.form.Value;
 import dev.faultline.scenario.tree.InputException;
 import dev.faultline.scenario.tree.Tree.Mapping;
 import dev.faultline.service.Service;
+import dev.faultline.simulation.Protocol;
+import dev.faultline.values.Durations;
+import dev.faultline.workload.Arrivals;
 import dev.faultline.workload.WorkloadSettings;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -65,6 +68,7 @@ final class ScenarioReader {
           throw keys.get("recovery").orElse(root).error(why);
         });
     refuseLastRemoval(read, keys, language.faults());
+    refuseLateBeginnings(read, keys);
     return fitted(read, keys, forms);
   }
 
@@ -79,6 +83,29 @@ final class ScenarioReader {
       return read.edited(draft -> draft.system = system);
     } catch (InputException disagreement) {
       return read;
+    }
+  }
+
+  /**
+   * A warm-up ends, and listed arrivals begin, before the end; a search may have cut a run short.
+   */
+  private static void refuseLateBeginnings(Scenario scenario, Keys keys) {
+    if (scenario.recorded().isPresent() || scenario.found().isPresent()) {
+      return;
+    }
+    MomentForm moment = new MomentForm(Optional.of(scenario.duration()));
+    keys.get("measure").flatMap(measure -> measure.get("from")).ifPresent(moment::read);
+    if (scenario.workload().flatMap(WorkloadSettings::arrivals).orElse(null)
+            instanceof Arrivals.Times(List<Duration> times)
+        && times.getFirst().compareTo(scenario.duration()) >= 0) {
+      throw keys.get("workload")
+          .flatMap(workload -> workload.get("arrivals"))
+          .orElseThrow()
+          .error(
+              "times count from the start of the run, which ends at "
+                  + Durations.format(scenario.duration())
+                  + ", and the first is "
+                  + Durations.format(times.getFirst()));
     }
   }
 
@@ -100,12 +127,13 @@ final class ScenarioReader {
   }
 
   private Optional<WorkloadSettings> workload(Keys keys, SystemSection system, Forms forms) {
-    List<Service> services = protocols.offeredBy(protocols.guarded(system.protocol()));
+    Protocol<?> protocol = protocols.guarded(system.protocol());
+    List<Service> services = protocols.offeredBy(protocol);
     Optional<Value> clients = keys.get("workload").or(() -> keys.get("operations"));
     if (services.isEmpty() && clients.isPresent()) {
       throw clients.get().error(system.protocol() + " offers nothing to clients");
     }
-    WorkloadForm form = new WorkloadForm(services, forms);
+    WorkloadForm form = new WorkloadForm(services, protocol.multiplexes(), forms);
     return keys.read("workload", form)
         .or(() -> keys.get("operations").map(operations -> form.usual(clients(operations))));
   }

@@ -14,6 +14,7 @@ import dev.faultline.scenario.tree.Tree.Entry;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.Flaw;
 import dev.faultline.simulation.Protocol;
+import dev.faultline.simulation.Tier;
 import dev.faultline.values.NodeId;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -31,7 +32,7 @@ record SystemForm(Protocols protocols, Forms forms, Optional<Duration> roundTrip
     implements Form<SystemSection> {
   private static final List<String> KNOWN =
       List.of("protocol", "nodes", "spares", "config", "upgrade", "flaw", "serviceTime");
-  private static final int USUAL_NODES = 3;
+
   static final int MOST_NODES = 10_000;
   private static final int MOST_SPARES = 100;
   private static final String NO_FLAW = "none";
@@ -53,17 +54,18 @@ record SystemForm(Protocols protocols, Forms forms, Optional<Duration> roundTrip
   }
 
   private <C extends Record> SystemSection read(Protocol<C> protocol, Keys keys) {
-    int nodes = keys.read("nodes", Forms.count(1, MOST_NODES)).orElse(USUAL_NODES);
+    TiersForm tiers = new TiersForm(protocol.tiers());
+    List<NodeId> members = keys.read("nodes", tiers).orElseGet(tiers::usual);
     int spares = keys.read("spares", Forms.count(0, MOST_SPARES)).orElse(0);
-    List<NodeId> servers = Roster.numbered("n", nodes + spares);
-    List<NodeId> members = servers.subList(0, nodes);
+    Tier first = protocol.tiers().getFirst();
+    int nodes = first.among(members).size();
     C defaults = NetworkPace.defaults(protocol, roundTrip);
     C config = keys.read("config", config(defaults, members)).orElse(defaults);
     SystemSection system =
         new SystemSection(
             protocol.name(),
             members,
-            servers.subList(nodes, nodes + spares),
+            first.numbered(nodes + spares).subList(nodes, nodes + spares),
             config,
             keys.read("upgrade", config(config, members)).map(Record.class::cast),
             keys.read("flaw", flaws(protocol)).filter(flaw -> !flaw.equals(NO_FLAW)),
@@ -90,7 +92,7 @@ record SystemForm(Protocols protocols, Forms forms, Optional<Duration> roundTrip
     Protocol<?> protocol = protocols.guarded(value.protocol());
     List<Entry> entries = new ArrayList<>();
     entries.add(Tree.entry("protocol", Tree.text(value.protocol())));
-    entries.add(Tree.entry("nodes", Tree.number(value.nodes().size())));
+    entries.add(Tree.entry("nodes", new TiersForm(protocol.tiers()).write(value.nodes())));
     entries.add(Tree.entry("spares", Tree.number(value.spares().size())));
     entries.add(Tree.entry("config", config(protocol, value)));
     value
@@ -134,8 +136,8 @@ record SystemForm(Protocols protocols, Forms forms, Optional<Duration> roundTrip
     properties.set(
         "nodes",
         schemas.described(
-            "How many servers are members from the start, n1 onwards.",
-            Forms.count(1, MOST_NODES).schema(schemas)));
+            "How many servers are members from the start; of each tier, where there are several.",
+            schemas.object()));
     properties.set(
         "spares",
         schemas.described(
@@ -174,6 +176,7 @@ record SystemForm(Protocols protocols, Forms forms, Optional<Duration> roundTrip
     given.set("protocol", schemas.words(List.of(protocol.name())));
     ObjectNode then = schemas.object();
     ObjectNode config = config(protocol, Roster.numbered("n", 1)).schema(schemas);
+    then.set("nodes", new TiersForm(protocol.tiers()).schema(schemas));
     then.set("config", config);
     then.set("upgrade", config.deepCopy());
     then.set("flaw", flaws(protocol).schema(schemas));

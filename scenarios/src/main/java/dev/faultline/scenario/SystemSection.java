@@ -1,6 +1,7 @@
 package dev.faultline.scenario;
 
 import dev.faultline.random.Distribution;
+import dev.faultline.scenario.form.Roster;
 import dev.faultline.values.NodeId;
 import java.util.List;
 import java.util.Optional;
@@ -10,7 +11,7 @@ import java.util.stream.Stream;
  * The system under test.
  *
  * @param protocol the name of a protocol on the class path
- * @param nodes the servers that are members from the start, {@code n1} onwards
+ * @param nodes the servers that are members from the start, tier by tier
  * @param spares servers that stand by, named after those
  * @param config the protocol's own record, complete
  * @param upgrade the configuration of servers that were upgraded, complete; empty when there is
@@ -44,6 +45,20 @@ public record SystemSection(
   /** The same system with other servers. */
   public SystemSection withServers(List<NodeId> members, List<NodeId> standingBy) {
     return new SystemSection(protocol, members, standingBy, config, upgrade, flaw, serviceTime);
+  }
+
+  /** The members of the first tier: in most systems, all. */
+  public List<NodeId> firstTier() {
+    return Roster.tiers(nodes).getFirst();
+  }
+
+  /** The same system with so many members in its first tier, and so many spares. */
+  public SystemSection resized(int count, int standingBy) {
+    List<NodeId> servers = Roster.numbered(Roster.letter(nodes.getFirst()), count + standingBy);
+    List<NodeId> members =
+        Stream.concat(servers.stream().limit(count), nodes.stream().skip(firstTier().size()))
+            .toList();
+    return withServers(members, servers.subList(count, servers.size()));
   }
 
   /** The same system with another configuration. */

@@ -12,36 +12,30 @@ import dev.faultline.workload.WorkloadSettings;
 import dev.faultline.workload.WorkloadSettings.Popularity;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import tools.jackson.databind.node.ObjectNode;
 
 /** What clients do. The service decides which kinds of operation a mix can have. */
 final class WorkloadForm implements Form<WorkloadSettings> {
   static final int MOST_CLIENTS = 10_000;
   static final int MOST_KEYS = 1_000_000;
+  private static final int MOST_OPEN = 1_000_000;
 
   private static final WorkloadSection.Keys KEYS = new WorkloadSection.Keys(16, Popularity.UNIFORM);
 
   private final List<Service> services;
+  private final boolean multiplexes;
   private final Forms forms;
 
   /** For a protocol that offers these services, the usual one first. */
-  WorkloadForm(List<Service> services, Forms forms) {
+  WorkloadForm(List<Service> services, boolean multiplexes, Forms forms) {
+    this.multiplexes = multiplexes;
     this.services = services;
     this.forms = forms;
   }
 
   /** What clients do when a scenario says nothing about it: a closed loop. */
   WorkloadSettings usual(int clients) {
-    Service service = services.getFirst();
-    return new WorkloadSection(
-            service.name(),
-            clients,
-            Optional.empty(),
-            KEYS,
-            service.defaultMix(),
-            Duration.ofSeconds(1))
-        .settings();
+    return read(new Value(Tree.mapping("clients", Tree.number(clients)), ""));
   }
 
   @Override
@@ -57,18 +51,22 @@ final class WorkloadForm implements Form<WorkloadSettings> {
     return record(new MixForm(List.of(service)))
         .orElse("service", service.name())
         .orElse("mix", service.defaultMix())
-        .as(WorkloadSection::settings, WorkloadSection::of)
+        .as(section -> section.settings(multiplexes, service), this::section)
         .read(value);
   }
 
   @Override
   public Tree write(WorkloadSettings value) {
-    return record(new MixForm(List.of(named(value.service())))).write(WorkloadSection.of(value));
+    return record(new MixForm(List.of(named(value.service())))).write(section(value));
   }
 
   @Override
   public ObjectNode schema(Schemas schemas) {
     return record(new MixForm(services)).leftOut("service").leftOut("mix").schema(schemas);
+  }
+
+  private WorkloadSection section(WorkloadSettings settings) {
+    return WorkloadSection.of(settings, multiplexes);
   }
 
   private EnumForm<String> names() {
@@ -88,6 +86,7 @@ final class WorkloadForm implements Form<WorkloadSettings> {
         .with("service", names())
         .with("clients", Forms.count(1, MOST_CLIENTS))
         .orElse("clients", 5)
+        .with("open", Forms.capacity(1, MOST_OPEN))
         .with("keys", forms.record(KEYS).with("count", Forms.count(1, MOST_KEYS)))
         .orElse("keys", KEYS)
         .with("mix", mix)

@@ -15,6 +15,11 @@ public interface Validation {
     return false;
   }
 
+  /** Does it look at single operations? Then they are kept, even where a summary was asked for. */
+  default boolean readsHistory() {
+    return true;
+  }
+
   /** Judges the run. */
   Judgement judge(Ending ending);
 

@@ -34,6 +34,11 @@ public final class History {
     return ended;
   }
 
+  /** The same for whoever has the whole of it at hand. */
+  public void end(Operation ended) {
+    operations.set(Math.toIntExact(ended.id()), ended);
+  }
+
   /** How many operations there are so far. */
   public int size() {
     return operations.size();

@@ -21,8 +21,13 @@ public record AvailabilityThreshold(Share atLeast) implements Validation {
   }
 
   @Override
+  public boolean readsHistory() {
+    return false;
+  }
+
+  @Override
   public Judgement judge(Ending ending) {
-    Availability availability = Availability.of(ending.history(), ending.duration());
+    Availability availability = Traffic.of(ending).availability();
     if (availability.due() == 0) {
       return Measured.nothing("no operation was due");
     }

@@ -1,5 +1,6 @@
 package dev.faultline.metrics;
 
+import dev.faultline.history.Latencies;
 import dev.faultline.history.Operation;
 import dev.faultline.history.Outcome;
 import java.util.ArrayList;
@@ -18,6 +19,20 @@ import org.HdrHistogram.Histogram;
  */
 public record Latency(long count, long p50, long p90, long p95, long p99, long max) {
   private static final int SIGNIFICANT_DIGITS = 3;
+
+  /** The usual quantiles; empty of no operations. */
+  public static Optional<Latency> of(Latencies all) {
+    return all.count() == 0
+        ? Optional.empty()
+        : Optional.of(
+            new Latency(
+                all.count(),
+                all.percentile(50),
+                all.percentile(90),
+                all.percentile(95),
+                all.percentile(99),
+                all.max()));
+  }
 
   /**
    * Summarises the operations that were due before a moment.

@@ -2,10 +2,10 @@ package dev.faultline.metrics;
 
 import dev.faultline.check.Ending;
 import dev.faultline.check.Validation;
+import dev.faultline.history.Latencies;
 import dev.faultline.values.About;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 
 /**
  * A quantile of the latency of the operations that were due in the fault phase and succeeded.
@@ -14,28 +14,30 @@ import java.util.Optional;
  * @param quantile which one
  * @param threshold what it is held to, a duration
  */
-@About("A quantile of the latency.")
+@About("A quantile of the latency, or its mean.")
 public record LatencyThreshold(Quantile quantile, Threshold threshold) implements Validation {
-  /** The quantiles that a latency can be held to. */
+  /** The quantiles that a latency can be held to, and the mean. */
   public enum Quantile {
     P50,
     P90,
     P95,
     P99,
-    MAX;
+    MAX,
+    MEAN;
 
     /** The name in scenarios: {@code p99}. */
     public String key() {
       return name().toLowerCase(Locale.ROOT);
     }
 
-    private long of(Latency latency) {
+    private long of(Latencies latency) {
       return switch (this) {
-        case P50 -> latency.p50();
-        case P90 -> latency.p90();
-        case P95 -> latency.p95();
-        case P99 -> latency.p99();
+        case P50 -> latency.percentile(50);
+        case P90 -> latency.percentile(90);
+        case P95 -> latency.percentile(95);
+        case P99 -> latency.percentile(99);
         case MAX -> latency.max();
+        case MEAN -> latency.mean();
       };
     }
   }
@@ -50,14 +52,16 @@ public record LatencyThreshold(Quantile quantile, Threshold threshold) implement
   }
 
   @Override
-  public Judgement judge(Ending ending) {
-    Optional<Latency> latency = Latency.of(ending.history(), ending.duration());
-    return latency
-        .map(summary -> judge(summary, ending))
-        .orElseGet(() -> Measured.nothing("no operation succeeded"));
+  public boolean readsHistory() {
+    return false;
   }
 
-  private Judgement judge(Latency latency, Ending ending) {
+  @Override
+  public Judgement judge(Ending ending) {
+    Latencies latency = Traffic.of(ending).latencies();
+    if (latency.count() == 0) {
+      return Measured.nothing("no operation succeeded");
+    }
     long nanos = quantile.of(latency);
     String measured =
         quantile.key() + " of " + latency.count() + " operations is " + Measured.time(nanos);

@@ -54,6 +54,11 @@ public record LevelThreshold(String level, Measure measure, Threshold threshold)
   }
 
   @Override
+  public boolean readsHistory() {
+    return false;
+  }
+
+  @Override
   public Judgement judge(Ending ending) {
     Optional<LevelCurve> reported =
         ending.levels().stream().filter(curve -> curve.name().equals(level)).findFirst();

@@ -4,7 +4,6 @@ import dev.faultline.check.Ending;
 import dev.faultline.check.Validation.Judgement;
 import dev.faultline.check.Verdict;
 import dev.faultline.check.Violation;
-import dev.faultline.history.Operation;
 import dev.faultline.values.Durations;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
@@ -42,11 +41,7 @@ final class Measured {
 
   /** What a measure leaves out; latencies of clients that have no time tell of their waiting. */
   static Optional<String> clientsBusy(Ending ending) {
-    long count =
-        ending.history().stream()
-            .filter(operation -> operation.intended() < ending.duration())
-            .filter(Operation::isClientBusy)
-            .count();
+    long count = Traffic.of(ending).outcomes().clientBusy();
     return count == 0
         ? Optional.empty()
         : Optional.of(count + " more never started: their clients were busy");

@@ -2,7 +2,6 @@ package dev.faultline.metrics;
 
 import dev.faultline.check.Ending;
 import dev.faultline.check.Validation;
-import dev.faultline.history.Outcome;
 import dev.faultline.values.About;
 
 /**
@@ -23,12 +22,13 @@ public record MessagesPerOperation(Threshold threshold) implements Validation {
   }
 
   @Override
+  public boolean readsHistory() {
+    return false;
+  }
+
+  @Override
   public Judgement judge(Ending ending) {
-    long operations =
-        ending.history().stream()
-            .filter(operation -> operation.intended() < ending.duration())
-            .filter(operation -> operation.outcome() instanceof Outcome.Ok)
-            .count();
+    long operations = Traffic.of(ending).outcomes().ok();
     if (operations == 0) {
       return Measured.nothing("no operation succeeded");
     }

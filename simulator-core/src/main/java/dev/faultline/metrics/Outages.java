@@ -23,7 +23,8 @@ final class Outages {
   private long since = NONE;
   private long lastGivenUp = NONE;
 
-  private Outages(long minimum) {
+  /** Shorter ones than so many nanoseconds are none. */
+  Outages(long minimum) {
     this.minimum = minimum;
   }
 
@@ -37,8 +38,15 @@ final class Outages {
         default -> outages.succeeded(time);
       }
     }
-    outages.end(until);
-    return outages.found;
+    return outages.end(until);
+  }
+
+  /** What is left of outages after a warm-up. */
+  static List<Outage> after(long from, List<Outage> outages) {
+    return outages.stream()
+        .filter(outage -> outage.to() > from)
+        .map(outage -> new Outage(Math.max(from, outage.from()), outage.to()))
+        .toList();
   }
 
   /** All moments before {@code until}, each as time and kind in one number, in order. */
@@ -58,7 +66,7 @@ final class Outages {
     return Arrays.copyOf(moments, count);
   }
 
-  private void due(long time) {
+  void due(long time) {
     if (since != NONE && waiting == 0 && time - lastGivenUp > minimum) {
       close(lastGivenUp);
     }
@@ -68,21 +76,23 @@ final class Outages {
     waiting++;
   }
 
-  private void givenUp(long time) {
+  void givenUp(long time) {
     waiting--;
     lastGivenUp = time;
   }
 
-  private void succeeded(long time) {
+  void succeeded(long time) {
     waiting--;
     close(time);
     since = waiting > 0 ? time : NONE;
   }
 
-  private void end(long until) {
+  /** All of them, when nothing more is measured. */
+  List<Outage> end(long until) {
     if (since != NONE) {
       close(waiting > 0 ? until : lastGivenUp);
     }
+    return found;
   }
 
   private void close(long time) {

@@ -3,6 +3,9 @@ package dev.faultline.node;
 import dev.faultline.disk.Disk;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
+import dev.faultline.work.Jobs;
+import dev.faultline.work.WorkerSettings;
+import dev.faultline.work.Workers;
 import java.time.InstantSource;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
@@ -58,6 +61,16 @@ public interface Context<M> {
 
   /** This node's disk. */
   Disk disk();
+
+  /**
+   * Gives this life of the node its workers; a run measures how loaded they are.
+   *
+   * @param jobs says how long each job takes, and hears what became of it
+   * @throws IllegalStateException when it has some already
+   */
+  default <J> Workers<J> workers(WorkerSettings settings, Jobs<J> jobs) {
+    throw new UnsupportedOperationException(getClass().getName() + " has no workers");
+  }
 
   /** Reports that something happened. Invariants see it when the handler returns. */
   void report(Fact fact);

@@ -4,6 +4,9 @@ import dev.faultline.disk.Disk;
 import dev.faultline.disk.NamedDisk;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
+import dev.faultline.work.Jobs;
+import dev.faultline.work.WorkerSettings;
+import dev.faultline.work.Workers;
 import java.time.InstantSource;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
@@ -66,6 +69,11 @@ final class EmbeddedContext<N, M> implements Context<N> {
   @Override
   public Disk disk() {
     return name.isEmpty() ? outer.disk() : new NamedDisk(name, outer.disk());
+  }
+
+  @Override
+  public <J> Workers<J> workers(WorkerSettings settings, Jobs<J> jobs) {
+    return outer.workers(settings, jobs);
   }
 
   @Override

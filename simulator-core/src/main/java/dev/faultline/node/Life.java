@@ -4,6 +4,10 @@ import dev.faultline.disk.Disk;
 import dev.faultline.trace.Fact;
 import dev.faultline.trace.Level;
 import dev.faultline.values.NodeId;
+import dev.faultline.work.Jobs;
+import dev.faultline.work.SimulatedWorkers;
+import dev.faultline.work.WorkerSettings;
+import dev.faultline.work.Workers;
 import java.time.InstantSource;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -22,6 +26,8 @@ final class Life<M> implements Context<M> {
 
   /** Few programs defer anything. */
   private @Nullable Deque<Runnable> deferred;
+
+  private @Nullable SimulatedWorkers<?> workers;
 
   Life(Machine<M> machine, World world) {
     this.machine = machine;
@@ -96,6 +102,19 @@ final class Life<M> implements Context<M> {
   }
 
   @Override
+  public <J> Workers<J> workers(WorkerSettings settings, Jobs<J> jobs) {
+    requireAlive();
+    if (workers != null) {
+      throw new IllegalStateException(machine.id() + " has its workers already");
+    }
+    SimulatedWorkers<J> made =
+        new SimulatedWorkers<>(
+            machine, world.engine(), settings, jobs, machine.meter(), this::requireAlive);
+    workers = made;
+    return made;
+  }
+
+  @Override
   public void report(Fact fact) {
     requireAlive();
     Objects.requireNonNull(fact, "there is no fact to report");
@@ -115,8 +134,21 @@ final class Life<M> implements Context<M> {
     timers.forEach(LifeTimer::rearm);
   }
 
+  void paceChanged() {
+    if (workers != null) {
+      workers.paceChanged();
+    }
+  }
+
+  long backlogNanos() {
+    return workers == null ? 0 : workers.backlogNanos();
+  }
+
   void end() {
     timers.forEach(LifeTimer::cancel);
+    if (workers != null) {
+      workers.crash();
+    }
   }
 
   /** Only the present life of a node acts, and only on the thread of the run. */

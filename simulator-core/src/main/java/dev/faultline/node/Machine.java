@@ -20,6 +20,9 @@ import dev.faultline.trace.Tape;
 import dev.faultline.trace.TypeName;
 import dev.faultline.values.Drift;
 import dev.faultline.values.NodeId;
+import dev.faultline.work.LoadMeter;
+import dev.faultline.work.ServerLoad;
+import dev.faultline.work.WorkHost;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -32,9 +35,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param <M> the messages of its node's protocol
  */
-public final class Machine<M> implements Endpoint, DiskHost {
+public final class Machine<M> implements Endpoint, DiskHost, WorkHost {
   private static final TypeName START = TypeName.of("start");
   private static final TypeName SYNC = TypeName.of("sync");
+  private static final TypeName WORK = TypeName.of("work");
 
   private final World world;
   private final NodeId id;
@@ -50,6 +54,7 @@ public final class Machine<M> implements Endpoint, DiskHost {
 
   private @Nullable Inbox inbox;
   private @Nullable Slowdown slowdown;
+  private @Nullable LoadMeter meter;
 
   private @Nullable Life<M> life;
   private @Nullable Node<M> node;
@@ -177,13 +182,13 @@ public final class Machine<M> implements Endpoint, DiskHost {
   /** Freezes the machine until as many {@link #resume} as calls of this. */
   public void pause() {
     pauses++;
-    noticeFree();
+    paceChanged();
   }
 
   /** Runs everything that came due meanwhile, in the order in which it did. */
   public void resume(long cause) {
     pauses--;
-    noticeFree();
+    paceChanged();
     if (startsAtResume && !isPaused()) {
       startsAtResume = false;
       start(cause);
@@ -239,11 +244,25 @@ public final class Machine<M> implements Endpoint, DiskHost {
    * @param content a record that says what, if there is more to say than the type
    */
   public void call(Event event, TypeName type, @Nullable Object content, Runnable action) {
-    event.subject = new Call(type, content, action);
-    inbox().offer(event, Inbox.Work.CALL);
+    call(event, EventKind.OPERATION, type, content, action);
   }
 
-  private record Call(TypeName type, @Nullable Object content, Runnable action) {}
+  private void call(
+      Event event, EventKind kind, TypeName type, @Nullable Object content, Runnable action) {
+    if (isFree) {
+      run(kind, type, content, event.cause, action);
+    } else {
+      event.subject = new Call(kind, type, content, action);
+      inbox().offer(event, Inbox.Work.CALL);
+    }
+  }
+
+  private record Call(EventKind kind, TypeName type, @Nullable Object content, Runnable action) {}
+
+  @Override
+  public void workDone(Event event, Runnable handler) {
+    call(event, EventKind.TIMER, WORK, null, handler);
+  }
 
   @Override
   public void runCallback(Runnable callback, boolean durable, long cause) {
@@ -282,7 +301,7 @@ public final class Machine<M> implements Endpoint, DiskHost {
       case SYNC_FAILED -> run(EventKind.SYNC_FAILED, SYNC, null, event.cause, (Runnable) subject);
       case CALL -> {
         Call call = (Call) subject;
-        run(EventKind.OPERATION, call.type(), call.content(), event.cause, call.action());
+        run(call.kind(), call.type(), call.content(), event.cause, call.action());
       }
     }
   }
@@ -389,18 +408,25 @@ public final class Machine<M> implements Endpoint, DiskHost {
     return Slowdown.stretched(serviceTime.sample(bits), slowness()) + delayPerHandler;
   }
 
-  /** Multiplies service and sync times, and adds to each handler. */
+  /** Multiplies the times of serving, working and syncing, and adds to each handler. */
   public void slow(double factor, long byNanos) {
     slowdown().begin(factor);
     delayPerHandler += byNanos;
-    noticeFree();
+    paceChanged();
   }
 
   /** Undoes {@link #slow}. */
   public void endSlow(double factor, long byNanos) {
     slowdown().end(factor);
     delayPerHandler -= byNanos;
+    paceChanged();
+  }
+
+  private void paceChanged() {
     noticeFree();
+    if (life != null) {
+      life.paceChanged();
+    }
   }
 
   /** What the node serves at present takes no longer than if it began now. */
@@ -416,7 +442,8 @@ public final class Machine<M> implements Endpoint, DiskHost {
    * @param arriving how many messages more are on their way
    */
   public long backlogNanos(long arriving) {
-    return inbox == null ? 0 : inbox.backlogNanos(arriving);
+    long messages = inbox == null || serviceTime == null ? 0 : inbox.backlogNanos(arriving);
+    return Math.max(messages, life == null ? 0 : life.backlogNanos());
   }
 
   /** Changes the speed of this node's clocks; its timers follow. */
@@ -455,6 +482,7 @@ public final class Machine<M> implements Endpoint, DiskHost {
   }
 
   /** Is it frozen? */
+  @Override
   public boolean isPaused() {
     return pauses > 0;
   }
@@ -488,6 +516,20 @@ public final class Machine<M> implements Endpoint, DiskHost {
   /** How many syncs its disk has completed or failed. */
   public long syncs() {
     return disk == null ? 0 : disk.syncs();
+  }
+
+  /** What its workers had to do; empty when it never had any. */
+  public Optional<ServerLoad> load() {
+    return Optional.ofNullable(meter).map(measured -> measured.load(id));
+  }
+
+  LoadMeter meter() {
+    LoadMeter built = meter;
+    if (built == null) {
+      built = new LoadMeter(world.engine(), world.measured());
+      meter = built;
+    }
+    return built;
   }
 
   private Inbox inbox() {

@@ -9,6 +9,7 @@ import dev.faultline.random.Ordinals;
 import dev.faultline.trace.Recorder;
 import dev.faultline.trace.TypeNames;
 import dev.faultline.values.NodeId;
+import dev.faultline.work.Period;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -25,6 +26,7 @@ public final class World {
   private final Handler handler;
   private final TypeNames names = new TypeNames();
   private final OwnThread thread;
+  private Period measured = Period.NEVER;
 
   /** Learns of what happens to machines, beside facts. */
   public interface Hooks {
@@ -110,6 +112,15 @@ public final class World {
 
   public Hooks hooks() {
     return hooks;
+  }
+
+  /** Says when the load of machines is measured; before any of them starts. */
+  public void measure(Period period) {
+    measured = period;
+  }
+
+  Period measured() {
+    return measured;
   }
 
   /** The thread of the run. */

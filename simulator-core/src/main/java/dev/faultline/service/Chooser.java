@@ -1,6 +1,7 @@
 package dev.faultline.service;
 
 import dev.faultline.history.Operation;
+import java.time.Duration;
 import java.util.Optional;
 
 /** Chooses what one operation of a generated workload is about. */
@@ -13,6 +14,11 @@ public interface Chooser {
 
   /** A whole number from 1 to a greatest one. */
   long number(long most);
+
+  /** How much work it is for a server, as the workload says; always the same for one operation. */
+  default Duration work() {
+    return Duration.ZERO;
+  }
 
   /** Text that no other operation of the run has. */
   String unique();

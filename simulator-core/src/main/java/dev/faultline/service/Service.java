@@ -2,6 +2,7 @@ package dev.faultline.service;
 
 import dev.faultline.check.Model;
 import dev.faultline.check.Validation;
+import dev.faultline.random.Distribution;
 import dev.faultline.values.About;
 import dev.faultline.values.RecordShape;
 import dev.faultline.values.Share;
@@ -56,6 +57,14 @@ public interface Service {
    */
   default boolean usesUpKeys() {
     return false;
+  }
+
+  /**
+   * How much work an operation is for a server, unless a workload says otherwise; empty for a
+   * service whose operations do not ask {@link Chooser#work}.
+   */
+  default Optional<Distribution> usualWork() {
+    return Optional.empty();
   }
 
   /** The share of each kind in a workload that does not say otherwise; together 100%. */

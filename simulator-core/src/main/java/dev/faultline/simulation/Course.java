@@ -8,7 +8,7 @@ import dev.faultline.check.Validation;
 import dev.faultline.check.Verdict;
 import dev.faultline.check.Violation;
 import dev.faultline.history.Operation;
-import dev.faultline.history.Outcome;
+import dev.faultline.metrics.Traffic;
 import dev.faultline.network.BurstLoss;
 import dev.faultline.network.Noise;
 import dev.faultline.node.Machine;
@@ -34,7 +34,7 @@ final class Course {
   /** Leaders that change in so many stretches of time in a row never settle. */
   private static final int LOOKS = 3;
 
-  private static final String LIVENESS = "liveness";
+  static final String LIVENESS = "liveness";
 
   /** Clocks that differ by more can make a follower lose patience with a good leader. */
   private static final long STEADY_PPB = 50_000_000;
@@ -85,12 +85,55 @@ final class Course {
     }
   }
 
-  /** Faults stop, a quorum core heals, and every client has to complete a write in time. */
+  /** Faults stop, a quorum core heals, and the system has to show in time that it works. */
   private void recover(Workload workload) {
     Recovery recovery = simulation.deployment().recovery();
-    long healed = simulation.engine().now();
     heal(recovery);
-    long bound = bound(recovery, workload.history().size());
+    boolean works =
+        recovery.proof() == Recovery.Proof.PROBES
+            ? probe(workload, recovery)
+            : keepLoading(recovery);
+    if (works && judges.wantRest()) {
+      judgeRest(workload, recovery);
+    }
+  }
+
+  /** Goodput has to come back; where there was no fault, there is nothing to judge. */
+  private boolean keepLoading(Recovery recovery) {
+    simulation.cluster().servers().forEach(Machine::hasten);
+    Goodput goodput = new Goodput(simulation, recovery);
+    Optional<CheckResult> found =
+        simulation.faults().spans().isEmpty()
+            ? Optional.empty()
+            : goodput.judge(goodputBound(recovery), backlog());
+    goodput.drain();
+    found.ifPresent(check -> {
+      if (check.verdict() == Verdict.VIOLATION) {
+        blame(check.why().orElseThrow(), Optional.empty());
+      } else {
+        checks.add(check);
+      }
+    });
+    return !simulation.isStopped() && !anyCheck(Verdict.VIOLATION);
+  }
+
+  /** What is open when the faults end may fail as late as its time limit, and counts then. */
+  private long goodputBound(Recovery recovery) {
+    long open = simulation.settings().workload().orElseThrow().timeout().toNanos();
+    return recovery.proof() == Recovery.Proof.GOODPUT
+        ? recovery.bound().toNanos()
+        : onSlowClock(recovery.bound().toNanos()) + open + onItsWay();
+  }
+
+  /** How long messages are still on their way that nothing may overtake. */
+  private long onItsWay() {
+    return Math.max(0, simulation.network().lastArrivalInOrder() - simulation.engine().now());
+  }
+
+  /** Every client has to complete a write, in a calm. */
+  private boolean probe(Workload workload, Recovery recovery) {
+    long healed = simulation.engine().now();
+    long bound = bound(recovery, workload.ledger().begun());
     simulation.network().addNoise(calm(recovery));
     Sampler syncs = recovery.sync().sampler();
     for (Machine<?> machine : simulation.cluster().servers()) {
@@ -102,11 +145,7 @@ final class Course {
     LastStretch last =
         new LastStretch(simulation, core.isEmpty() ? simulation.settings().servers() : core);
     awaitProgress(workload, healed + bound, last::look);
-    if (!simulation.isStopped()
-        && judgeProgress(workload, bound, recovery, last)
-        && judges.wantRest()) {
-      judgeRest(workload, recovery);
-    }
+    return !simulation.isStopped() && judgeProgress(workload, bound, recovery, last);
   }
 
   private void awaitProgress(Workload workload, long until, Runnable beforeEach) {
@@ -124,7 +163,7 @@ final class Course {
   private void judgeRest(Workload workload, Recovery recovery) {
     workload.rest();
     simulation.faults().healServers();
-    long rest = rest(recovery, workload.history().size());
+    long rest = rest(recovery, workload.ledger().begun());
     simulation.runUntil(Duration.ofNanos(simulation.engine().now() + rest));
     if (!simulation.isStopped()) {
       judges.atRest(simulation.engine().now(), simulation.recorder().events());
@@ -158,8 +197,7 @@ final class Course {
     long nanos =
         recovery.bound().plus(recovery.catchUp().multipliedBy(operations)).plus(turns).toNanos();
     long open = load.map(settings -> settings.timeout().toNanos()).orElse(0L);
-    long now = simulation.engine().now();
-    long onItsWay = Math.max(0, simulation.network().lastArrivalInOrder() - now);
+    long onItsWay = onItsWay();
     // Servers that take time to serve have as much to do as came together meanwhile.
     long gathered = simulation.settings().service().isPresent() ? onItsWay : 0;
     return onSlowClock(nanos) + open + onItsWay + gathered + ROUNDS * backlog();
@@ -167,12 +205,11 @@ final class Course {
 
   /** What is on its way to a busy server has to be served too: a fault may have held much back. */
   private long backlog() {
-    if (simulation.settings().service().isEmpty()) {
-      return 0;
-    }
     Map<NodeId, Long> arriving =
-        simulation.inFlight().stream()
-            .collect(Collectors.groupingBy(Flight::to, Collectors.counting()));
+        simulation.settings().service().isEmpty()
+            ? Map.of()
+            : simulation.inFlight().stream()
+                .collect(Collectors.groupingBy(Flight::to, Collectors.counting()));
     long longest =
         simulation.cluster().servers().stream()
             .mapToLong(server -> server.backlogNanos(arriving.getOrDefault(server.id(), 0L)))
@@ -217,14 +254,14 @@ final class Course {
               + Durations.format(bound)
               + ended()
               + (words.isEmpty() ? "" : ": " + words),
-          standstill);
+          Optional.of(standstill));
       return false;
     }
     String progress = "progress " + Durations.format(sinceHeal()) + ended();
     Optional<String> unrest =
         core.isEmpty() ? Optional.empty() : recovery.settling().flatMap(this::unrest);
     if (unrest.isPresent()) {
-      blame(unrest.get(), Standstill.UNREST);
+      blame(unrest.get(), Optional.of(Standstill.UNREST));
     } else {
       checks.add(new CheckResult(LIVENESS, Verdict.PASS, 1, Optional.of(progress)));
     }
@@ -261,7 +298,7 @@ final class Course {
     return nodes.stream().map(NodeId::name).collect(Collectors.joining(", "));
   }
 
-  private void blame(String message, Standstill standstill) {
+  private void blame(String message, Optional<Standstill> standstill) {
     judges.add(
         new Violation(
             LIVENESS,
@@ -272,7 +309,7 @@ final class Course {
             Optional.empty(),
             true,
             List.of(),
-            Optional.of(standstill)));
+            standstill));
     checks.add(new CheckResult(LIVENESS, Verdict.VIOLATION, 1, Optional.of(message)));
   }
 
@@ -298,7 +335,8 @@ final class Course {
             now,
             messages,
             syncs,
-            simulation.levels().curves());
+            simulation.levels().curves(),
+            simulation.instruments().read(simulation.cluster(), simulation.deployment(), now));
     checks.addAll(0, judges.results());
     for (Validation validation : simulation.options().validations()) {
       judge(validation, ending);
@@ -322,7 +360,8 @@ final class Course {
         workload == null ? List.of() : workload.recording(),
         now < settings.duration().toNanos() ? List.of() : simulation.faults().idle(),
         simulation.faults().leaders(now),
-        ending.levels());
+        ending.levels(),
+        ending.readings());
   }
 
   private void judge(Validation validation, Ending ending) {
@@ -344,10 +383,7 @@ final class Course {
 
   /** What the recovery adds does not count: it would succeed after a fault phase without a word. */
   private static boolean anySucceeded(Ending ending) {
-    return ending.history().stream()
-        .anyMatch(operation ->
-            operation.outcome() instanceof Outcome.Ok<?>
-                && operation.intended() < ending.duration());
+    return Traffic.of(ending).outcomes().ok() > 0;
   }
 
   private Verdict verdict() {

@@ -93,6 +93,25 @@ public final class GuardedProtocol<C extends Record> implements Protocol<C> {
   }
 
   @Override
+  public boolean multiplexes() {
+    return multiplexes(new Breaches());
+  }
+
+  private boolean multiplexes(Breaches breaches) {
+    return breaches.ask(protocol, "multiplexes", protocol::multiplexes, false);
+  }
+
+  @Override
+  public List<Tier> tiers() {
+    return tiers(new Breaches());
+  }
+
+  private List<Tier> tiers(Breaches breaches) {
+    return breaches.ask(
+        protocol, "tiers", () -> Tier.checked(protocol.tiers()), List.of(Tier.SERVERS));
+  }
+
+  @Override
   public List<Flaw> flaws() {
     return flaws(new Breaches());
   }
@@ -162,6 +181,8 @@ public final class GuardedProtocol<C extends Record> implements Protocol<C> {
     about(breaches);
     services(breaches);
     flaws(breaches);
+    multiplexes(breaches);
+    tiers(breaches);
     defaults(Duration.ZERO, breaches);
     try {
       check(config, breaches);

@@ -38,6 +38,20 @@ public interface Protocol<C extends Record> {
   /** The services its clients offer, by name; the first is the usual one. */
   List<String> services();
 
+  /** Can a client have many operations open at once? Then it has, unless a workload limits them. */
+  default boolean multiplexes() {
+    return false;
+  }
+
+  /**
+   * The kinds of its servers, each with a letter of its own. Of the first there is one at least: it
+   * is what a plain number of nodes counts, what spares are, and what campaigns have more or fewer
+   * of.
+   */
+  default List<Tier> tiers() {
+    return List.of(Tier.SERVERS);
+  }
+
   /** Its published bugs that can be switched on, to see them caught. */
   default List<Flaw> flaws() {
     return List.of();

@@ -3,6 +3,8 @@ package dev.faultline.simulation;
 import dev.faultline.disk.DiskSettings;
 import dev.faultline.random.Distribution;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -23,6 +25,7 @@ import java.util.Optional;
  *     clients want nothing more, on clocks that run true: until locks are free and nothing is in
  *     doubt. It passes only where an invariant {@link dev.faultline.check.Invariant#judgesRest
  *     judges the rest}
+ * @param proof how the system shows that it works again
  */
 public record Recovery(
     Distribution latency,
@@ -32,7 +35,34 @@ public record Recovery(
     Duration turn,
     int core,
     Optional<Duration> settling,
-    Duration rest) {
+    Duration rest,
+    Proof proof) {
+  /** How a system shows that it works again. */
+  public enum Proof {
+    /** The load ends, and each client completes a write within the bound. */
+    PROBES,
+    /**
+     * The load goes on over the network and the disks of the scenario, and goodput is back within
+     * the bound.
+     */
+    GOODPUT,
+    /** The same, and the bound grows with what waits at the servers when the faults end. */
+    GOODPUT_AFTER_BACKLOG
+  }
+
+  /** For a system whose clients probe. */
+  public Recovery(
+      Distribution latency,
+      Distribution sync,
+      Duration bound,
+      Duration catchUp,
+      Duration turn,
+      int core,
+      Optional<Duration> settling,
+      Duration rest) {
+    this(latency, sync, bound, catchUp, turn, core, settling, rest, Proof.PROBES);
+  }
+
   /** For a system that rests as soon as it can be sure to have completed an operation. */
   public Recovery(
       Distribution latency,
@@ -58,7 +88,12 @@ public record Recovery(
 
   /** The same for a system that takes so long to come to rest. */
   public Recovery restingWithin(Duration time) {
-    return new Recovery(latency, sync, bound, catchUp, turn, core, settling, time);
+    return new Recovery(latency, sync, bound, catchUp, turn, core, settling, time, proof);
+  }
+
+  /** The same for a system that shows in another way that it works. */
+  public Recovery provenBy(Proof other) {
+    return new Recovery(latency, sync, bound, catchUp, turn, core, settling, rest, other);
   }
 
   /**
@@ -74,7 +109,8 @@ public record Recovery(
         later(turn, other.turn),
         Math.max(core, other.core),
         settling.flatMap(mine -> other.settling.map(theirs -> later(mine, theirs))),
-        later(rest, other.rest));
+        later(rest, other.rest),
+        Collections.max(List.of(proof, other.proof)));
   }
 
   private static Duration later(Duration one, Duration other) {

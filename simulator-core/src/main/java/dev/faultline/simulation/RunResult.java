@@ -9,10 +9,12 @@ import dev.faultline.fault.IdleFault;
 import dev.faultline.history.LeaderSpan;
 import dev.faultline.history.LevelCurve;
 import dev.faultline.history.Operation;
+import dev.faultline.history.Readings;
 import dev.faultline.metrics.Availability;
 import dev.faultline.metrics.ClientLoad;
 import dev.faultline.metrics.Latency;
 import dev.faultline.metrics.LevelSummary;
+import dev.faultline.metrics.Traffic;
 import dev.faultline.workload.PlannedOperation;
 import java.util.List;
 import java.util.Optional;
@@ -26,7 +28,7 @@ import java.util.Optional;
  * @param violations the broken rules, in order of discovery
  * @param checks every check, by name
  * @param undecided why the run as a whole decided nothing, one sentence each
- * @param history every operation, by invocation
+ * @param history every operation, by invocation; none where they were only counted
  * @param faults what went wrong and when, in order
  * @param fingerprint a hash over every event, fact and operation
  * @param duration length of the fault phase, virtual nanoseconds
@@ -35,10 +37,12 @@ import java.util.Optional;
  * @param messages messages sent
  * @param syncs disk syncs completed
  * @param actions the faults as they were carried out, with concrete targets: a replay's list
- * @param operations the operations as they were due: a replay's list
+ * @param operations the operations as they were due: a replay's list; none where they were only
+ *     counted
  * @param idleFaults the faults of the scenario that did nothing; none for a run that was cut short
  * @param leaders who led when, in order of time; empty where the system has no leaders
  * @param levels the levels that nodes reported, by name
+ * @param readings what was measured on the way
  */
 public record RunResult(
     long seed,
@@ -58,9 +62,52 @@ public record RunResult(
     List<PlannedOperation> operations,
     List<IdleFault> idleFaults,
     List<LeaderSpan> leaders,
-    List<LevelCurve> levels) {
+    List<LevelCurve> levels,
+    Readings readings) {
   /** Among the reasons of {@code undecided}: clients wanted something, and nothing succeeded. */
   public static final String NOTHING_SUCCEEDED = "no operation succeeded";
+
+  /** A result without readings. */
+  public RunResult(
+      long seed,
+      Verdict verdict,
+      List<Violation> violations,
+      List<CheckResult> checks,
+      List<String> undecided,
+      List<Operation> history,
+      List<FaultSpan> faults,
+      long fingerprint,
+      long duration,
+      long end,
+      long events,
+      long messages,
+      long syncs,
+      List<FaultAction> actions,
+      List<PlannedOperation> operations,
+      List<IdleFault> idleFaults,
+      List<LeaderSpan> leaders,
+      List<LevelCurve> levels) {
+    this(
+        seed,
+        verdict,
+        violations,
+        checks,
+        undecided,
+        history,
+        faults,
+        fingerprint,
+        duration,
+        end,
+        events,
+        messages,
+        syncs,
+        actions,
+        operations,
+        idleFaults,
+        leaders,
+        levels,
+        Readings.NONE);
+  }
 
   /** A result without levels. */
   public RunResult(
@@ -144,14 +191,24 @@ public record RunResult(
     return Math.min(duration, end);
   }
 
-  /** The availability of the fault phase, with its outages. */
-  public Availability availability() {
-    return Availability.of(history, measured(), duration);
+  /** Are {@link #history} and {@link #operations} whole, rather than empty for a summary? */
+  public boolean hasHistory() {
+    return readings.tally().isEmpty();
   }
 
-  /** The latency of the fault phase; empty when no operation succeeded. */
+  /** What clients saw, with a history or without. */
+  public Traffic traffic() {
+    return Traffic.of(history, readings, measured(), duration);
+  }
+
+  /** The availability of the fault phase after its warm-up, with its outages. */
+  public Availability availability() {
+    return traffic().availability();
+  }
+
+  /** The latency of the fault phase after its warm-up; empty when no operation succeeded. */
   public Optional<Latency> latency() {
-    return Latency.of(history, measured());
+    return traffic().latency();
   }
 
   /** How high a level rose and how long it lasted. */
@@ -161,10 +218,10 @@ public record RunResult(
 
   /** How many operations never started because their client was busy with successful ones. */
   public long clientBusy() {
-    return history.stream().filter(Operation::isClientBusy).count();
+    return traffic().outcomes().clientBusy();
   }
 
-  /** Whether the clients had time for the load of the fault phase. */
+  /** Whether the clients had time for the load of the fault phase, as far as a history tells. */
   public ClientLoad clientLoad() {
     return ClientLoad.of(operations, history, measured());
   }

@@ -38,6 +38,8 @@ import java.util.stream.Stream;
  *     stay off
  * @param recovery what ends with the fault phase, before progress is judged
  * @param bounds where a run gives up
+ * @param warmUp latency, availability and the load of servers are measured from then on
+ * @param history what is kept of the operations
  */
 public record RunSettings(
     long seed,
@@ -56,13 +58,56 @@ public record RunSettings(
     List<PlannedOperation> operations,
     boolean replayed,
     Healing recovery,
-    Bounds bounds) {
+    Bounds bounds,
+    Duration warmUp,
+    Retention history) {
   public RunSettings {
     nodes = List.copyOf(nodes);
     spares = List.copyOf(spares);
     actions = List.copyOf(actions);
     rules = List.copyOf(rules);
     operations = List.copyOf(operations);
+  }
+
+  /** For a run that is measured from its start and keeps its history. */
+  public RunSettings(
+      long seed,
+      Chance chance,
+      Duration duration,
+      List<NodeId> nodes,
+      List<NodeId> spares,
+      Optional<Deployment<?>> upgrade,
+      NetworkSettings network,
+      DiskSettings disk,
+      ClockSettings clock,
+      Optional<Distribution> service,
+      List<FaultAction> actions,
+      List<FaultRule> rules,
+      Optional<WorkloadSettings> workload,
+      List<PlannedOperation> operations,
+      boolean replayed,
+      Healing recovery,
+      Bounds bounds) {
+    this(
+        seed,
+        chance,
+        duration,
+        nodes,
+        spares,
+        upgrade,
+        network,
+        disk,
+        clock,
+        service,
+        actions,
+        rules,
+        workload,
+        operations,
+        replayed,
+        recovery,
+        bounds,
+        Duration.ZERO,
+        Retention.FULL);
   }
 
   /** A world without faults and clients, with default disks and true clocks. */
@@ -117,6 +162,16 @@ public record RunSettings(
     return edited(draft -> draft.bounds = other);
   }
 
+  /** The same, keeping so much of its operations. */
+  public RunSettings with(Retention other) {
+    return edited(draft -> draft.history = other);
+  }
+
+  /** The same, measured from a moment on. */
+  public RunSettings withWarmUp(Duration other) {
+    return edited(draft -> draft.warmUp = other);
+  }
+
   /** The same with these faults. */
   public RunSettings withFaults(List<FaultAction> explicit, List<FaultRule> repeated) {
     return edited(draft -> {
@@ -156,7 +211,9 @@ public record RunSettings(
         draft.operations,
         draft.replayed,
         recovery,
-        draft.bounds);
+        draft.bounds,
+        draft.warmUp,
+        draft.history);
   }
 
   /** Settings while some of them are being replaced. */
@@ -170,6 +227,8 @@ public record RunSettings(
     private List<PlannedOperation> operations;
     private boolean replayed;
     private Bounds bounds;
+    private Duration warmUp;
+    private Retention history;
 
     Draft(RunSettings from) {
       network = from.network;
@@ -181,6 +240,8 @@ public record RunSettings(
       operations = from.operations;
       replayed = from.replayed;
       bounds = from.bounds;
+      warmUp = from.warmUp;
+      history = from.history;
     }
   }
 

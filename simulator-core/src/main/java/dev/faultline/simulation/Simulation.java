@@ -31,6 +31,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongConsumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -57,6 +58,7 @@ public final class Simulation {
   private final FaultInjector faults;
   private final Judges judges;
   private final Conduct conduct;
+  private final Instruments instruments;
   private final @Nullable Workload workload;
   private final List<FactWatch> watches = new ArrayList<>();
   private final long end;
@@ -108,6 +110,8 @@ public final class Simulation {
             settings.clock(),
             new Hooks(),
             conduct.thread());
+    this.instruments = new Instruments(settings, options);
+    world.measure(instruments.period());
     conduct.thread().tell(new Escapes(world, judges));
     this.faults = new FaultInjector(cluster, engine, network, recorder, choices, end);
     addServers(deployment, world);
@@ -196,7 +200,14 @@ public final class Simulation {
     Optional<List<PlannedOperation>> operations =
         explicit ? Optional.of(settings.operations()) : Optional.empty();
     return new Workload(
-        engine, recorder, world.choices(), service, load, machines, operations, end);
+        engine,
+        recorder,
+        world.choices(),
+        service,
+        load,
+        machines,
+        operations,
+        instruments.newLedger());
   }
 
   private <M> Machine<M> addClient(Deployment<M> system, NodeId id, String service, World world) {
@@ -309,6 +320,18 @@ public final class Simulation {
   /** Runs every entry that is due up to a time; time stays at the last of them. */
   void runTo(long time) {
     conduct.thread().during(() -> fireUntil(time));
+  }
+
+  /** Runs entries as long as something is so, and there are any. */
+  void runWhile(BooleanSupplier condition) {
+    conduct
+        .thread()
+        .during(() -> {
+          while (condition.getAsBoolean() && !isStopped() && !engine.isIdle()) {
+            fireNext();
+          }
+          return true;
+        });
   }
 
   private boolean fireUntil(long time) {
@@ -464,6 +487,15 @@ public final class Simulation {
 
   // For the course of the run.
 
+  /** The same run from its start, without faults, and without anybody who watches or judges. */
+  Simulation withoutFaults() {
+    Options unwatched = Options.DEFAULT.checking(Optional.of(List.of()), List.of());
+    return new Simulation(
+        deployment,
+        settings.withFaults(List.of(), List.of()).with(Retention.SUMMARY).withWarmUp(Duration.ZERO),
+        options.choices().map(unwatched::choosing).orElse(unwatched));
+  }
+
   Deployment<?> deployment() {
     return deployment;
   }
@@ -494,6 +526,10 @@ public final class Simulation {
 
   FaultInjector faults() {
     return faults;
+  }
+
+  Instruments instruments() {
+    return instruments;
   }
 
   Levels levels() {

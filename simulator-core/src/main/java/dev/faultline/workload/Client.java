@@ -12,6 +12,9 @@ import java.util.function.Consumer;
  * may invoke the next operation, which abandons the open one: the client stops retrying it and
  * never completes it.
  *
+ * <p>Where a protocol says that its clients <em>multiplex</em>, many operations are open at once,
+ * and none abandons another.
+ *
  * @param <M> the protocol's messages
  * @param <O> the service's operations
  * @param <R> the service's results
@@ -24,4 +27,13 @@ public interface Client<M, O, R> extends Node<M> {
    * @param done called at most once, from a handler of this client
    */
   void invoke(O operation, Consumer<Outcome<R>> done);
+
+  /**
+   * The same for a client that wants to know the deadline. This is what a run calls.
+   *
+   * @param patienceNanos so long from now the operation is given up
+   */
+  default void invoke(O operation, long patienceNanos, Consumer<Outcome<R>> done) {
+    invoke(operation, done);
+  }
 }

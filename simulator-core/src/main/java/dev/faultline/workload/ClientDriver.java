@@ -2,55 +2,61 @@ package dev.faultline.workload;
 
 import dev.faultline.engine.Engine;
 import dev.faultline.engine.Event;
-import dev.faultline.history.History;
+import dev.faultline.engine.Receiver;
 import dev.faultline.history.Operation;
 import dev.faultline.history.Outcome;
 import dev.faultline.node.Machine;
 import dev.faultline.trace.Recorder;
 import dev.faultline.trace.Tape;
 import dev.faultline.trace.TypeName;
+import dev.faultline.values.Capacity;
 import dev.faultline.values.NodeId;
-import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
-/** Makes one client perform its operations, one at a time, each within the time limit. */
+/** Makes one client perform its operations, so many at a time, each within the time limit. */
 final class ClientDriver {
   /** A closed loop whose operations fail at once must not stop time. */
   private static final long PAUSE_AFTER_FAILURE = 1_000_000;
 
   private final Engine engine;
   private final Recorder recorder;
-  private final History history;
+  private final Ledger ledger;
   private final Machine<?> machine;
   private final int index;
-  private final int clients;
-  private final OperationSource source;
+  private final Capacity capacity;
+  private final Processes processes;
   private final LongFunction<Record> probes;
-  private final long end;
-  private final List<PlannedOperation> recording;
+  private final Receiver whenDue = this::due;
   private final Deque<Due> queue = new ArrayDeque<>();
 
+  private OperationSource source;
+
+  /** Nothing is due from then on. */
+  private long end;
+
   private long timeout;
-  private long process;
-  private @Nullable Open open;
+
+  // What is open, in the order of starts and so of deadlines.
+  private @Nullable Open oldest;
+  private @Nullable Open newest;
+  private int open;
+
   private boolean starting;
   private @Nullable Event watchdog;
   private @Nullable Due probe;
   private long attempts;
   private boolean progressed;
-  private boolean generating = true;
 
   /** When an operation last ended without success. */
   private long troubled = -1;
 
   /** The operation that ended last. */
-  private Optional<Operation> last = Optional.empty();
+  private @Nullable Operation last;
 
   /**
    * An operation and when it was due.
@@ -59,104 +65,149 @@ final class ClientDriver {
    */
   private record Due(long time, Record operation) {}
 
-  /** The operation that is going on. */
-  private static final class Open {
+  /** An operation whose turn has come: the handler that starts it, and who hears its outcome. */
+  private final class Open implements Runnable, Consumer<Outcome<Object>> {
     private final Due due;
-    private final int id;
-    private final long deadline;
+    private final long process = processes.take();
+    private final long invoked = engine.now();
+    private final long deadline = invoked + timeout;
+    private final long id;
+    private boolean isOpen;
+    private @Nullable Open older;
+    private @Nullable Open newer;
 
-    Open(Due due, int id, long deadline) {
+    Open(Due due) {
       this.due = due;
-      this.id = id;
-      this.deadline = deadline;
+      this.id = ledger.begin(machine.id(), process, due.operation(), due.time(), invoked);
+    }
+
+    @Override
+    @SuppressWarnings("unchecked")
+    public void run() {
+      Tape tape = recorder.tape();
+      if (tape != null) {
+        tape.began(recorder.current(), id);
+      }
+      if (machine.program() instanceof Client<?, ?, ?> client) {
+        ((Client<?, Object, Object>) client)
+            .invoke(due.operation(), Math.max(0, deadline - engine.now()), this);
+      }
+    }
+
+    @Override
+    public void accept(Outcome<Object> outcome) {
+      if (isOpen) {
+        over(this, outcome);
+      }
+    }
+
+    Operation ended(Outcome<?> outcome) {
+      return new Operation(
+          id, machine.id(), process, due.operation(), outcome, due.time(), invoked, engine.now());
     }
   }
 
   /**
+   * @param index the place of the client among all, from 0
    * @param probes the n-th attempt to show that the system works, from 1
-   * @param recording gets what was due
    */
   ClientDriver(
       Engine engine,
       Recorder recorder,
-      History history,
+      Ledger ledger,
       Machine<?> machine,
       int index,
-      int clients,
+      WorkloadSettings settings,
       OperationSource source,
-      LongFunction<Record> probes,
-      long timeout,
-      long end,
-      List<PlannedOperation> recording) {
+      LongFunction<Record> probes) {
     this.engine = engine;
     this.recorder = recorder;
-    this.history = history;
+    this.ledger = ledger;
     this.machine = machine;
     this.index = index;
-    this.clients = clients;
+    this.capacity = settings.open();
+    this.processes = new Processes(index, settings.clients());
     this.source = source;
     this.probes = probes;
-    this.timeout = timeout;
-    this.end = end;
-    this.recording = recording;
-    this.process = index;
+    this.timeout = settings.timeout().toNanos();
+    this.end = ledger.until();
   }
 
   NodeId client() {
     return machine.id();
   }
 
+  boolean isUp() {
+    return machine.isUp();
+  }
+
   void begin() {
-    scheduleNext(0);
+    int first = source.isClosedLoop() ? loops() - open - queue.size() : 1;
+    for (int i = 0; i < first; i++) {
+      scheduleNext(0);
+    }
+  }
+
+  /** How many operations a closed loop keeps open. */
+  private int loops() {
+    return capacity.isUnlimited() ? 1 : capacity.most();
   }
 
   private void scheduleNext(long pause) {
     long next = source.next(engine.now() + pause);
     if (next < end) {
-      engine.scheduleOperation(next, index, event -> due(next));
+      engine.scheduleOperation(next, index, whenDue);
     }
   }
 
-  private void due(long time) {
-    if (!generating) {
+  private void due(Event event) {
+    if (engine.now() >= end) {
       return;
     }
-    Due due = new Due(time, source.operation(last));
-    recording.add(
-        new PlannedOperation(Duration.ofNanos(due.time()), machine.id(), due.operation()));
-    queue.add(due);
+    Due due = new Due(engine.now(), source.operation(Optional.ofNullable(last)));
+    ledger.fellDue(due.time(), machine.id(), due.operation());
     if (!source.isClosedLoop()) {
       scheduleNext(0);
     }
-    startNext();
-  }
-
-  private void startNext() {
-    if (open == null && !starting && !queue.isEmpty()) {
-      starting = true;
-      engine.scheduleOperation(engine.now(), index, this::start);
+    if (hasRoom() && !starting && queue.isEmpty()) {
+      start(due, event);
+    } else {
+      queue.add(due);
+      startSoon();
     }
   }
 
-  private void start(Event event) {
+  private boolean hasRoom() {
+    return open < capacity.most();
+  }
+
+  private void startSoon() {
+    if (!queue.isEmpty() && hasRoom() && !starting) {
+      starting = true;
+      engine.scheduleOperation(engine.now(), index, this::startNext);
+    }
+  }
+
+  private void startNext(Event event) {
     starting = false;
     dropExpired();
     Due due = queue.poll();
-    if (due == null) {
-      return;
+    if (due != null) {
+      start(due, event);
+      startSoon();
     }
-    long now = engine.now();
-    int id = history.start(machine.id(), process, due.operation(), due.time(), now);
-    Open begun = new Open(due, id, now + timeout);
-    open = begun;
+  }
+
+  private void start(Due due, Event event) {
+    Open begun = new Open(due);
     if (!machine.isUp()) {
-      done(begun, new Outcome.Failed<>(Operation.CLIENT_DOWN));
+      over(begun, new Outcome.Failed<>(Operation.CLIENT_DOWN));
       return;
     }
-    watch(begun.deadline);
-    Record operation = due.operation();
-    machine.call(
-        event, TypeName.of(operation.getClass()), operation, () -> invoke(begun, operation));
+    link(begun);
+    ledger.start(engine.now());
+    watch();
+    machine.call(event, TypeName.of(due.operation().getClass()), due.operation(), begun);
   }
 
   /**
@@ -166,46 +217,21 @@ final class ClientDriver {
   private void dropExpired() {
     Due first = queue.peek();
     while (first != null && first != probe && first.time() + timeout < engine.now()) {
-      queue.remove();
-      int id = neverStarted(first, "it waited longer than its time limit");
+      Open expired = new Open(queue.remove());
+      Operation ended = expired.ended(new Outcome.Failed<>("it waited longer than its time limit"));
+      recorder.add(engine.now(), ended);
       if (troubled < first.time()) {
         // Named only after it was hashed: fingerprints of older versions do not know it.
-        history.end(id, new Outcome.Failed<>(Operation.CLIENT_BUSY), engine.now());
+        ended = expired.ended(new Outcome.Failed<>(Operation.CLIENT_BUSY));
       }
+      ledger.end(ended, false);
+      processes.giveBack(expired.process);
       first = queue.peek();
     }
   }
 
-  private int neverStarted(Due due, String why) {
-    long now = engine.now();
-    int id = history.start(machine.id(), process, due.operation(), due.time(), now);
-    recorder.add(now, history.end(id, new Outcome.Failed<>(why), now));
-    return id;
-  }
-
-  @SuppressWarnings("unchecked")
-  private void invoke(Open begun, Record operation) {
-    Tape tape = recorder.tape();
-    if (tape != null) {
-      tape.began(recorder.current(), begun.id);
-    }
-    if (machine.program() instanceof Client<?, ?, ?> client) {
-      ((Client<?, Object, Object>) client)
-          .invoke(operation, (Consumer<Outcome<Object>>) outcome -> done(begun, outcome));
-    }
-  }
-
-  private void done(Open which, Outcome<?> outcome) {
-    if (open == which) {
-      open = null;
-      over(which, outcome);
-    }
-  }
-
   private void over(Open which, Outcome<?> outcome) {
-    Operation ended = history.end(which.id, outcome, engine.now());
-    last = Optional.of(ended);
-    recorder.add(engine.now(), ended);
+    last = close(which, outcome);
     Tape tape = recorder.tape();
     if (tape != null) {
       tape.ended(recorder.current(), which.id);
@@ -213,49 +239,104 @@ final class ClientDriver {
     if (!(outcome instanceof Outcome.Ok<?>)) {
       troubled = engine.now();
     }
-    if (outcome instanceof Outcome.Unknown<?>) {
-      process += clients;
+    if (!(outcome instanceof Outcome.Unknown<?>)) {
+      processes.giveBack(which.process);
     }
     if (which.due == probe) {
       progressed = outcome instanceof Outcome.Ok<?>;
       if (!progressed && machine.isUp()) {
         engine.schedule(engine.now() + PAUSE_AFTER_FAILURE, event -> probeAgain());
       }
-    } else if (source.isClosedLoop() && generating) {
-      scheduleNext(outcome instanceof Outcome.Failed<?> ? PAUSE_AFTER_FAILURE : 0);
+    } else if (source.isClosedLoop() && open + queue.size() < loops()) {
+      scheduleNext(pauseAfter(outcome));
     }
-    startNext();
+    startSoon();
+  }
+
+  /**
+   * In a replay, what is due at this instant comes before the answer that it followed. With room
+   * for one operation it waits for that answer; with more it would not, so it is due a nanosecond
+   * later.
+   */
+  private long pauseAfter(Outcome<?> outcome) {
+    if (outcome instanceof Outcome.Failed<?>) {
+      return PAUSE_AFTER_FAILURE;
+    }
+    return capacity.most() == 1 ? 0 : 1;
+  }
+
+  private Operation close(Open which, Outcome<?> outcome) {
+    Operation ended = which.ended(outcome);
+    ledger.end(ended, which.isOpen);
+    if (which.isOpen) {
+      unlink(which);
+    }
+    recorder.add(engine.now(), ended);
+    return ended;
+  }
+
+  private void link(Open begun) {
+    begun.isOpen = true;
+    begun.older = newest;
+    if (newest == null) {
+      oldest = begun;
+    } else {
+      newest.newer = begun;
+    }
+    newest = begun;
+    open++;
+  }
+
+  private void unlink(Open over) {
+    if (over.older == null) {
+      oldest = over.newer;
+    } else {
+      over.older.newer = over.newer;
+    }
+    if (over.newer == null) {
+      newest = over.older;
+    } else {
+      over.newer.older = over.older;
+    }
+    over.isOpen = false;
+    over.older = null;
+    over.newer = null;
+    open--;
   }
 
   /** One entry in the queue watches over all time limits; it moves on when it comes up early. */
-  private void watch(long deadline) {
-    if (watchdog == null) {
-      watchdog = engine.schedule(deadline, this::limitReached);
+  private void watch() {
+    if (watchdog == null && oldest != null) {
+      watchdog = engine.schedule(oldest.deadline, this::limitReached);
     }
   }
 
   private void limitReached(Event event) {
-    Open current = open;
-    if (current == null) {
+    while (oldest != null && oldest.deadline <= engine.now()) {
+      over(oldest, new Outcome.Unknown<>());
+    }
+    if (oldest == null) {
       watchdog = null;
-    } else if (current.deadline > engine.now()) {
-      engine.reschedule(event, current.deadline, engine.nextSequence());
     } else {
-      watchdog = null;
-      open = null;
-      over(current, new Outcome.Unknown<>());
+      engine.reschedule(event, oldest.deadline, engine.nextSequence());
     }
   }
 
+  /** The faults are over, and these operations follow, until {@link #rest}. */
+  void goOn(OperationSource more) {
+    source = more;
+    end = OperationSource.NEVER;
+    begin();
+  }
+
   /**
-   * The faults are over: once what is open has ended, shows that the system works.
+   * The faults are over: as soon as there is room for it, shows that the system works.
    *
    * @param patience how long each attempt is kept up, nanoseconds
    */
   void probe(long patience) {
-    generating = false;
+    rest();
     timeout = patience;
-    queue.clear();
     probeAgain();
   }
 
@@ -263,7 +344,7 @@ final class ClientDriver {
     Due due = new Due(engine.now(), probes.apply(++attempts));
     probe = due;
     queue.add(due);
-    startNext();
+    startSoon();
   }
 
   /** Has this client shown that the system works? */
@@ -278,16 +359,15 @@ final class ClientDriver {
 
   /** Begins nothing any more, not even if its machine comes back. */
   void rest() {
+    end = 0;
     queue.clear();
   }
 
   /** Ends what is open. What still waits within its limit was never asked for and is not judged. */
   void end() {
     queue.clear();
-    Open current = open;
-    if (current != null) {
-      open = null;
-      recorder.add(engine.now(), history.end(current.id, new Outcome.Unknown<>(), engine.now()));
+    while (oldest != null) {
+      close(oldest, new Outcome.Unknown<>());
     }
   }
 }

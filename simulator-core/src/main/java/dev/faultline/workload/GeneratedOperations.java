@@ -3,74 +3,77 @@ package dev.faultline.workload;
 import dev.faultline.history.Operation;
 import dev.faultline.random.Choices;
 import dev.faultline.random.Decision;
-import dev.faultline.random.Distribution;
-import dev.faultline.random.Draws;
-import dev.faultline.random.Sampler;
 import dev.faultline.service.Chooser;
-import dev.faultline.service.Service;
 import dev.faultline.values.NodeId;
-import dev.faultline.values.Share;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The operations of one client, drawn by (client, i): what other clients do does not change them,
  * nor how earlier operations ended, unless their service asks for that.
  */
 final class GeneratedOperations implements OperationSource {
+  private static final long WORK = -1;
   private static final long KEY = 0;
   private static final long KIND = 1;
 
+  /** Operations that begin later than the run have numbers of their own. */
+  private static final long FIRST_LATE = 1_000_000_000_000L;
+
   private final NodeId client;
-  private final WorkloadSettings settings;
-  private final Service service;
+  private final boolean isClosedLoop;
+  private final Menu menu;
   private final Choices choices;
-  private final KeyPicker keys;
-  private final Optional<Sampler> gaps;
+  private final Timetable timetable;
   private final Map<String, String> lastWritten = new HashMap<>();
+  private long timed;
   private long number;
   private long time;
 
+  /**
+   * @param index the place of the client among all, from 0
+   * @param start nothing is due earlier, virtual nanoseconds
+   */
   GeneratedOperations(
-      NodeId client, WorkloadSettings settings, Service service, Choices choices, KeyPicker keys) {
+      NodeId client, int index, WorkloadSettings settings, Menu menu, Choices choices, long start) {
     this.client = client;
-    this.settings = settings;
-    this.service = service;
+    this.isClosedLoop = settings.isClosedLoop();
+    this.menu = menu;
     this.choices = choices;
-    this.keys = keys;
-    this.gaps =
-        settings
-            .rate()
-            .map(rate -> (long) (rate.meanNanos() * settings.clients()))
-            .map(mean -> new Distribution.Exponential(Duration.ofNanos(mean)).sampler());
+    this.timetable = Timetable.of(settings, index, start);
+    this.time = start;
+    this.number = start == 0 ? 0 : FIRST_LATE;
+    this.timed = number;
   }
 
   @Override
   public long next(long free) {
-    number++;
-    time = gaps.map(gap -> time + gap.sample(bits(Decision.OPERATION_TIME, 0))).orElse(free);
+    long bits = choices.bits(Decision.OPERATION_TIME, client.key(), ++timed, 0);
+    time = timetable.after(isClosedLoop ? free : time, bits);
     return time;
   }
 
   @Override
   public Record operation(Optional<Operation> last) {
+    number++;
     Choice choice = new Choice(last);
-    Record operation = service.kind(kind(bits(Decision.OPERATION, KIND))).draw(choice);
+    Record operation = menu.kind(bits(KIND)).draw(choice);
     if (choice.writes) {
-      lastWritten.put(choice.key, choice.text());
+      lastWritten.put(choice.key(), choice.text());
     }
     return operation;
   }
 
-  /** What one operation is about. */
+  /** What one operation is about; what nobody asks for is not drawn. */
   private final class Choice implements Chooser {
     private final Optional<Operation> last;
-    private final String key = keys.pick(bits(Decision.OPERATION, KEY));
-    private final Set<String> chosen = new HashSet<>(Set.of(key));
+    private @Nullable String key;
+    private @Nullable Set<String> chosen;
     private long asked = KIND;
     private boolean writes;
 
@@ -80,19 +83,30 @@ final class GeneratedOperations implements OperationSource {
 
     @Override
     public String key() {
+      if (key == null) {
+        key = menu.keys().pick(bits(KEY));
+      }
       return key;
     }
 
     @Override
     public String otherKey() {
-      String other = keys.pickOther(chosen, bits(Decision.OPERATION, ++asked)).orElse(key);
+      if (chosen == null) {
+        chosen = new HashSet<>(Set.of(key()));
+      }
+      String other = menu.keys().pickOther(chosen, bits(++asked)).orElse(key());
       chosen.add(other);
       return other;
     }
 
     @Override
+    public Duration work() {
+      return menu.work(bits(WORK));
+    }
+
+    @Override
     public long number(long most) {
-      return 1 + Long.remainderUnsigned(bits(Decision.OPERATION, ++asked), most);
+      return 1 + Long.remainderUnsigned(bits(++asked), most);
     }
 
     @Override
@@ -107,7 +121,7 @@ final class GeneratedOperations implements OperationSource {
 
     @Override
     public String lastWritten() {
-      return lastWritten.getOrDefault(key, "none");
+      return lastWritten.getOrDefault(key(), "none");
     }
 
     @Override
@@ -116,27 +130,12 @@ final class GeneratedOperations implements OperationSource {
     }
   }
 
-  private String kind(long bits) {
-    double left = Draws.unit(bits);
-    String last = "";
-    for (Map.Entry<String, Share> entry : settings.mix().entrySet()) {
-      if (!entry.getValue().isNone()) {
-        last = entry.getKey();
-        left -= entry.getValue().value();
-        if (left < 0) {
-          return last;
-        }
-      }
-    }
-    return last;
-  }
-
-  private long bits(Decision decision, long ordinal) {
-    return choices.bits(decision, client.key(), number, ordinal);
+  private long bits(long ordinal) {
+    return choices.bits(Decision.OPERATION, client.key(), number, ordinal);
   }
 
   @Override
   public boolean isClosedLoop() {
-    return gaps.isEmpty();
+    return isClosedLoop;
   }
 }

@@ -7,17 +7,26 @@ import dev.faultline.random.Choices;
 import dev.faultline.service.Service;
 import dev.faultline.trace.Recorder;
 import dev.faultline.values.NodeId;
+import dev.faultline.values.Rate;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Makes clients perform their operations, and keeps the history. */
 public final class Workload {
   private final Service service;
   private final List<ClientDriver> drivers = new ArrayList<>();
-  private final List<PlannedOperation> due = new ArrayList<>();
-  private final History history;
+  private final WorkloadSettings settings;
+  private final Choices choices;
+  private final Menu menu;
+  private final Ledger ledger;
+
+  /** The client that was stuck at the last look. */
+  private int laggard;
 
   /**
    * @param machines the machines of the clients, in order
@@ -34,50 +43,100 @@ public final class Workload {
       List<Machine<?>> machines,
       Optional<List<PlannedOperation>> operations,
       long end) {
+    this(
+        engine,
+        recorder,
+        choices,
+        service,
+        settings,
+        machines,
+        operations,
+        new Ledger(end, Optional.empty()));
+  }
+
+  /** The same with a ledger that may count operations rather than keep them. */
+  public Workload(
+      Engine engine,
+      Recorder recorder,
+      Choices choices,
+      Service service,
+      WorkloadSettings settings,
+      List<Machine<?>> machines,
+      Optional<List<PlannedOperation>> operations,
+      Ledger ledger) {
     this.service = service;
-    this.history = new History();
-    operations.orElse(List.of()).forEach(operation -> requireKnown(operation.client(), machines));
-    KeyPicker keys = new KeyPicker(settings.keys());
+    this.settings = settings;
+    this.choices = choices;
+    this.menu = new Menu(settings, service);
+    this.ledger = ledger;
+    Map<NodeId, List<PlannedOperation>> listed = byClient(operations.orElse(List.of()), machines);
     for (int i = 0; i < machines.size(); i++) {
-      Machine<?> machine = machines.get(i);
+      NodeId client = machines.get(i).id();
       OperationSource source =
           operations.isPresent()
-              ? listed(operations.get(), machine.id())
-              : new GeneratedOperations(machine.id(), settings, service, choices, keys);
-      String client = machine.id().name();
+              ? new ListedOperations(listed.getOrDefault(client, List.of()))
+              : new GeneratedOperations(client, i, settings, menu, choices, 0);
       drivers.add(
           new ClientDriver(
               engine,
               recorder,
-              history,
-              machine,
+              ledger,
+              machines.get(i),
               i,
-              machines.size(),
+              settings,
               source,
-              attempt -> probe(client, attempt),
-              settings.timeout().toNanos(),
-              end,
-              due));
+              attempt -> probe(client.name(), attempt)));
     }
   }
 
-  private static void requireKnown(NodeId client, List<Machine<?>> machines) {
-    if (machines.stream().noneMatch(machine -> machine.id().equals(client))) {
-      throw new IllegalArgumentException("there is no client " + client);
+  /** Each client's in order of time; looked up, never iterated. */
+  private static Map<NodeId, List<PlannedOperation>> byClient(
+      List<PlannedOperation> operations, List<Machine<?>> machines) {
+    Set<NodeId> known = machines.stream().map(Machine::id).collect(Collectors.toSet());
+    for (PlannedOperation operation : operations) {
+      if (!known.contains(operation.client())) {
+        throw new IllegalArgumentException("there is no client " + operation.client());
+      }
     }
-  }
-
-  private static OperationSource listed(List<PlannedOperation> operations, NodeId client) {
-    return new ListedOperations(
-        operations.stream()
-            .filter(operation -> operation.client().equals(client))
-            .sorted(Comparator.comparing(PlannedOperation::at))
-            .toList());
+    return operations.stream()
+        .sorted(Comparator.comparing(PlannedOperation::at))
+        .collect(Collectors.groupingBy(PlannedOperation::client));
   }
 
   /** Schedules the first operation of every client. */
   public void begin() {
     drivers.forEach(ClientDriver::begin);
+  }
+
+  /**
+   * The faults are over, and the load of the clients that are up goes on until {@link #rest}. It is
+   * drawn from the settings alone, so it is the same after a recorded list as after what drew that
+   * list.
+   */
+  public void goOn() {
+    WorkloadSettings load = endless();
+    for (int i = 0; i < drivers.size(); i++) {
+      ClientDriver driver = drivers.get(i);
+      if (driver.isUp()) {
+        driver.goOn(
+            new GeneratedOperations(driver.client(), i, load, menu, choices, ledger.until()));
+      }
+    }
+  }
+
+  /** Arrivals that come to an end are followed by as many a second as there were on average. */
+  private WorkloadSettings endless() {
+    boolean ends =
+        switch (settings.arrivals().orElse(null)) {
+          case Arrivals.Times times -> true;
+          case Arrivals.Curve curve -> curve.points().getLast().perSecond() == 0;
+          case null, default -> false;
+        };
+    if (!ends) {
+      return settings;
+    }
+    double perNano = Math.min(1, Math.max(1.0, (double) ledger.due()) / ledger.until());
+    return settings.withArrivals(Optional.of(new Rate(perNano * 1e9)), new Arrivals.Poisson());
   }
 
   /**
@@ -109,9 +168,10 @@ public final class Workload {
   /** Is any client up whose probe has not succeeded yet? Asked after every event. */
   public boolean awaitsProgress() {
     for (int i = 0; i < drivers.size(); i++) {
-      if (drivers.get(i).isStuck()) {
+      if (drivers.get(laggard).isStuck()) {
         return true;
       }
+      laggard = (laggard + 1) % drivers.size();
     }
     return false;
   }
@@ -131,13 +191,18 @@ public final class Workload {
     drivers.forEach(ClientDriver::end);
   }
 
-  /** Every operation so far. */
-  public History history() {
-    return history;
+  /** How many operations there were so far. */
+  public Ledger ledger() {
+    return ledger;
   }
 
-  /** The operations as they were due, probes left out: a replay's list. */
+  /** Every operation so far; none where they are counted. */
+  public History history() {
+    return ledger.history();
+  }
+
+  /** The operations as they were due, those of the recovery left out: a replay's list. */
   public List<PlannedOperation> recording() {
-    return List.copyOf(due);
+    return ledger.recording();
   }
 }

@@ -1,6 +1,9 @@
 package dev.faultline.workload;
 
+import dev.faultline.random.Distribution;
+import dev.faultline.values.Capacity;
 import dev.faultline.values.Rate;
+import dev.faultline.values.Require;
 import dev.faultline.values.Share;
 import java.time.Duration;
 import java.util.Collections;
@@ -14,12 +17,18 @@ import java.util.TreeMap;
  * @param service the name of the service they use
  * @param clients how many, {@code c1} onwards; at least 1
  * @param rate operations per second of all clients together, as an open loop: each starts when it
- *     is due or, if its client is busy, as soon as that client is free; empty for a closed loop, in
- *     which a client starts the next operation when the last has ended
+ *     is due or, if its client is busy, as soon as that client is free. Without it and without
+ *     {@code arrivals} the loop is closed: a client starts the next operation when the last has
+ *     ended
  * @param keys how many keys there are, and how often each is used
  * @param mix the share of each kind of operation, by its name
  * @param timeout when an open operation is given up and counts as unknown, and one that still waits
  *     for its client fails without having started; above 0
+ * @param open how many operations a client has open at most; at least 1. A closed loop keeps so
+ *     many open, or one where there is no limit
+ * @param arrivals when operations are due; empty for Poisson arrivals, or a closed loop
+ * @param think how long a client of a closed loop waits before each operation
+ * @param work how much work an operation is for a server; empty for what is usual in the service
  */
 public record WorkloadSettings(
     String service,
@@ -27,7 +36,11 @@ public record WorkloadSettings(
     Optional<Rate> rate,
     Keys keys,
     Map<String, Share> mix,
-    Duration timeout) {
+    Duration timeout,
+    Capacity open,
+    Optional<Arrivals> arrivals,
+    Optional<Distribution> think,
+    Optional<Distribution> work) {
   public WorkloadSettings {
     if (clients < 1) {
       throw new IllegalArgumentException("clients is at least 1, got " + clients);
@@ -35,7 +48,82 @@ public record WorkloadSettings(
     if (timeout.isNegative() || timeout.isZero()) {
       throw new IllegalArgumentException("timeout is above 0");
     }
+    Require.atLeast(1, "open", open.most());
+    requireOneLoop(rate, arrivals, think);
     mix = Collections.unmodifiableMap(new TreeMap<>(mix));
+  }
+
+  /** Clients that do one operation at a time, at random moments or one right after the other. */
+  public WorkloadSettings(
+      String service,
+      int clients,
+      Optional<Rate> rate,
+      Keys keys,
+      Map<String, Share> mix,
+      Duration timeout) {
+    this(
+        service,
+        clients,
+        rate,
+        keys,
+        mix,
+        timeout,
+        Capacity.ONE,
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty());
+  }
+
+  private static void requireOneLoop(
+      Optional<Rate> rate, Optional<Arrivals> arrivals, Optional<Distribution> think) {
+    if (arrivals.isPresent() && arrivals.get().needRate() != rate.isPresent()) {
+      throw new IllegalArgumentException(
+          rate.isPresent()
+              ? "rate: these arrivals say by themselves how many come; leave the rate out"
+              : "arrivals: these need a rate beside them, such as rate: 200/s");
+    }
+    if (think.isPresent() && (rate.isPresent() || arrivals.isPresent())) {
+      throw new IllegalArgumentException(
+          "think: only clients of a closed loop think; leave it out, or rate and arrivals");
+    }
+  }
+
+  /** Does the next operation of a client wait for one to end? */
+  public boolean isClosedLoop() {
+    return rate.isEmpty() && arrivals.isEmpty();
+  }
+
+  /** The same load from so many clients. */
+  public WorkloadSettings withClients(int count) {
+    return new WorkloadSettings(
+        service, count, rate, keys, mix, timeout, open, arrivals, think, work);
+  }
+
+  /** The same with so many operations open at most. */
+  public WorkloadSettings withOpen(Capacity most) {
+    return new WorkloadSettings(
+        service, clients, rate, keys, mix, timeout, most, arrivals, think, work);
+  }
+
+  /** The same as an open loop with these arrivals. */
+  public WorkloadSettings withArrivals(Optional<Rate> otherRate, Arrivals other) {
+    return new WorkloadSettings(
+        service,
+        clients,
+        otherRate,
+        keys,
+        mix,
+        timeout,
+        open,
+        Optional.of(other),
+        Optional.empty(),
+        work);
+  }
+
+  /** The same with operations that are so much work. */
+  public WorkloadSettings withWork(Distribution other) {
+    return new WorkloadSettings(
+        service, clients, rate, keys, mix, timeout, open, arrivals, think, Optional.of(other));
   }
 
   /**

@@ -29,14 +29,17 @@ class GeneratedOperationsTest {
 
   private static List<Record> drawn(int keys) {
     Keys few = new Keys(keys, Popularity.UNIFORM);
+    WorkloadSettings load =
+        new WorkloadSettings(
+            "accounts", 1, Optional.empty(), few, ACCOUNTS.defaultMix(), Duration.ofSeconds(1));
     GeneratedOperations operations =
         new GeneratedOperations(
             CLIENT,
-            new WorkloadSettings(
-                "accounts", 1, Optional.empty(), few, ACCOUNTS.defaultMix(), Duration.ofSeconds(1)),
-            ACCOUNTS,
+            0,
+            load,
+            new Menu(load, ACCOUNTS),
             Chance.PLAIN.choices(7, Duration.ofSeconds(1)),
-            new KeyPicker(few));
+            0);
     return Stream.generate(
             () -> {
               operations.next(0);

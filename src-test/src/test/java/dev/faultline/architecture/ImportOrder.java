@@ -41,7 +41,7 @@ record ImportOrder(String root, List<Rank> ranks) {
             core("trace"),
             core("recording"),
             core("engine"),
-            core("clock", "disk", "network"),
+            core("clock", "disk", "network", "work"),
             core("node"),
             core("hosting", "order", "fault", "history", "check"),
             core("service"),

@@ -2,6 +2,7 @@ package dev.faultline.campaign.score;
 
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.Protocol;
+import dev.faultline.simulation.Tier;
 import dev.faultline.values.NodeId;
 import java.util.List;
 import java.util.Optional;
@@ -51,6 +52,16 @@ final class ComparingProtocol<C extends Record> implements Protocol<C> {
   @Override
   public List<String> services() {
     return protocol.services();
+  }
+
+  @Override
+  public boolean multiplexes() {
+    return protocol.multiplexes();
+  }
+
+  @Override
+  public List<Tier> tiers() {
+    return protocol.tiers();
   }
 
   @Override

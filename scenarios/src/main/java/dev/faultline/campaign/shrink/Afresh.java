@@ -144,8 +144,8 @@ final class Afresh implements Pass {
       Bustle bustle,
       boolean needsRecovery,
       KeyedRandom random) {
-    int size = Math.min(Pick.of(SIZES, random), scenario.system().nodes().size());
-    List<NodeId> servers = scenario.system().nodes().subList(0, size);
+    int size = Math.min(Pick.of(SIZES, random), scenario.system().firstTier().size());
+    List<NodeId> servers = scenario.system().resized(size, 0).nodes();
     List<FaultAction> faults =
         IntStream.range(0, Pick.of(bustle.faults(), random))
             .mapToObj(i -> fault("fault-" + i, servers, words, bustle, random))

@@ -5,6 +5,7 @@ import dev.faultline.random.KeyedRandom;
 import dev.faultline.service.Chooser;
 import dev.faultline.service.Service.Field;
 import dev.faultline.service.Service.Kind;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
@@ -34,6 +35,12 @@ final class FewKeys implements Chooser {
   private static boolean namesSeveral(Kind kind) {
     List<Field> keys = kind.fields().stream().filter(Field::isKey).toList();
     return keys.size() > 1 || keys.stream().anyMatch(field -> field.type() == List.class);
+  }
+
+  /** About as long as a message travels in a plain world, or longer. */
+  @Override
+  public Duration work() {
+    return Duration.ofMillis(10);
   }
 
   @Override

@@ -86,18 +86,7 @@ final class Parts {
             .mapToInt(operation -> Integer.parseInt(operation.client().name().substring(1)))
             .max()
             .orElse(0);
-    return last == 0
-        ? Optional.empty()
-        : defaults
-            .workload()
-            .map(usual ->
-                new WorkloadSettings(
-                    usual.service(),
-                    last,
-                    usual.rate(),
-                    usual.keys(),
-                    usual.mix(),
-                    usual.timeout()));
+    return last == 0 ? Optional.empty() : defaults.workload().map(usual -> usual.withClients(last));
   }
 
   /** The same scenario with everything at other times, and ending accordingly. */

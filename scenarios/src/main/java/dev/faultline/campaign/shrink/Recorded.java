@@ -75,6 +75,7 @@ final class Recorded {
     return Parts.withOperations(recording, run.result().operations())
         .edited(draft -> {
           draft.recorded = Optional.empty();
+          draft.history = Optional.empty();
           draft.fuzz = Optional.empty();
           draft.found = Optional.empty();
         });

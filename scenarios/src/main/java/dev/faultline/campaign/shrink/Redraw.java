@@ -119,7 +119,7 @@ final class Redraw implements Pass {
 
   /** Half of the time the same with fewer servers, and often with fewer clients. */
   private static Scenario smaller(Scenario scenario, KeyedRandom random) {
-    List<Integer> sizes = Servers.fewer(scenario.system().nodes().size());
+    List<Integer> sizes = Servers.fewer(scenario.system().firstTier().size());
     boolean same = sizes.isEmpty() || random.nextBoolean();
     Scenario smaller = same ? scenario : Servers.drawn(scenario, Pick.of(sizes, random), random);
     return random.nextInt(3) == 0 ? Operations.withFirstClients(smaller) : smaller;

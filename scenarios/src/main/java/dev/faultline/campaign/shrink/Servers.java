@@ -5,7 +5,6 @@ import dev.faultline.fault.FaultAction;
 import dev.faultline.random.KeyedRandom;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.SystemSection;
-import dev.faultline.scenario.form.Roster;
 import dev.faultline.values.NodeId;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,10 +30,10 @@ final class Servers {
 
   /** The same scenario on so many of its members, which play drawn parts. */
   static Scenario drawn(Scenario scenario, int size, KeyedRandom random) {
-    List<NodeId> left = new ArrayList<>(scenario.system().nodes());
+    List<NodeId> left = new ArrayList<>(scenario.system().firstTier());
     SortedMap<NodeId, NodeId> names = new TreeMap<>();
-    for (int i = 1; i <= size; i++) {
-      names.put(left.remove(random.nextInt(left.size())), NodeId.of("n" + i));
+    for (NodeId name : scenario.system().resized(size, 0).firstTier()) {
+      names.put(left.remove(random.nextInt(left.size())), name);
     }
     return of(scenario, names, scenario.system().spares());
   }
@@ -60,7 +59,7 @@ final class Servers {
     Parts.actions(scenario).forEach(action -> named.addAll(Rewriting.nodes(action.effect())));
     List<NodeId> needed = system.spares().stream().filter(named::contains).toList();
     SortedMap<NodeId, NodeId> names = new TreeMap<>();
-    system.nodes().forEach(member -> names.put(member, member));
+    system.firstTier().forEach(member -> names.put(member, member));
     return needed.size() == system.spares().size()
         ? Optional.empty()
         : Optional.of(of(scenario, names, needed));
@@ -69,15 +68,15 @@ final class Servers {
   /**
    * The scenario on some of its servers.
    *
-   * @param names each member that stays, and its new name: n1, n2, …
+   * @param names each member of the first tier that stays, and its new name: n1, n2, …
    * @param spares those that stay; their new names come after the members'
    */
   private static Scenario of(
       Scenario scenario, SortedMap<NodeId, NodeId> names, List<NodeId> spares) {
-    List<NodeId> servers = Roster.numbered("n", names.size() + spares.size());
-    List<NodeId> members = servers.subList(0, names.size());
-    List<NodeId> standingBy = servers.subList(names.size(), servers.size());
+    SystemSection smaller = scenario.system().resized(names.size(), spares.size());
+    List<NodeId> standingBy = smaller.spares();
     SortedMap<NodeId, NodeId> all = new TreeMap<>(names);
+    smaller.nodes().stream().skip(names.size()).forEach(other -> all.put(other, other));
     IntStream.range(0, spares.size()).forEach(i -> all.put(spares.get(i), standingBy.get(i)));
     Stream.iterate(1, i -> i + 1)
         .limit(scenario.workload().map(load -> load.clients()).orElse(0))
@@ -85,8 +84,7 @@ final class Servers {
         .forEach(client -> all.put(client, client));
     List<FaultAction> actions =
         Parts.actions(scenario).stream().flatMap(action -> renamed(action, all)).toList();
-    return Parts.withActions(scenario, actions)
-        .edited(draft -> draft.system = draft.system.withServers(members, standingBy));
+    return Parts.withActions(scenario, actions).edited(draft -> draft.system = smaller);
   }
 
   /** A fault of nobody is none. */

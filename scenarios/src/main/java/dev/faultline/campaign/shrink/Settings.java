@@ -43,6 +43,7 @@ final class Settings {
           draft.network = defaults.network();
           draft.disk = defaults.disk();
           draft.clocks = defaults.clocks();
+          draft.measure = Optional.empty();
           draft.chance = Optional.empty();
           draft.bounds = defaults.bounds();
           draft.system =
@@ -65,6 +66,7 @@ final class Settings {
     }
     simpler.add(scenario.edited(draft -> draft.chance = Optional.empty()));
     simpler.add(scenario.edited(draft -> draft.bounds = defaults.bounds()));
+    simpler.add(scenario.edited(draft -> draft.measure = Optional.empty()));
     simpler.add(withoutServiceTime(scenario));
     for (Section section : SECTIONS) {
       simpler.addAll(withOneDefault(scenario, section));

@@ -9,6 +9,7 @@ import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioWriter;
 import dev.faultline.scenario.budget.Tolerance;
 import dev.faultline.simulation.Options;
+import dev.faultline.simulation.Retention;
 import dev.faultline.values.Hash;
 import java.util.List;
 import java.util.Optional;
@@ -99,7 +100,9 @@ public final class Shrinker {
    * @return empty when the scenario breaks no check
    */
   public Optional<Minimal> shrink(Scenario scenario, Progress progress) {
-    Sample sample = run(scenario);
+    // Operations that were only counted are written down first.
+    Sample sample =
+        run(scenario.retention() == Retention.FULL ? scenario : scenario.keeping(Retention.FULL));
     Optional<Failure> failure = Failure.of(sample.result());
     long guess = firstGuess(scenario);
     if (failure.isPresent()) {

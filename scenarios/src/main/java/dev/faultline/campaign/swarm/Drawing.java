@@ -28,7 +28,6 @@ import dev.faultline.simulation.Healing;
 import dev.faultline.values.Drift;
 import dev.faultline.values.NodeId;
 import dev.faultline.workload.WorkloadSettings;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -72,13 +71,14 @@ final class Drawing {
     Optional<Service> service = service();
     if (!keeping.duration()) {
       draft.duration = Spread.draw(fuzz.duration().orElseGet(usual::duration), luck.at("duration"));
+      draft.measure = Optional.empty();
     }
     draft.system = system();
     // The world goes by the pace of the settings that were drawn.
     Usual pace = Usual.of(draft.system.config());
     WorldDraw world = new WorldDraw(fuzz, pace);
     if (!keeping.says(Kept.WORKLOAD)) {
-      draft.workload = service.map(each -> workload(each, draft.duration));
+      draft.workload = service.map(each -> workload(each, draft));
       draft.operations = List.of();
     }
     Deployment<?> deployment = protocols.deploy(draft.system);
@@ -123,15 +123,17 @@ final class Drawing {
         : new SystemDraw(protocols, fuzz).draw(base.system(), keeping.nodes(), luck.at("system"));
   }
 
-  private WorkloadSettings workload(Service service, Duration duration) {
-    WorkloadSettings drawn =
-        new WorkloadDraw(fuzz, usual).draw(service, duration, luck.at("workload"));
-    return keeping.clients() ? withClients(drawn, base.workload().orElseThrow().clients()) : drawn;
-  }
-
-  private static WorkloadSettings withClients(WorkloadSettings drawn, int clients) {
-    return new WorkloadSettings(
-        drawn.service(), clients, drawn.rate(), drawn.keys(), drawn.mix(), drawn.timeout());
+  private WorkloadSettings workload(Service service, ScenarioDraft draft) {
+    Luck own = luck.at("workload");
+    WorkloadDraw draw = new WorkloadDraw(fuzz, usual);
+    WorkloadSettings drawn = draw.draw(service, draft.duration, own);
+    if (protocols.guarded(draft.system.protocol()).multiplexes()) {
+      drawn = draw.multiplexed(drawn, own);
+    }
+    if (service.usualWork().isPresent()) {
+      drawn = WorkloadDraw.withWork(drawn, draft.system.firstTier().size(), own.at("work"));
+    }
+    return keeping.clients() ? drawn.withClients(base.workload().orElseThrow().clients()) : drawn;
   }
 
   private void fillWorld(

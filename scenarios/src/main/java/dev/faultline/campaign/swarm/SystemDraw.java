@@ -6,14 +6,12 @@ import dev.faultline.scenario.FuzzSection;
 import dev.faultline.scenario.Possible;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.SystemSection;
-import dev.faultline.scenario.form.Roster;
 import dev.faultline.simulation.Timeout;
 import dev.faultline.values.DurationRange;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.RecordShape;
 import java.time.Duration;
 import java.util.Comparator;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -75,9 +73,7 @@ final class SystemDraw {
     for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
       int count = Spread.draw(nodes, luck.at("attempt", attempt));
       int spares = spares(base, luck.at("spares"));
-      List<NodeId> servers = Roster.numbered("n", count + spares);
-      SystemSection drawn =
-          base.withServers(servers.subList(0, count), servers.subList(count, count + spares));
+      SystemSection drawn = base.resized(count, spares);
       if (works(drawn)) {
         return drawn;
       }

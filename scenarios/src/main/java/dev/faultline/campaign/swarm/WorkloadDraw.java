@@ -3,8 +3,10 @@ package dev.faultline.campaign.swarm;
 import dev.faultline.random.Luck;
 import dev.faultline.scenario.FuzzSection;
 import dev.faultline.service.Service;
+import dev.faultline.values.Capacity;
 import dev.faultline.values.Rate;
 import dev.faultline.values.Share;
+import dev.faultline.workload.Arrivals;
 import dev.faultline.workload.WorkloadSettings;
 import dev.faultline.workload.WorkloadSettings.Popularity;
 import java.math.BigDecimal;
@@ -22,6 +24,11 @@ final class WorkloadDraw {
 
   private static final List<Double> KEYS_PER_OPERATION = List.of(0.2, 0.5, 1.0, 4.0);
   private static final int MOST_KEYS = 20_000;
+  private static final List<Capacity> OPEN =
+      List.of(Capacity.UNLIMITED, Capacity.UNLIMITED, new Capacity(4), Capacity.ONE);
+
+  /** So many operations, one after the other, fit into a time limit at least. */
+  private static final int WORKS_PER_TIMEOUT = 20;
 
   private final FuzzSection fuzz;
   private final Usual usual;
@@ -48,6 +55,24 @@ final class WorkloadDraw {
             .<SortedMap<String, Share>>map(mixes -> Spread.draw(mixes, luck.at("mix")))
             .orElseGet(() -> mix(service, luck.at("mix"))),
         Spread.draw(fuzz.timeout().orElseGet(usual::timeout), luck.at("timeout")));
+  }
+
+  /** The same for clients that can have many operations open, which may come in bursts. */
+  WorkloadSettings multiplexed(WorkloadSettings drawn, Luck luck) {
+    Arrivals bursts =
+        new Arrivals.Bursts(
+            usual.drawn(0.1, 2, luck.at("on")), usual.drawn(0.1, 2, luck.at("off")));
+    Arrivals arrivals =
+        luck.at("arrivals").pick(List.of(new Arrivals.Poisson(), new Arrivals.Constant(), bursts));
+    return drawn.withOpen(luck.at("open").pick(OPEN)).withArrivals(drawn.rate(), arrivals);
+  }
+
+  /** The same with so much work that servers of one worker each have time for it, as a rule. */
+  static WorkloadSettings withWork(WorkloadSettings drawn, int servers, Luck luck) {
+    double carried = luck.magnitude(0.05, 0.6) * servers * drawn.rate().orElseThrow().meanNanos();
+    double awaited = (double) drawn.timeout().toNanos() / WORKS_PER_TIMEOUT;
+    return drawn.withWork(
+        Shapes.around(Spread.duration(Math.min(carried, awaited)), luck.at("shape")));
   }
 
   /**

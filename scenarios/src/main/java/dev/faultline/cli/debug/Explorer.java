@@ -1,7 +1,6 @@
 package dev.faultline.cli.debug;
 
 import dev.faultline.scenario.Protocols;
-import dev.faultline.scenario.Recording;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioWriter;
 import dev.faultline.simulation.Flight;
@@ -70,8 +69,7 @@ final class Explorer implements AutoCloseable {
     Scenario kept =
         scenario()
             .edited(draft ->
-                draft.recorded =
-                    draft.recorded.map(old -> new Recording(old.version(), end.fingerprint())));
+                draft.recorded = draft.recorded.map(old -> old.withFingerprint(end.fingerprint())));
     return new ScenarioWriter(protocols).printBriefly(kept);
   }
 

@@ -16,7 +16,8 @@ import tools.jackson.databind.node.ObjectNode;
 record ByNodeForm<T>(List<NodeId> servers, Form<T> item) implements Form<SortedMap<NodeId, T>> {
   @Override
   public String what() {
-    return "a mapping such as { n1: …, n2: … }";
+    String letter = servers.isEmpty() ? "n" : Roster.letter(servers.getFirst());
+    return "a mapping such as { " + letter + "1: …, " + letter + "2: … }";
   }
 
   @Override
@@ -40,7 +41,8 @@ record ByNodeForm<T>(List<NodeId> servers, Form<T> item) implements Form<SortedM
   @Override
   public ObjectNode schema(Schemas schemas) {
     ObjectNode schema = schemas.object().put("type", "object");
-    schema.set("patternProperties", schemas.object().set("^n[1-9][0-9]*$", item.schema(schemas)));
+    schema.set(
+        "patternProperties", schemas.object().set("^[abd-z][1-9][0-9]*$", item.schema(schemas)));
     return schema.put("additionalProperties", false);
   }
 }

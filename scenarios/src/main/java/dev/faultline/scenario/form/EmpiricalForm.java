@@ -1,14 +1,8 @@
 package dev.faultline.scenario.form;
 
 import dev.faultline.random.Distribution.Empirical;
-import dev.faultline.scenario.tree.TextBytes;
 import dev.faultline.scenario.tree.Tree;
 import dev.faultline.scenario.tree.Tree.Sequence;
-import dev.faultline.values.Durations;
-import java.io.IOException;
-import java.nio.charset.CharacterCodingException;
-import java.nio.file.Files;
-import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -22,7 +16,7 @@ import tools.jackson.databind.node.ObjectNode;
  * @param folder where the file is looked up
  */
 record EmpiricalForm(Path folder) implements Form<Empirical> {
-  private static final int LARGEST = 1 << 20;
+  private static final int MEBIBYTES = 1;
   private static final Form<List<Duration>> LIST =
       new ListForm<>(Forms.DURATION, "a list of durations, or { file: x.csv }", 1);
 
@@ -39,39 +33,8 @@ record EmpiricalForm(Path folder) implements Form<Empirical> {
     Value file =
         Keys.of(value, List.of("file"), this).get("file").orElseThrow(() -> value.expected(what()));
     List<Duration> durations = new ArrayList<>();
-    List<String> lines = lines(file);
-    for (int i = 0; i < lines.size(); i++) {
-      if (!lines.get(i).isBlank()) {
-        durations.add(duration(file, i + 1, lines.get(i)));
-      }
-    }
+    new DurationsFile(folder, MEBIBYTES).read(file, (duration, line) -> durations.add(duration));
     return file.checked(() -> new Empirical(durations));
-  }
-
-  private static Duration duration(Value file, int number, String line) {
-    try {
-      return Durations.parse(line);
-    } catch (IllegalArgumentException e) {
-      throw file.error("line " + number + ": " + e.getMessage());
-    }
-  }
-
-  private List<String> lines(Value file) {
-    String name = Forms.TEXT.read(file);
-    try {
-      Path path = folder.resolve(name);
-      if (!Files.isRegularFile(path)) {
-        throw file.error("there is no file '" + name + "' beside the scenario");
-      }
-      if (Files.size(path) > LARGEST) {
-        throw file.error("'" + name + "' is larger than 1 MiB");
-      }
-      return TextBytes.decode(Files.readAllBytes(path)).lines().toList();
-    } catch (CharacterCodingException | InvalidPathException e) {
-      throw file.error("'" + name + "' is not a text file");
-    } catch (IOException e) {
-      throw file.error("'" + name + "' cannot be read: " + e.getMessage());
-    }
   }
 
   @Override

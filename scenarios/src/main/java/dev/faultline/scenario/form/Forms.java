@@ -3,12 +3,14 @@ package dev.faultline.scenario.form;
 import dev.faultline.network.BurstLoss;
 import dev.faultline.random.Distribution;
 import dev.faultline.values.AsText;
+import dev.faultline.values.Capacity;
 import dev.faultline.values.Drift;
 import dev.faultline.values.DurationRange;
 import dev.faultline.values.Durations;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.Rate;
 import dev.faultline.values.Share;
+import dev.faultline.workload.Arrivals;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.math.BigDecimal;
@@ -24,6 +26,8 @@ import java.util.regex.Pattern;
 public final class Forms {
   private static final String A_DURATION = "[0-9]*\\.?[0-9]+ *(ns|us|µs|ms|s|m|h)";
   private static final String A_NUMBER = "[+]?[0-9]*\\.?[0-9]+([eE][+-]?[0-9]+)?";
+
+  static final String A_RATE = "^" + A_NUMBER + " */ *(s|m|min|h)$";
 
   /** Any text; numbers and truth values are taken as they are spelled. */
   public static final Form<String> TEXT = new AnyTextForm();
@@ -61,11 +65,7 @@ public final class Forms {
   public static final Form<Share> SHARE = new ShareForm();
 
   public static final Form<Rate> RATE =
-      new TextForm<>(
-          "a rate such as 200/s, 3/m or 1/h",
-          "^" + A_NUMBER + " */ *(s|m|min|h)$",
-          Rate::parse,
-          Rate::toString);
+      new TextForm<>("a rate such as 200/s, 3/m or 1/h", A_RATE, Rate::parse, Rate::toString);
 
   public static final Form<Drift> DRIFT =
       new TextForm<>(
@@ -95,6 +95,7 @@ public final class Forms {
           Map.entry(DurationRange.class, RANGE),
           Map.entry(Share.class, SHARE),
           Map.entry(Rate.class, RATE),
+          Map.entry(Capacity.class, capacity(0, Integer.MAX_VALUE)),
           Map.entry(Drift.class, DRIFT));
 
   private final Path folder;
@@ -207,6 +208,11 @@ public final class Forms {
     return whole(least, most).as(Math::toIntExact, Integer::longValue);
   }
 
+  /** A whole number within bounds, both included, or {@code unlimited}. */
+  public static Form<Capacity> capacity(int least, int most) {
+    return new CapacityForm(least, most);
+  }
+
   /** A mapping with a key for each component of a record. */
   public <R extends Record> RecordForm<R> record(Class<R> type) {
     return new RecordForm<>(type, this);
@@ -243,6 +249,9 @@ public final class Forms {
     }
     if (type == Distribution.class) {
       return distribution;
+    }
+    if (type == Arrivals.class) {
+      return ArrivalsForm.of(folder, this);
     }
     if (type == BurstLoss.class) {
       return record(BurstSection.class).as(BurstSection::burst, BurstSection::of);

@@ -40,6 +40,6 @@ record NodeForm(List<NodeId> servers, List<NodeId> clients) implements Form<Node
 
   /** What names begin with, for a pattern. */
   String letters() {
-    return "[" + (servers.isEmpty() ? "" : "n") + (clients.isEmpty() ? "" : "c") + "]";
+    return "[" + (servers.isEmpty() ? "" : "abd-z") + (clients.isEmpty() ? "" : "c") + "]";
   }
 }

@@ -45,6 +45,7 @@ record NodeRangeForm(NodeForm node, SequencedMap<String, List<NodeId>> groups)
     String first = text.substring(0, middle);
     String last = text.substring(middle + TO.length());
     return Stream.of(node.servers(), node.clients())
+        .flatMap(nodes -> Roster.tiers(nodes).stream())
         .map(nodes -> between(nodes, first, last))
         .filter(nodes -> !nodes.isEmpty())
         .findFirst()

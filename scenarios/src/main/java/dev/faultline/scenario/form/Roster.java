@@ -6,6 +6,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.SequencedMap;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -41,10 +42,28 @@ public record Roster(
     return IntStream.rangeClosed(1, count).mapToObj(i -> NodeId.of(letter + i)).toList();
   }
 
+  /** What the name of a node begins with. */
+  public static String letter(NodeId node) {
+    return node.name().substring(0, 1);
+  }
+
+  /** Nodes by their letters, in their order. */
+  public static List<List<NodeId>> tiers(List<NodeId> nodes) {
+    return List.copyOf(
+        nodes.stream()
+            .collect(
+                Collectors.groupingBy(
+                    Roster::letter, LinkedHashMap::new, Collectors.toUnmodifiableList()))
+            .values());
+  }
+
   /** {@code "n1 to n5 or c1 to c8"}, {@code "n1"}. */
   static String span(List<NodeId> first, List<NodeId> second) {
     return Words.either(
-        Stream.of(first, second).filter(nodes -> !nodes.isEmpty()).map(Roster::span).toList());
+        Stream.of(first, second)
+            .flatMap(nodes -> tiers(nodes).stream())
+            .map(Roster::span)
+            .toList());
   }
 
   private static String span(List<NodeId> nodes) {

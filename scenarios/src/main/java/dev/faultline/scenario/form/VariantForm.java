@@ -23,7 +23,7 @@ final class VariantForm<T> implements Form<T> {
   private final EnumForm<T> words;
   private final OneOfForm<T> mappings;
 
-  private VariantForm(String name, EnumForm<T> words, OneOfForm<T> mappings) {
+  VariantForm(String name, EnumForm<T> words, OneOfForm<T> mappings) {
     this.name = name;
     this.words = words;
     this.mappings = mappings;

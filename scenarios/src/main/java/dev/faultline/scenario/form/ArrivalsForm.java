@@ -1,0 +1,103 @@
+package dev.faultline.scenario.form;
+
+import dev.faultline.scenario.tree.Tree;
+import dev.faultline.values.Rate;
+import dev.faultline.workload.Arrivals;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.SequencedMap;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * When operations are due. A file of times is written as a list, so that what is written stands
+ * alone.
+ */
+final class ArrivalsForm {
+  private static final int MEBIBYTES = 32;
+
+  /** So many fit into a recording. */
+  private static final int MOST_TIMES = 1_000_000;
+
+  private static final Form<Double> RATE_OR_NONE =
+      Forms.text(
+          "a rate such as 200/s or 0/s",
+          Forms.A_RATE,
+          text -> text.matches("0(\\.0*)? */ *(s|m|min|h)") ? 0 : Rate.parse(text).perSecond(),
+          rate -> rate == 0 ? "0/s" : new Rate(rate).toString());
+
+  private ArrivalsForm() {}
+
+  static Form<Arrivals> of(Path folder, Forms forms) {
+    SequencedMap<String, Arrivals> words = new LinkedHashMap<>();
+    words.put("poisson", new Arrivals.Poisson());
+    words.put("constant", new Arrivals.Constant());
+    Form<Arrivals.Point> point = forms.record(Arrivals.Point.class).with("rate", RATE_OR_NONE);
+    return new VariantForm<>(
+        "Arrivals",
+        new EnumForm<>(words),
+        OneOfForm.<Arrivals>of("a mapping of one key")
+            .or(
+                "bursts",
+                "At random for a while, then none; the rate is the mean over both.",
+                Arrivals.Bursts.class,
+                forms.record(Arrivals.Bursts.class))
+            .or(
+                "curve",
+                "At random, at a rate that goes straight from point to point.",
+                Arrivals.Curve.class,
+                Forms.list(point, "a list of points such as { at: 10s, rate: 200/s }")
+                    .as(Arrivals.Curve::new, Arrivals.Curve::points))
+            .or(
+                "times",
+                "At these times after the start, in ascending order.",
+                Arrivals.Times.class,
+                Forms.list(Forms.DURATION, "a list of times")
+                    .as(Arrivals.Times::new, Arrivals.Times::times))
+            .or(
+                "file",
+                "The same from a file beside the scenario, one time a line.",
+                arrivals -> false,
+                new FileForm(folder)));
+  }
+
+  private record FileForm(Path folder) implements Form<Arrivals> {
+    @Override
+    public String what() {
+      return "the name of a file";
+    }
+
+    @Override
+    public Arrivals read(Value file) {
+      return file.checked(() -> new Arrivals.Times(times(file)));
+    }
+
+    private List<Duration> times(Value file) {
+      List<Duration> times = new ArrayList<>();
+      new DurationsFile(folder, MEBIBYTES)
+          .read(
+              file,
+              (time, line) -> {
+                if (times.size() == MOST_TIMES) {
+                  throw file.error("expected at most a million times, got more");
+                }
+                Arrivals.requireOrder(
+                    times.isEmpty() ? Duration.ZERO : times.getLast(), time, () -> "line " + line);
+                times.add(time);
+              });
+      return times;
+    }
+
+    @Override
+    public Tree write(Arrivals value) {
+      throw new IllegalStateException("times are written as a list");
+    }
+
+    @Override
+    public ObjectNode schema(Schemas schemas) {
+      return Forms.TEXT.schema(schemas);
+    }
+  }
+}

@@ -1,0 +1,80 @@
+package dev.faultline.history;
+
+import org.HdrHistogram.Histogram;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * How long some operations took, in virtual nanoseconds, in a space that does not grow with their
+ * number. The mean and the longest are exact; quantiles are rounded up.
+ */
+public final class Latencies {
+  private final Histogram histogram;
+  private double sum;
+  private long max;
+
+  private Latencies(int significantDigits) {
+    histogram = new Histogram(significantDigits);
+  }
+
+  /** None yet; quantiles will be right to 0.1 %. */
+  public static Latencies fine() {
+    return new Latencies(3);
+  }
+
+  /** None yet; quantiles will be right to 1 %, in an eighth of the space. */
+  public static Latencies coarse() {
+    return new Latencies(2);
+  }
+
+  public void add(long nanos) {
+    histogram.recordValue(nanos);
+    sum += (double) nanos;
+    max = Math.max(max, nanos);
+  }
+
+  public void addAll(Latencies others) {
+    histogram.add(others.histogram);
+    sum += others.sum;
+    max = Math.max(max, others.max);
+  }
+
+  public long count() {
+    return histogram.getTotalCount();
+  }
+
+  /** The mean; 0 of none. */
+  public long mean() {
+    return Math.round(sum / Math.max(1, count()));
+  }
+
+  public long max() {
+    return max;
+  }
+
+  /**
+   * So many of a hundred took no longer.
+   *
+   * @param percent from 0 to 100
+   */
+  public long percentile(double percent) {
+    return Math.min(max, histogram.getValueAtPercentile(percent));
+  }
+
+  @Override
+  public boolean equals(@Nullable Object other) {
+    return other instanceof Latencies that
+        && sum == that.sum
+        && max == that.max
+        && histogram.equals(that.histogram);
+  }
+
+  @Override
+  public int hashCode() {
+    return Long.hashCode(max + count());
+  }
+
+  @Override
+  public String toString() {
+    return count() + " of " + mean() + "ns on average";
+  }
+}

@@ -1,0 +1,26 @@
+package dev.faultline.history;
+
+import dev.faultline.work.Period;
+import dev.faultline.work.ServerLoad;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What a run measured as it went.
+ *
+ * @param period when, as it was planned: the run may have ended before
+ * @param tally stands for the history, where none was kept
+ * @param servers the load of each that has workers, in order
+ * @param groups the load of each group that has such servers, in the order of the system
+ */
+public record Readings(
+    Period period, Optional<Tally> tally, List<ServerLoad> servers, List<ServerLoad> groups) {
+  /** Of a run with a history, without a warm-up and without workers. */
+  public static final Readings NONE =
+      new Readings(Period.NEVER, Optional.empty(), List.of(), List.of());
+
+  public Readings {
+    servers = List.copyOf(servers);
+    groups = List.copyOf(groups);
+  }
+}

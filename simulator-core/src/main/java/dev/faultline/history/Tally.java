@@ -1,0 +1,54 @@
+package dev.faultline.history;
+
+import java.util.Collections;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * What is left of the operations of a fault phase where no history is kept.
+ *
+ * @param outcomes of all of them
+ * @param answers how often each {@link Counted} result came
+ * @param asked how many were due after the warm-up and count for availability
+ * @param latencies of those of them that succeeded
+ * @param windows over time, the warm-up included
+ * @param outages in order
+ */
+public record Tally(
+    Outcomes outcomes,
+    SortedMap<String, Long> answers,
+    long asked,
+    Latencies latencies,
+    List<Window> windows,
+    List<Span> outages) {
+  /**
+   * How operations ended.
+   *
+   * @param clientBusy never started, though all that their client did meanwhile succeeded
+   */
+  public record Outcomes(long ok, long failed, long unknown, long clientBusy) {
+    /** All of them. */
+    public long total() {
+      return ok + failed + unknown + clientBusy;
+    }
+  }
+
+  /**
+   * One stretch of time.
+   *
+   * @param due how many were due in it and count for availability
+   * @param latencies of those of them that succeeded, then or later
+   * @param completed how many succeeded in it, whenever they were due
+   */
+  public record Window(long due, Latencies latencies, long completed) {}
+
+  /** From one moment to another, virtual nanoseconds. */
+  public record Span(long from, long to) {}
+
+  public Tally {
+    answers = Collections.unmodifiableSortedMap(new TreeMap<>(answers));
+    windows = List.copyOf(windows);
+    outages = List.copyOf(outages);
+  }
+}

@@ -1,0 +1,67 @@
+package dev.faultline.metrics;
+
+import dev.faultline.history.Latencies;
+import dev.faultline.history.Operation;
+import dev.faultline.history.Outcome;
+import dev.faultline.history.Tally;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.stream.Stream;
+
+/** Traffic by its history. Times are virtual nanoseconds. */
+record KeptTraffic(List<Operation> history, long from, long until, long planned)
+    implements Traffic {
+  @Override
+  public Tally.Outcomes outcomes() {
+    return counted().outcomes();
+  }
+
+  @Override
+  public SortedMap<String, Long> answers() {
+    return counted().answers();
+  }
+
+  private OutcomeCounter counted() {
+    OutcomeCounter counter = new OutcomeCounter(until);
+    history.forEach(counter::add);
+    return counter;
+  }
+
+  @Override
+  public Latencies latencies() {
+    Latencies latencies = Latencies.fine();
+    succeeded().forEach(operation -> latencies.add(operation.completed() - operation.intended()));
+    return latencies;
+  }
+
+  @Override
+  public Availability availability() {
+    Availability whole = Availability.of(history, until, planned);
+    return from == 0
+        ? whole
+        : new Availability(
+            asked().count(),
+            succeeded().count(),
+            whole.windows(),
+            whole.perWindow(),
+            Outages.after(from, whole.outages()));
+  }
+
+  private Stream<Operation> asked() {
+    return history.stream()
+        .filter(operation -> from <= operation.intended() && operation.intended() < until)
+        .filter(operation -> !operation.isClientsOwn());
+  }
+
+  private Stream<Operation> succeeded() {
+    return asked().filter(operation -> operation.outcome() instanceof Outcome.Ok<?>);
+  }
+
+  @Override
+  public List<Optional<Latency>> latencyPerWindow() {
+    return Latency.perWindow(
+        history.stream().filter(operation -> operation.intended() < until).toList(),
+        Windows.of(until));
+  }
+}

@@ -1,0 +1,87 @@
+package dev.faultline.metrics;
+
+import dev.faultline.history.Latencies;
+import dev.faultline.history.Operation;
+import dev.faultline.history.Outcome;
+import dev.faultline.history.Tally;
+import dev.faultline.work.Period;
+import dev.faultline.workload.Counter;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Counts operations as they end, in a space that does not grow with their number. */
+public final class Tallier implements Counter {
+  private final Period period;
+  private final OutcomeCounter outcomes;
+  private final Outages outages;
+  private final Latencies latencies = Latencies.fine();
+  private final long[] due;
+  private final long[] completed;
+  private final Latencies[] taken;
+  private long asked;
+
+  public Tallier(Period period) {
+    int windows = period.windowsBefore(period.until());
+    this.period = period;
+    this.outcomes = new OutcomeCounter(period.until());
+    this.outages = new Outages(period.window());
+    this.due = new long[windows];
+    this.completed = new long[windows];
+    this.taken = Stream.generate(Latencies::coarse).limit(windows).toArray(Latencies[]::new);
+  }
+
+  /** What waits for its client waits behind something that is open: outages need not know of it. */
+  @Override
+  public void started(long now) {
+    if (now < period.until()) {
+      outages.due(now);
+    }
+  }
+
+  @Override
+  public void ended(Operation operation, boolean started) {
+    outcomes.add(operation);
+    if (operation.intended() >= period.until() || operation.isClientsOwn()) {
+      return;
+    }
+    int window = windowOf(operation.intended());
+    due[window]++;
+    asked += period.contains(operation.intended()) ? 1 : 0;
+    if (operation.outcome() instanceof Outcome.Ok<?>) {
+      succeeded(operation, window);
+    } else if (started && operation.completed() < period.until()) {
+      outages.givenUp(operation.completed());
+    }
+  }
+
+  private void succeeded(Operation operation, int window) {
+    long nanos = operation.completed() - operation.intended();
+    taken[window].add(nanos);
+    if (period.contains(operation.intended())) {
+      latencies.add(nanos);
+    }
+    if (operation.completed() < period.until()) {
+      completed[windowOf(operation.completed())]++;
+      outages.succeeded(operation.completed());
+    }
+  }
+
+  private int windowOf(long time) {
+    return (int) (time / period.window());
+  }
+
+  /** What was counted when the run is over, at a moment in virtual nanoseconds. */
+  public Tally tally(long end) {
+    return new Tally(
+        outcomes.outcomes(),
+        outcomes.answers(),
+        asked,
+        latencies,
+        IntStream.range(0, period.windowsBefore(end))
+            .mapToObj(i -> new Tally.Window(due[i], taken[i], completed[i]))
+            .toList(),
+        outages.end(Math.min(end, period.until())).stream()
+            .map(outage -> new Tally.Span(outage.from(), outage.to()))
+            .toList());
+  }
+}

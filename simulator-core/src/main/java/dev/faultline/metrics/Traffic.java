@@ -1,0 +1,52 @@
+package dev.faultline.metrics;
+
+import dev.faultline.check.Ending;
+import dev.faultline.history.Latencies;
+import dev.faultline.history.Operation;
+import dev.faultline.history.Readings;
+import dev.faultline.history.Tally;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+
+/**
+ * What clients saw in the fault phase, whether a history was kept or operations were counted.
+ * Latency and availability as a whole leave the warm-up out; counts and values over time do not.
+ */
+public sealed interface Traffic permits KeptTraffic, CountedTraffic {
+  /**
+   * @param until the end of the fault phase, as far as the run came; virtual nanoseconds
+   * @param planned how long it would have been
+   */
+  static Traffic of(List<Operation> history, Readings readings, long until, long planned) {
+    return readings
+        .tally()
+        .<Traffic>map(tally -> new CountedTraffic(tally, readings.period()))
+        .orElseGet(() -> new KeptTraffic(history, readings.period().from(), until, planned));
+  }
+
+  /** That of a run that is being judged. */
+  static Traffic of(Ending ending) {
+    return of(ending.history(), ending.readings(), ending.duration(), ending.duration());
+  }
+
+  /** How the operations ended. */
+  Tally.Outcomes outcomes();
+
+  /** How often each {@link dev.faultline.history.Counted} result came. */
+  SortedMap<String, Long> answers();
+
+  /** How long those took that succeeded, from when they were due. */
+  Latencies latencies();
+
+  /** The usual quantiles of that; empty when none succeeded. */
+  default Optional<Latency> latency() {
+    return Latency.of(latencies());
+  }
+
+  /** How many succeeded, with the outages. */
+  Availability availability();
+
+  /** The latency in each of the windows of {@link #availability}; empty where none succeeded. */
+  List<Optional<Latency>> latencyPerWindow();
+}

@@ -1,0 +1,69 @@
+package dev.faultline.simulation;
+
+import dev.faultline.check.Validation;
+import dev.faultline.fault.Cluster;
+import dev.faultline.history.Readings;
+import dev.faultline.metrics.Tallier;
+import dev.faultline.metrics.Windows;
+import dev.faultline.values.NodeId;
+import dev.faultline.work.Period;
+import dev.faultline.work.ServerLoad;
+import dev.faultline.workload.Ledger;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SequencedMap;
+
+/** What measures a run as it goes. */
+final class Instruments {
+  private final Period period;
+  private final Optional<Tallier> tallier;
+
+  Instruments(RunSettings settings, Options options) {
+    long end = settings.duration().toNanos();
+    boolean keepsHistory =
+        settings.history() == Retention.FULL
+            || options.tape().isPresent()
+            || options.validations().stream().anyMatch(Validation::readsHistory);
+    this.period = new Period(settings.warmUp().toNanos(), end, Windows.of(end).length());
+    this.tallier = keepsHistory ? Optional.empty() : Optional.of(new Tallier(period));
+  }
+
+  Period period() {
+    return period;
+  }
+
+  /** For the operations of the run. */
+  Ledger newLedger() {
+    return new Ledger(period.until(), tallier);
+  }
+
+  /** What they show when the run is over, at a moment in virtual nanoseconds. */
+  Readings read(Cluster cluster, Deployment<?> system, long end) {
+    SequencedMap<NodeId, ServerLoad> servers = new LinkedHashMap<>();
+    cluster
+        .servers()
+        .forEach(server -> server.load().ifPresent(load -> servers.put(server.id(), load)));
+    return new Readings(
+        period,
+        tallier.map(counted -> counted.tally(end)),
+        List.copyOf(servers.values()),
+        servers.isEmpty() ? List.of() : groups(system, servers));
+  }
+
+  private static List<ServerLoad> groups(Deployment<?> system, Map<NodeId, ServerLoad> servers) {
+    List<ServerLoad> groups = new ArrayList<>();
+    system
+        .groups()
+        .forEach((name, members) -> {
+          List<ServerLoad> loads =
+              members.stream().filter(servers::containsKey).map(servers::get).toList();
+          if (!loads.isEmpty()) {
+            groups.add(ServerLoad.together(name, loads));
+          }
+        });
+    return groups;
+  }
+}

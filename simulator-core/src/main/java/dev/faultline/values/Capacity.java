@@ -1,0 +1,24 @@
+package dev.faultline.values;
+
+/**
+ * How many there may be at once; written as a number, or {@code unlimited}.
+ *
+ * @param most at least 0
+ */
+public record Capacity(int most) {
+  public static final Capacity ONE = new Capacity(1);
+  public static final Capacity UNLIMITED = new Capacity(Integer.MAX_VALUE);
+
+  public Capacity {
+    Require.atLeast(0, "a limit", most);
+  }
+
+  public boolean isUnlimited() {
+    return most == Integer.MAX_VALUE;
+  }
+
+  @Override
+  public String toString() {
+    return isUnlimited() ? "unlimited" : Integer.toString(most);
+  }
+}

@@ -1,0 +1,30 @@
+package dev.faultline.work;
+
+/**
+ * What a node does with the jobs of its {@link Workers}. Each is either done or shed, unless the
+ * node crashes before.
+ *
+ * @param <J> what the node calls a job
+ */
+public interface Jobs<J> {
+  /** Why a job is never worked on. */
+  enum Shed {
+    /** There was no room in the queue. */
+    FULL,
+    /** Nobody waits for it any more. */
+    EXPIRED
+  }
+
+  /**
+   * A worker takes a job up.
+   *
+   * @return how long it takes on a machine that no fault slows, nanoseconds, at least 0
+   */
+  long begin(J job);
+
+  /** The work is done: a handler of its own. Its worker has gone on to the next job, if any. */
+  void done(J job);
+
+  /** A job leaves the queue undone, or never gets in. */
+  void shed(J job, Shed why);
+}

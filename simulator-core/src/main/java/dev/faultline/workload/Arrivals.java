@@ -1,0 +1,94 @@
+package dev.faultline.workload;
+
+import dev.faultline.values.About;
+import dev.faultline.values.Durations;
+import dev.faultline.values.Require;
+import dev.faultline.values.Spelled;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+
+/** When the operations of an open loop are due. */
+public sealed interface Arrivals {
+  /** Do they go by the rate of the workload, rather than say by themselves how many come? */
+  default boolean needRate() {
+    return !(this instanceof Curve || this instanceof Times);
+  }
+
+  /** Each independently of all others, as from many users. */
+  record Poisson() implements Arrivals {}
+
+  /** At equal distances; clients take turns. */
+  record Constant() implements Arrivals {}
+
+  /** At random for a while, then none, and so on; the rate is the mean over both. */
+  record Bursts(
+      @About("How long a burst lasts.") Duration on,
+      @About("How long nothing comes after it.") Duration off)
+      implements Arrivals {
+    public Bursts {
+      Require.positive("on", on);
+      Require.notNegative("off", off);
+    }
+  }
+
+  /**
+   * At random, at a rate that goes straight from point to point. Before the first and after the
+   * last it stays as it is there; two points of one moment make a step.
+   */
+  record Curve(List<Point> points) implements Arrivals {
+    public Curve {
+      points = List.copyOf(points);
+      requireSorted(points.stream().map(Point::at).toList());
+      if (points.stream().allMatch(point -> point.perSecond() == 0)) {
+        throw new IllegalArgumentException("a curve has a rate above 0/s somewhere");
+      }
+    }
+  }
+
+  /** The rate of all clients together at a moment; it may be 0. */
+  record Point(
+      @About("When.") Duration at,
+      @About("The rate of all clients together.") @Spelled("rate") double perSecond) {
+    public Point {
+      if (!(perSecond >= 0 && Double.isFinite(perSecond))) {
+        throw new IllegalArgumentException("rate is at least 0/s, got " + perSecond);
+      }
+    }
+  }
+
+  /** At these moments after the start; clients take turns. */
+  record Times(List<Duration> times) implements Arrivals {
+    public Times {
+      times = List.copyOf(times);
+      if (times.isEmpty()) {
+        throw new IllegalArgumentException("expected at least one time, got none");
+      }
+      requireSorted(times);
+    }
+  }
+
+  /**
+   * Makes sure that a time may follow another.
+   *
+   * @param place of the later one, with which the complaint begins
+   */
+  static void requireOrder(Duration before, Duration time, Supplier<String> place) {
+    if (time.compareTo(before) < 0) {
+      throw new IllegalArgumentException(
+          place.get()
+              + ": expected times in ascending order, got "
+              + Durations.format(time)
+              + " after "
+              + Durations.format(before));
+    }
+  }
+
+  private static void requireSorted(List<Duration> times) {
+    IntStream.range(0, times.size())
+        .forEach(i ->
+            requireOrder(
+                i == 0 ? Duration.ZERO : times.get(i - 1), times.get(i), () -> "[" + i + "]"));
+  }
+}

@@ -1,0 +1,63 @@
+package dev.faultline.workload;
+
+import dev.faultline.random.Distribution;
+import dev.faultline.random.Draws;
+import java.util.List;
+
+/**
+ * Poisson arrivals whose rate changes, by inversion: the next one comes when the area under the
+ * curve has grown by an exponentially distributed amount. So each takes one random number, whatever
+ * the curve.
+ */
+final class RateCurve implements Timetable {
+  private static final double NANOS_PER_SECOND = 1e9;
+
+  private final List<Arrivals.Point> points;
+  private final int clients;
+
+  /** The first point that lies ahead. */
+  private int next;
+
+  RateCurve(Arrivals.Curve curve, int clients) {
+    this.points = curve.points();
+    this.clients = clients;
+  }
+
+  @Override
+  public long after(long last, long bits) {
+    double area = -StrictMath.log(Draws.openUnit(bits));
+    long time = last;
+    for (; next < points.size(); next++) {
+      long length = at(next) - time;
+      if (length > 0) {
+        double slope = next == 0 ? 0 : (rate(next) - rate(next - 1)) / (at(next) - at(next - 1));
+        double rate = rate(next) - slope * length;
+        double whole = (rate + rate(next)) / 2 * length;
+        if (area < whole) {
+          return time + Math.min(length, untilArea(area, rate, slope));
+        }
+        area -= whole;
+        time += length;
+      }
+    }
+    double rate = rate(points.size() - 1);
+    return rate == 0
+        ? OperationSource.NEVER
+        : time + Math.min(Distribution.MAX_NANOS, untilArea(area, rate, 0));
+  }
+
+  /** Solves rate·t + slope·t²/2 = area, in the form that bears a slope of 0. */
+  private static long untilArea(double area, double rate, double slope) {
+    return (long)
+        (2 * area / (rate + StrictMath.sqrt(Math.max(0, rate * rate + 2 * slope * area))));
+  }
+
+  private long at(int point) {
+    return points.get(point).at().toNanos();
+  }
+
+  /** Of one client, per nanosecond. */
+  private double rate(int point) {
+    return points.get(point).perSecond() / NANOS_PER_SECOND / clients;
+  }
+}
