@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.LongSupplier;
 
 /**
  * Recovery under load: the faults are over, clients go on, and about as many of their operations
@@ -38,13 +39,19 @@ final class Goodput {
   private final Ledger ledger;
   private final Recovery recovery;
   private final long healed;
+  private final boolean isLoaded;
   private final List<Stretch> stretches = new ArrayList<>();
 
   /**
    * @param from nanoseconds after the faults ended
-   * @param share of the operations, how many succeeded
+   * @param share of its operations, how many succeeded
    */
-  private record Stretch(long from, double share) {}
+  private record Stretch(long from, long operations, double share) {
+    /** Is the share below another by more than four standard deviations? */
+    boolean isClearlyBelow(double other) {
+      return share < other - 2 / StrictMath.sqrt((double) operations);
+    }
+  }
 
   /**
    * How the same run goes on that had no faults.
@@ -61,17 +68,21 @@ final class Goodput {
     this.ledger = workload.ledger();
     this.recovery = recovery;
     this.healed = simulation.engine().now();
-    workload.goOn();
+    this.isLoaded = workload.goOn();
   }
 
   /**
    * Goes on until goodput is back, or should have been.
    *
    * @param bound nanoseconds, without what waits at the servers
-   * @param backlog how long the busiest of them takes for that, nanoseconds
+   * @param backlog how long the busiest of them takes for that, nanoseconds; asked once what faults
+   *     held back has reached them
    * @return empty when the run was stopped for something else
    */
-  Optional<CheckResult> judge(long bound, long backlog) {
+  Optional<CheckResult> judge(long bound, LongSupplier backlog) {
+    if (!isLoaded) {
+      return Optional.of(undecided("no client is up"));
+    }
     Optional<Stretch> back = await(BACK, bound);
     if (simulation.isStopped() || back.isPresent()) {
       return back.map(Goodput::passed);
@@ -82,7 +93,10 @@ final class Goodput {
     }
     boolean catchesUp = recovery.proof() == Recovery.Proof.GOODPUT_AFTER_BACKLOG;
     Optional<ServerLoad> saturated = usual.saturated().filter(server -> catchesUp);
-    long whole = bound + (catchesUp && saturated.isEmpty() ? BACKLOG_FACTOR * backlog : 0);
+    long whole =
+        catchesUp && saturated.isEmpty()
+            ? sinceHealed() + BACKLOG_FACTOR * backlog.getAsLong()
+            : bound;
     back = await(BACK * usual.share(), whole);
     if (simulation.isStopped() || back.isPresent()) {
       return back.map(Goodput::passed);
@@ -102,10 +116,25 @@ final class Goodput {
   private Optional<Stretch> await(double share, long bound) {
     for (int i = 0; i < stretches.size() || (isWithin(bound) && observe()); i++) {
       if (stretches.get(i).share() >= share) {
-        return Optional.of(stretches.get(i));
+        return Optional.of(stretches.get(i)).filter(back -> isInTime(back, share, bound));
       }
     }
     return Optional.empty();
+  }
+
+  /** Few operations make long stretches: past a strict bound they may only make up for bad luck. */
+  private boolean isInTime(Stretch back, double share, long bound) {
+    return recovery.proof() != Recovery.Proof.GOODPUT
+        || back.from() <= bound
+        || !atBound(bound).isClearlyBelow(share);
+  }
+
+  /** The first stretch after the bound, or the last that there is. */
+  private Stretch atBound(long bound) {
+    return stretches.stream()
+        .filter(stretch -> stretch.from() > bound)
+        .findFirst()
+        .orElseGet(stretches::getLast);
   }
 
   private boolean isWithin(long bound) {
@@ -115,15 +144,24 @@ final class Goodput {
   /** Lets one more stretch pass; false when the run was stopped in it. */
   private boolean observe() {
     long from = sinceHealed();
-    long until = from + recovery.bound().toNanos() / STRETCHES;
+
     long due = ledger.due();
     long ended = ledger.ended();
     long succeeded = ledger.succeeded();
-    simulation.runWhile(() -> sinceHealed() < until || ledger.ended() - ended < LEAST_OPERATIONS);
+    simulation.runWhile(() -> !isStretch(sinceHealed() - from, ledger.ended() - ended));
     // What piles up has not ended yet, and what is worked off was due earlier.
     long operations = Math.max(1, Math.max(ledger.due() - due, ledger.ended() - ended));
-    stretches.add(new Stretch(from, (double) (ledger.succeeded() - succeeded) / operations));
+    stretches.add(
+        new Stretch(from, operations, (double) (ledger.succeeded() - succeeded) / operations));
     return !simulation.isStopped() && !simulation.engine().isIdle();
+  }
+
+  /** Where operations are rare, as many have to do as come in the time of a whole run. */
+  private boolean isStretch(long nanos, long operations) {
+    long bound = recovery.bound().toNanos();
+    return operations >= LEAST_OPERATIONS
+        ? nanos >= bound / STRETCHES
+        : operations > 0 && nanos >= Math.max(healed, bound);
   }
 
   private long sinceHealed() {
@@ -153,7 +191,7 @@ final class Goodput {
   private static CheckResult passed(Stretch back) {
     String when = back.from() == 0 ? "as soon as" : time(back.from()) + " after";
     return new CheckResult(
-        Course.LIVENESS,
+        RecoveryPhase.LIVENESS,
         Verdict.PASS,
         1,
         Optional.of("goodput was back " + when + " the faults ended"));
@@ -164,11 +202,11 @@ final class Goodput {
         "goodput did not come back within "
             + time(bound)
             + " after the faults ended: "
-            + percent(stretches.getLast().share())
+            + percent(atBound(bound).share())
             + " of the operations succeed, and "
             + percent(usual.share())
             + " without faults";
-    return new CheckResult(Course.LIVENESS, Verdict.VIOLATION, 1, Optional.of(message));
+    return new CheckResult(RecoveryPhase.LIVENESS, Verdict.VIOLATION, 1, Optional.of(message));
   }
 
   private static CheckResult withoutSpareTime(ServerLoad server) {
@@ -181,7 +219,10 @@ final class Goodput {
 
   private static CheckResult undecided(String why) {
     return new CheckResult(
-        Course.LIVENESS, Verdict.UNDECIDED, 0, Optional.of("goodput is not back, but " + why));
+        RecoveryPhase.LIVENESS,
+        Verdict.UNDECIDED,
+        0,
+        Optional.of("goodput is not back, but " + why));
   }
 
   private static String percent(double share) {

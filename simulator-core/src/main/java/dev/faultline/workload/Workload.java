@@ -25,8 +25,8 @@ public final class Workload {
   private final Menu menu;
   private final Ledger ledger;
 
-  /** The client that was stuck at the last look. */
-  private int laggard;
+  /** Those that were asked to probe last. */
+  private List<ClientDriver> probing = drivers;
 
   /**
    * @param machines the machines of the clients, in order
@@ -112,8 +112,10 @@ public final class Workload {
    * The faults are over, and the load of the clients that are up goes on until {@link #rest}. It is
    * drawn from the settings alone, so it is the same after a recorded list as after what drew that
    * list.
+   *
+   * @return false when no client is up
    */
-  public void goOn() {
+  public boolean goOn() {
     WorkloadSettings load = endless();
     for (int i = 0; i < drivers.size(); i++) {
       ClientDriver driver = drivers.get(i);
@@ -122,6 +124,7 @@ public final class Workload {
             new GeneratedOperations(driver.client(), i, load, menu, choices, ledger.until()));
       }
     }
+    return drivers.stream().anyMatch(ClientDriver::isUp);
   }
 
   /** Arrivals that come to an end are followed by as many a second as there were on average. */
@@ -146,7 +149,18 @@ public final class Workload {
    * @param patienceNanos how long such a write is kept up
    */
   public void probe(long patienceNanos) {
-    drivers.forEach(driver -> driver.probe(patienceNanos));
+    probe(patienceNanos, 0, drivers.size());
+  }
+
+  /**
+   * The same for some of the clients; progress is awaited of these from now on.
+   *
+   * @param first the place of the first among all, from 0
+   * @param most how many
+   */
+  public void probe(long patienceNanos, int first, int most) {
+    probing = List.copyOf(drivers.subList(first, Math.min(first + most, drivers.size())));
+    probing.forEach(driver -> driver.probe(patienceNanos));
   }
 
   /** All clients write to one key, so that servers that get into each other's way are found out. */
@@ -162,16 +176,15 @@ public final class Workload {
 
   /** The clients that are up and whose probe has not succeeded yet. */
   public List<NodeId> withoutProgress() {
-    return drivers.stream().filter(ClientDriver::isStuck).map(ClientDriver::client).toList();
+    return probing.stream().filter(ClientDriver::isStuck).map(ClientDriver::client).toList();
   }
 
   /** Is any client up whose probe has not succeeded yet? Asked after every event. */
   public boolean awaitsProgress() {
-    for (int i = 0; i < drivers.size(); i++) {
-      if (drivers.get(laggard).isStuck()) {
+    for (int i = 0; i < probing.size(); i++) {
+      if (probing.get(i).isStuck()) {
         return true;
       }
-      laggard = (laggard + 1) % drivers.size();
     }
     return false;
   }
