@@ -1,9 +1,7 @@
 package dev.faultline.reports;
 
-import dev.faultline.metrics.Availability;
 import dev.faultline.metrics.Availability.Counts;
 import dev.faultline.metrics.Availability.Outage;
-import dev.faultline.metrics.Windows;
 import dev.faultline.simulation.RunResult;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,15 +22,15 @@ final class AvailabilityChart {
 
   private final RunResult result;
   private final TimeScale scale;
-  private final Availability availability;
+  private final Timeline timeline;
+  private final List<Counts> counts;
   private final List<Outage> outages;
 
   private AvailabilityChart(RunResult result) {
     this.result = result;
     this.scale = TimeScale.of(result);
-    this.availability =
-        Availability.of(
-            result.history(), scale.end(), Windows.of(scale.end(), result.history().size()));
+    this.timeline = Timeline.of(List.of(result), scale);
+    this.counts = timeline.counts(result);
     this.outages = result.availability().outages();
   }
 
@@ -46,8 +44,7 @@ final class AvailabilityChart {
   private XYPlot share() {
     return plot(
         shareAxis(),
-        new Steps(availability.windows(), scale)
-            .add("success share", window -> percent(availability, window)),
+        new Steps(timeline, scale).add("success share", window -> percent(counts.get(window))),
         SHARE);
   }
 
@@ -61,16 +58,15 @@ final class AvailabilityChart {
   }
 
   /** {@code NaN} where nothing was due. */
-  static double percent(Availability availability, int window) {
-    Counts counts = availability.perWindow().get(window);
+  static double percent(Counts counts) {
     return 100.0 * counts.succeeded() / counts.due();
   }
 
   private XYPlot throughput() {
-    Steps steps = new Steps(availability.windows(), scale);
+    Steps steps = new Steps(timeline, scale);
     double most = 0;
-    for (int window = 0; window < availability.windows().count(); window++) {
-      double rate = rate(steps, window);
+    for (int window = 0; window < timeline.windows().count(); window++) {
+      double rate = rate(window);
       most = Double.isNaN(rate) ? most : Math.max(most, rate);
     }
     double top = 1.1 * (most > 0 ? most : 1);
@@ -81,16 +77,16 @@ final class AvailabilityChart {
     }
     return plot(
         Ticks.linear("operations/s", 0, top, ticks),
-        steps.add("throughput", window -> rate(steps, window)),
+        steps.add("throughput", window -> rate(window)),
         THROUGHPUT);
   }
 
   /** Successes in a second. A window of which the run had less than half would show mere chance. */
-  private double rate(Steps steps, int window) {
-    long length = steps.end(window) - availability.windows().start(window);
-    return length < availability.windows().length() / 2.0
+  private double rate(int window) {
+    long length = timeline.end(window) - timeline.windows().start(window);
+    return length < timeline.windows().length() / 2.0
         ? Double.NaN
-        : availability.perWindow().get(window).completed() * NANOS_PER_SECOND / length;
+        : counts.get(window).completed() * NANOS_PER_SECOND / length;
   }
 
   private static XYPlot plot(NumberAxis axis, Steps steps, StepRenderer.Look look) {
@@ -100,7 +96,7 @@ final class AvailabilityChart {
   }
 
   private String numbers() {
-    if (result.history().isEmpty()) {
+    if (!result.hasOperations()) {
       return "no operations";
     }
     double share = result.availability().share();
@@ -116,11 +112,11 @@ final class AvailabilityChart {
   }
 
   private List<LegendItem> legend() {
-    if (result.history().isEmpty()) {
+    if (!result.hasOperations()) {
       return List.of();
     }
     List<LegendItem> legend = new ArrayList<>();
-    String windows = Units.windows(availability.windows());
+    String windows = Units.windows(timeline.windows());
     legend.add(Frame.line("success share" + windows, SHARE.color(), 2.5));
     legend.add(Frame.line("throughput" + windows, THROUGHPUT.color(), 2.5));
     if (!outages.isEmpty()) {

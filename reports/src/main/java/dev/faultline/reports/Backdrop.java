@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jfree.chart.LegendItem;
 import org.jfree.chart.plot.IntervalMarker;
 import org.jfree.chart.plot.Marker;
@@ -30,12 +31,14 @@ final class Backdrop {
 
   private final List<FaultSpan> faults;
   private final List<Violation> violations;
+  private final long warmUp;
   private final long duration;
   private final long end;
   private final TimeScale scale;
   private final List<LeaderSpan> leaders;
   private final List<Outage> outages;
   private final List<LevelLane> levels;
+  private final int mostLevels;
 
   /**
    * Of a run.
@@ -44,48 +47,52 @@ final class Backdrop {
    */
   Backdrop(RunResult result, TimeScale scale, List<Outage> outages) {
     this(
-        result.faults(),
+        result,
         result.violations(),
-        result.duration(),
         result.end(),
         scale,
         result.leaders(),
         outages,
-        result.levels().stream()
-            .map(level -> LevelLane.of(level, result.summary(level).greatest(), scale))
-            .toList());
+        Stream.concat(
+                result.levels().stream()
+                    .map(level -> LevelLane.of(level, result.summary(level).greatest(), scale)),
+                LoadCurve.ofAll(result).stream().map(load -> LevelLane.of(load, result, scale)))
+            .toList(),
+        Lanes.MOST_LEVELS);
   }
 
   private Backdrop(
-      List<FaultSpan> faults,
+      RunResult result,
       List<Violation> violations,
-      long duration,
       long end,
       TimeScale scale,
       List<LeaderSpan> leaders,
       List<Outage> outages,
-      List<LevelLane> levels) {
-    this.faults = List.copyOf(faults);
+      List<LevelLane> levels,
+      int mostLevels) {
+    this.faults = List.copyOf(result.faults());
     this.violations = List.copyOf(violations);
-    this.duration = duration;
+    this.warmUp = result.readings().period().from();
+    this.duration = result.duration();
     this.end = end;
     this.scale = scale;
     this.leaders = List.copyOf(leaders);
     this.outages = List.copyOf(outages);
     this.levels = List.copyOf(levels);
+    this.mostLevels = mostLevels;
   }
 
   /** What several runs had in common, of which this is one: its faults, until the last one ends. */
   static Backdrop common(RunResult one, TimeScale scale) {
+    return new Backdrop(one, List.of(), scale.end(), scale, List.of(), List.of(), List.of(), 0);
+  }
+
+  /** The faults of a run and the load of its groups, for a chart that grows with its lanes. */
+  static Backdrop ofGroups(RunResult result, TimeScale scale) {
+    List<LevelLane> loads =
+        LoadCurve.ofGroups(result).stream().map(load -> LevelLane.of(load, result, scale)).toList();
     return new Backdrop(
-        one.faults(),
-        List.of(),
-        one.duration(),
-        scale.end(),
-        scale,
-        List.of(),
-        List.of(),
-        List.of());
+        result, List.of(), scale.end(), scale, result.leaders(), List.of(), loads, loads.size());
   }
 
   TimeScale scale() {
@@ -100,6 +107,9 @@ final class Backdrop {
   /** What it looks like, of what there is to see. */
   List<LegendItem> legend() {
     List<LegendItem> legend = new ArrayList<>();
+    if (warmUp > 0) {
+      legend.add(Frame.area("warm-up, not in the figures", Style.WARM_UP_BAR));
+    }
     if (faults.stream().anyMatch(fault -> fault.skipped().isEmpty())) {
       legend.add(Frame.area("fault active", Style.FAULT_BAR));
     }
@@ -114,6 +124,9 @@ final class Backdrop {
 
   /** Marks everything in a plot of the data. */
   void mark(XYPlot plot) {
+    if (warmUp > 0) {
+      behind(plot, area(0, scale.at(warmUp), Style.WARM_UP_BAND));
+    }
     for (Bands.Band band : Bands.of(faults, scale)) {
       behind(
           plot,
@@ -142,8 +155,12 @@ final class Backdrop {
   Lanes lanes() {
     List<Lanes.Span> spans = new ArrayList<>();
     faults.forEach(fault -> spans.add(span(fault)));
+    if (warmUp > 0) {
+      spans.add(span(Lanes.Meaning.WARM_UP, "", "warm-up", 0, warmUp));
+    }
     if (hasRecovery()) {
-      spans.add(span(Lanes.Meaning.RECOVERY, "", "recovery", duration, end));
+      String label = end > scale.end() ? "recovery until " + Units.duration(end) : "recovery";
+      spans.add(span(Lanes.Meaning.RECOVERY, "", label, duration, end));
     }
     spans.addAll(leaders());
     for (Outage outage : outages) {
@@ -151,7 +168,7 @@ final class Backdrop {
       spans.add(span(Lanes.Meaning.OUTAGE, "", length, outage.from(), outage.to()));
     }
     spans.addAll(violations());
-    return Lanes.of(spans, levels, label -> Labels.width(label, Style.LANE_FONT));
+    return Lanes.of(spans, levels, mostLevels, label -> Labels.width(label, Style.LANE_FONT));
   }
 
   private Lanes.Span span(FaultSpan fault) {

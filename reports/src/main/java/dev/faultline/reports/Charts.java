@@ -20,8 +20,8 @@ public final class Charts {
 
   /**
    * Writes {@code latency.png}, {@code latency.svg}, {@code availability.png} and {@code
-   * availability.svg}, replacing what was there. The same result gives the same bytes on the same
-   * machine.
+   * availability.svg}, and {@code servers.png} and {@code servers.svg} where servers have workers,
+   * replacing what was there. The same result gives the same bytes on the same machine.
    *
    * @param scenario the scenario's name, for the title
    * @param directory made when it does not exist
@@ -34,6 +34,10 @@ public final class Charts {
         files -> {
           draw("latency", LatencyChart.of(result, scenario), scenario, files);
           draw("availability", AvailabilityChart.of(result, scenario), scenario, files);
+          if (!result.readings().servers().isEmpty()) {
+            ServersChart servers = new ServersChart(result, scenario);
+            draw("servers", servers.chart(), servers.height(), scenario, files);
+          }
         },
         directory);
   }
@@ -112,7 +116,13 @@ public final class Charts {
   private static void draw(
       String name, JFreeChart chart, String scenario, Map<String, byte[]> files)
       throws IOException {
-    files.put(name + ".png", Picture.png(chart));
-    files.put(name + ".svg", Picture.svg(chart, scenario + ": " + name));
+    draw(name, chart, Style.HEIGHT, scenario, files);
+  }
+
+  private static void draw(
+      String name, JFreeChart chart, int height, String scenario, Map<String, byte[]> files)
+      throws IOException {
+    files.put(name + ".png", Picture.png(chart, height));
+    files.put(name + ".svg", Picture.svg(chart, scenario + ": " + name, height));
   }
 }

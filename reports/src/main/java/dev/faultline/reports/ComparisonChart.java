@@ -1,9 +1,7 @@
 package dev.faultline.reports;
 
-import dev.faultline.history.Operation;
 import dev.faultline.metrics.Availability;
 import dev.faultline.metrics.Latency;
-import dev.faultline.metrics.Windows;
 import java.awt.Color;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,7 +34,7 @@ final class ComparisonChart {
 
   private final List<Subject> subjects;
   private final TimeScale scale;
-  private final Windows windows;
+  private final Timeline timeline;
 
   private ComparisonChart(List<Subject> subjects) {
     this.subjects = subjects;
@@ -46,9 +44,7 @@ final class ComparisonChart {
                 .mapToLong(subject -> TimeScale.lastToSee(subject.result()))
                 .max()
                 .orElse(0));
-    int operations =
-        subjects.stream().mapToInt(subject -> subject.result().history().size()).max().orElse(0);
-    this.windows = Windows.of(scale.end(), operations);
+    this.timeline = Timeline.of(subjects.stream().map(Subject::result).toList(), scale);
   }
 
   /**
@@ -67,12 +63,12 @@ final class ComparisonChart {
     plots.add(chart.latency("p99", Latency::p99));
     plots.add(chart.latency("p50", Latency::p50));
     plots.add(chart.availability());
-    for (ComparedLevel level : ComparedLevel.of(subjects, chart.windows)) {
+    for (ComparedLevel level : ComparedLevel.of(subjects, chart.timeline.windows())) {
       plots.add(chart.plot(level.axis(subjects), level::averages));
     }
     return new Frame(title, beginning, backdrop)
         .chart(
-            "values of " + Units.duration(chart.windows.length()) + " windows",
+            "values of " + Units.duration(chart.timeline.windows().length()) + " windows",
             plots,
             chart.legend());
   }
@@ -85,7 +81,7 @@ final class ComparisonChart {
   }
 
   private IntToDoubleFunction latency(Subject subject, ToLongFunction<Latency> nanos) {
-    List<Optional<Latency>> latencies = Latency.perWindow(subject.result().history(), windows);
+    List<Optional<Latency>> latencies = timeline.latencies(subject.result());
     return window -> latencies.get(window).map(each -> shown(each, nanos)).orElse(Double.NaN);
   }
 
@@ -97,7 +93,7 @@ final class ComparisonChart {
     long least = Long.MAX_VALUE;
     long most = 0;
     for (Subject subject : subjects) {
-      for (Optional<Latency> latency : Latency.perWindow(subject.result().history(), windows)) {
+      for (Optional<Latency> latency : timeline.latencies(subject.result())) {
         if (latency.isPresent()) {
           least = Math.min(least, nanos.applyAsLong(latency.get()));
           most = Math.max(most, nanos.applyAsLong(latency.get()));
@@ -111,15 +107,14 @@ final class ComparisonChart {
     return plot(
         AvailabilityChart.shareAxis(),
         subject -> {
-          List<Operation> history = subject.result().history();
-          Availability measured = Availability.of(history, subject.result().end(), windows);
-          return window -> AvailabilityChart.percent(measured, window);
+          List<Availability.Counts> counts = timeline.counts(subject.result());
+          return window -> AvailabilityChart.percent(counts.get(window));
         });
   }
 
   /** The first run at the back, with the widest line. */
   private XYPlot plot(ValueAxis axis, Function<Subject, IntToDoubleFunction> values) {
-    Steps steps = new Steps(windows, scale);
+    Steps steps = new Steps(timeline, scale);
     List<StepRenderer.Look> looks = new ArrayList<>();
     for (int i = 0; i < subjects.size(); i++) {
       // The number keeps apart what has one name.

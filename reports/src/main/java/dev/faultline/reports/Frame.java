@@ -27,6 +27,9 @@ final class Frame {
   /** What the plots share in height, pixels; the rest is text. */
   private static final int PLOTS_HEIGHT = 460;
 
+  /** What titles and the time axis take. */
+  private static final int TEXT_HEIGHT = 102;
+
   private static final int GAP = 8;
 
   /** Between low plots, whose axes have labels at both ends. */
@@ -35,6 +38,7 @@ final class Frame {
   private final String title;
   private final String beginning;
   private final Backdrop backdrop;
+  private final Lanes lanes;
 
   /** Of one run of a scenario. */
   Frame(RunResult result, String scenario, Backdrop backdrop) {
@@ -50,6 +54,7 @@ final class Frame {
     this.title = title;
     this.beginning = beginning;
     this.backdrop = backdrop;
+    this.lanes = backdrop.lanes();
   }
 
   /**
@@ -59,22 +64,44 @@ final class Frame {
    * @param legend of the data; the rest is added
    */
   JFreeChart chart(String numbers, List<XYPlot> plots, List<LegendItem> legend) {
+    int height = (PLOTS_HEIGHT - lanesHeight()) / plots.size();
+    plots.forEach(backdrop::mark);
+    List<Panel> panels = plots.stream().map(plot -> new Panel(plot, height)).toList();
+    return chart(numbers, panels, plots.size() > 2 ? WIDE_GAP : GAP, items(legend));
+  }
+
+  /** A plot, and its height in pixels. */
+  record Panel(XYPlot plot, int height) {}
+
+  /** A chart of plots that explain themselves and have nothing behind them. */
+  JFreeChart stack(String numbers, List<Panel> panels) {
+    return chart(numbers, panels, GAP, new LegendItemCollection());
+  }
+
+  /** How high the picture of a {@link #stack} has to be, pixels. */
+  int heightOfStack(List<Panel> panels) {
+    return TEXT_HEIGHT
+        + lanesHeight()
+        + panels.stream().mapToInt(panel -> GAP + panel.height()).sum();
+  }
+
+  private int lanesHeight() {
+    return lanes.count() * LanesPlot.LANE_HEIGHT;
+  }
+
+  private JFreeChart chart(
+      String numbers, List<Panel> panels, int gap, LegendItemCollection legend) {
     TimeScale scale = backdrop.scale();
     NumberAxis time =
         Ticks.linear("virtual time (" + scale.unit() + ")", 0, scale.max(), scale.ticks());
     CombinedDomainXYPlot combined = new CombinedDomainXYPlot(time);
-    combined.setGap(plots.size() > 2 ? WIDE_GAP : GAP);
+    combined.setGap(gap);
     combined.setInsets(new RectangleInsets(8, 0, 0, Style.RIGHT));
-    Lanes lanes = backdrop.lanes();
-    int lanesHeight = lanes.count() * LanesPlot.LANE_HEIGHT;
     if (lanes.count() > 0) {
-      add(combined, LanesPlot.of(lanes), lanesHeight);
+      add(combined, LanesPlot.of(lanes), lanesHeight());
     }
-    for (XYPlot plot : plots) {
-      add(combined, plot, (PLOTS_HEIGHT - lanesHeight) / plots.size());
-      backdrop.mark(plot);
-    }
-    combined.setFixedLegendItems(items(legend));
+    panels.forEach(panel -> add(combined, panel.plot(), panel.height()));
+    combined.setFixedLegendItems(legend);
     JFreeChart chart = new JFreeChart(null, null, combined, false);
     chart.setBackgroundPaint(Style.PAPER);
     chart.setPadding(new RectangleInsets(8, 0, 6, 0));

@@ -31,7 +31,9 @@ record Lanes(List<String> names, List<Bar> bars, List<Level> levels) {
   /** A curve needs some height, and its name and greatest value a line each. */
   static final int LEVEL_LANES = 2;
 
-  private static final int MOST_LEVELS = 5;
+  /** So many leave room for the plots in a chart of the usual height. */
+  static final int MOST_LEVELS = 5;
+
   private static final int MOST_FAULT_LANES = 5;
   private static final int MOST_VIOLATION_LANES = 3;
   private static final int MOST_LABELS = 60;
@@ -43,6 +45,7 @@ record Lanes(List<String> names, List<Bar> bars, List<Level> levels) {
   enum Meaning {
     FAULT,
     SKIPPED_FAULT,
+    WARM_UP,
     RECOVERY,
     LEADER,
     /** Leads in a term in which another has led. */
@@ -81,27 +84,28 @@ record Lanes(List<String> names, List<Bar> bars, List<Level> levels) {
    * @param widthOf the width of a label in pixels
    */
   static Lanes of(List<Span> spans, ToDoubleFunction<String> widthOf) {
-    return of(spans, List.of(), widthOf);
+    return of(spans, List.of(), 0, widthOf);
   }
 
   /** Finds a place for levels too: between who led and what came of it. */
-  static Lanes of(List<Span> spans, List<LevelLane> curves, ToDoubleFunction<String> widthOf) {
+  static Lanes of(
+      List<Span> spans, List<LevelLane> curves, int mostLevels, ToDoubleFunction<String> widthOf) {
     List<Span> faults = only(spans, Meaning.FAULT, Meaning.SKIPPED_FAULT);
-    List<Span> recovery = only(spans, Meaning.RECOVERY);
+    List<Span> phases = only(spans, Meaning.WARM_UP, Meaning.RECOVERY);
     List<String> names = new ArrayList<>();
     List<Bar> bars = new ArrayList<>();
     // The recovery comes after all faults, so it costs no lane where these are labelled.
-    List<Span> both = Stream.concat(faults.stream(), recovery.stream()).toList();
+    List<Span> both = Stream.concat(faults.stream(), phases.stream()).toList();
     Optional<Placement> labelled = Placement.labelled(both, MOST_FAULT_LANES, widthOf);
     if (labelled.isPresent()) {
       addAll(labelled.get(), faults.isEmpty() ? "" : "faults", names, bars);
     } else {
       addKinds(faults, names, bars, widthOf);
-      addAll(Placement.crowded(recovery, 1, names.size(), widthOf), "", names, bars);
+      addAll(Placement.crowded(phases, 1, names.size(), widthOf), "", names, bars);
     }
     addLeaders(only(spans, Meaning.LEADER), "leader (term)", names, bars, widthOf);
     addLeaders(only(spans, Meaning.SECOND_LEADER), "second leader", names, bars, widthOf);
-    List<Level> levels = addLevels(curves, names, widthOf);
+    List<Level> levels = addLevels(curves, mostLevels, names, widthOf);
     addAll(
         Placement.crowded(only(spans, Meaning.OUTAGE), 1, names.size(), widthOf),
         "outages",
@@ -145,15 +149,15 @@ record Lanes(List<String> names, List<Bar> bars, List<Level> levels) {
 
   /** The greatest value stands below the name, where it covers nothing. */
   private static List<Level> addLevels(
-      List<LevelLane> curves, List<String> names, ToDoubleFunction<String> widthOf) {
+      List<LevelLane> curves, int most, List<String> names, ToDoubleFunction<String> widthOf) {
     List<Level> levels = new ArrayList<>();
-    for (LevelLane curve : curves.subList(0, Math.min(curves.size(), MOST_LEVELS))) {
+    for (LevelLane curve : curves.subList(0, Math.min(curves.size(), most))) {
       levels.add(new Level(names.size(), curve));
       names.add(Labels.shorten(curve.name(), MOST_NAME_WIDTH, widthOf));
-      names.add("most " + Units.count(curve.greatest()));
+      names.add("most " + curve.greatest());
     }
-    if (curves.size() > MOST_LEVELS) {
-      names.add("+ " + Units.count(curves.size() - MOST_LEVELS, "level"));
+    if (curves.size() > most) {
+      names.add("+ " + Units.count(curves.size() - most, "level"));
     }
     return levels;
   }

@@ -7,10 +7,6 @@ import java.awt.geom.Path2D;
 import java.awt.geom.Rectangle2D;
 import java.util.ArrayList;
 import java.util.List;
-import org.jfree.chart.annotations.AbstractXYAnnotation;
-import org.jfree.chart.axis.NumberAxis;
-import org.jfree.chart.axis.ValueAxis;
-import org.jfree.chart.plot.PlotRenderingInfo;
 import org.jfree.chart.plot.XYPlot;
 
 /** Draws {@link Lanes} as a plot of its own, above the plots of the data. */
@@ -33,92 +29,94 @@ final class LanesPlot {
     for (int lane = 0; lane < lanes.count(); lane++) {
       names.add(new Ticks.Tick(lanes.count() - lane - 0.5, lanes.names().get(lane)));
     }
-    NumberAxis axis = Ticks.linear("", 0, lanes.count(), names);
-    axis.setTickLabelFont(Style.LANE_FONT);
-    axis.setTickLabelPaint(Style.QUIET_TEXT);
-    axis.setTickMarksVisible(false);
-    axis.setMinorTickMarksVisible(false);
-    axis.setAxisLineVisible(false);
-    XYPlot plot = new XYPlot(null, null, axis, null);
-    Frame.clear(plot);
-    plot.setRangeGridlinesVisible(false);
-    plot.addAnnotation(new Bars(lanes), false);
-    return plot;
+    return Overlay.plot(lanes.count(), names, (g2, area) -> draw(g2, lanes, area));
   }
 
-  private static final class Bars extends AbstractXYAnnotation {
-    private static final long serialVersionUID = 1;
-    private final transient Lanes lanes;
-
-    Bars(Lanes lanes) {
-      this.lanes = lanes;
+  private static void draw(Graphics2D g2, Lanes lanes, Rectangle2D area) {
+    double height = area.getHeight() / lanes.count();
+    g2.setFont(Style.LANE_FONT);
+    double top = area.getY() + (height - BAR_HEIGHT) / 2;
+    for (Lanes.Bar bar : lanes.bars()) {
+      draw(g2, bar, area.getX(), top + bar.lane() * height);
     }
+    for (Lanes.Level level : lanes.levels()) {
+      double rest = (Lanes.LEVEL_LANES - 1) * height;
+      draw(g2, level.curve(), area.getX(), top + level.lane() * height, BAR_HEIGHT + rest);
+    }
+  }
 
-    @Override
-    public void draw(
-        Graphics2D g2,
-        XYPlot plot,
-        Rectangle2D area,
-        ValueAxis time,
-        ValueAxis lane,
-        int rendererIndex,
-        PlotRenderingInfo info) {
-      double height = area.getHeight() / lanes.count();
-      g2.setFont(Style.LANE_FONT);
-      double top = area.getY() + (height - BAR_HEIGHT) / 2;
-      for (Lanes.Bar bar : lanes.bars()) {
-        draw(g2, bar, area.getX(), top + bar.lane() * height);
-      }
-      for (Lanes.Level level : lanes.levels()) {
-        double rest = (Lanes.LEVEL_LANES - 1) * height;
-        draw(g2, level.curve(), area.getX(), top + level.lane() * height, BAR_HEIGHT + rest);
+  /** One shape for all of it: a curve may have as many steps as there are pixels. */
+  private static void draw(Graphics2D g2, LevelLane curve, double left, double top, double height) {
+    Path2D area = new Path2D.Double();
+    for (LevelLane.Step step : curve.steps()) {
+      double high = Math.max(LEAST_HEIGHT, step.height() * height);
+      area.append(
+          new Rectangle2D.Double(
+              left + step.from(), top + height - high, step.to() - step.from(), high),
+          false);
+    }
+    g2.setPaint(Style.LEVEL_AREA);
+    g2.fill(area);
+    g2.setPaint(Style.GRID);
+    g2.fill(new Rectangle2D.Double(left, top + height, Style.PLOT_WIDTH, 1));
+    if (!curve.line().isEmpty()) {
+      drawLine(g2, curve.line(), left, top + height, height);
+    }
+    if (!curve.note().isEmpty()) {
+      drawNote(g2, curve.note(), left, top);
+    }
+  }
+
+  private static void drawLine(
+      Graphics2D g2, List<LevelLane.Step> steps, double left, double bottom, double height) {
+    Path2D line = new Path2D.Double();
+    line.moveTo(left, bottom);
+    for (LevelLane.Step step : steps) {
+      line.lineTo(left + step.from(), bottom - step.height() * height);
+      line.lineTo(left + step.to(), bottom - step.height() * height);
+    }
+    g2.setPaint(Style.LEVEL_LINE);
+    g2.setStroke(Style.HAIRLINE);
+    g2.draw(line);
+  }
+
+  private static void drawNote(Graphics2D g2, String note, double left, double top) {
+    double width = Labels.width(note, Style.LANE_FONT) + 2 * Lanes.GAP;
+    fill(
+        g2,
+        new Rectangle2D.Double(left, top, width, BAR_HEIGHT),
+        Style.translucent(Style.PAPER, 170));
+    g2.setPaint(Style.TEXT);
+    g2.drawString(note, (float) (left + Lanes.GAP), (float) (top + BAR_HEIGHT - 3));
+  }
+
+  private static void draw(Graphics2D g2, Lanes.Bar bar, double left, double top) {
+    Lanes.Span span = bar.span();
+    // A pixel less keeps bars apart that follow each other.
+    Rectangle2D box =
+        new Rectangle2D.Double(left + span.from(), top, span.to() - span.from() - 1, BAR_HEIGHT);
+    g2.setStroke(Style.HAIRLINE);
+    switch (span.meaning()) {
+      case FAULT -> fill(g2, box, Style.FAULT_BAR);
+      case WARM_UP -> fill(g2, box, Style.WARM_UP_BAR);
+      case RECOVERY -> fill(g2, box, Style.RECOVERY_BAR);
+      case LEADER -> fill(g2, box, Style.LEADER_BAR);
+      case SECOND_LEADER, OUTAGE -> fill(g2, box, Style.OUTAGE_BAR);
+      case VIOLATION -> fill(g2, box, Style.VERMILION);
+      case SKIPPED_FAULT -> {
+        g2.setStroke(DASHED);
+        g2.setPaint(Style.FAULT_EDGE);
+        g2.draw(box);
       }
     }
-
-    /** One shape for all of it: a curve may have as many steps as there are pixels. */
-    private static void draw(
-        Graphics2D g2, LevelLane curve, double left, double top, double height) {
-      Path2D area = new Path2D.Double();
-      for (LevelLane.Step step : curve.steps()) {
-        double high = Math.max(LEAST_HEIGHT, step.height() * height);
-        area.append(
-            new Rectangle2D.Double(
-                left + step.from(), top + height - high, step.to() - step.from(), high),
-            false);
-      }
-      g2.setPaint(Style.LEVEL_AREA);
-      g2.fill(area);
-      g2.setPaint(Style.GRID);
-      g2.fill(new Rectangle2D.Double(left, top + height, Style.PLOT_WIDTH, 1));
+    if (!bar.text().isEmpty()) {
+      g2.setPaint(span.meaning() == Lanes.Meaning.VIOLATION ? Style.VERMILION_TEXT : Style.TEXT);
+      g2.drawString(bar.text(), (float) (left + bar.textX()), (float) (top + BAR_HEIGHT - 3));
     }
+  }
 
-    private static void draw(Graphics2D g2, Lanes.Bar bar, double left, double top) {
-      Lanes.Span span = bar.span();
-      // A pixel less keeps bars apart that follow each other.
-      Rectangle2D box =
-          new Rectangle2D.Double(left + span.from(), top, span.to() - span.from() - 1, BAR_HEIGHT);
-      g2.setStroke(Style.HAIRLINE);
-      switch (span.meaning()) {
-        case FAULT -> fill(g2, box, Style.FAULT_BAR);
-        case RECOVERY -> fill(g2, box, Style.RECOVERY_BAR);
-        case LEADER -> fill(g2, box, Style.LEADER_BAR);
-        case SECOND_LEADER, OUTAGE -> fill(g2, box, Style.OUTAGE_BAR);
-        case VIOLATION -> fill(g2, box, Style.VERMILION);
-        case SKIPPED_FAULT -> {
-          g2.setStroke(DASHED);
-          g2.setPaint(Style.FAULT_EDGE);
-          g2.draw(box);
-        }
-      }
-      if (!bar.text().isEmpty()) {
-        g2.setPaint(span.meaning() == Lanes.Meaning.VIOLATION ? Style.VERMILION_TEXT : Style.TEXT);
-        g2.drawString(bar.text(), (float) (left + bar.textX()), (float) (top + BAR_HEIGHT - 3));
-      }
-    }
-
-    private static void fill(Graphics2D g2, Rectangle2D box, Color color) {
-      g2.setPaint(color);
-      g2.fill(box);
-    }
+  private static void fill(Graphics2D g2, Rectangle2D box, Color color) {
+    g2.setPaint(color);
+    g2.fill(box);
   }
 }

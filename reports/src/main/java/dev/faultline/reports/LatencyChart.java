@@ -2,6 +2,7 @@ package dev.faultline.reports;
 
 import dev.faultline.history.Operation;
 import dev.faultline.history.Outcome;
+import dev.faultline.metrics.Availability;
 import dev.faultline.metrics.Latency;
 import dev.faultline.metrics.Windows;
 import dev.faultline.simulation.RunResult;
@@ -9,9 +10,11 @@ import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.LongSummaryStatistics;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.ToLongFunction;
+import java.util.stream.LongStream;
 import org.jfree.chart.JFreeChart;
 import org.jfree.chart.LegendItem;
 import org.jfree.chart.plot.DatasetRenderingOrder;
@@ -21,7 +24,8 @@ import org.jfree.data.xy.XYDataset;
 
 /**
  * How long operations took: a mark for each at the moment it was due, shaped and coloured by its
- * outcome, and over them the quantiles of the successful ones in each window.
+ * outcome, and over them the quantiles of the successful ones in each window. Of a summary, the
+ * marks are the slowest of each window, and crosses at the top where some did not succeed.
  */
 final class LatencyChart {
   /** Data sets of the plot, in drawing order: nothing hides what went wrong. */
@@ -57,6 +61,10 @@ final class LatencyChart {
       return name().toLowerCase(Locale.ROOT).replace('_', ' ');
     }
 
+    String labelOfWindow() {
+      return this == OK ? "slowest" : "some did not succeed";
+    }
+
     MarkRenderer.Look look() {
       return switch (this) {
         case OK -> new MarkRenderer.Look(Mark.DOT, Style.SKY_BLUE);
@@ -82,26 +90,36 @@ final class LatencyChart {
     }
   }
 
+  /** Where a mark is; both in nanoseconds. */
+  private record Point(Ending ending, long time, double latency) {}
+
   private LatencyChart() {}
 
   static JFreeChart of(RunResult result, String scenario) {
     TimeScale scale = TimeScale.of(result);
-    Windows windows = Windows.of(scale.end(), result.history().size());
-    LatencyScale latencies = range(result.history());
+    Timeline timeline = Timeline.of(List.of(result), scale);
+    List<Optional<Latency>> perWindow = timeline.latencies(result);
+    LatencyScale latencies =
+        result.hasHistory() ? range(result.history()) : rangeOfWindows(perWindow);
+    List<Point> points =
+        result.hasHistory() ? operations(result, scale) : windows(result, timeline, latencies);
     XYPlot plot = new XYPlot();
     plot.setRangeAxis(
         Ticks.logarithmic("latency", latencies.from(), latencies.to(), latencies.ticks()));
     Frame.clear(plot);
     plot.setDatasetRenderingOrder(DatasetRenderingOrder.FORWARD);
-    plot.setDataset(SUCCESSES, operations(result.history(), scale, List.of(Ending.OK)));
+    plot.setDataset(SUCCESSES, marks(points, scale, List.of(Ending.OK)));
     plot.setRenderer(SUCCESSES, new MarkRenderer(List.of(Ending.OK.look())));
-    plot.setDataset(QUANTILES, quantiles(result.history(), windows, scale));
+    plot.setDataset(QUANTILES, quantiles(perWindow, timeline, scale));
     plot.setRenderer(QUANTILES, new StepRenderer(SHOWN.stream().map(Quantile::look).toList()));
-    plot.setDataset(FAILURES, operations(result.history(), scale, UNSUCCESSFUL));
+    plot.setDataset(FAILURES, marks(points, scale, UNSUCCESSFUL));
     plot.setRenderer(FAILURES, new MarkRenderer(UNSUCCESSFUL.stream().map(Ending::look).toList()));
     Backdrop backdrop = new Backdrop(result, scale, List.of());
     return new Frame(result, scenario, backdrop)
-        .chart(numbers(result), List.of(plot), legend(result.history(), windows));
+        .chart(
+            numbers(result),
+            List.of(plot),
+            legend(points, result.hasHistory(), timeline.windows()));
   }
 
   /** Time from when the operation was due; 0 is drawn as the least that the axis can show. */
@@ -120,29 +138,62 @@ final class LatencyChart {
     return history.isEmpty() ? LatencyScale.empty() : LatencyScale.of(least, most);
   }
 
-  private static XYDataset operations(
-      List<Operation> history, TimeScale scale, List<Ending> endings) {
+  private static LatencyScale rangeOfWindows(List<Optional<Latency>> perWindow) {
+    LongSummaryStatistics all =
+        perWindow.stream()
+            .flatMap(Optional::stream)
+            .flatMapToLong(latency -> LongStream.of(latency.p50(), latency.max()))
+            .summaryStatistics();
+    // Room for the crosses above the slowest.
+    return all.getCount() == 0
+        ? LatencyScale.empty()
+        : LatencyScale.of(all.getMin(), all.getMax() + all.getMax() / 3);
+  }
+
+  private static List<Point> operations(RunResult result, TimeScale scale) {
+    return result.history().stream()
+        .filter(operation -> operation.intended() <= scale.end())
+        .map(operation ->
+            new Point(Ending.of(operation), operation.intended(), (double) latency(operation)))
+        .toList();
+  }
+
+  private static List<Point> windows(RunResult result, Timeline timeline, LatencyScale axis) {
+    List<Optional<Latency>> latencies = timeline.latencies(result);
+    List<Availability.Counts> counts = timeline.counts(result);
+    double nearTop = axis.to() * StrictMath.pow(axis.from() / axis.to(), 0.02);
+    List<Point> points = new ArrayList<>();
+    for (int i = 0; i < counts.size(); i++) {
+      long middle = (timeline.windows().start(i) + timeline.end(i)) / 2;
+      latencies
+          .get(i)
+          .ifPresent(latency ->
+              points.add(
+                  new Point(Ending.OK, middle, Math.max(axis.from(), (double) latency.max()))));
+      if (counts.get(i).succeeded() < counts.get(i).due()) {
+        points.add(new Point(Ending.FAILED, middle, nearTop));
+      }
+    }
+    return points;
+  }
+
+  private static XYDataset marks(List<Point> points, TimeScale scale, List<Ending> endings) {
     DefaultXYDataset dataset = new DefaultXYDataset();
     for (Ending ending : endings) {
-      List<Operation> ended = new ArrayList<>();
-      for (Operation operation : history) {
-        if (Ending.of(operation) == ending) {
-          ended.add(operation);
-        }
-      }
+      List<Point> ended = points.stream().filter(point -> point.ending() == ending).toList();
       dataset.addSeries(
           ending.label(),
           new double[][] {
-            ended.stream().mapToDouble(operation -> scale.at(operation.intended())).toArray(),
-            ended.stream().mapToDouble(LatencyChart::latency).toArray()
+            ended.stream().mapToDouble(point -> scale.at(point.time())).toArray(),
+            ended.stream().mapToDouble(Point::latency).toArray()
           });
     }
     return dataset;
   }
 
-  private static XYDataset quantiles(List<Operation> history, Windows windows, TimeScale scale) {
-    List<Optional<Latency>> latencies = Latency.perWindow(history, windows);
-    Steps steps = new Steps(windows, scale);
+  private static XYDataset quantiles(
+      List<Optional<Latency>> latencies, Timeline timeline, TimeScale scale) {
+    Steps steps = new Steps(timeline, scale);
     for (Quantile quantile : SHOWN) {
       steps.add(
           quantile.label(), window -> latencies.get(window).map(quantile::of).orElse(Double.NaN));
@@ -160,16 +211,18 @@ final class LatencyChart {
                 + Units.duration(latency.max())
                 + Units.DOT
                 + Units.count(result.availability().due(), "operation"))
-        .orElse(result.history().isEmpty() ? "no operations" : "no operation succeeded");
+        .orElse(result.hasOperations() ? "no operation succeeded" : "no operations");
   }
 
   /** Of what there is to see. */
-  private static List<LegendItem> legend(List<Operation> history, Windows windows) {
+  private static List<LegendItem> legend(
+      List<Point> points, boolean areOperations, Windows windows) {
     Set<Ending> seen = EnumSet.noneOf(Ending.class);
-    history.forEach(operation -> seen.add(Ending.of(operation)));
+    points.forEach(point -> seen.add(point.ending()));
     List<LegendItem> legend = new ArrayList<>();
     for (Ending ending : seen) {
-      legend.add(Frame.mark(ending.label(), ending.look()));
+      legend.add(
+          Frame.mark(areOperations ? ending.label() : ending.labelOfWindow(), ending.look()));
     }
     if (seen.contains(Ending.OK)) {
       for (Quantile quantile : SHOWN) {

@@ -2,8 +2,10 @@ package dev.faultline.reports;
 
 import dev.faultline.history.LevelCurve;
 import dev.faultline.history.LevelCurve.Change;
+import dev.faultline.simulation.RunResult;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /**
  * How a number changed, as a low curve. Each column of pixels shows the greatest value of its time,
@@ -13,8 +15,10 @@ import java.util.List;
  * @param greatest its greatest value in the fault phase, which is as high as the curve can be: the
  *     recovery, where all clients begin at once, may have more
  * @param steps from left to right, where there is anything
+ * @param line a second curve, drawn over the first; mostly none
+ * @param note says in the lane whose the curves are; may be empty
  */
-record LevelLane(String name, long greatest, List<Step> steps) {
+record LevelLane(String name, String greatest, List<Step> steps, List<Step> line, String note) {
   /**
    * Neighbouring columns of pixels with the same value.
    *
@@ -35,7 +39,29 @@ record LevelLane(String name, long greatest, List<Step> steps) {
         columns[column] = Math.max(columns[column], changes.get(i).value());
       }
     }
-    return new LevelLane(level.name(), greatest, steps(columns, Math.max(1, greatest)));
+    return new LevelLane(
+        level.name(), Units.count(greatest), steps(columns, Math.max(1, greatest)), List.of(), "");
+  }
+
+  static LevelLane of(LoadCurve load, RunResult result, TimeScale scale) {
+    double top = load.greatest();
+    return new LevelLane(
+        load.measure().label(),
+        load.measure().print(top),
+        steps(load, top, result, scale).stream().filter(step -> step.height() > 0).toList(),
+        load.worst().map(worst -> steps(worst, top, result, scale)).orElse(List.of()),
+        load.whose() + load.worst().map(worst -> Units.DOT + "line: " + worst.name()).orElse(""));
+  }
+
+  private static List<Step> steps(LoadCurve load, double top, RunResult result, TimeScale scale) {
+    long window = result.readings().period().window();
+    return IntStream.range(0, load.values().size())
+        .mapToObj(i ->
+            new Step(
+                (int) scale.pixel(i * window),
+                (int) scale.pixel(Math.min((i + 1) * window, result.measured())),
+                top == 0 ? 0 : load.values().get(i) / top))
+        .toList();
   }
 
   private static List<Step> steps(long[] columns, long top) {

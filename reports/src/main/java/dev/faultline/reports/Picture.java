@@ -14,14 +14,17 @@ import org.jfree.chart.JFreeChart;
 
 /** A chart as a picture: the same bytes for the same chart. */
 final class Picture {
-  private static final Rectangle2D AREA = new Rectangle2D.Double(0, 0, Style.WIDTH, Style.HEIGHT);
 
   private Picture() {}
 
   static byte[] png(JFreeChart chart) throws IOException {
-    BufferedImage image = new BufferedImage(Style.WIDTH, Style.HEIGHT, BufferedImage.TYPE_INT_RGB);
+    return png(chart, Style.HEIGHT);
+  }
+
+  static byte[] png(JFreeChart chart, int height) throws IOException {
+    BufferedImage image = new BufferedImage(Style.WIDTH, height, BufferedImage.TYPE_INT_RGB);
     Graphics2D g2 = image.createGraphics();
-    draw(chart, g2);
+    draw(chart, g2, height);
     ByteArrayOutputStream bytes = new ByteArrayOutputStream(1 << 17);
     ImageWriter writer = ImageIO.getImageWritersByFormatName("png").next();
     // In memory: ImageIO.write would go through a file in the folder for temporary files.
@@ -40,15 +43,19 @@ final class Picture {
    * @param title read out by screen readers and shown by browsers
    */
   static byte[] svg(JFreeChart chart, String title) {
-    return SvgPicture.of(g2 -> draw(chart, g2), Labels.printable(title))
+    return svg(chart, title, Style.HEIGHT);
+  }
+
+  static byte[] svg(JFreeChart chart, String title, int height) {
+    return SvgPicture.of(g2 -> draw(chart, g2, height), Labels.printable(title), height)
         .getBytes(StandardCharsets.UTF_8);
   }
 
-  private static void draw(JFreeChart chart, Graphics2D g2) {
+  private static void draw(JFreeChart chart, Graphics2D g2, int height) {
     chart.setTextAntiAlias(true);
     g2.setRenderingHint(
         RenderingHints.KEY_FRACTIONALMETRICS, RenderingHints.VALUE_FRACTIONALMETRICS_ON);
-    chart.draw(g2, AREA);
+    chart.draw(g2, new Rectangle2D.Double(0, 0, Style.WIDTH, height));
     g2.dispose();
   }
 }

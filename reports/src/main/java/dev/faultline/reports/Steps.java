@@ -6,12 +6,12 @@ import org.jfree.data.xy.DefaultXYDataset;
 
 /** Series with one value for each window of a run, for {@link StepRenderer}. */
 final class Steps {
-  private final Windows windows;
+  private final Timeline timeline;
   private final TimeScale scale;
   private final DefaultXYDataset dataset = new DefaultXYDataset();
 
-  Steps(Windows windows, TimeScale scale) {
-    this.windows = windows;
+  Steps(Timeline timeline, TimeScale scale) {
+    this.timeline = timeline;
     this.scale = scale;
   }
 
@@ -21,21 +21,17 @@ final class Steps {
    * @param value of a window, by its index; {@code NaN} for none
    */
   Steps add(String name, IntToDoubleFunction value) {
+    Windows windows = timeline.windows();
     double[] times = new double[2 * windows.count()];
     double[] values = new double[2 * windows.count()];
     for (int window = 0; window < windows.count(); window++) {
       times[2 * window] = scale.at(windows.start(window));
-      times[2 * window + 1] = scale.at(end(window));
+      times[2 * window + 1] = scale.at(timeline.end(window));
       values[2 * window] = value.applyAsDouble(window);
       values[2 * window + 1] = values[2 * window];
     }
     dataset.addSeries(name, new double[][] {times, values});
     return this;
-  }
-
-  /** When a window ends; the last one ends with the run. */
-  long end(int window) {
-    return Math.min(scale.end(), windows.start(window + 1));
   }
 
   DefaultXYDataset dataset() {

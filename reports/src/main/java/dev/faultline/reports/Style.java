@@ -42,6 +42,9 @@ final class Style {
   static final Color RECOVERY_BAND = translucent(GREEN, 22);
   static final Color LEADER_BAR = new Color(0xC3DDEF);
   static final Color LEVEL_AREA = new Color(0xE6BFD6);
+  static final Color LEVEL_LINE = new Color(0x8E3768);
+  static final Color WARM_UP_BAR = new Color(0xF5E6AE);
+  static final Color WARM_UP_BAND = translucent(WARM_UP_BAR, 80);
   static final Color OUTAGE_BAR = new Color(0xEDB68F);
   static final Color OUTAGE_BAND = translucent(VERMILION, 50);
   static final Color VERMILION_TEXT = new Color(0xA84A00);

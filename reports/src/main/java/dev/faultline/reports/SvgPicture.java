@@ -28,19 +28,19 @@ final class SvgPicture {
    *
    * @param title read out by screen readers and shown by browsers
    */
-  static String of(Consumer<Graphics2D> drawing, String title) {
+  static String of(Consumer<Graphics2D> drawing, String title, int height) {
     Document document = emptyDocument();
     SVGGeneratorContext context = SVGGeneratorContext.createDefault(document);
     context.setComment(null);
     // Two digits after the point are a fiftieth of a pixel; thousands of marks add up.
     context.setPrecision(2);
     SVGGraphics2D g2 = new Recorder(context);
-    g2.setSVGCanvasSize(new Dimension(Style.WIDTH, Style.HEIGHT));
+    g2.setSVGCanvasSize(new Dimension(Style.WIDTH, height));
     drawing.accept(g2);
 
     Element root = g2.getRoot(document.getDocumentElement());
     root.setAttribute("xmlns", NAMESPACE);
-    root.setAttribute("viewBox", "0 0 " + Style.WIDTH + " " + Style.HEIGHT);
+    root.setAttribute("viewBox", "0 0 " + Style.WIDTH + " " + height);
     root.setAttribute("role", "img");
     root.setAttribute("font-family", FONTS);
     Element name = document.createElementNS(NAMESPACE, "title");

@@ -24,7 +24,19 @@ record TimeScale(String unit, long nanosPerUnit, long end) {
   private static final int ROOM = 50;
 
   static TimeScale of(RunResult result) {
-    return until(result.end());
+    return until(reach(result));
+  }
+
+  /**
+   * A recovery under load may take many times as long as the faults did. Its beginning is shown; of
+   * a summary, which has no values for it, only that there is one.
+   */
+  private static long reach(RunResult result) {
+    if (result.hasHistory() && result.readings().servers().isEmpty()) {
+      return result.end();
+    }
+    long recovery = result.duration() / (result.hasHistory() ? 2 : ROOM);
+    return Math.min(result.end(), result.duration() + recovery);
   }
 
   /**
@@ -41,7 +53,7 @@ record TimeScale(String unit, long nanosPerUnit, long end) {
             .orElse(0);
     long violations = result.violations().stream().mapToLong(Violation::time).max().orElse(0);
     long last = LongStream.of(result.measured(), operations, levels, violations).max().orElse(0);
-    return Math.min(result.end(), last + last / ROOM);
+    return Math.min(reach(result), last + last / ROOM);
   }
 
   /** The time axis from 0 to a moment, virtual nanoseconds. */

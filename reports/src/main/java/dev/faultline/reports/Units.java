@@ -74,7 +74,8 @@ final class Units {
     return fixed(Math.round(value * 1e6), 6);
   }
 
-  private static String significant(double value) {
+  /** Prints a number with about three digits: {@code 0.25}, {@code 87.2}, {@code 12 000}. */
+  static String significant(double value) {
     if (value >= 99.95) {
       return count(Math.round(value));
     }

@@ -23,4 +23,10 @@ public record Readings(
     servers = List.copyOf(servers);
     groups = List.copyOf(groups);
   }
+
+  /** The groups that leave out some of the servers. */
+  public List<ServerLoad> parts() {
+    long workers = servers.stream().mapToLong(ServerLoad::workers).sum();
+    return groups.stream().filter(group -> group.workers() < workers).toList();
+  }
 }

@@ -196,6 +196,11 @@ public record RunResult(
     return readings.tally().isEmpty();
   }
 
+  /** Did any operation end, kept or counted? */
+  public boolean hasOperations() {
+    return !history.isEmpty() || traffic().outcomes().total() > 0;
+  }
+
   /** What clients saw, with a history or without. */
   public Traffic traffic() {
     return Traffic.of(history, readings, measured(), duration);

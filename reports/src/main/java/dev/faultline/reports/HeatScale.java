@@ -1,0 +1,89 @@
+package dev.faultline.reports;
+
+import java.awt.Color;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/**
+ * The colours of one heat map, or of several that are compared: a few shades between round values,
+ * darker for more, so that they are told apart without seeing colour too.
+ *
+ * @param bounds ascending from 0; a shade lies between two of them, and has the upper one
+ */
+public record HeatScale(LoadMeasure measure, List<Double> bounds) {
+  private static final int MOST_SHADES = 10;
+  private static final Color LIGHTEST = new Color(0xF7F5EE);
+
+  /** One scale for at least one grid, all of the same measure. */
+  public static HeatScale of(List<HeatGrid> grids) {
+    LoadMeasure measure = grids.getFirst().measure();
+    double greatest = grids.stream().mapToDouble(HeatGrid::greatest).max().orElseThrow();
+    return new HeatScale(
+        measure,
+        switch (measure) {
+          case QUEUE -> logarithmic(greatest);
+          case UTILISATION -> linear(1);
+          case REQUESTS -> linear(Math.max(0.1, greatest));
+        });
+  }
+
+  private static List<Double> linear(double greatest) {
+    double step = Ticks.step(greatest, MOST_SHADES);
+    return IntStream.rangeClosed(0, (int) Math.ceil(greatest / step))
+        .mapToObj(i -> i * step)
+        .toList();
+  }
+
+  /** Queues differ by powers of ten. The scale reaches 10 at least: a short one is never dark. */
+  private static List<Double> logarithmic(double greatest) {
+    List<Integer> factors =
+        greatest <= 100 ? List.of(1, 2, 5) : greatest <= 3_000 ? List.of(1, 3) : List.of(1);
+    List<Double> bounds = new ArrayList<>(List.of(0.0));
+    for (int i = 0; bounds.getLast() < Math.max(10, greatest); i++) {
+      int decade = i / factors.size();
+      bounds.add(factors.get(i % factors.size()) * StrictMath.pow(10, decade) / 10);
+    }
+    return List.copyOf(bounds);
+  }
+
+  /** How many there are. */
+  public int shades() {
+    return bounds.size() - 1;
+  }
+
+  /** The shade of a value, from 0 for the lightest. */
+  public int shade(double value) {
+    int shade = 0;
+    while (shade < shades() - 1 && value > bounds.get(shade + 1)) {
+      shade++;
+    }
+    return shade;
+  }
+
+  /** The bounds as people read them. */
+  public List<String> labels() {
+    return bounds.stream().map(measure::print).toList();
+  }
+
+  Color color(int shade) {
+    List<Color> ramp =
+        switch (measure) {
+          case QUEUE ->
+              List.of(LIGHTEST, new Color(0xF3C566), Style.VERMILION, new Color(0x4D1400));
+          case UTILISATION ->
+              List.of(LIGHTEST, new Color(0xA9D6F0), new Color(0x3E97CC), new Color(0x06365A));
+          case REQUESTS -> List.of(LIGHTEST, new Color(0x9BD8BF), Style.GREEN, new Color(0x003A2B));
+        };
+    double place = (ramp.size() - 1.0) * shade / (shades() - 1);
+    int below = Math.min((int) place, ramp.size() - 2);
+    return between(ramp.get(below), ramp.get(below + 1), place - below);
+  }
+
+  private static Color between(Color from, Color to, double share) {
+    return new Color(
+        (int) (from.getRed() + share * (to.getRed() - from.getRed())),
+        (int) (from.getGreen() + share * (to.getGreen() - from.getGreen())),
+        (int) (from.getBlue() + share * (to.getBlue() - from.getBlue())));
+  }
+}

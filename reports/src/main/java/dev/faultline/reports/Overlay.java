@@ -1,0 +1,50 @@
+package dev.faultline.reports;
+
+import java.awt.Graphics2D;
+import java.awt.geom.Rectangle2D;
+import java.util.List;
+import java.util.function.BiConsumer;
+import org.jfree.chart.annotations.AbstractXYAnnotation;
+import org.jfree.chart.axis.NumberAxis;
+import org.jfree.chart.axis.ValueAxis;
+import org.jfree.chart.plot.PlotRenderingInfo;
+import org.jfree.chart.plot.XYPlot;
+
+/** Lets code of our own draw into the area of a plot. */
+final class Overlay extends AbstractXYAnnotation {
+  private static final long serialVersionUID = 1;
+
+  private final transient BiConsumer<Graphics2D, Rectangle2D> drawing;
+
+  private Overlay(BiConsumer<Graphics2D, Rectangle2D> drawing) {
+    this.drawing = drawing;
+  }
+
+  /** A plot of so many rows that holds nothing but a drawing, with names beside it. */
+  static XYPlot plot(
+      int rows, List<Ticks.Tick> names, BiConsumer<Graphics2D, Rectangle2D> drawing) {
+    NumberAxis axis = Ticks.linear("", 0, rows, names);
+    axis.setTickLabelFont(Style.LANE_FONT);
+    axis.setTickLabelPaint(Style.QUIET_TEXT);
+    axis.setTickMarksVisible(false);
+    axis.setMinorTickMarksVisible(false);
+    axis.setAxisLineVisible(false);
+    XYPlot plot = new XYPlot(null, null, axis, null);
+    Frame.clear(plot);
+    plot.setRangeGridlinesVisible(false);
+    plot.addAnnotation(new Overlay(drawing), false);
+    return plot;
+  }
+
+  @Override
+  public void draw(
+      Graphics2D g2,
+      XYPlot plot,
+      Rectangle2D area,
+      ValueAxis time,
+      ValueAxis rows,
+      int rendererIndex,
+      PlotRenderingInfo info) {
+    drawing.accept(g2, area);
+  }
+}

@@ -1,0 +1,67 @@
+package dev.faultline.reports;
+
+import dev.faultline.simulation.RunResult;
+import dev.faultline.work.ServerLoad;
+import java.awt.Graphics2D;
+import java.awt.geom.Rectangle2D;
+import java.util.ArrayList;
+import java.util.List;
+import org.jfree.chart.JFreeChart;
+import org.jfree.chart.plot.XYPlot;
+
+/** What servers had to do: lanes for their groups, and a heat map for each measure. */
+final class ServersChart {
+  private static final int MOST_ROWS = 100;
+
+  /** The most that a row and a map take, pixels. */
+  private static final int ROW_HEIGHT = 22;
+
+  private static final int MAP_HEIGHT = 200;
+
+  private final RunResult result;
+  private final Frame frame;
+  private final List<Frame.Panel> panels = new ArrayList<>();
+
+  /** Of a run that has servers with workers. */
+  ServersChart(RunResult result, String scenario) {
+    TimeScale scale = TimeScale.until(result.measured());
+    this.result = result;
+    this.frame = new Frame(result, scenario, Backdrop.ofGroups(result, scale));
+    for (LoadMeasure measure : LoadMeasure.values()) {
+      HeatGrid grid = HeatGrid.of(result, measure, MOST_ROWS);
+      HeatMap map = new HeatMap(grid, HeatScale.of(List.of(grid)));
+      int height = grid.rows().size() * Math.min(ROW_HEIGHT, MAP_HEIGHT / grid.rows().size());
+      XYPlot heading = Overlay.plot(1, List.of(), (g2, area) -> drawHeading(map, g2, area));
+      panels.add(new Frame.Panel(heading, HeatMap.KEY_HEIGHT + 2));
+      panels.add(new Frame.Panel(map.plot(height, scale.end()), height));
+    }
+  }
+
+  JFreeChart chart() {
+    return frame.stack(numbers(), panels);
+  }
+
+  /** In pixels. */
+  int height() {
+    return frame.heightOfStack(panels);
+  }
+
+  private static void drawHeading(HeatMap map, Graphics2D g2, Rectangle2D area) {
+    g2.setFont(Style.SUBTITLE_FONT);
+    g2.setPaint(Style.BLACK);
+    g2.drawString(map.grid().caption(), (float) area.getX(), (float) area.getMaxY() - 3);
+    map.drawKey(g2, area.getMaxX() - HeatMap.KEY_WIDTH, area.getMaxY() - HeatMap.KEY_HEIGHT);
+  }
+
+  private String numbers() {
+    List<ServerLoad> servers = result.readings().servers();
+    ServerLoad all = ServerLoad.together("", servers);
+    return String.join(
+        Units.DOT,
+        Units.count(servers.size(), "server"),
+        "utilisation " + LoadMeasure.UTILISATION.print(all.utilisation()),
+        "mean queue " + LoadMeasure.QUEUE.print(all.meanQueue()),
+        "longest " + Units.count(all.longestQueue()),
+        "values of " + Units.duration(result.readings().period().window()) + " windows");
+  }
+}
