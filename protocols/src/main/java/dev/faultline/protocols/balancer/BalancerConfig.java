@@ -1,0 +1,145 @@
+package dev.faultline.protocols.balancer;
+
+import dev.faultline.protocols.balancer.policy.PolicyName;
+import dev.faultline.protocols.balancer.policy.PolicySettings;
+import dev.faultline.protocols.balancer.policy.StandardPolicy;
+import dev.faultline.values.About;
+import dev.faultline.values.Capacity;
+import dev.faultline.values.Durations;
+import dev.faultline.values.NodeId;
+import dev.faultline.values.Require;
+import dev.faultline.values.Share;
+import dev.faultline.work.QueuePolicy;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** How servers work, and how one of them is picked. A policy ignores the settings of the others. */
+public record BalancerConfig(
+    @About(
+            "Who gets a request: random, round-robin, weighted-random, weighted-round-robin,"
+                + " least-requests, p2c, join-idle-queue, least-loaded, peak-ewma, or a policy of"
+                + " the class path.")
+        PolicyName policy,
+    @About(
+            "The weights of servers, 0 to 1000000; 1 for those left out. A server of weight 0 gets"
+                + " nothing under any policy.")
+        SortedMap<NodeId, Integer> weights,
+    @About("How many servers p2c draws and compares, 1 to 10000.") int choices,
+    @About(
+            "Where weights differ, least-requests goes by weight / (active requests + 1)^bias; 0 to"
+                + " 10.")
+        double activeRequestBias,
+    @About("The time in which peak-ewma lets a latency fade to 37%; above 0, at most 24h.")
+        Duration decay,
+    @About("The least latency that peak-ewma counts a failure as; at most 24h.")
+        Duration failurePenalty,
+    @About(
+            "How often servers report to least-loaded, and repeat to join-idle-queue that they are"
+                + " idle; at most 24h. With 0s no server reports.")
+        Duration reportPeriod,
+    @About("How old a load report is when it is sent; at most 24h.") Duration reportDelay,
+    @About(
+            "What servers report as their load: the requests that they hold for each worker, or the"
+                + " utilisation of their workers since the last report.")
+        Metric reportMetric,
+    @About("How many servers least-loaded draws and compares, 1 to 10000; unlimited for all.")
+        Capacity reportChoices,
+    @About("How many requests a server works on at once, 1 to 1000000.") int workers,
+    @About("How many more may wait there.") Capacity queue,
+    @About("Which request a free worker takes, and which one a full queue sheds.")
+        QueuePolicy queuePolicy,
+    @About("How fast servers work, 0.001 to 1000; 1 for those left out.")
+        SortedMap<NodeId, Double> speeds,
+    @About("How long a server takes to reach its speed after each start; at most 24h.")
+        Duration coldStart,
+    @About("The share of its speed with which a cold start begins; above 0%.") Share coldSpeed,
+    @About("The share of requests that servers answer with an error; 0% for those left out.")
+        SortedMap<NodeId, Share> errors,
+    @About("How long a worker takes for an error; at most 24h.") Duration errorTime,
+    @About(
+            "How soon after the faults goodput has to be back; above 0, at most 24h. Left out,"
+                + " servers get the time that they need to work off their queues.")
+        Optional<Duration> recoverWithin)
+    implements PolicySettings {
+  private static final int MOST = 1_000_000;
+  private static final int MOST_CHOICES = 10_000;
+  private static final Duration LONGEST = Duration.ofDays(1);
+
+  public static final BalancerConfig DEFAULT =
+      new BalancerConfig(
+          new PolicyName(StandardPolicy.ROUND_ROBIN.word()),
+          /* weights= */ new TreeMap<>(),
+          /* choices= */ 2,
+          /* activeRequestBias= */ 1,
+          /* decay= */ Duration.ofSeconds(10),
+          /* failurePenalty= */ Duration.ZERO,
+          /* reportPeriod= */ Duration.ofSeconds(1),
+          /* reportDelay= */ Duration.ZERO,
+          Metric.REQUESTS,
+          /* reportChoices= */ Capacity.UNLIMITED,
+          /* workers= */ 1,
+          /* queue= */ Capacity.UNLIMITED,
+          QueuePolicy.REJECT,
+          /* speeds= */ new TreeMap<>(),
+          /* coldStart= */ Duration.ZERO,
+          /* coldSpeed= */ new Share(0.1),
+          /* errors= */ new TreeMap<>(),
+          /* errorTime= */ Duration.ofMillis(1),
+          /* recoverWithin= */ Optional.empty());
+
+  /** What a server reports as its load. */
+  public enum Metric {
+    REQUESTS,
+    UTILISATION
+  }
+
+  public BalancerConfig {
+    weights = Collections.unmodifiableSortedMap(new TreeMap<>(weights));
+    speeds = Collections.unmodifiableSortedMap(new TreeMap<>(speeds));
+    errors = Collections.unmodifiableSortedMap(new TreeMap<>(errors));
+    weights.forEach((server, weight) -> requireBetween("weights." + server, weight, 0, MOST));
+    speeds.forEach((server, speed) -> requireBetween("speeds." + server, speed, 0.001, 1000));
+    requireBetween("choices", choices, 1, MOST_CHOICES);
+    requireBetween("activeRequestBias", activeRequestBias, 0, 10);
+    requireBetween("workers", workers, 1, MOST);
+    if (!reportChoices.isUnlimited()) {
+      requireBetween("reportChoices", reportChoices.most(), 1, MOST_CHOICES);
+    }
+    if (coldSpeed.value() == 0) {
+      throw new IllegalArgumentException("coldSpeed is above 0%, got 0%");
+    }
+    Require.positive("decay", decay);
+    requireTime("decay", decay);
+    requireTime("failurePenalty", failurePenalty);
+    requireTime("reportPeriod", reportPeriod);
+    requireTime("reportDelay", reportDelay);
+    requireTime("coldStart", coldStart);
+    requireTime("errorTime", errorTime);
+    if (recoverWithin.isPresent()) {
+      Require.positive("recoverWithin", recoverWithin.get());
+      requireTime("recoverWithin", recoverWithin.get());
+    }
+  }
+
+  public int weight(NodeId server) {
+    return weights.getOrDefault(server, 1);
+  }
+
+  private static void requireBetween(String what, Number value, Number least, Number most) {
+    if (!(value.doubleValue() >= least.doubleValue()
+        && value.doubleValue() <= most.doubleValue())) {
+      throw new IllegalArgumentException(
+          what + ": expected " + least + " to " + most + ", got " + value);
+    }
+  }
+
+  private static void requireTime(String what, Duration value) {
+    Require.notNegative(what, value);
+    if (value.compareTo(LONGEST) > 0) {
+      throw new IllegalArgumentException(what + " is at most 24h, got " + Durations.format(value));
+    }
+  }
+}

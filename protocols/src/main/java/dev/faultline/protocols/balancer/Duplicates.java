@@ -1,0 +1,67 @@
+package dev.faultline.protocols.balancer;
+
+import dev.faultline.protocols.balancer.BalancerMessage.Call;
+import dev.faultline.values.NodeId;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Tells the first copy of a call from those that the network made, for one life of a receiver. */
+final class Duplicates {
+  /** A call that half as many later ones have overtaken may be taken for a copy, and so be lost. */
+  static final int WINDOW = 1 << 20;
+
+  private static final int SLIDE_EVERY = 1024;
+
+  /** By sender; looked up, never iterated. */
+  private final Map<NodeId, Window> windows = new HashMap<>();
+
+  boolean isFirstCopy(NodeId from, Call call) {
+    Window window = windows.get(from);
+    while (window != null && window.session != call.session()) {
+      window = window.earlier;
+    }
+    if (window == null) {
+      window = new Window(call.session(), windows.get(from));
+      windows.put(from, window);
+    }
+    return window.add(call.sequence());
+  }
+
+  /**
+   * The sequence numbers of a session that came: all below a base, and a bit for each from there.
+   */
+  private static final class Window {
+    private final int session;
+    private final @Nullable Window earlier;
+    private long base = 1;
+    private BitSet seen = new BitSet();
+
+    Window(int session, @Nullable Window earlier) {
+      this.session = session;
+      this.earlier = earlier;
+    }
+
+    boolean add(long sequence) {
+      if (sequence < base) {
+        return false;
+      }
+      if (sequence - base >= WINDOW) {
+        slide(sequence - base - WINDOW / 2);
+      }
+      int place = (int) (sequence - base);
+      boolean isNew = !seen.get(place);
+      seen.set(place);
+      if (sequence % SLIDE_EVERY == 0 && seen.get(0)) {
+        slide(seen.nextClearBit(0));
+      }
+      return isNew;
+    }
+
+    private void slide(long by) {
+      seen = seen.get((int) Math.min(by, seen.length()), seen.length());
+      base += by;
+    }
+  }
+}

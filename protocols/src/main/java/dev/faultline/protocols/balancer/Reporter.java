@@ -1,0 +1,107 @@
+package dev.faultline.protocols.balancer;
+
+import dev.faultline.node.Context;
+import dev.faultline.node.Timer;
+import dev.faultline.protocols.balancer.BalancerMessage.IdleNotice;
+import dev.faultline.protocols.balancer.BalancerMessage.LoadReport;
+import dev.faultline.protocols.balancer.policy.Feedback;
+import dev.faultline.values.NodeId;
+import dev.faultline.work.Workers;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/** Gives a server's feedback to those who send it requests or have subscribed. */
+final class Reporter {
+  private final Context<BalancerMessage> context;
+  private final BalancerConfig config;
+  private final Feedback feedback;
+  private final Workers<?> workers;
+  private final Timer period;
+  private final Timer delay;
+  private final List<NodeId> subscribers = new ArrayList<>();
+
+  /** The same; looked up, never iterated. */
+  private final Set<NodeId> known = new HashSet<>();
+
+  private final Deque<Delayed> delayed = new ArrayDeque<>();
+  private LoadReport published = new LoadReport(0);
+  private long measuredNanos;
+  private long busyNanos;
+
+  private record Delayed(LoadReport report, long dueNanos) {}
+
+  Reporter(
+      Context<BalancerMessage> context,
+      BalancerConfig config,
+      Feedback feedback,
+      Workers<?> workers) {
+    this.context = context;
+    this.config = config;
+    this.feedback = feedback;
+    this.workers = workers;
+    this.period =
+        context.timer(
+            "report period",
+            feedback == Feedback.LOAD_REPORTS ? this::measure : this::noticeIfIdle);
+    this.delay = context.timer("report delay", this::publishDue);
+    this.measuredNanos = context.nanoTime();
+  }
+
+  void start() {
+    if (feedback == Feedback.LOAD_REPORTS) {
+      period.restart(config.reportPeriod());
+    }
+  }
+
+  void subscribe(NodeId node) {
+    if (feedback == Feedback.NONE || !known.add(node)) {
+      return;
+    }
+    subscribers.add(node);
+    if (feedback == Feedback.LOAD_REPORTS) {
+      context.send(node, published);
+    } else if (subscribers.size() == 1) {
+      noticeIfIdle();
+    }
+  }
+
+  /** A notice may be lost, or forgotten in a crash, so it is repeated while nothing happens. */
+  void noticeIfIdle() {
+    if (feedback == Feedback.IDLE_NOTICES
+        && workers.busy() < config.workers()
+        && !subscribers.isEmpty()) {
+      context.send(subscribers.get(context.random().nextInt(subscribers.size())), new IdleNotice());
+      period.restart(config.reportPeriod());
+    }
+  }
+
+  private void measure() {
+    long now = context.nanoTime();
+    double load =
+        switch (config.reportMetric()) {
+          case REQUESTS -> workers.busy() + workers.waiting();
+          case UTILISATION -> (double) (workers.busyNanos() - busyNanos) / (now - measuredNanos);
+        };
+    measuredNanos = now;
+    busyNanos = workers.busyNanos();
+    delayed.add(
+        new Delayed(new LoadReport(load / config.workers()), now + config.reportDelay().toNanos()));
+    publishDue();
+    period.restart(config.reportPeriod());
+  }
+
+  private void publishDue() {
+    long now = context.nanoTime();
+    while (!delayed.isEmpty() && delayed.getFirst().dueNanos() <= now) {
+      published = delayed.removeFirst().report();
+      subscribers.forEach(subscriber -> context.send(subscriber, published));
+    }
+    if (!delayed.isEmpty()) {
+      delay.restart(delayed.getFirst().dueNanos() - now);
+    }
+  }
+}

@@ -1,0 +1,52 @@
+package dev.faultline.protocols.balancer;
+
+import dev.faultline.check.Model;
+import dev.faultline.random.Distribution;
+import dev.faultline.service.Service;
+import dev.faultline.values.About;
+import dev.faultline.values.Share;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/** The service {@code requests}: work that any server can do, and that leaves nothing behind. */
+public final class RequestsService implements Service {
+  public static final String NAME = "requests";
+
+  private static final List<Kind> KINDS =
+      List.of(
+          Kind.writing(
+              "request", Request.class, new Share(1), choose -> new Request(choose.work())));
+
+  /** The only operation. */
+  @About("Keeps a worker of some server busy.")
+  public record Request(@About("for how long, on a server of speed 1") Duration work) {}
+
+  /** The only result. */
+  public record Served() {}
+
+  @Override
+  public String name() {
+    return NAME;
+  }
+
+  @Override
+  public String about() {
+    return "Requests that any server can serve, each with its amount of work.";
+  }
+
+  @Override
+  public List<Kind> kinds() {
+    return KINDS;
+  }
+
+  @Override
+  public Optional<Model<?, ?, ?>> model() {
+    return Optional.empty();
+  }
+
+  @Override
+  public Optional<Distribution> usualWork() {
+    return Optional.of(new Distribution.Exponential(Duration.ofMillis(10)));
+  }
+}

@@ -1,0 +1,136 @@
+package dev.faultline.protocols.balancer;
+
+import dev.faultline.node.Context;
+import dev.faultline.node.Node;
+import dev.faultline.protocols.balancer.BalancerFact.Executed;
+import dev.faultline.protocols.balancer.BalancerMessage.Call;
+import dev.faultline.protocols.balancer.BalancerMessage.IdleNotice;
+import dev.faultline.protocols.balancer.BalancerMessage.LoadReport;
+import dev.faultline.protocols.balancer.BalancerMessage.Reply;
+import dev.faultline.protocols.balancer.BalancerMessage.Subscribe;
+import dev.faultline.protocols.balancer.policy.Feedback;
+import dev.faultline.protocols.balancer.policy.Status;
+import dev.faultline.random.Distribution;
+import dev.faultline.values.NodeId;
+import dev.faultline.values.Share;
+import dev.faultline.work.Jobs;
+import dev.faultline.work.WorkerSettings;
+import dev.faultline.work.Workers;
+
+/** Works on requests, as fast as its speed and its warmth allow, and answers them. */
+public final class ServerNode implements Node<BalancerMessage> {
+  private final Context<BalancerMessage> context;
+  private final BalancerConfig config;
+  private final BalancerRules rules;
+  private final int session;
+  private final long startedNanos;
+  private final double speed;
+  private final double errorShare;
+  private final Duplicates duplicates = new Duplicates();
+  private final Account account;
+  private final Workers<Job> workers;
+  private final Reporter reporter;
+
+  private record Job(NodeId from, Call call, long arrivedNanos, boolean fails) {}
+
+  record View(int busy, int waiting) {}
+
+  public ServerNode(
+      Context<BalancerMessage> context,
+      BalancerConfig config,
+      Feedback feedback,
+      BalancerRules rules) {
+    this.context = context;
+    this.config = config;
+    this.rules = rules;
+    this.session = context.random().nextInt(Integer.MAX_VALUE);
+    this.startedNanos = context.nanoTime();
+    this.speed = config.speeds().getOrDefault(context.self(), 1.0);
+    this.errorShare = config.errors().getOrDefault(context.self(), Share.NONE).value();
+    this.account = new Account(context, context.self());
+    this.workers =
+        context.workers(
+            new WorkerSettings(config.workers(), config.queue(), config.queuePolicy()), new Work());
+    this.reporter = new Reporter(context, config, feedback, workers);
+  }
+
+  @Override
+  public void start() {
+    reporter.start();
+  }
+
+  @Override
+  public void receive(NodeId from, BalancerMessage message) {
+    switch (message) {
+      case Call call -> take(from, call);
+      case Subscribe subscribe -> reporter.subscribe(from);
+      case Reply reply -> {}
+      case LoadReport report -> {}
+      case IdleNotice notice -> {}
+    }
+  }
+
+  private void take(NodeId from, Call call) {
+    if (rules.takes(duplicates.isFirstCopy(from, call))) {
+      long now = context.nanoTime();
+      boolean fails = errorShare > 0 && context.random().nextDouble() < errorShare;
+      account.began(now);
+      workers.submit(new Job(from, call, now, fails), call.patienceNanos());
+      loadChanged(now);
+      // Whoever gets answers does not find the server silent, and would not ask again.
+      reporter.subscribe(from);
+    }
+  }
+
+  private void end(Job job, Status status, long now) {
+    account.ended(status, job.arrivedNanos(), now - job.arrivedNanos());
+    if (status != Status.TIMED_OUT) {
+      context.send(job.from(), job.call().reply(status));
+    }
+  }
+
+  private void loadChanged(long now) {
+    account.gauge(workers.busy() + workers.waiting(), now);
+    account.reportIfDue();
+    reporter.noticeIfIdle();
+  }
+
+  /** It rises in a straight line during the cold start. */
+  private double presentSpeed() {
+    if (config.coldStart().isZero()) {
+      return speed;
+    }
+    double warmth = (double) (context.nanoTime() - startedNanos) / config.coldStart().toNanos();
+    return warmth >= 1 ? speed : speed * (warmth + (1 - warmth) * config.coldSpeed().value());
+  }
+
+  private final class Work implements Jobs<Job> {
+    @Override
+    public long begin(Job job) {
+      return job.fails()
+          ? config.errorTime().toNanos()
+          : Math.clamp(
+              Math.round(job.call().workNanos() / presentSpeed()), 0, Distribution.MAX_NANOS);
+    }
+
+    @Override
+    public void done(Job job) {
+      if (!job.fails()) {
+        context.report(new Executed(job.call().request(), job.call().session(), session));
+      }
+      long now = context.nanoTime();
+      end(job, job.fails() ? Status.ERROR : Status.OK, now);
+      loadChanged(now);
+    }
+
+    @Override
+    public void shed(Job job, Shed why) {
+      end(job, why == Shed.FULL ? Status.REJECTED : Status.TIMED_OUT, context.nanoTime());
+    }
+  }
+
+  @Override
+  public Record view() {
+    return new View(workers.busy(), workers.waiting());
+  }
+}

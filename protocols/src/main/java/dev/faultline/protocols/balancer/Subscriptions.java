@@ -1,0 +1,39 @@
+package dev.faultline.protocols.balancer;
+
+import dev.faultline.node.Context;
+import dev.faultline.node.Timer;
+import dev.faultline.protocols.balancer.BalancerMessage.Subscribe;
+import dev.faultline.protocols.balancer.policy.Host;
+import java.time.Duration;
+import java.util.BitSet;
+import java.util.List;
+
+/** Asks servers for feedback, and again those that fall silent: a restart makes them forget. */
+final class Subscriptions {
+  private final Context<BalancerMessage> context;
+  private final List<Host> hosts;
+  private final Duration period;
+  private final Timer timer;
+  private final BitSet heard = new BitSet();
+
+  Subscriptions(Context<BalancerMessage> context, List<Host> hosts, Duration period) {
+    this.context = context;
+    this.hosts = hosts;
+    this.period = period;
+    this.timer = context.timer("subscribe", this::renew);
+  }
+
+  void heard(Host host) {
+    heard.set(host.index());
+  }
+
+  void renew() {
+    for (Host host : hosts) {
+      if (!heard.get(host.index())) {
+        context.send(host.id(), new Subscribe());
+      }
+    }
+    heard.clear();
+    timer.restart(period);
+  }
+}

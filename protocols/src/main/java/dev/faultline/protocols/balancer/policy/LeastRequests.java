@@ -1,0 +1,31 @@
+package dev.faultline.protocols.balancer.policy;
+
+import java.util.List;
+
+/**
+ * Envoy's weighted least request, with a full scan. Where weights are equal, the server with the
+ * fewest active requests; otherwise a weighted round robin in which active requests lower a weight.
+ */
+final class LeastRequests implements Policy {
+  private final double bias;
+  private final Policy weighted = new SmoothWeightedRoundRobin(this::effectiveWeight);
+  private List<Host> hosts = List.of();
+  private boolean weightsDiffer;
+
+  LeastRequests(double bias) {
+    this.bias = bias;
+  }
+
+  @Override
+  public Host pick(Pick pick) {
+    if (!hosts.equals(pick.hosts())) {
+      hosts = List.copyOf(pick.hosts());
+      weightsDiffer = hosts.stream().anyMatch(host -> host.weight() != hosts.getFirst().weight());
+    }
+    return weightsDiffer ? weighted.pick(pick) : pick.least(Host::active);
+  }
+
+  double effectiveWeight(Host host) {
+    return host.weight() / StrictMath.pow(host.active() + 1, bias);
+  }
+}

@@ -1,0 +1,25 @@
+package dev.faultline.protocols.balancer.policy;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Supplier;
+
+/** What a policy remembers of each host. */
+public final class PerHost<T> {
+  private final List<T> values = new ArrayList<>();
+  private final Supplier<T> fresh;
+
+  /**
+   * @param fresh makes what is known of a host at first
+   */
+  public PerHost(Supplier<T> fresh) {
+    this.fresh = fresh;
+  }
+
+  public T of(Host host) {
+    while (values.size() <= host.index()) {
+      values.add(fresh.get());
+    }
+    return values.get(host.index());
+  }
+}

@@ -1,0 +1,23 @@
+package dev.faultline.protocols.balancer.policy;
+
+/**
+ * A policy by its name. Found through {@link java.util.ServiceLoader}: list the class in {@code
+ * META-INF/services/dev.faultline.protocols.balancer.policy.PolicyProvider}. It holds no state.
+ */
+public interface PolicyProvider {
+  /** What scenarios write after {@code policy}: lower-case letters, digits and hyphens. */
+  String word();
+
+  /** A policy that knows nothing yet. */
+  Policy create(PolicySettings settings);
+
+  /** What servers have to tell it. */
+  default Feedback feedback() {
+    return Feedback.NONE;
+  }
+
+  /** How many requests of each cycle it promises a server of this weight; 0 if it has no cycles. */
+  default int turnsPerCycle(int weight) {
+    return 0;
+  }
+}

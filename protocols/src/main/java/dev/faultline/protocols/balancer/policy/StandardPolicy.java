@@ -1,0 +1,54 @@
+package dev.faultline.protocols.balancer.policy;
+
+import java.util.Locale;
+
+/** The policies that come with the program. */
+public enum StandardPolicy implements PolicyProvider {
+  RANDOM,
+  ROUND_ROBIN,
+  WEIGHTED_RANDOM,
+  WEIGHTED_ROUND_ROBIN,
+  LEAST_REQUESTS,
+  P2C,
+  JOIN_IDLE_QUEUE,
+  LEAST_LOADED,
+  PEAK_EWMA;
+
+  @Override
+  public String word() {
+    return name().toLowerCase(Locale.ROOT).replace('_', '-');
+  }
+
+  @Override
+  public Policy create(PolicySettings settings) {
+    return switch (this) {
+      case RANDOM -> new UniformRandom();
+      case ROUND_ROBIN -> new RoundRobin();
+      case WEIGHTED_RANDOM -> new WeightedRandom();
+      case WEIGHTED_ROUND_ROBIN -> new SmoothWeightedRoundRobin(Host::weight);
+      case LEAST_REQUESTS -> new LeastRequests(settings.activeRequestBias());
+      case P2C -> new PowerOfChoices(settings.choices());
+      case JOIN_IDLE_QUEUE -> new JoinIdleQueue();
+      case LEAST_LOADED -> new LeastLoaded(settings.reportPeriod(), settings.reportChoices());
+      case PEAK_EWMA -> new PeakEwma(settings.decay(), settings.failurePenalty());
+    };
+  }
+
+  @Override
+  public Feedback feedback() {
+    return switch (this) {
+      case JOIN_IDLE_QUEUE -> Feedback.IDLE_NOTICES;
+      case LEAST_LOADED -> Feedback.LOAD_REPORTS;
+      default -> Feedback.NONE;
+    };
+  }
+
+  @Override
+  public int turnsPerCycle(int weight) {
+    return switch (this) {
+      case ROUND_ROBIN -> 1;
+      case WEIGHTED_ROUND_ROBIN -> weight;
+      default -> 0;
+    };
+  }
+}

@@ -1,0 +1,124 @@
+package dev.faultline.protocols.balancer.system;
+
+import dev.faultline.protocols.balancer.BalancerConfig;
+import dev.faultline.protocols.balancer.BalancerRules;
+import dev.faultline.protocols.balancer.RequestsService;
+import dev.faultline.protocols.balancer.Route;
+import dev.faultline.protocols.balancer.policy.Feedback;
+import dev.faultline.protocols.balancer.policy.PolicyProvider;
+import dev.faultline.simulation.Deployment;
+import dev.faultline.simulation.Protocol;
+import dev.faultline.simulation.Tier;
+import dev.faultline.values.NodeId;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** Load balancing under its name. */
+public final class BalancerProtocol implements Protocol<BalancerConfig> {
+  static final String NAME = "balancer";
+  static final Tier SERVERS = new Tier("servers", 's', 3, 1);
+  static final Tier BALANCERS = new Tier("balancers", 'b', 1, 0);
+
+  private final Policies policies;
+
+  /** With the standard policies. */
+  public BalancerProtocol() {
+    this(List.of());
+  }
+
+  /**
+   * With these policies too.
+   *
+   * @throws IllegalArgumentException when the word of one is taken, or is no word
+   */
+  public BalancerProtocol(List<PolicyProvider> own) {
+    this.policies = new Policies(own);
+  }
+
+  @Override
+  public String name() {
+    return NAME;
+  }
+
+  @Override
+  public String about() {
+    return "Load balancing: a policy picks one of the servers s1 onwards for each request, in the"
+        + " balancers b1 onwards or, without any, in each client (after Envoy, nginx, gRPC and"
+        + " Finagle).";
+  }
+
+  @Override
+  public BalancerConfig defaults() {
+    return BalancerConfig.DEFAULT;
+  }
+
+  @Override
+  public List<String> services() {
+    return List.of(RequestsService.NAME);
+  }
+
+  @Override
+  public boolean multiplexes() {
+    return true;
+  }
+
+  @Override
+  public List<Tier> tiers() {
+    return List.of(SERVERS, BALANCERS);
+  }
+
+  @Override
+  public void checkUpgrade(BalancerConfig config, BalancerConfig upgraded) {
+    // Servers give the feedback of one policy, and cycles are judged by one set of weights.
+    if (!config.policy().equals(upgraded.policy())
+        || !config.weights().equals(upgraded.weights())) {
+      throw new IllegalArgumentException("an upgrade changes neither policy nor weights");
+    }
+  }
+
+  @Override
+  public Deployment<?> deploy(BalancerConfig config, List<NodeId> nodes, Optional<String> flaw) {
+    return deploy(config, nodes, new BalancerRules());
+  }
+
+  Deployment<?> deploy(BalancerConfig config, List<NodeId> nodes, BalancerRules rules) {
+    List<NodeId> servers = SERVERS.among(nodes);
+    requireServers("weights", config.weights().keySet(), servers);
+    requireServers("speeds", config.speeds().keySet(), servers);
+    requireServers("errors", config.errors().keySet(), servers);
+    List<NodeId> hosts = servers.stream().filter(server -> config.weight(server) > 0).toList();
+    if (hosts.isEmpty()) {
+      throw new IllegalArgumentException(
+          "weights sum to 0, so no server could get a request; expected one above 0");
+    }
+    return new BalancerDeployment(
+        servers, BALANCERS.among(nodes), new Route(hosts, policy(config), config, rules));
+  }
+
+  private PolicyProvider policy(BalancerConfig config) {
+    PolicyProvider policy = policies.named(config.policy());
+    if (policy.feedback() != Feedback.NONE && config.reportPeriod().isZero()) {
+      throw new IllegalArgumentException(
+          "reportPeriod is 0s, so no server reports, but "
+              + policy.word()
+              + " goes by reports; expected a period such as 1s");
+    }
+    return policy;
+  }
+
+  private static void requireServers(String setting, Set<NodeId> named, List<NodeId> servers) {
+    for (NodeId node : named) {
+      if (!servers.contains(node)) {
+        throw new IllegalArgumentException(
+            setting
+                + "."
+                + node
+                + ": expected a server, s1 to "
+                + servers.getLast()
+                + ", got "
+                + node);
+      }
+    }
+  }
+}
