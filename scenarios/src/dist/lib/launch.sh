@@ -159,7 +159,7 @@ faultline_set_options() {
   faultline_options="-XX:-UsePerfData -Xlog:disable --enable-native-access=ALL-UNNAMED -Djava.awt.headless=true"
   faultline_options="$faultline_options -Dslf4j.internal.verbosity=ERROR" # libraries log to nobody
   case "${1:-}" in
-    fuzz | score | shrink)
+    fuzz | score | shrink | sweep)
       # Thousands of runs keep every core busy, with garbage too.
       faultline_collector=-XX:+UseParallelGC
       # What the cache remembers of one run's hot code holds the second compiler back: with it a

@@ -49,8 +49,13 @@ public final class Shift<T> {
   /** Does the work, on a thread of the crew. */
   T perform() {
     Thread thread = Thread.currentThread();
-    return work.apply(
-        (scenario, simulation) -> latest = new Watch.Glance(thread, scenario, simulation));
+    try {
+      return work.apply(
+          (scenario, simulation) -> latest = new Watch.Glance(thread, scenario, simulation));
+    } finally {
+      // Who keeps the shift for its result must not keep the whole simulation with it.
+      latest = null;
+    }
   }
 
   /**

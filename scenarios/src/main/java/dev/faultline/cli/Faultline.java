@@ -52,6 +52,7 @@ public final class Faultline {
             new FuzzCommand(surroundings),
             new ReplayCommand(surroundings),
             new CompareCommand(surroundings),
+            new SweepCommand(surroundings),
             new ShrinkCommand(surroundings),
             new BisectCommand(surroundings),
             new ToleratesCommand(surroundings),

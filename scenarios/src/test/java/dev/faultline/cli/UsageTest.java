@@ -46,6 +46,7 @@ class UsageTest {
         "fuzz",
         "replay",
         "compare",
+        "sweep",
         "tolerates",
         "list",
         "validate",

@@ -54,7 +54,7 @@ record ImportOrder(String root, List<Rank> ranks) {
             new Rank(List.of("outside"), ANY_LIBRARY),
             new Rank(List.of("scenario"), ANY_LIBRARY),
             new Rank(List.of("execution"), ANY_LIBRARY),
-            new Rank(List.of("comparison", "campaign"), ANY_LIBRARY),
+            new Rank(List.of("comparison", "campaign", "sweep"), ANY_LIBRARY),
             new Rank(List.of("cli", "junit"), ANY_LIBRARY));
     return List.of(
         new ImportOrder("dev.faultline", join(core, List.of(protocols, reports), scenarios)),

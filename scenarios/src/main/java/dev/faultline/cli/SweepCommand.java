@@ -1,0 +1,168 @@
+package dev.faultline.cli;
+
+import dev.faultline.cli.fuzz.FailureText;
+import dev.faultline.cli.sweep.SweepFolder;
+import dev.faultline.cli.sweep.SweepJson;
+import dev.faultline.cli.sweep.SweepReport;
+import dev.faultline.cli.sweep.SweepSummary;
+import dev.faultline.cli.terminal.Figures;
+import dev.faultline.cli.terminal.Rows;
+import dev.faultline.scenario.Protocols;
+import dev.faultline.sweep.Point;
+import dev.faultline.sweep.Standing;
+import dev.faultline.sweep.Sweep;
+import dev.faultline.sweep.SweepResult;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/** Runs a scenario over a grid of settings. */
+@Command(
+    name = "sweep",
+    description = {
+      "Runs a scenario over a grid of settings; tables, charts, a ranking.",
+      "Every combination of the values runs under the same seeds. For each line, such as a policy,",
+      "it names the highest load at which all checks hold. A threshold that is missed is an answer",
+      "(exit code 0); a rule that is broken is a failure (1). Ctrl-C leaves what is done (2), and",
+      "the same command goes on from there, also with more values or seeds."
+    },
+    footer = {
+      "",
+      "Examples:",
+      "  faultline sweep balancer/hundred-servers --vary system.config.policy=random,round-robin,p2c",
+      "  faultline sweep balancer/calm --vary system.config.policy=random,p2c \\",
+      "      --vary workload.rate=100/s..900/s:9 --seeds 10",
+      "  faultline sweep raft/leader-crashes --vary system.config.electionTimeout=150ms..300ms,1s..2s"
+    })
+final class SweepCommand implements Callable<Integer> {
+  private static final int MOST_JOBS = 1000;
+  private static final int MOST_WARNINGS = 5;
+
+  private final Surroundings surroundings;
+
+  @Spec private CommandSpec spec;
+  @Mixin private SweepOptions options;
+
+  @Option(
+      names = "--jobs",
+      paramLabel = "J",
+      description = "runs at once; changes no result (default: one for each core)")
+  private int jobs = Runtime.getRuntime().availableProcessors();
+
+  @Option(
+      names = "--out",
+      paramLabel = "DIR",
+      description = "writes to DIR/<name>/sweep-<settings>/ (default: faultline-out)")
+  private Path out = Path.of("faultline-out");
+
+  @Option(names = "--no-files", description = "writes nothing, and reuses nothing")
+  private boolean noFiles;
+
+  @Option(names = "--json", description = "prints the result as one JSON object")
+  private boolean json;
+
+  @Mixin private PatienceOption patience;
+
+  SweepCommand(Surroundings surroundings) {
+    this.surroundings = surroundings;
+  }
+
+  @Override
+  public Integer call() throws IOException {
+    if (jobs < 1 || jobs > MOST_JOBS) {
+      throw new ParameterException(
+          spec.commandLine(), "--jobs: expected a number from 1 to " + MOST_JOBS + ", got " + jobs);
+    }
+    Duration hangAfter = patience.duration();
+    Protocols protocols = options.protocols();
+    Sweep sweep = options.sweep(surroundings, protocols, out);
+    warn(sweep, protocols);
+    Optional<SweepFolder> folder =
+        noFiles ? Optional.empty() : Optional.of(new SweepFolder(out, sweep));
+    SweepWork work = new SweepWork(surroundings, protocols, folder);
+    try {
+      SweepResult result = work.run(sweep, jobs, hangAfter);
+      tell(result, work, folder);
+      work.rethrow();
+      return work.unended().isPresent() ? ExitCode.NOT_AS_EXPECTED : code(result);
+    } catch (IOException e) {
+      throw FileTrouble.cannotWrite(folder.map(SweepFolder::path).orElse(out), e);
+    }
+  }
+
+  /** Each warning once, with the first point that it is about. */
+  private void warn(Sweep sweep, Protocols protocols) {
+    Set<String> told = new HashSet<>();
+    for (Point point : sweep.points()) {
+      for (String warning : ScenarioSource.warnings(point.scenario(), protocols)) {
+        if (told.size() < MOST_WARNINGS && told.add(warning)) {
+          surroundings.complain(
+              "faultline: warning: with " + String.join(", ", point.values()) + ": " + warning);
+        }
+      }
+    }
+  }
+
+  private void tell(SweepResult result, SweepWork work, Optional<SweepFolder> folder)
+      throws IOException {
+    SweepReport report =
+        new SweepReport(
+            result,
+            surroundings.version().toString(),
+            options.command(surroundings.command()),
+            this::replay);
+    print(json ? SweepJson.of(report) : SweepSummary.of(report, surroundings.ink()).toString());
+    if (folder.isPresent()) {
+      String files = write(report, work, folder.get());
+      print(json ? "" : files);
+    }
+    work.unended()
+        .ifPresent(stuck ->
+            surroundings.complain(
+                "faultline: "
+                    + FailureText.of(stuck.hang()).strip()
+                    + "\n\n  replay  "
+                    + replay(stuck.run())));
+  }
+
+  /** Writes the files, and gives the rows that tell of them. */
+  private String write(SweepReport report, SweepWork work, SweepFolder folder) throws IOException {
+    Rows rows = new Rows(surroundings.ink());
+    if (work.reused() > 0) {
+      rows.row("reused", Figures.count(work.reused(), "run") + " from before");
+    }
+    if (!report.result().isComplete() && surroundings.interruption().happened()) {
+      rows.row("interrupted", "the same command goes on from here");
+    }
+    folder.write(report);
+    return rows.whole("files", folder.path().toString()).toString();
+  }
+
+  private String replay(Sweep.Run run) {
+    return options.replay(surroundings.command(), run);
+  }
+
+  private static int code(SweepResult result) {
+    if (result.hasUnexpected(Standing.BROKEN)) {
+      return ExitCode.NOT_AS_EXPECTED;
+    }
+    return result.isComplete() && !result.hasUnexpected(Standing.UNDECIDED)
+        ? ExitCode.AS_EXPECTED
+        : ExitCode.UNDECIDED;
+  }
+
+  private void print(String text) {
+    surroundings.out().print(text);
+    surroundings.out().flush();
+  }
+}

@@ -1,0 +1,75 @@
+package dev.faultline.cli.sweep;
+
+import dev.faultline.sweep.Axis;
+import dev.faultline.sweep.Grid;
+import dev.faultline.sweep.Series;
+import dev.faultline.sweep.SweepResult;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** A sweep as a page for a design review. */
+final class SweepMarkdown {
+  private static final String MEASURES =
+      """
+      Percentiles are of all operations that were due, and medians over the seeds; "failed" says that \
+      too few succeeded to reach one. Availability and the outages of a run are means over the seeds.\
+      """;
+
+  private SweepMarkdown() {}
+
+  /**
+   * @param charts the names of those beside the page
+   */
+  static String of(SweepReport report, List<String> charts) {
+    SweepResult result = report.result();
+    List<String> blocks = new ArrayList<>();
+    blocks.add("# " + text(result.sweep().name()));
+    blocks.add(report.extent() + " · faultline " + text(report.version()));
+    blocks.add(code(report.command()));
+    if (!result.sweep().isOneLine()) {
+      blocks.add(table(PointTable.overview(result)));
+    }
+    blocks.add(MEASURES);
+    report.notes().forEach(note -> blocks.add("Note: " + note + "."));
+    charts.forEach(chart -> blocks.add("![" + chart + "](" + chart + ".png)"));
+    Grid grid = result.sweep().grid();
+    grid.along()
+        .ifPresent(
+            along -> result.ranking().forEach(line -> blocks.addAll(section(line, grid, along))));
+    for (SweepResult.Row row : result.examples()) {
+      blocks.addAll(
+          List.of(
+              "## An example: " + row.run().standing().word(),
+              text(row.run().why()),
+              code(report.replay(row))));
+    }
+    return String.join("\n\n", blocks) + "\n";
+  }
+
+  private static List<String> section(Series line, Grid grid, Axis along) {
+    return List.of(
+        "## " + text(line.name().isEmpty() ? along.path() : line.name()),
+        "All checks hold: " + text(line.holding(along)) + ".",
+        table(PointTable.of(line, grid)));
+  }
+
+  private static String table(PointTable table) {
+    List<String> lines = new ArrayList<>();
+    for (List<String> row : table.rows()) {
+      lines.add(
+          row.stream().map(SweepMarkdown::text).collect(Collectors.joining(" | ", "| ", " |")));
+    }
+    lines.add(1, "|---|" + "--:|".repeat(table.rows().getFirst().size() - 2) + "---|");
+    return String.join("\n", lines);
+  }
+
+  private static String text(String text) {
+    return text.replaceAll("\\p{Cntrl}", " ").replaceAll("[\\\\`*_\\[\\]<>|&~#$]", "\\\\$0");
+  }
+
+  /** Indented: there is no fence that a value could close. */
+  private static String code(String command) {
+    return command.indent(4).stripTrailing();
+  }
+}

@@ -1,0 +1,60 @@
+package dev.faultline.cli.sweep;
+
+import dev.faultline.cli.terminal.Clients;
+import dev.faultline.cli.terminal.Figures;
+import dev.faultline.scenario.Check;
+import dev.faultline.sweep.Axis;
+import dev.faultline.sweep.Standing;
+import dev.faultline.sweep.Sweep;
+import dev.faultline.sweep.SweepResult;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+
+/**
+ * A result with what its readers need to have it again.
+ *
+ * @param version of this program
+ * @param command makes the same tables
+ * @param replayer gives the command for one run
+ */
+public record SweepReport(
+    SweepResult result, String version, String command, Function<Sweep.Run, String> replayer) {
+  /** As in the sweep, the run goes on after a broken rule. */
+  String replay(SweepResult.Row row) {
+    return replayer.apply(new Sweep.Run(row.point(), row.run().seed()))
+        + (row.run().standing() == Standing.BROKEN ? " --keep-going" : "");
+  }
+
+  /** How much was run: {@code 45 points × 3 seeds}. */
+  String extent() {
+    Sweep sweep = result.sweep();
+    return Figures.count(sweep.points().size(), "point")
+        + " × "
+        + Figures.count(sweep.seeds().count(), "seed")
+        + (result.isComplete() ? "" : " · " + progress());
+  }
+
+  String progress() {
+    return Figures.count(result.rows().count())
+        + " of "
+        + Figures.count(result.sweep().size(), "run")
+        + " done";
+  }
+
+  /** What would mislead if it were not said, a sentence each. */
+  List<String> notes() {
+    List<String> notes = new ArrayList<>();
+    Sweep sweep = result.sweep();
+    boolean hasThreshold =
+        sweep.points().stream()
+            .flatMap(point -> point.scenario().checks().stream())
+            .anyMatch(Check.Limit.class::isInstance);
+    if (!hasThreshold && sweep.grid().along().filter(Axis::isLoad).isPresent()) {
+      notes.add("no check limits latency or availability, so checks may hold under any overload");
+    }
+    Clients.inAll(result.rows().mapToLong(row -> row.run().neverStarted()).sum())
+        .ifPresent(busy -> notes.add(busy + ", so the system saw less than the load; add clients"));
+    return notes;
+  }
+}

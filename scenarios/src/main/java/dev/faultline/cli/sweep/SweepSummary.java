@@ -1,0 +1,60 @@
+package dev.faultline.cli.sweep;
+
+import dev.faultline.cli.terminal.Figures;
+import dev.faultline.cli.terminal.Ink;
+import dev.faultline.cli.terminal.Rows;
+import dev.faultline.sweep.Standing;
+import dev.faultline.sweep.SweepResult;
+import java.util.List;
+
+/** Tells a person how a sweep went, on one screen. */
+public final class SweepSummary {
+  private static final int MOST_ROWS = 20;
+
+  private SweepSummary() {}
+
+  /** The summary, to which more can be added. */
+  public static Rows of(SweepReport report, Ink ink) {
+    SweepResult result = report.result();
+    Rows rows = new Rows(ink);
+    rows.line(
+            0,
+            word(result, ink) + "  " + ink.strong(result.sweep().name()) + "  " + report.extent())
+        .gap();
+    table(PointTable.overview(result), rows, ink);
+    if (result.sweep().isOneLine()) {
+      rows.row(
+          "checks hold",
+          result.lines().getFirst().holding(result.sweep().grid().along().orElseThrow()));
+    }
+    report.notes().forEach(note -> rows.row("note", note));
+    for (SweepResult.Row example : result.examples()) {
+      rows.row(example.run().standing().word(), example.run().why())
+          .whole("replay", report.replay(example));
+    }
+    return rows;
+  }
+
+  private static void table(PointTable table, Rows rows, Ink ink) {
+    List<String> lines = table.aligned();
+    rows.line(2, ink.faint(lines.getFirst()));
+    lines.stream().skip(1).limit(MOST_ROWS).forEach(line -> rows.line(2, line));
+    if (lines.size() > MOST_ROWS + 1) {
+      rows.line(2, "and " + Figures.count(lines.size() - 1L - MOST_ROWS) + " more");
+    }
+    rows.gap();
+    if (table.rows().stream().anyMatch(row -> row.contains(PointTable.FAILED))) {
+      rows.row(PointTable.FAILED, "too few operations succeeded to reach this percentile");
+    }
+  }
+
+  private static String word(SweepResult result, Ink ink) {
+    if (result.hasUnexpected(Standing.BROKEN)) {
+      return ink.bad("VIOLATION");
+    }
+    if (!result.isComplete()) {
+      return ink.doubtful("UNFINISHED");
+    }
+    return result.hasUnexpected(Standing.UNDECIDED) ? ink.doubtful("UNDECIDED") : ink.good("DONE");
+  }
+}

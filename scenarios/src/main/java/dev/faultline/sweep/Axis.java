@@ -1,0 +1,70 @@
+package dev.faultline.sweep;
+
+import java.math.BigDecimal;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * A setting, and the values that a sweep gives it.
+ *
+ * @param values in YAML; ascending if they have an order, otherwise as they were given
+ * @param isOrdered are they several quantities of one kind, or spans such as {@code 150ms..300ms}?
+ * @param unit the standard one of all values, if each is a single quantity
+ */
+public record Axis(String path, List<String> values, boolean isOrdered, Optional<String> unit) {
+  static Axis of(String path, List<String> values) {
+    Optional<String> unit = commonUnit(values.stream());
+    boolean isOrdered =
+        values.size() > 1 && commonUnit(values.stream().flatMap(Axis::ends)).isPresent();
+    List<String> sorted =
+        isOrdered
+            ? values.stream().sorted(Comparator.comparingDouble(Axis::position)).toList()
+            : values;
+    return new Axis(path, sorted, isOrdered, unit);
+  }
+
+  private static Optional<String> commonUnit(Stream<String> values) {
+    List<Optional<String>> units =
+        values
+            .map(value -> Quantity.parse(value).map(it -> it.standard().unit()))
+            .distinct()
+            .toList();
+    return units.size() == 1 ? units.getFirst() : Optional.empty();
+  }
+
+  private static Stream<String> ends(String value) {
+    return Arrays.stream(value.split("\\.\\.", 2));
+  }
+
+  /** Where a value of an ordered axis lies; a span, at its middle. */
+  public static double position(String value) {
+    return ends(value).mapToDouble(end -> number(end).doubleValue()).average().orElseThrow();
+  }
+
+  /** A value of an axis that has a unit, in that unit. */
+  public static BigDecimal number(String value) {
+    return Quantity.parse(value).orElseThrow().standard().number();
+  }
+
+  /** The same text for {@code 1s} and {@code 1000ms}. */
+  static String canonical(String value) {
+    return Quantity.parse(value).map(quantity -> quantity.standard().toString()).orElse(value);
+  }
+
+  /** The end of the path: {@code rate}. */
+  public String key() {
+    return path.substring(path.lastIndexOf('.') + 1);
+  }
+
+  /** Does a greater value ask more of the system? */
+  public boolean isLoad() {
+    return isRate() || path.equals("workload.clients") || path.equals("workload.open");
+  }
+
+  boolean isRate() {
+    return path.equals("workload.rate");
+  }
+}

@@ -1,0 +1,84 @@
+package dev.faultline.sweep;
+
+import dev.faultline.reports.SeedSpread;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * What came of a point over its seeds. Its measures need a point that {@link #hasTraffic}.
+ *
+ * @param runs those that are done, by seed
+ * @param seeds how many there are to be
+ */
+public record PointResult(Point point, List<RunSummary> runs, long seeds) {
+  /** What broke no rule comes first; then the lower p99, then what failed less. */
+  static int rank(PointResult one, PointResult other) {
+    return Comparator.comparing((PointResult each) -> each.standing() == Standing.BROKEN)
+        .thenComparingDouble(each -> each.hasTraffic() ? each.latency(99).middle() : Double.NaN)
+        .thenComparingDouble(each -> each.hasTraffic() ? -each.availability().middle() : 0)
+        .compare(one, other);
+  }
+
+  /** The gravest of its runs so far. */
+  public Standing standing() {
+    return runs.stream()
+        .map(RunSummary::standing)
+        .max(Comparator.naturalOrder())
+        .orElse(Standing.HOLD);
+  }
+
+  /** Do all checks hold on all seeds? */
+  public boolean holds() {
+    return runs.size() == seeds && standing() == Standing.HOLD;
+  }
+
+  /** Does it take more runs to tell whether it holds? */
+  public boolean isOpen() {
+    return runs.size() < seeds && standing() == Standing.HOLD;
+  }
+
+  /** Was an operation due in any of its runs? */
+  public boolean hasTraffic() {
+    return withTraffic().findAny().isPresent();
+  }
+
+  /** See {@link RunSummary#percentile}. */
+  public SeedSpread latency(double percent) {
+    return SeedSpread.aroundMedian(withTraffic().mapToDouble(run -> run.percentile(percent)));
+  }
+
+  /** The share of the operations that succeeded. */
+  public SeedSpread availability() {
+    return SeedSpread.aroundMean(
+        withTraffic().mapToDouble(run -> (double) run.succeeded() / run.due()));
+  }
+
+  /** The outages of a run together, nanoseconds. */
+  public SeedSpread outage() {
+    return SeedSpread.aroundMean(withTraffic().mapToDouble(run -> (double) run.outage()));
+  }
+
+  private Stream<RunSummary> withTraffic() {
+    return runs.stream().filter(run -> run.due() > 0);
+  }
+
+  /** Its checks in a few words: {@code missed latency.p99 (2 of 5 seeds)}. */
+  public String checks() {
+    if (runs.isEmpty()) {
+      return "not run";
+    }
+    Standing standing = standing();
+    List<RunSummary> gravest = runs.stream().filter(run -> run.standing() == standing).toList();
+    String names =
+        gravest.stream()
+            .flatMap(run ->
+                run.failed().stream().limit(standing == Standing.BROKEN ? 1 : Long.MAX_VALUE))
+            .distinct()
+            .collect(Collectors.joining(", "));
+    return standing.word()
+        + (names.isEmpty() ? "" : ": " + names)
+        + (gravest.size() == seeds ? "" : " (" + gravest.size() + " of " + seeds + " seeds)");
+  }
+}

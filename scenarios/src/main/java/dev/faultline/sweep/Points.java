@@ -1,0 +1,85 @@
+package dev.faultline.sweep;
+
+import dev.faultline.scenario.Protocols;
+import dev.faultline.scenario.Scenario;
+import dev.faultline.scenario.ScenarioException;
+import dev.faultline.scenario.ScenarioLoader;
+import dev.faultline.scenario.ScenarioWriter;
+import dev.faultline.simulation.Retention;
+import dev.faultline.workload.WorkloadSettings;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Loads the scenario of every point of a grid, so that none is found wrong after hours. */
+public final class Points {
+  private final Protocols protocols;
+  private final String code;
+
+  /** Points share equal workloads, which may list a million arrivals. */
+  private final Map<WorkloadSettings, WorkloadSettings> workloads = new HashMap<>();
+
+  /**
+   * @param code a digest of the program and of the user's classes
+   */
+  public Points(Protocols protocols, String code) {
+    this.protocols = protocols;
+    this.code = code;
+  }
+
+  /**
+   * The points, line by line.
+   *
+   * @param settings overrides for all of them
+   * @throws ScenarioException when one cannot be used
+   */
+  public List<Point> load(Path file, List<String> settings, Grid grid) {
+    List<Point> points = new ArrayList<>();
+    for (List<String> values : grid.combinations()) {
+      List<String> varied = grid.overrides(values);
+      List<String> overrides = Stream.concat(settings.stream(), varied.stream()).toList();
+      Scenario scenario = scenario(file, overrides, varied);
+      points.add(
+          new Point(
+              values, points.size() % grid.pointsPerLine(), overrides, scenario, digest(scenario)));
+    }
+    return points;
+  }
+
+  private Scenario scenario(Path file, List<String> overrides, List<String> varied) {
+    try {
+      return new ScenarioLoader(protocols)
+          .load(file, overrides)
+          .keeping(Retention.SUMMARY)
+          .edited(draft -> draft.workload = draft.workload.map(this::shared));
+    } catch (ScenarioException e) {
+      throw new ScenarioException(placed(String.valueOf(e.getMessage()), varied));
+    }
+  }
+
+  private WorkloadSettings shared(WorkloadSettings workload) {
+    return workloads.computeIfAbsent(workload, first -> first);
+  }
+
+  /** The loader takes every override for a {@code --set}, and knows of no points. */
+  private static String placed(String message, List<String> varied) {
+    List<String> shown =
+        varied.stream().map(each -> each.replaceAll("[\\s\\p{Cntrl}]+", " ")).toList();
+    return shown.stream().anyMatch(each -> message.startsWith("--set " + each + ":"))
+        ? message.replaceFirst("--set", "--vary")
+        : message + " (with " + String.join(" ", shown) + ")";
+  }
+
+  /** A printed scenario has every default, and the contents of the files that it names. */
+  private String digest(Scenario scenario) {
+    Scenario essence = scenario.withSeed(0).edited(draft -> draft.about = "");
+    return new Digest()
+        .add(code)
+        .add(new ScenarioWriter(protocols).print(essence, Optional.empty()))
+        .finish();
+  }
+}

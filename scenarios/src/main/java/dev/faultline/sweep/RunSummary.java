@@ -1,0 +1,125 @@
+package dev.faultline.sweep;
+
+import dev.faultline.execution.CompletedRun;
+import dev.faultline.history.Latencies;
+import dev.faultline.metrics.Availability;
+import dev.faultline.simulation.RunResult;
+import dev.faultline.work.ServerLoad;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * All that a sweep keeps of a run. Times are virtual nanoseconds.
+ *
+ * @param isExpected is its standing no surprise? A missed threshold never is one
+ * @param failed the checks that failed, rules before thresholds
+ * @param why the first of them failed, or the run is undecided; empty when all hold
+ * @param due operations that count for availability
+ * @param neverStarted those whose client was busy with others
+ * @param measured from the end of the warm-up to that of the fault phase
+ * @param latency of the operations that succeeded
+ * @param tail the latency of all that were due at {@link #PERCENTILES}, as far as they succeeded
+ * @param outage all outages together
+ * @param servers empty where none has workers
+ */
+public record RunSummary(
+    long seed,
+    long fingerprint,
+    Standing standing,
+    boolean isExpected,
+    List<String> failed,
+    String why,
+    long due,
+    long succeeded,
+    long neverStarted,
+    long measured,
+    Optional<Successes> latency,
+    List<Long> tail,
+    long outage,
+    long longestOutage,
+    long messages,
+    Optional<Servers> servers) {
+
+  /** Where the distribution of latency is kept. */
+  public static final List<Double> PERCENTILES =
+      List.of(
+          1.0, 10.0, 25.0, 50.0, 65.0, 80.0, 90.0, 95.0, 98.0, 99.0, 99.5, 99.8, 99.9, 99.95, 99.98,
+          99.99);
+
+  /** The latency of the operations that succeeded, as thresholds judge it. */
+  public record Successes(long mean, long p50, long p90, long p99, long p999, long max) {
+    private static Successes of(Latencies all) {
+      return new Successes(
+          all.mean(),
+          all.percentile(50),
+          all.percentile(90),
+          all.percentile(99),
+          all.percentile(99.9),
+          all.max());
+    }
+  }
+
+  /**
+   * The load of the servers that have workers.
+   *
+   * @param utilisation of an average one, in [0, 1]
+   * @param busiest the highest utilisation
+   */
+  public record Servers(
+      int count, double utilisation, double busiest, double meanQueue, long longestQueue) {
+    private static Servers of(List<ServerLoad> each) {
+      ServerLoad all = ServerLoad.together("all", each);
+      double busiest = each.stream().mapToDouble(ServerLoad::utilisation).max().orElseThrow();
+      return new Servers(
+          each.size(), all.utilisation(), busiest, all.meanQueue(), all.longestQueue());
+    }
+  }
+
+  /** Sums a run up. */
+  public static RunSummary of(CompletedRun run) {
+    RunResult result = run.result();
+    Judgement judgement = new Judgement(run);
+    Availability availability = result.availability();
+    Latencies latencies = result.traffic().latencies();
+    var outages =
+        availability.outages().stream().mapToLong(it -> it.to() - it.from()).summaryStatistics();
+    return new RunSummary(
+        result.seed(),
+        result.fingerprint(),
+        judgement.standing(),
+        judgement.isExpected(),
+        judgement.failed(),
+        judgement.why(),
+        availability.due(),
+        availability.succeeded(),
+        result.clientBusy(),
+        Math.max(0, result.measured() - result.readings().period().from()),
+        Optional.of(latencies).filter(all -> all.count() > 0).map(Successes::of),
+        tail(latencies, availability.due()),
+        outages.getSum(),
+        Math.max(0, outages.getMax()),
+        result.messages(),
+        Optional.of(result.readings().servers()).filter(all -> !all.isEmpty()).map(Servers::of));
+  }
+
+  static List<Long> tail(Latencies succeeded, long due) {
+    double duePerSuccess = (double) due / succeeded.count();
+    // The allowance is for rounding: 99 successes of 100 do have a p99.
+    return PERCENTILES.stream()
+        .map(percent -> percent * duePerSuccess)
+        .takeWhile(percent -> percent <= 100 + 1e-12)
+        .map(succeeded::percentile)
+        .toList();
+  }
+
+  /**
+   * The latency of all operations that were due. One that did not succeed counts as infinitely
+   * slow, or else a system would gain by giving up its slowest.
+   *
+   * @param percent one of {@link #PERCENTILES}
+   */
+  public double percentile(double percent) {
+    int place = PERCENTILES.indexOf(percent);
+    return place < tail.size() ? tail.get(place).doubleValue() : Double.POSITIVE_INFINITY;
+  }
+}

@@ -1,0 +1,61 @@
+package dev.faultline.sweep;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A line of a sweep: the points that differ only along one axis, ascending.
+ *
+ * @param name empty for the only one
+ */
+public record Series(String name, List<PointResult> points) {
+  /** The highest value at which all checks hold on all seeds. */
+  public Optional<String> highestHolding() {
+    return points.reversed().stream().filter(PointResult::holds).findFirst().map(Series::value);
+  }
+
+  /** Do the checks hold at every value below one at which they do? */
+  public boolean isMonotone() {
+    return points.stream()
+        .filter(point -> !point.isOpen())
+        .dropWhile(PointResult::holds)
+        .noneMatch(PointResult::holds);
+  }
+
+  /** Where all checks hold, to follow these words: {@code up to 700/s}. */
+  public String holding(Axis along) {
+    if (points.stream().anyMatch(PointResult::isOpen)) {
+      return highestHolding().isEmpty() ? "not known yet" : "so far " + stretches();
+    }
+    if (highestHolding().isEmpty()) {
+      return along.isLoad() ? "at no load tried" : "at no value tried";
+    }
+    String upTo = "up to " + highestHolding().orElseThrow();
+    if (points.stream().allMatch(PointResult::holds)) {
+      return along.isLoad() ? upTo + " (highest tried)" : "at every value tried";
+    }
+    if (isMonotone()) {
+      return upTo;
+    }
+    return (along.isLoad() ? "not monotone: " : "") + stretches();
+  }
+
+  private String stretches() {
+    List<String> stretches = new ArrayList<>();
+    int from = 0;
+    for (int to = 0; to < points.size(); to++) {
+      if (!points.get(to).holds()) {
+        from = to + 1;
+      } else if (to + 1 == points.size() || !points.get(to + 1).holds()) {
+        String start = from == to ? "at " : "from " + value(points.get(from)) + " to ";
+        stretches.add(start + value(points.get(to)));
+      }
+    }
+    return String.join(", ", stretches);
+  }
+
+  private static String value(PointResult point) {
+    return point.point().values().getLast();
+  }
+}

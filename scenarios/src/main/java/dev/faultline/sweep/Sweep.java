@@ -1,0 +1,70 @@
+package dev.faultline.sweep;
+
+import dev.faultline.campaign.Seeds;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+
+/**
+ * What is to be run: every point of a grid under the same seeds.
+ *
+ * @param points line by line
+ * @param focus the place along the lines at which they are ranked and looked at closely
+ */
+public record Sweep(Grid grid, List<Point> points, Seeds seeds, int focus) {
+  /** A point under one seed. */
+  public record Run(Point point, long seed) {
+    /** See {@link Point#key}. */
+    public String key() {
+      return point.key(seed);
+    }
+  }
+
+  /** Of the scenario. */
+  public String name() {
+    return points.getFirst().scenario().name();
+  }
+
+  /** Seed by seed, so that a sweep that is cut short has seen the whole grid. */
+  public List<Run> runs() {
+    return eachSeed().flatMap(seed -> points.stream().map(point -> new Run(point, seed))).toList();
+  }
+
+  /** How many runs there are. */
+  public long size() {
+    return points.size() * seeds.count();
+  }
+
+  /** Is there just one line, whose points are compared with each other? */
+  public boolean isOneLine() {
+    return grid.along().isPresent() && points.size() == grid.pointsPerLine();
+  }
+
+  /**
+   * @param done the runs so far by their keys, in whichever order they ended
+   */
+  public SweepResult result(Map<String, RunSummary> done) {
+    List<Series> lines = new ArrayList<>();
+    for (int first = 0; first < points.size(); first += grid.pointsPerLine()) {
+      List<Point> line = points.subList(first, first + grid.pointsPerLine());
+      lines.add(
+          new Series(
+              grid.lineName(line.getFirst().values()),
+              line.stream().map(point -> result(point, done)).toList()));
+    }
+    return new SweepResult(this, lines);
+  }
+
+  private PointResult result(Point point, Map<String, RunSummary> done) {
+    List<RunSummary> runs =
+        eachSeed().map(seed -> done.get(point.key(seed))).filter(Objects::nonNull).toList();
+    return new PointResult(point, runs, seeds.count());
+  }
+
+  private Stream<Long> eachSeed() {
+    return LongStream.range(0, seeds.count()).mapToObj(i -> seeds.first() + i);
+  }
+}

@@ -1,0 +1,60 @@
+package dev.faultline.sweep;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** What came of a sweep, as far as it is done; everything is in the order of its grid. */
+public record SweepResult(Sweep sweep, List<Series> lines) {
+  /** A run that is done. */
+  public record Row(Point point, RunSummary run) {}
+
+  public Stream<PointResult> points() {
+    return lines.stream().flatMap(line -> line.points().stream());
+  }
+
+  public Stream<Row> rows() {
+    return points().flatMap(point -> point.runs().stream().map(run -> new Row(point.point(), run)));
+  }
+
+  public boolean isComplete() {
+    return rows().count() == sweep.size();
+  }
+
+  /** The point of a line by which it is ranked. */
+  public PointResult focus(Series line) {
+    return line.points().get(sweep.focus());
+  }
+
+  /** Where lines are ranked: {@code rate 900/s}; empty when they are single points. */
+  public Optional<String> focusName() {
+    return sweep
+        .grid()
+        .along()
+        .map(axis -> sweep.grid().name(axis) + " " + axis.values().get(sweep.focus()));
+  }
+
+  /** The lines, the best first. */
+  public List<Series> ranking() {
+    return lines.stream().sorted(Comparator.comparing(this::focus, PointResult::rank)).toList();
+  }
+
+  /** Did a run end so although its scenario does not expect it? */
+  public boolean hasUnexpected(Standing standing) {
+    return rows().map(Row::run).anyMatch(run -> run.standing() == standing && !run.isExpected());
+  }
+
+  /**
+   * A run for each way in which checks did not hold, the gravest first; each at its lowest value.
+   */
+  public List<Row> examples() {
+    Comparator<Row> telling =
+        Comparator.comparing((Row row) -> row.run().isExpected())
+            .thenComparingInt(row -> row.point().place());
+    return Stream.of(Standing.BROKEN, Standing.MISSED, Standing.UNDECIDED)
+        .flatMap(standing ->
+            rows().filter(row -> row.run().standing() == standing).min(telling).stream())
+        .toList();
+  }
+}
