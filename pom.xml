@@ -36,6 +36,7 @@
     <maven.compiler.release>21</maven.compiler.release>
     <!-- Set by the profile `quick`, so that a quick build never passes for a checked one. -->
     <faultline.build>target</faultline.build>
+    <faultline.skippedTags>nightly</faultline.skippedTags>
     <!-- What a checkout without .git is. -->
     <git.commit.id.describe>unknown</git.commit.id.describe>
 
@@ -330,6 +331,7 @@
               <include>**/*Tests.java</include>
               <include>**/*Properties.java</include>
             </includes>
+            <excludedGroups>${faultline.skippedTags}</excludedGroups>
             <trimStackTrace>false</trimStackTrace>
             <systemPropertyVariables>
               <!-- No word about missing loggers: Faultline logs nothing. -->
@@ -533,6 +535,20 @@
           </plugins>
         </pluginManagement>
       </build>
+    </profile>
+
+    <!-- mvn -Dnightly …: the tests that take too long for every change, and only those. -->
+    <profile>
+      <id>nightly</id>
+      <activation>
+        <property>
+          <name>nightly</name>
+        </property>
+      </activation>
+      <properties>
+        <groups>nightly</groups>
+        <faultline.skippedTags />
+      </properties>
     </profile>
 
     <!-- Error Prone and NullAway, inside javac. -->

@@ -1,0 +1,166 @@
+package dev.faultline.scenario;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.faultline.campaign.run.SeedRunner;
+import dev.faultline.campaign.shrink.Effort;
+import dev.faultline.campaign.shrink.Shrinker;
+import dev.faultline.check.Violation;
+import dev.faultline.simulation.Retention;
+import dev.faultline.simulation.RunResult;
+import dev.faultline.workload.Arrivals;
+import dev.faultline.workload.PlannedOperation;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What scenarios say of many requests at once, of arrivals, and of what is measured and kept. */
+class LoadSettingsTest {
+  private static final Protocols PROTOCOLS = Protocols.installed();
+  private static final String FROM_FILE = "workload.arrivals={ file: times.csv }";
+
+  @TempDir private Path folder;
+
+  private Scenario load(String... overrides) throws IOException {
+    Path file =
+        Files.writeString(
+            folder.resolve("load.yaml"),
+            """
+            system: { protocol: balancer, nodes: 4 }
+            duration: 3s
+            workload: { clients: 3, work: { exponential: { mean: 10ms } } }
+            faults: [{ every: 1s, for: 200ms, crash: { target: { random: 1 } } }]
+            """);
+    return new ScenarioLoader(PROTOCOLS).load(file, List.of(overrides));
+  }
+
+  private static Scenario reread(Scenario scenario) {
+    return new ScenarioLoader(PROTOCOLS)
+        .parse(new ScenarioWriter(PROTOCOLS).print(scenario, Optional.empty()), "again", List.of());
+  }
+
+  private static RunResult run(Scenario scenario) {
+    return new SeedRunner(PROTOCOLS).run(scenario).result();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "workload.rate=200/s & measure.from=1s",
+        "workload.rate=200/s & history=full",
+        "workload.rate=200/s & workload.arrivals=constant & workload.open=2",
+        "workload.rate=200/s & workload.arrivals={ bursts: { on: 100ms, off: 1s } }",
+        "workload.arrivals={ curve: [{ at: 0s, rate: 90/s }, { at: 2s, rate: 0/s }] }",
+        "workload.arrivals={ times: [0s, 5ms, 2s] } & history=full",
+        "workload.think=1ms..9ms & system.nodes={ servers: 2, balancers: 0 }",
+        "operations=[{ at: 1ms, client: c1, request: { work: 5ms } }] & history=summary"
+      })
+  void itReadsBackAndItsRecordingReplays(String settings) throws IOException {
+    Scenario scenario = load(settings.split(" & "));
+    RunResult first = run(scenario);
+    assertThat(reread(scenario)).isEqualTo(scenario);
+    Scenario recording = reread(scenario.recording(first, "test"));
+    for (Retention kept : Retention.values()) {
+      assertThat(run(recording.keeping(kept)).fingerprint()).isEqualTo(first.fingerprint());
+    }
+  }
+
+  @Test
+  void manyOpenRequestsAreCountedAndTheirRecordingListsNone() throws IOException {
+    Scenario scenario = load("workload.rate=200/s");
+    RunResult result = run(scenario);
+    assertThat(result.hasHistory()).isFalse();
+    assertThat(scenario.recording(result, "test").operations()).isEmpty();
+  }
+
+  @Test
+  void policiesMeetTheSameRequestsWithTheSameWork() throws IOException {
+    List<PlannedOperation> underRandom =
+        run(load("workload.rate=200/s", "history=full", "system.config.policy=random"))
+            .operations();
+    assertThat(
+            run(load("workload.rate=200/s", "history=full", "system.config.policy=p2c"))
+                .operations())
+        .isEqualTo(underRandom);
+    assertThat(underRandom.stream().map(PlannedOperation::operation).distinct())
+        .hasSizeGreaterThan(500);
+  }
+
+  @Test
+  void shrinkingWritesCountedOperationsDown() throws IOException {
+    Scenario scenario = load("workload.rate=200/s", "checks=[{ availability: { atLeast: 100% } }]");
+    Scenario recording = scenario.recording(run(scenario), "test");
+    Scenario small =
+        new Shrinker(PROTOCOLS, "test", new Effort(600, Duration.ofHours(1)))
+            .shrink(recording)
+            .orElseThrow()
+            .scenario();
+    assertThat(small.operations()).hasSizeBetween(1, 3);
+    assertThat(run(reread(small)).violations()).map(Violation::check).contains("availability");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "5ms\n1.5s\n",
+        "\uFEFFtime\r\n\"5ms\",,\r\n,,\r\n 1.5 s \r\n",
+        "# from the log\nArrival (ms)\n5\n\n1500",
+        "time_s\n0.005\n1.5\n"
+      })
+  void aFileOfTimesAsPeopleSaveIt(String text) throws IOException {
+    Files.writeString(folder.resolve("times.csv"), text);
+    assertThat(load(FROM_FILE).workload().orElseThrow().arrivals())
+        .contains(new Arrivals.Times(List.of(Duration.ofMillis(5), Duration.ofMillis(1500))));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          1s 2s 1.5s | file: line 3: expected times in ascending order, got 1.5s after 2s
+          time 1 2   | file: line 2:
+          time       | expected at least one time
+          9s         | which ends at 3s, and the first is 9s
+          """)
+  void aFileOfTimesThatCannotBeUsed(String lines, String message) throws IOException {
+    Files.writeString(folder.resolve("times.csv"), lines.replace(' ', '\n'));
+    assertThatThrownBy(() -> load(FROM_FILE))
+        .isInstanceOf(ScenarioException.class)
+        .hasMessageContaining(message);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '"',
+      textBlock =
+          """
+          workload.open=unlimted | did you mean 'unlimited'?
+          workload.open=0 | workload.open: expected a whole number from 1
+          workload.arrivals=poison | did you mean 'poisson'?
+          workload.arrivals=constant | workload.arrivals: these need a rate
+          workload.arrivals={ times: [2s, 1s] } | times[1]: expected times in ascending order
+          workload.arrivals={ times: [1s] } & workload.rate=1/s | leave the rate out
+          workload.think=1s & workload.rate=1/s | only clients of a closed loop think
+          system.protocol=raft | operations of kv carry no work
+          system.protocol=raft & workload.open=2 | use more clients
+          system.nodes={ balancer: 2 } | did you mean 'balancers'?
+          faults[0].crash.target=n1 | s1 to s4
+          measure.from=3s | measure.from:
+          """)
+  void whatCannotBeUsedGetsOneLine(String settings, String message) {
+    assertThatThrownBy(() -> load(settings.split(" & ")))
+        .isInstanceOf(ScenarioException.class)
+        .hasMessageContaining(message);
+  }
+}

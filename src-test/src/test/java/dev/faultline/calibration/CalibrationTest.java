@@ -1,0 +1,85 @@
+package dev.faultline.calibration;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
+
+import dev.faultline.check.Verdict;
+import dev.faultline.simulation.RunResult;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Runs give the numbers of queueing theory. */
+class CalibrationTest {
+  private static Stream<Experiment> all() {
+    return Stream.concat(Experiments.queues().stream(), Experiments.balancers().stream());
+  }
+
+  static Stream<Experiment> moderate() {
+    return all().filter(experiment -> !experiment.rig().isLong());
+  }
+
+  static Stream<Experiment> heavy() {
+    return all().filter(experiment -> experiment.rig().isLong());
+  }
+
+  private static void assertAgrees(Experiment experiment) {
+    List<RunResult> runs = experiment.rig().run();
+    assertThat(runs).map(RunResult::verdict).containsOnly(Verdict.PASS);
+    for (Experiment.Prediction each : experiment.predictions()) {
+      assertThat(Estimate.of(runs, each.measure()).mean())
+          .as(each.what())
+          .isCloseTo(each.expected(), within(each.tolerance()));
+    }
+  }
+
+  @ParameterizedTest
+  @MethodSource("moderate")
+  void underModerateLoad(Experiment experiment) {
+    assertAgrees(experiment);
+  }
+
+  @Tag("nightly")
+  @ParameterizedTest
+  @MethodSource("heavy")
+  void underHeavyLoad(Experiment experiment) {
+    assertAgrees(experiment);
+  }
+
+  @Tag("nightly")
+  @Test
+  void policiesComeInTheirOrderBeyondDoubt() {
+    double faster = 0;
+    for (Experiment policy : Experiments.ranking(0.9)) {
+      Estimate time = Estimate.of(policy.rig().run(), Experiments::meanTime);
+      assertThat(time.mean() - time.margin()).as(policy.name()).isGreaterThan(faster);
+      faster = time.mean() + time.margin();
+    }
+  }
+
+  @Tag("nightly")
+  @Test
+  void thePageIsCurrent() throws IOException {
+    Path page = Path.of(System.getProperty("faultline.root"), "docs", "calibration.md");
+    assertThat(Files.readString(page))
+        .as("src-test/benchmark calibrate writes it anew")
+        .isEqualTo(new CalibrationPage().text());
+  }
+
+  @Test
+  void theFormulasGiveTheKnownValues() {
+    assertThat(Theory.sojournQuantile(0.8, 0.99)).isCloseTo(23.0259, within(1e-4));
+    assertThat(Theory.erlangC(10, 0.8)).isCloseTo(0.409180, within(1e-6));
+    assertThat(Theory.meanWait(2, 0.8)).isCloseTo(1.777778, within(1e-6));
+    assertThat(Theory.loss(5, 0.8)).isCloseTo(0.088819, within(1e-6));
+    assertThat(Theory.roundRobin(100, 0.9)).isCloseTo(5.2268, within(1e-4));
+    assertThat(Theory.powerOf(2, 0.9)).isCloseTo(2.6141, within(1e-4));
+    assertThat(Theory.powerOf(3, 0.9)).isCloseTo(2.0279, within(1e-4));
+  }
+}

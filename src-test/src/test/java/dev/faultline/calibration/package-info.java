@@ -1,0 +1,5 @@
+/** Runs of the balancer beside what queueing theory says of them. */
+@NullMarked
+package dev.faultline.calibration;
+
+import org.jspecify.annotations.NullMarked;
