@@ -1,6 +1,7 @@
 package dev.faultline.benchmark;
 
 import java.util.SplittableRandom;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -77,6 +78,14 @@ final class FusedGossip {
       }
     }
     return fingerprint;
+  }
+
+  /** As a workload for {@link Meter#interleaved}. */
+  LongSupplier inRoundsOf(long events) {
+    return () -> {
+      run(events);
+      return events;
+    };
   }
 
   private void send(int from, int to, int kind) {

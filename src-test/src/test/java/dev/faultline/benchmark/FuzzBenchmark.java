@@ -1,6 +1,8 @@
 package dev.faultline.benchmark;
 
-import com.sun.management.ThreadMXBean;
+import static dev.faultline.benchmark.Meter.median;
+import static dev.faultline.benchmark.Meter.print;
+
 import dev.faultline.campaign.Campaign;
 import dev.faultline.campaign.CampaignResult;
 import dev.faultline.campaign.CampaignSettings;
@@ -14,13 +16,10 @@ import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioLoader;
 import dev.faultline.scenario.Vocabulary;
-import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
-import java.util.Locale;
 
 /**
  * Prints how fast a campaign is with all checks on: where the time of a seed goes, events per
@@ -70,23 +69,23 @@ public final class FuzzBenchmark {
     List<Scenario> drawn = new ArrayList<>();
     long[] cost = new long[3];
     long events = 0;
-    long bytes = allocated();
-    long start = cpu();
+    long bytes = Meter.allocatedBytes();
+    long start = Meter.cpuNanos();
     for (int i = 0; i < SEEDS; i++) {
       drawn.add(swarm.draw(scenario, WARM_UP + i));
     }
-    cost[0] = cpu() - start;
-    start = cpu();
+    cost[0] = Meter.cpuNanos() - start;
+    start = Meter.cpuNanos();
     for (Scenario each : drawn) {
       each.prepare(runner.protocols());
     }
-    cost[1] = cpu() - start;
-    start = cpu();
+    cost[1] = Meter.cpuNanos() - start;
+    start = Meter.cpuNanos();
     for (Scenario each : drawn) {
       events += runner.run(each).result().events();
     }
-    cost[2] = cpu() - start;
-    bytes = allocated() - bytes;
+    cost[2] = Meter.cpuNanos() - start;
+    bytes = Meter.allocatedBytes() - bytes;
     print("events of a seed", events / (double) SEEDS, "");
     print("to draw a seed", cost[0] / 1e3 / SEEDS, "µs");
     print("to prepare a seed", cost[1] / 1e3 / SEEDS, "µs");
@@ -117,39 +116,14 @@ public final class FuzzBenchmark {
           @Override
           public void counted(SeedCounts counts, int groups, long simulatedNanos) {
             if (counts.total() % every == 0) {
-              print("MB after " + counts.total() + " seeds", usedMegabytes(), "");
+              print("MB after " + counts.total() + " seeds", Meter.liveMegabytes(), "");
             }
           }
         };
     campaign(2, new Seeds(2_000_000, seeds), look);
   }
 
-  private static double usedMegabytes() {
-    System.gc();
-    return ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed() / 1e6;
-  }
-
   private static double eventsPerSecond(CampaignResult result) {
     return result.events() * 1e9 / result.wallNanos();
-  }
-
-  private static long cpu() {
-    return ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
-  }
-
-  private static long allocated() {
-    return ManagementFactory.getThreadMXBean() instanceof ThreadMXBean bean
-        ? bean.getCurrentThreadAllocatedBytes()
-        : 0;
-  }
-
-  private static void print(String what, double value, String unit) {
-    System.out.printf(Locale.ROOT, "%-28s %,16.2f %s%n", what, value, unit);
-  }
-
-  private static double median(double[] values) {
-    double[] sorted = values.clone();
-    Arrays.sort(sorted);
-    return sorted[sorted.length / 2];
   }
 }

@@ -1,6 +1,8 @@
 package dev.faultline.benchmark;
 
-import com.sun.management.ThreadMXBean;
+import static dev.faultline.benchmark.Meter.median;
+import static dev.faultline.benchmark.Meter.print;
+
 import dev.faultline.check.Ending;
 import dev.faultline.check.Validation;
 import dev.faultline.scenario.PreparedRun;
@@ -10,11 +12,8 @@ import dev.faultline.scenario.ScenarioLoader;
 import dev.faultline.simulation.Options;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.simulation.Simulation;
-import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 
 /**
@@ -48,11 +47,11 @@ public final class RaftBenchmark {
     long events = 0;
     for (int round = -WARM_UP; round < ROUNDS; round++) {
       PreparedRun run = scenario.withSeed(round + 1000L).prepare(protocols);
-      long bytes = allocated();
+      long bytes = Meter.allocatedBytes();
       long start = System.nanoTime();
       RunResult result = simulation(run).run();
       double wall = System.nanoTime() - start;
-      bytes = allocated() - bytes;
+      bytes = Meter.allocatedBytes() - bytes;
       double history = historyCheck(run, result);
       if (round >= 0) {
         events += result.events();
@@ -116,26 +115,10 @@ public final class RaftBenchmark {
     print("1000 s of an idle Raft", median(millis), "ms");
   }
 
-  private static Simulation simulation(PreparedRun run) {
+  static Simulation simulation(PreparedRun run) {
     return new Simulation(
         run.deployment(),
         run.settings(),
         Options.DEFAULT.checking(Optional.of(run.invariants()), run.validations()));
-  }
-
-  private static long allocated() {
-    return ManagementFactory.getThreadMXBean() instanceof ThreadMXBean bean
-        ? bean.getCurrentThreadAllocatedBytes()
-        : 0;
-  }
-
-  private static void print(String what, double value, String unit) {
-    System.out.printf(Locale.ROOT, "%-24s %,16.2f %s%n", what, value, unit);
-  }
-
-  private static double median(double[] values) {
-    double[] sorted = values.clone();
-    Arrays.sort(sorted);
-    return sorted[sorted.length / 2];
   }
 }
