@@ -1,14 +1,12 @@
 package dev.faultline.check;
 
 import dev.faultline.trace.Fact;
+import dev.faultline.values.ClassTable;
 import dev.faultline.values.NodeId;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Shows facts to the invariants that observe them, and collects what they find. */
@@ -37,14 +35,8 @@ public final class Judges implements Verdicts {
   private final List<Seat> seats = new ArrayList<>();
   private final List<Violation> violations = new ArrayList<>();
 
-  /** Who observes which class of fact; looked up, never iterated. */
-  private final Map<Class<?>, List<Seat>> routes = new HashMap<>();
-
-  /** Kept, because a lambda made for each fact would be garbage. */
-  private final Function<Class<?>, List<Seat>> observers = this::findObservers;
-
-  private @Nullable Class<?> lastType;
-  private List<Seat> lastRoute = List.of();
+  /** Who observes which class of fact. */
+  private final ClassTable<Seat[]> routes = new ClassTable<>(this::findObservers);
 
   private @Nullable Seat speaking;
   private @Nullable Fact fact;
@@ -59,16 +51,15 @@ public final class Judges implements Verdicts {
 
   /** Judges a fact. */
   public void on(Fact reported, NodeId reporter, long now, long number) {
-    List<Seat> route = route(reported.getClass());
-    if (route.isEmpty()) {
+    Seat[] route = routes.get(reported.getClass());
+    if (route.length == 0) {
       return;
     }
     fact = reported;
     node = reporter;
     time = now;
     event = number;
-    for (int i = 0; i < route.size(); i++) {
-      Seat seat = route.get(i);
+    for (Seat seat : route) {
       speaking = seat;
       seat.evaluations++;
       try {
@@ -109,19 +100,11 @@ public final class Judges implements Verdicts {
     }
   }
 
-  private List<Seat> route(Class<?> type) {
-    if (type != lastType) {
-      lastType = type;
-      lastRoute = routes.computeIfAbsent(type, observers);
-    }
-    return lastRoute;
-  }
-
-  private List<Seat> findObservers(Class<?> type) {
+  private Seat[] findObservers(Class<?> type) {
     return seats.stream()
         .filter(seat ->
             seat.invariant.observes().stream().anyMatch(wanted -> wanted.isAssignableFrom(type)))
-        .toList();
+        .toArray(Seat[]::new);
   }
 
   @Override

@@ -98,7 +98,7 @@ public final class Engine {
 
   /** When the next entry is due; {@link Long#MAX_VALUE} when there is none. */
   public long nextTime() {
-    return queue.isEmpty() ? Long.MAX_VALUE : queue.firstTime();
+    return queue.firstTime();
   }
 
   /** The next entry; null when there is none. Nobody may hold on to it. */

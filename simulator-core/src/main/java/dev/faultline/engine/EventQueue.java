@@ -1,29 +1,40 @@
 package dev.faultline.engine;
 
 import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A priority queue of entries by (time, sequence).
  *
- * <p>A binary heap over pairs of longs: the time, and the sequence number packed with the slot of
- * the entry, whose object stays where it is. Removing the least goes down along the smaller
- * children without branching on the comparison and then up again with the last entry ("bottom-up
- * heapsort", Wegener 1993).
+ * <p>It orders pairs of longs: the time, and a rank, which is the sequence number packed with the
+ * slot of the entry, whose object stays where it is. A long queue offers each pair to a {@link
+ * Wheel} that is fitted to the load; the {@link BufferedHeap} takes the rest. The first entry is
+ * the earlier of their first ones, so where a pair waits changes the speed and never the order.
  */
 final class EventQueue {
   private static final int SLOT_BITS = 24;
   private static final int SLOT_MASK = (1 << SLOT_BITS) - 1;
 
-  /** Times at even places, sequence and slot at odd ones. */
-  private long[] heap = new long[2 * 64];
+  /** For shorter queues the heap alone is faster. */
+  private static final int WHEEL_FROM = 64;
 
-  /** Smaller queues stay in the cache by themselves. */
-  private static final int LOOK_AHEAD_FROM = 1024;
+  /** Shorter queues stay in the cache by themselves. */
+  private static final int PREFETCH_FROM = 2048;
 
+  /** The load is measured over so many entries, or over as many as wait if those are more. */
+  private static final int SAMPLE = 4096;
+
+  private final BufferedHeap heap = new BufferedHeap();
+  private @Nullable Wheel wheel;
   private int size;
+  private long firstTime = Long.MAX_VALUE;
+  private long firstRank = Long.MAX_VALUE;
+  private long lastPolled;
+  private long sampleBegan;
+  private int sampled;
 
-  @SuppressWarnings("UnusedVariable") // only written: see lookAhead
-  private int ahead;
+  @SuppressWarnings("UnusedVariable") // only written: see Prefetchable
+  private int prefetched;
 
   private Event[] slab = new Event[64];
   private int[] free = new int[64];
@@ -38,21 +49,22 @@ final class EventQueue {
     return size == 0;
   }
 
-  /** When the next entry is due; only for a queue that is not empty. */
+  /** When the next entry is due; {@link Long#MAX_VALUE} when there is none. */
   long firstTime() {
-    return heap[0];
+    return firstTime;
   }
 
   /** The next entry; only for a queue that is not empty. */
   Event first() {
-    return slab[(int) heap[1] & SLOT_MASK];
+    return entry(firstRank);
   }
 
   /** A blank entry, to be filled and added. */
   Event acquire() {
-    if (freeCount > 0) {
-      return slab[free[--freeCount]];
-    }
+    return freeCount > 0 ? slab[free[--freeCount]] : allocate();
+  }
+
+  private Event allocate() {
     if (slots == slab.length) {
       if (slots > SLOT_MASK / 2) {
         throw new QueueFull(slots);
@@ -72,77 +84,90 @@ final class EventQueue {
   }
 
   void add(Event event, long time, long sequence) {
-    if (2 * size == heap.length) {
-      heap = Arrays.copyOf(heap, heap.length * 2);
+    long rank = (sequence << SLOT_BITS) | event.slot;
+    size++;
+    if (wheel == null || !wheel.offer(time, rank, lastPolled)) {
+      heap.add(time, rank);
     }
-    siftUp(size++, time, (sequence << SLOT_BITS) | event.slot);
+    takeIfFirst(time, rank);
   }
 
   /** Removes the first entry; only for a queue that is not empty. */
   Event poll() {
-    long[] h = heap;
-    Event first = slab[(int) h[1] & SLOT_MASK];
-    int last = --size;
-    if (last > 0) {
-      int hole = 0;
-      int child = 1;
-      while (child + 1 < last) {
-        long leftTime = h[2 * child];
-        long rightTime = h[2 * child + 2];
-        long order =
-            leftTime == rightTime ? h[2 * child + 3] - h[2 * child + 1] : rightTime - leftTime;
-        child += (int) (order >>> 63);
-        h[2 * hole] = h[2 * child];
-        h[2 * hole + 1] = h[2 * child + 1];
-        hole = child;
-        child = 2 * hole + 1;
-      }
-      if (child < last) {
-        h[2 * hole] = h[2 * child];
-        h[2 * hole + 1] = h[2 * child + 1];
-        hole = child;
-      }
-      siftUp(hole, h[2 * last], h[2 * last + 1]);
-      if (last > LOOK_AHEAD_FROM) {
-        lookAhead(h);
-      }
+    Event first = first();
+    lastPolled = firstTime;
+    size--;
+    if (wheel == null || (!heap.isEmpty() && heap.firstRank() == firstRank)) {
+      heap.removeFirst();
+    } else if (wheel.removeFirst() && size >= PREFETCH_FROM) {
+      prefetch(wheel);
+    }
+    findFirst();
+    if (++sampled >= SAMPLE && sampled >= size) {
+      fitWheel();
     }
     return first;
   }
 
-  /**
-   * Reads from the entries that come next, for no other reason than to have them in the processor's
-   * cache by then. With thousands of nodes nearly every entry comes from main memory; this way the
-   * waits overlap with the work of the handler in between.
-   */
-  private void lookAhead(long[] h) {
-    Event next = slab[(int) h[1] & SLOT_MASK];
-    int seen = next.destination instanceof Event || next.subject instanceof Event ? 1 : 0;
-    ahead = seen + slab[(int) h[3] & SLOT_MASK].code + slab[(int) h[5] & SLOT_MASK].code;
-  }
-
   /** Shows every pending entry, in no particular order. */
   void forEach(Engine.PendingVisitor visitor) {
-    for (int i = 0; i < size; i++) {
-      long rank = heap[2 * i + 1];
-      visitor.visit(slab[(int) rank & SLOT_MASK], heap[2 * i], rank >>> SLOT_BITS);
+    Pairs.Visitor each = (time, rank) -> visitor.visit(entry(rank), time, rank >>> SLOT_BITS);
+    heap.forEach(each);
+    if (wheel != null) {
+      wheel.forEach(each);
     }
   }
 
-  private void siftUp(int start, long time, long rank) {
-    long[] h = heap;
-    int place = start;
-    while (place > 0) {
-      int parent = (place - 1) >>> 1;
-      long parentTime = h[2 * parent];
-      if (parentTime < time || (parentTime == time && h[2 * parent + 1] < rank)) {
-        break;
-      }
-      h[2 * place] = parentTime;
-      h[2 * place + 1] = h[2 * parent + 1];
-      place = parent;
+  private Event entry(long rank) {
+    return slab[(int) rank & SLOT_MASK];
+  }
+
+  private void findFirst() {
+    firstTime = heap.isEmpty() ? Long.MAX_VALUE : heap.firstTime();
+    firstRank = heap.isEmpty() ? Long.MAX_VALUE : heap.firstRank();
+    if (wheel != null && !wheel.isEmpty()) {
+      takeIfFirst(wheel.firstTime(), wheel.rank(0));
     }
-    h[2 * place] = time;
-    h[2 * place + 1] = rank;
+  }
+
+  private void takeIfFirst(long time, long rank) {
+    if (Pairs.precedes(time, rank, firstTime, firstRank)) {
+      firstTime = time;
+      firstRank = rank;
+    }
+  }
+
+  private void fitWheel() {
+    long gapNanos = Math.max(0, lastPolled - sampleBegan) / sampled;
+    sampleBegan = lastPolled;
+    sampled = 0;
+    if (wheel != null && (size < WHEEL_FROM / 2 || !wheel.suits(gapNanos, size))) {
+      wheel.forEach(heap::add);
+      wheel = null;
+    }
+    if (wheel == null && size >= WHEEL_FROM) {
+      wheel = new Wheel(gapNanos, size);
+    }
+  }
+
+  /**
+   * With thousands of nodes nearly every entry misses the cache, and so does its node. Read in
+   * tight loops, those of a whole bucket are waited for together.
+   */
+  private void prefetch(Wheel from) {
+    int seen = 0;
+    for (int i = 0; i < from.sorted(); i++) {
+      Event event = entry(from.rank(i));
+      seen +=
+          Prefetchable.touch(event.origin)
+              + Prefetchable.touch(event.subject)
+              + Prefetchable.touch(event.destination);
+    }
+    for (int i = 0; i < from.sorted(); i++) {
+      if (entry(from.rank(i)).destination instanceof Prefetchable destination) {
+        seen += destination.prefetch();
+      }
+    }
+    prefetched = seen;
   }
 }

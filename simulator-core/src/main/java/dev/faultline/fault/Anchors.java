@@ -1,7 +1,7 @@
 package dev.faultline.fault;
 
 import dev.faultline.trace.Fact;
-import dev.faultline.trace.TypeName;
+import dev.faultline.values.ClassTable;
 import dev.faultline.values.NodeId;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -13,9 +13,11 @@ import org.jspecify.annotations.Nullable;
 
 /** Tells those who wait for facts and disk points when one comes. */
 final class Anchors {
-  /** Looked up by the simple name of a fact's class, and never iterated. */
+  /** By the simple name of a fact's class; their order reaches nothing. */
   private final Map<String, List<Watch>> facts = new HashMap<>();
 
+  private final ClassTable<List<Watch>> byClass =
+      new ClassTable<>(type -> ofFact(type.getSimpleName()));
   private final Map<Anchor.DiskPoint, List<Watch>> disks = new EnumMap<>(Anchor.DiskPoint.class);
 
   /** Wants to know each time. */
@@ -93,7 +95,7 @@ final class Anchors {
 
   void on(Fact fact, NodeId node, long now) {
     if (!facts.isEmpty()) {
-      tell(facts.get(TypeName.of(fact.getClass()).name()), node, now);
+      tell(byClass.get(fact.getClass()), node, now);
     }
   }
 
@@ -118,7 +120,7 @@ final class Anchors {
   }
 
   void clear() {
-    facts.clear();
+    facts.values().forEach(List::clear);
     disks.clear();
   }
 }

@@ -6,6 +6,8 @@ import dev.faultline.trace.Membership;
 import dev.faultline.values.NodeId;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -17,8 +19,13 @@ import org.jspecify.annotations.Nullable;
 /** The machines of a run: servers with their groups, and clients. */
 public final class Cluster {
   private final Map<NodeId, Machine<?>> machines = new TreeMap<>();
+
+  /** The same without comparing names; looked up, never iterated. */
+  private final Map<NodeId, Machine<?>> byName = new HashMap<>();
+
   private final List<Machine<?>> servers = new ArrayList<>();
 
+  private final Set<NodeId> serverNames = new HashSet<>();
   private List<NodeId> members = new ArrayList<>();
   private long membersSince = Long.MIN_VALUE;
   private int newCore;
@@ -54,8 +61,9 @@ public final class Cluster {
    * @param member is it a member of the system from the start?
    */
   public void addServer(Machine<?> machine, boolean member) {
-    machines.put(machine.id(), machine);
+    add(machine);
     servers.add(machine);
+    serverNames.add(machine.id());
     if (member) {
       members.add(machine.id());
     }
@@ -63,13 +71,18 @@ public final class Cluster {
 
   /** Adds the node that carries out orders. */
   public void addAdministrator(Machine<?> machine) {
-    machines.put(machine.id(), machine);
+    add(machine);
     administrator = machine;
+  }
+
+  private void add(Machine<?> machine) {
+    machines.put(machine.id(), machine);
+    byName.put(machine.id(), machine);
   }
 
   /** Adds a client. */
   public void addClient(Machine<?> machine) {
-    machines.put(machine.id(), machine);
+    add(machine);
     clients.add(machine.id());
   }
 
@@ -102,8 +115,9 @@ public final class Cluster {
 
   /** Does a group of one of these nodes lack some that it cannot do without? */
   boolean isShortOf(Collection<NodeId> nodes) {
+    Set<NodeId> concerned = new HashSet<>(nodes);
     return Stream.concat(groups.values().stream(), Stream.of(new Group(clients, 1)))
-        .filter(group -> group.nodes().stream().anyMatch(nodes::contains))
+        .filter(group -> group.nodes().stream().anyMatch(concerned::contains))
         .anyMatch(group -> countUp(group.nodes()) < group.core());
   }
 
@@ -195,9 +209,10 @@ public final class Cluster {
 
   /** The servers that are up and no members, in order. */
   List<NodeId> sparesUp() {
+    Set<NodeId> voting = new HashSet<>(members);
     return serversUp().stream()
         .<NodeId>map(Machine::id)
-        .filter(server -> !members.contains(server))
+        .filter(server -> !voting.contains(server))
         .toList();
   }
 
@@ -212,7 +227,7 @@ public final class Cluster {
 
   /** Is it a server? */
   boolean isServer(NodeId node) {
-    return servers.stream().anyMatch(machine -> machine.id().equals(node));
+    return serverNames.contains(node);
   }
 
   /** The servers that are up, members or not, in order. */
@@ -231,7 +246,7 @@ public final class Cluster {
    * @throws IllegalArgumentException when there is none
    */
   public Machine<?> get(NodeId id) {
-    Machine<?> machine = machines.get(id);
+    Machine<?> machine = byName.get(id);
     if (machine == null) {
       throw new IllegalArgumentException("there is no node " + id);
     }
@@ -253,7 +268,7 @@ public final class Cluster {
   /** The machine of the newest leadership that is up; null when there is none. */
   public @Nullable Machine<?> leader() {
     for (int i = leaders.size() - 1; i >= 0; i--) {
-      Machine<?> machine = machines.get(leaders.get(i));
+      Machine<?> machine = byName.get(leaders.get(i));
       if (machine != null && machine.isUp()) {
         return machine;
       }

@@ -323,18 +323,22 @@ public final class FaultInjector {
       cluster.joined(membership);
     }
     if (fact instanceof Leadership leadership) {
-      cluster.leads(node);
-      leaders.leads(node, leadership.term(), now);
-      List<Waiting> waiting = List.copyOf(waitingForLeader);
-      waitingForLeader.clear();
-      for (Waiting each : waiting) {
-        at(now + 1, () -> begin(each.action(), each.until() - now - 1, each.whenOver()));
-      }
+      leads(node, leadership.term(), now);
     }
-    if (leaders.isOneOf(node) && fact instanceof Following) {
+    if (fact instanceof Following && leaders.isOneOf(node)) {
       leaders.stepsDown(node, now);
     }
     anchors.on(fact, node, now);
+  }
+
+  private void leads(NodeId node, long term, long now) {
+    cluster.leads(node);
+    leaders.leads(node, term, now);
+    List<Waiting> waiting = List.copyOf(waitingForLeader);
+    waitingForLeader.clear();
+    for (Waiting each : waiting) {
+      at(now + 1, () -> begin(each.action(), each.until() - now - 1, each.whenOver()));
+    }
   }
 
   /** A node's disk is about to complete a sync, or just did. */

@@ -12,7 +12,13 @@ import java.util.Map;
  * other burst loss held there for a while.
  */
 final class Bursts {
-  private record Key(long link, BurstLoss burst) {}
+  private record Key(long link, BurstLoss burst) {
+    /** Most links know one kind of burst, and hashing that would take longer than the rest. */
+    @Override
+    public int hashCode() {
+      return Long.hashCode(link);
+    }
+  }
 
   private static final class Stretch {
     private boolean bad;

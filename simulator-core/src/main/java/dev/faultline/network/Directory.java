@@ -6,7 +6,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Finds endpoints by the hash that every name carries: open addressing, with the hashes in an array
- * of their own so that a search touches nothing else.
+ * of their own so that a search touches nothing else. At most a quarter of the places are taken,
+ * because a second probe is a mispredicted branch.
  */
 final class Directory {
   private long[] keys = new long[64];
@@ -21,7 +22,7 @@ final class Directory {
     if (find(endpoint.id()) != null) {
       throw new IllegalArgumentException("there are two nodes named " + endpoint.id());
     }
-    if (++size * 2 > keys.length) {
+    if (++size * 4 > keys.length) {
       grow();
     }
     put(endpoint);

@@ -184,10 +184,7 @@ public final class Network implements Receiver {
     if (!link.fifo) {
       return time;
     }
-    long connection = Hash.combine(who, lives);
-    long inOrder = Math.max(time, lastArrivals.getOrDefault(connection, 0L));
-    lastArrivals.put(connection, inOrder);
-    return inOrder;
+    return lastArrivals.merge(Hash.combine(who, lives), time, Math::max);
   }
 
   /**
@@ -244,7 +241,7 @@ public final class Network implements Receiver {
       event.keep();
       return true;
     }
-    if (link(from, to).fifo && event.life != lives(from, to)) {
+    if (anyFifo && event.life != lives(from, to) && link(from, to).fifo) {
       undelivered(event, "disconnected");
       return true;
     }

@@ -2,6 +2,7 @@ package dev.faultline.node;
 
 import dev.faultline.engine.Engine;
 import dev.faultline.engine.Event;
+import dev.faultline.engine.Prefetchable;
 import dev.faultline.engine.Receiver;
 import dev.faultline.trace.TypeName;
 import org.jspecify.annotations.Nullable;
@@ -10,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * A timer with at most one live entry in the queue. Restarting it to a later time only writes the
  * time down; the entry moves on when it comes up.
  */
-final class LifeTimer implements Timer, Receiver {
+final class LifeTimer implements Timer, Receiver, Prefetchable {
   /** Nine years: longer than any run, and far from any overflow. */
   private static final long NEVER = 1L << 58;
 
@@ -71,6 +72,7 @@ final class LifeTimer implements Timer, Receiver {
     queuedTime = due;
     queuedSequence = sequence;
     queued.subject = this;
+    queued.destination = this;
   }
 
   @Override
@@ -101,6 +103,11 @@ final class LifeTimer implements Timer, Receiver {
       event.cause = cause;
       machine.timerFired(this, event);
     }
+  }
+
+  @Override
+  public int prefetch() {
+    return machine.prefetch() + Prefetchable.touch(action) + (int) machine.clock().elapsed();
   }
 
   /** Is this entry still the one to act on? It may have waited while the timer was stopped. */

@@ -5,6 +5,7 @@ import dev.faultline.disk.Disk;
 import dev.faultline.disk.DiskHost;
 import dev.faultline.disk.SimulatedDisk;
 import dev.faultline.engine.Event;
+import dev.faultline.engine.Prefetchable;
 import dev.faultline.engine.QueueFull;
 import dev.faultline.engine.Receiver;
 import dev.faultline.engine.Slowdown;
@@ -35,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param <M> the messages of its node's protocol
  */
-public final class Machine<M> implements Endpoint, DiskHost, WorkHost {
+public final class Machine<M> implements Endpoint, Prefetchable, DiskHost, WorkHost {
   private static final TypeName START = TypeName.of("start");
   private static final TypeName SYNC = TypeName.of("sync");
   private static final TypeName WORK = TypeName.of("work");
@@ -211,6 +212,11 @@ public final class Machine<M> implements Endpoint, DiskHost, WorkHost {
   // Handlers.
 
   @Override
+  public int prefetch() {
+    return Prefetchable.touch(id) + Prefetchable.touch(life) + Prefetchable.touch(node);
+  }
+
+  @Override
   public void arrive(Event event) {
     if (isFree) {
       handleMessage(event);
@@ -314,7 +320,7 @@ public final class Machine<M> implements Endpoint, DiskHost, WorkHost {
       return;
     }
     NodeId from = Network.origin(event);
-    TypeName type = TypeName.of(Envelope.typeOf(message));
+    TypeName type = world.names().of(Envelope.typeOf(message));
     begin(EventKind.MESSAGE, from, event.originKey, type, message, event.cause, event.number);
     try {
       running.receive(from, (M) message);

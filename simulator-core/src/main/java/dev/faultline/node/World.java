@@ -146,7 +146,7 @@ public final class World {
     return handler;
   }
 
-  /** The names of timers, with their hashes. */
+  /** The names of timers and messages, with their hashes. */
   TypeNames names() {
     return names;
   }

@@ -37,7 +37,7 @@ public interface Sampler {
   }
 
   private static Sampler exponential(double mean) {
-    return bits -> Limits.clamp(-StrictMath.log1p(-Draws.unit(bits)) * mean);
+    return bits -> Nanos.exponential(mean, bits);
   }
 
   private static Sampler normal(double mean, double sigma) {
@@ -53,13 +53,11 @@ public interface Sampler {
 
   private static Sampler lognormal(double median, double p99) {
     double sigma = StrictMath.log(p99 / median) / NormalQuantile.OF_99_PERCENT;
-    return bits ->
-        Limits.clamp(median * StrictMath.exp(sigma * NormalQuantile.at(Draws.openUnit(bits))));
+    return bits -> Nanos.exp(median, sigma * NormalQuantile.at(Draws.openUnit(bits)));
   }
 
   private static Sampler pareto(double least, double shape) {
-    return bits ->
-        Limits.clamp(least * StrictMath.exp(-StrictMath.log1p(-Draws.unit(bits)) / shape));
+    return bits -> Nanos.exp(least, -StrictMath.log1p(-Draws.unit(bits)) / shape);
   }
 
   private static Sampler empirical(List<Duration> values) {

@@ -3,9 +3,11 @@ package dev.faultline.simulation;
 import dev.faultline.fault.Target;
 import dev.faultline.values.NodeId;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.SequencedMap;
+import java.util.Set;
 
 /** What holds for the groups of every system, so that scenarios can name them. */
 final class Groups {
@@ -20,11 +22,12 @@ final class Groups {
   static SequencedMap<String, List<NodeId>> checked(
       SequencedMap<String, List<NodeId>> groups, List<NodeId> servers) {
     SequencedMap<String, List<NodeId>> checked = new LinkedHashMap<>();
+    Set<NodeId> known = new HashSet<>(servers);
     groups.forEach((name, some) -> {
       if (!Target.Group.isFree(name)) {
         throw new IllegalArgumentException("no group can be called '" + name + "'");
       }
-      if (some.isEmpty() || !servers.containsAll(some)) {
+      if (some.isEmpty() || !known.containsAll(some)) {
         throw new IllegalArgumentException(
             "the group '" + name + "' has to be some of " + servers + ", got " + some);
       }

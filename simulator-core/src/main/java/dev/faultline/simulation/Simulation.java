@@ -29,8 +29,10 @@ import dev.faultline.workload.WorkloadSettings;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongConsumer;
 import java.util.function.Predicate;
@@ -57,6 +59,7 @@ public final class Simulation {
   private final Levels levels = new Levels();
   private final FaultInjector faults;
   private final Judges judges;
+  private final FactObserver[] observers;
   private final Conduct conduct;
   private final Instruments instruments;
   private final @Nullable Workload workload;
@@ -83,6 +86,7 @@ public final class Simulation {
     this.deployment = deployment;
     this.settings = settings;
     this.options = options;
+    this.observers = options.observers().toArray(FactObserver[]::new);
     this.end = settings.duration().toNanos();
     this.judges = new Judges(options.invariants().orElseGet(deployment::invariants));
     this.conduct = new Conduct(deployment);
@@ -155,8 +159,9 @@ public final class Simulation {
   }
 
   private <M> void addServers(Deployment<M> system, World world) {
+    Set<NodeId> members = new HashSet<>(settings.nodes());
     for (NodeId id : settings.servers()) {
-      boolean member = settings.nodes().contains(id);
+      boolean member = members.contains(id);
       Machine<M> machine =
           new Machine<>(world, id, network.size(), system::node, settings.service());
       settings
@@ -232,14 +237,15 @@ public final class Simulation {
 
   private void judge(Fact fact, NodeId node, long time, long event) {
     judges.on(fact, node, time, event);
-    for (FactObserver observer : options.observers()) {
+    for (FactObserver observer : observers) {
       observer.on(fact, node, time, event);
     }
     faults.on(fact, node, time);
     if (fact instanceof Level level && cluster.get(node).isUp()) {
       levels.on(level, node, time);
     }
-    for (FactWatch watch : watches) {
+    for (int i = 0; i < watches.size(); i++) {
+      FactWatch watch = watches.get(i);
       if (watch.found == null && watch.wanted.test(fact)) {
         watch.found = fact;
       }
@@ -280,10 +286,7 @@ public final class Simulation {
    * @return false when the run was over before
    */
   public boolean runUntilEvent(long number) {
-    boolean going = true;
-    while (going && recorder.events() < number) {
-      going = step();
-    }
+    runWhile(() -> recorder.events() < number);
     return recorder.events() >= number;
   }
 
@@ -309,10 +312,7 @@ public final class Simulation {
         new FactWatch(fact -> type.isInstance(fact) && condition.test(type.cast(fact)));
     watches.add(watch);
     long limit = engine.now() + within.toNanos();
-    boolean going = true;
-    while (going && watch.found == null && engine.nextTime() <= limit) {
-      going = step();
-    }
+    runWhile(() -> watch.found == null && engine.nextTime() <= limit);
     watches.remove(watch);
     return Optional.ofNullable(watch.found).map(type::cast);
   }

@@ -1,10 +1,9 @@
 package dev.faultline.trace;
 
+import dev.faultline.values.ClassTable;
 import dev.faultline.values.Hash;
 import dev.faultline.values.NodeId;
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -27,8 +26,13 @@ public final class Recorder {
   private final long maxEventsPerInstant;
   private final FactListener listener;
   private final @Nullable Tape reader;
-  private final List<Fact> facts = new ArrayList<>();
-  private final List<NodeId> reporters = new ArrayList<>();
+  private final ClassTable<RecordHash> hashers = new ClassTable<>(RecordHash::of);
+
+  /** How many facts the running handler has reported. */
+  private int reported;
+
+  private Fact[] facts = new Fact[16];
+  private NodeId[] reporters = new NodeId[16];
 
   /** Taken while the handler runs, so that a fact that cannot be hashed is its failure. */
   private long[] hashes = new long[16];
@@ -109,7 +113,7 @@ public final class Recorder {
       long cause,
       long message) {
     if (withContents && content != null) {
-      fingerprint = Hash.combine(fingerprint, StructuralHash.of(content));
+      fingerprint = Hash.combine(fingerprint, hash(content));
     }
     if (tape != null) {
       tape.handled(events, time, kind, node, peer, type, content, cause, message);
@@ -131,17 +135,24 @@ public final class Recorder {
 
   /** The running handler reports a fact. */
   public void report(NodeId node, Fact fact) {
-    if (facts.size() == hashes.length) {
-      hashes = Arrays.copyOf(hashes, hashes.length * 2);
+    if (reported == facts.length) {
+      facts = Arrays.copyOf(facts, reported * 2);
+      reporters = Arrays.copyOf(reporters, reported * 2);
+      hashes = Arrays.copyOf(hashes, reported * 2);
     }
-    hashes[facts.size()] = StructuralHash.of(fact);
-    facts.add(fact);
-    reporters.add(node);
+    hashes[reported] = hash(fact);
+    facts[reported] = fact;
+    reporters[reported++] = node;
+  }
+
+  /** Its {@link StructuralHash}. */
+  private long hash(Object record) {
+    return hashers.get(record.getClass()).hash(record);
   }
 
   /** The handler of the current event has returned: its facts are judged, in order. */
   public void end() {
-    if (!facts.isEmpty()) {
+    if (reported > 0) {
       judgeFacts();
     }
     current = 0;
@@ -149,22 +160,21 @@ public final class Recorder {
 
   private void judgeFacts() {
     long event = current;
-    for (int i = 0; i < facts.size(); i++) {
-      Fact fact = facts.get(i);
-      NodeId node = reporters.get(i);
+    for (int i = 0; i < reported; i++) {
+      Fact fact = facts[i];
+      NodeId node = reporters[i];
       fingerprint = Hash.combine(fingerprint ^ node.key(), hashes[i]);
       if (tape != null) {
         tape.reported(new TraceEntry.Reported(event, time, node, fact));
       }
       listener.on(fact, node, time, event);
     }
-    facts.clear();
-    reporters.clear();
+    reported = 0;
   }
 
   /** Hashes something else that belongs to the run: the end of an operation, say. */
   public void add(long now, Object record) {
-    fingerprint = Hash.combine(fingerprint ^ now, StructuralHash.of(record));
+    fingerprint = Hash.combine(fingerprint ^ now, hash(record));
   }
 
   /** Who sees everything that happens now; null for nobody. */

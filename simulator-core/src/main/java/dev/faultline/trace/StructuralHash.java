@@ -29,7 +29,7 @@ public final class StructuralHash {
    *     unordered set or map, an array, a mutable or unknown class
    */
   public static long of(Object record) {
-    return RecordHash.of(record);
+    return RecordHash.of(record.getClass()).hash(record);
   }
 
   /** The hash of a text: the language specifies {@link String#hashCode}, and the JVM keeps it. */
@@ -41,6 +41,18 @@ public final class StructuralHash {
     return node == null ? NOTHING : node.key();
   }
 
+  static long ofTruth(boolean truth) {
+    return truth ? 1 : 2;
+  }
+
+  static long ofConstant(@Nullable Enum<?> constant) {
+    return constant == null ? NOTHING : ofText(constant.name());
+  }
+
+  static long ofDuration(@Nullable Duration duration) {
+    return duration == null ? NOTHING : duration.toNanos();
+  }
+
   static long ofValue(@Nullable Object value) {
     return switch (value) {
       case null -> NOTHING;
@@ -50,8 +62,8 @@ public final class StructuralHash {
       case Record record -> of(record);
       case Long number -> number;
       case Integer number -> number;
-      case Boolean truth -> truth ? 1 : 2;
-      case Enum<?> constant -> ofText(constant.name());
+      case Boolean truth -> ofTruth(truth);
+      case Enum<?> constant -> ofConstant(constant);
       case Optional<?> optional -> ofValue(optional.orElse(null));
       case List<?> list -> ofAll(list);
       case SortedSet<?> set -> ofAll(set);
@@ -63,7 +75,7 @@ public final class StructuralHash {
       case Short number -> number;
       case Character character -> character;
       case Float number -> Float.floatToIntBits(number);
-      case Duration duration -> duration.toNanos();
+      case Duration duration -> ofDuration(duration);
       default -> throw unsupported(value);
     };
   }

@@ -2,6 +2,7 @@ package dev.faultline.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.faultline.random.KeyedRandom;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -84,6 +85,36 @@ class EventQueueTest {
     Set<Place> visited = new TreeSet<>();
     queue.forEach((event, time, sequence) -> visited.add(new Place(time, sequence)));
     assertThat(visited).isEqualTo(reference);
+    while (!reference.isEmpty()) {
+      pollsLike(reference);
+    }
+  }
+
+  @Property(tries = 30)
+  @Label("the order holds while the load changes: short and long queues, ties, bursts, far times")
+  void changingLoad(@ForAll long seed) {
+    KeyedRandom random = new KeyedRandom(seed);
+    TreeSet<Place> reference = new TreeSet<>();
+    long now = 0;
+    long added = 0;
+    for (int phase = 0; phase < 4; phase++) {
+      int pending = 1 << random.nextInt(2, 14);
+      long span = 1L << random.nextInt(40);
+      long grain = 1 + (span >> random.nextInt(24));
+      for (int step = 0; step < 15_000; step++) {
+        while (reference.size() < pending) {
+          long delay = random.nextLong(random.nextInt(50) == 0 ? 100 * span : span);
+          Place place = new Place(now + delay / grain * grain, added++ * 7919 % 1_000_003);
+          reference.add(place);
+          add(place.time, place.sequence);
+        }
+        now = reference.first().time;
+        pollsLike(reference);
+      }
+      List<Place> visited = new ArrayList<>();
+      queue.forEach((event, time, sequence) -> visited.add(new Place(time, sequence)));
+      assertThat(visited.stream().sorted().toList()).isEqualTo(List.copyOf(reference));
+    }
     while (!reference.isEmpty()) {
       pollsLike(reference);
     }

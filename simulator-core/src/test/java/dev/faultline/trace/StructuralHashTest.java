@@ -3,6 +3,7 @@ package dev.faultline.trace;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import dev.faultline.values.Foreign;
 import dev.faultline.values.NodeId;
 import java.time.Duration;
 import java.util.HashMap;
@@ -152,5 +153,33 @@ class StructuralHashTest {
   @DisplayName("a fact that is no record is refused")
   void notRecord() {
     assertThatIllegalArgumentException().isThrownBy(() -> StructuralHash.of("text"));
+  }
+
+  private record Nest(
+      boolean flag, @Nullable Duration time, @Nullable Object one, @Nullable Object other) {}
+
+  @Test
+  @DisplayName("a component hashes the same after many records, be its class usual there or not")
+  void usualClasses() {
+    Nest leaf = new Nest(false, null, null, Duration.ofSeconds(1));
+    Nest deep =
+        new Nest(
+            true,
+            Duration.ZERO,
+            new Nest(true, null, new Nest(false, null, leaf, null), null),
+            null);
+    List<Nest> nests =
+        List.of(
+            deep,
+            new Nest(true, null, new Foreign<>(List.of(1)), EventKind.TIMER),
+            new Nest(true, null, "text", true),
+            new Nest(true, null, 7L, leaf));
+    List<Long> first = nests.stream().map(StructuralHash::of).toList();
+
+    for (int i = 0; i < 5_000; i++) {
+      nests.forEach(StructuralHash::of);
+    }
+
+    assertThat(nests.stream().map(StructuralHash::of).toList()).isEqualTo(first);
   }
 }

@@ -120,7 +120,8 @@ public record Configuration(List<Member> voters, List<Member> outgoing, List<Mem
     return from + names(voters) + learning;
   }
 
-  private static boolean contains(List<Member> members, NodeId server) {
+  /** Is this server one of these members, with whatever disk? */
+  public static boolean contains(List<Member> members, NodeId server) {
     for (Member member : members) {
       if (member.server().equals(server)) {
         return true;

@@ -3,34 +3,31 @@ package dev.faultline.campaign.run;
 import dev.faultline.check.FactObserver;
 import dev.faultline.check.Sometimes;
 import dev.faultline.trace.Fact;
+import dev.faultline.values.ClassTable;
 import dev.faultline.values.NodeId;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
 
 /** Counts the facts of a run by kind, and notes what sometimes happens. */
 public final class Census implements FactObserver {
-  /** Looked up for each fact; sorted when it is read. */
-  private final Map<Class<?>, Kind> kinds = new HashMap<>();
-
+  private final List<Kind> kinds = new ArrayList<>();
+  private final ClassTable<Kind> byClass = new ClassTable<>(this::newKind);
   private final List<Watched> watched;
-
-  private @Nullable Class<?> lastType;
-  private Kind lastKind = new Kind(List.of());
 
   /** A kind of fact. */
   private static final class Kind {
+    private final String name;
+
     /** Who wants to see it, and has not seen enough. */
     private final List<Watched> watched;
 
     private long count;
 
-    Kind(List<Watched> watched) {
+    Kind(String name, List<Watched> watched) {
+      this.name = name;
       this.watched = watched;
     }
   }
@@ -71,7 +68,7 @@ public final class Census implements FactObserver {
 
   @Override
   public void on(Fact fact, NodeId node, long time, long event) {
-    Kind kind = kind(fact.getClass());
+    Kind kind = byClass.get(fact.getClass());
     kind.count++;
     for (int i = kind.watched.size() - 1; i >= 0; i--) {
       if (kind.watched.get(i).isDoneWith(fact, node)) {
@@ -80,23 +77,17 @@ public final class Census implements FactObserver {
     }
   }
 
-  /** Many facts are of the same kind as the one before. */
-  private Kind kind(Class<?> type) {
-    if (type != lastType) {
-      lastType = type;
-      lastKind = kinds.computeIfAbsent(type, this::newKind);
-    }
-    return lastKind;
-  }
-
   private Kind newKind(Class<?> type) {
-    return new Kind(new ArrayList<>(watched.stream().filter(each -> each.wants(type)).toList()));
+    List<Watched> wanting = watched.stream().filter(each -> each.wants(type)).toList();
+    Kind kind = new Kind(type.getSimpleName(), new ArrayList<>(wanting));
+    kinds.add(kind);
+    return kind;
   }
 
   /** How often each kind of fact was reported, by the simple name of its class. */
   public SortedMap<String, Long> facts() {
     SortedMap<String, Long> sorted = new TreeMap<>();
-    kinds.forEach((type, kind) -> sorted.merge(type.getSimpleName(), kind.count, Long::sum));
+    kinds.forEach(kind -> sorted.merge(kind.name, kind.count, Long::sum));
     return Collections.unmodifiableSortedMap(sorted);
   }
 

@@ -203,8 +203,7 @@ public final class StoredByMajority implements Invariant {
       return;
     }
     leader.countTo(committed.index(), verdicts.sighting());
-    boolean votes = voters.stream().anyMatch(voter -> voter.server().equals(node));
-    if (followers + (votes ? 1 : 0) < majority) {
+    if (followers + (Configuration.contains(voters, node) ? 1 : 0) < majority) {
       verdicts.violated(
           List.of(verdicts.sighting()),
           "%s, leader of term %d, committed entry %d, which no majority has confirmed",

@@ -1,0 +1,71 @@
+package dev.faultline.engine;
+
+import java.util.Arrays;
+
+/**
+ * A binary heap of pairs (time, rank). Removing the least goes down along the smaller children
+ * without branching on the comparison and then up again with the last pair ("bottom-up heapsort",
+ * Wegener 1993).
+ */
+final class Heap {
+  private long[] pairs = new long[2 * 64];
+
+  private int size;
+
+  int size() {
+    return size;
+  }
+
+  /** Only for a heap that is not empty, like {@link #firstRank} and {@link #removeFirst}. */
+  long firstTime() {
+    return pairs[0];
+  }
+
+  long firstRank() {
+    return pairs[1];
+  }
+
+  void add(long time, long rank) {
+    if (2 * size == pairs.length) {
+      pairs = Arrays.copyOf(pairs, pairs.length * 2);
+    }
+    siftUp(size++, time, rank);
+  }
+
+  void removeFirst() {
+    long[] h = pairs;
+    int last = --size;
+    int hole = 0;
+    // The last pair is still in its place, and stands in for a right child that is missing.
+    for (int child = 1; child < last; child = 2 * hole + 1) {
+      long leftTime = h[2 * child];
+      long rightTime = h[2 * child + 2];
+      long order =
+          leftTime == rightTime ? h[2 * child + 3] - h[2 * child + 1] : rightTime - leftTime;
+      child += (int) (order >>> 63);
+      h[2 * hole] = h[2 * child];
+      h[2 * hole + 1] = h[2 * child + 1];
+      hole = child;
+    }
+    siftUp(hole, h[2 * last], h[2 * last + 1]);
+  }
+
+  /** Shows every pair, in no particular order. */
+  void forEach(Pairs.Visitor visitor) {
+    Pairs.visit(pairs, 0, size, visitor);
+  }
+
+  private void siftUp(int start, long time, long rank) {
+    long[] h = pairs;
+    int place = start;
+    while (place > 0) {
+      int parent = (place - 1) >>> 1;
+      if (Pairs.precedes(h[2 * parent], h[2 * parent + 1], time, rank)) {
+        break;
+      }
+      Pairs.set(h, place, h[2 * parent], h[2 * parent + 1]);
+      place = parent;
+    }
+    Pairs.set(h, place, time, rank);
+  }
+}
