@@ -3,6 +3,7 @@ package dev.faultline.cli;
 import dev.faultline.outside.WatchingLoader;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.ScenarioException;
+import dev.faultline.simulation.Extensible;
 import dev.faultline.simulation.Protocol;
 import java.io.File;
 import java.io.IOException;
@@ -15,18 +16,18 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import java.util.zip.ZipFile;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** The option that adds protocols to our own. */
 final class ClassPath {
-  private static final String ANNOUNCEMENT = "META-INF/services/" + Protocol.class.getName();
 
   @Option(
       names = {"--classpath", "-cp"},
       paramLabel = "PATH",
-      description = "jars and folders with protocols that are not ours")
+      description = "jars and folders with protocols or policies that are not ours")
   private @Nullable String path;
 
   /** The path as it was given. */
@@ -38,7 +39,7 @@ final class ClassPath {
    * Our own protocols, and those of the path.
    *
    * @throws ScenarioException when a part of the path is not there or cannot be used, or the whole
-   *     announces no protocol
+   *     announces neither a protocol nor anything that extends one
    */
   Protocols protocols() {
     if (path == null) {
@@ -47,14 +48,28 @@ final class ClassPath {
     try {
       // Never closed: a run loads classes until the program ends.
       WatchingLoader loader = new WatchingLoader(urls(path), ClassPath.class.getClassLoader());
-      if (loader.findResource(ANNOUNCEMENT) == null) {
+      List<String> announcements = announcements();
+      if (announcements.stream().allMatch(file -> loader.findResource(file) == null)) {
         throw new ScenarioException(
-            "--classpath " + path + ": gives no protocol, for it has no file " + ANNOUNCEMENT);
+            "--classpath "
+                + path
+                + ": gives no protocol, for it has no file "
+                + String.join(" or ", announcements));
       }
       return Protocols.visibleTo(loader);
     } catch (LinkageError e) {
       throw new ScenarioException("--classpath " + path + ": " + e);
     }
+  }
+
+  private static List<String> announcements() {
+    return Stream.concat(
+            Stream.of(Protocol.class),
+            Protocols.installed().all().stream()
+                .filter(Extensible.class::isInstance)
+                .map(ours -> ((Extensible<?>) ours).extensionPoint()))
+        .map(type -> "META-INF/services/" + type.getName())
+        .toList();
   }
 
   private static URL[] urls(String path) {

@@ -4,6 +4,7 @@ import dev.faultline.outside.RunThread;
 import dev.faultline.service.Service;
 import dev.faultline.service.Services;
 import dev.faultline.simulation.Deployment;
+import dev.faultline.simulation.Extensible;
 import dev.faultline.simulation.GuardedProtocol;
 import dev.faultline.simulation.Protocol;
 import java.util.Collection;
@@ -125,9 +126,33 @@ public final class Protocols {
   private static List<Protocol<?>> services(ClassLoader loader) {
     return ServiceLoader.load(Protocol.class, loader).stream()
         .map(ServiceLoader.Provider<Protocol>::get)
-        .<Protocol<?>>map(protocol -> protocol)
+        .<Protocol<?>>map(protocol -> extended(protocol, loader))
         .sorted(Comparator.comparing(Protocols::name))
         .toList();
+  }
+
+  /** The loader of a protocol that came with the program does not see the jars of users. */
+  private static Protocol<?> extended(Protocol<?> protocol, ClassLoader loader) {
+    try {
+      return protocol instanceof Extensible<?> extensible
+          ? withParts(extensible, loader)
+          : protocol;
+    } catch (RuntimeException | ServiceConfigurationError thrown) {
+      boolean explains =
+          thrown instanceof IllegalArgumentException || thrown instanceof ServiceConfigurationError;
+      throw new ScenarioException(
+          "what the class path adds to "
+              + name(protocol)
+              + " cannot be used: "
+              + (explains ? thrown.getMessage() : thrown));
+    }
+  }
+
+  private static <E> Protocol<?> withParts(Extensible<E> protocol, ClassLoader loader) {
+    return protocol.extendedBy(
+        ServiceLoader.load(protocol.extensionPoint(), loader).stream()
+            .map(ServiceLoader.Provider::get)
+            .toList());
   }
 
   /** The protocol of that name, if there is one. */

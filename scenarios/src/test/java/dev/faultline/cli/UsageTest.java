@@ -171,7 +171,8 @@ class UsageTest {
                 "--classpath "
                     + folder
                     + ": gives no protocol, for it has no file"
-                    + " META-INF/services/dev.faultline.simulation.Protocol\n"));
+                    + " META-INF/services/dev.faultline.simulation.Protocol or"
+                    + " META-INF/services/dev.faultline.protocols.balancer.policy.PolicyProvider\n"));
     assertThat(shell.run("run", scenario.toString(), "-cp", broken.toString()))
         .isEqualTo(
             new Answer(

@@ -51,7 +51,7 @@ class LibraryTest {
         .as(() -> result.verdict() + " " + result.violations() + " " + result.undecided())
         .isTrue();
     assertThat(result.verdict()).isNotEqualTo(Verdict.UNDECIDED);
-    assertThat(result.history()).isNotEmpty();
+    assertThat(result.traffic().outcomes().total()).isPositive();
     assertThat(result.violations())
         .allSatisfy(violation -> Subjects.assertShared(prepared.invariants(), violation));
   }

@@ -11,7 +11,7 @@ import dev.faultline.values.NodeId;
  * a sum, so a later report shows it as well as one for each request would.
  */
 final class Account {
-  /** So many first requests have a report each, and then one in so many has. */
+  /** So many first successes and failures have a report each, and then one in so many has. */
   private static final int REPORT_EVERY = 64;
 
   private final Context<?> context;
@@ -20,7 +20,7 @@ final class Account {
   private long succeeded;
   private long failed;
   private long latencyNanos;
-  private long nextReport;
+  private boolean due;
 
   /**
    * When those began that have not ended, taken together. An overflow cancels out in their ages.
@@ -42,11 +42,8 @@ final class Account {
   }
 
   void ended(Status status, long began, long latency) {
-    if (status == Status.OK) {
-      succeeded++;
-    } else {
-      failed++;
-    }
+    long count = status == Status.OK ? ++succeeded : ++failed;
+    due |= count < REPORT_EVERY || count % REPORT_EVERY == 0;
     beginnings -= began;
     latencyNanos += latency;
   }
@@ -60,10 +57,9 @@ final class Account {
 
   /** Reports the sums as of the last reading of the gauge, if it is their turn. */
   void reportIfDue() {
-    long ended = succeeded + failed;
-    if (ended >= nextReport) {
-      nextReport = ended + (ended < REPORT_EVERY ? 1 : REPORT_EVERY);
-      long ageNanos = (sent - ended) * inFlightSince - beginnings;
+    if (due) {
+      due = false;
+      long ageNanos = (sent - succeeded - failed) * inFlightSince - beginnings;
       context.report(new CountedRequests(at, sent, succeeded, failed, inFlight));
       context.report(new TimedRequests(at, inFlightNanos, latencyNanos, ageNanos));
     }

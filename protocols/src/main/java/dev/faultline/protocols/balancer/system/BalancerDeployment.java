@@ -1,14 +1,19 @@
 package dev.faultline.protocols.balancer.system;
 
 import dev.faultline.check.Invariant;
+import dev.faultline.check.Sign;
+import dev.faultline.check.Sometimes;
 import dev.faultline.node.Context;
 import dev.faultline.node.Node;
 import dev.faultline.protocols.balancer.BalancerConfig;
+import dev.faultline.protocols.balancer.BalancerFact.CountedRequests;
+import dev.faultline.protocols.balancer.BalancerFact.Executed;
 import dev.faultline.protocols.balancer.BalancerMessage;
 import dev.faultline.protocols.balancer.BalancerNode;
 import dev.faultline.protocols.balancer.RequestsClient;
 import dev.faultline.protocols.balancer.Route;
 import dev.faultline.protocols.balancer.ServerNode;
+import dev.faultline.protocols.balancer.invariants.BalancerInvariants;
 import dev.faultline.protocols.balancer.policy.Feedback;
 import dev.faultline.protocols.balancer.policy.StandardPolicy;
 import dev.faultline.random.Distribution;
@@ -55,7 +60,15 @@ record BalancerDeployment(List<NodeId> servers, List<NodeId> balancers, Route ro
 
   @Override
   public List<Invariant> invariants() {
-    return List.of();
+    return BalancerInvariants.of(route);
+  }
+
+  @Override
+  public List<Sometimes> sometimes() {
+    return List.of(
+        new Sign<>("balancer/executed", true, Executed.class, executed -> true),
+        new Sign<>(
+            "balancer/failed", false, CountedRequests.class, counted -> counted.failed() > 0));
   }
 
   @Override

@@ -4,9 +4,13 @@ import dev.faultline.protocols.balancer.BalancerConfig;
 import dev.faultline.protocols.balancer.BalancerRules;
 import dev.faultline.protocols.balancer.RequestsService;
 import dev.faultline.protocols.balancer.Route;
+import dev.faultline.protocols.balancer.flawed.BalancerFlaw;
 import dev.faultline.protocols.balancer.policy.Feedback;
 import dev.faultline.protocols.balancer.policy.PolicyProvider;
 import dev.faultline.simulation.Deployment;
+import dev.faultline.simulation.Extensible;
+import dev.faultline.simulation.Flaw;
+import dev.faultline.simulation.KnownFlaw;
 import dev.faultline.simulation.Protocol;
 import dev.faultline.simulation.Tier;
 import dev.faultline.values.NodeId;
@@ -15,10 +19,13 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Load balancing under its name. */
-public final class BalancerProtocol implements Protocol<BalancerConfig> {
-  static final String NAME = "balancer";
+public final class BalancerProtocol
+    implements Protocol<BalancerConfig>, Extensible<PolicyProvider> {
+  private static final String NAME = "balancer";
   static final Tier SERVERS = new Tier("servers", 's', 3, 1);
   static final Tier BALANCERS = new Tier("balancers", 'b', 1, 0);
+
+  private static final List<BalancerFlaw> FLAWS = List.of(BalancerFlaw.values());
 
   private final Policies policies;
 
@@ -27,13 +34,18 @@ public final class BalancerProtocol implements Protocol<BalancerConfig> {
     this(List.of());
   }
 
-  /**
-   * With these policies too.
-   *
-   * @throws IllegalArgumentException when the word of one is taken, or is no word
-   */
-  public BalancerProtocol(List<PolicyProvider> own) {
+  private BalancerProtocol(List<PolicyProvider> own) {
     this.policies = new Policies(own);
+  }
+
+  @Override
+  public Class<PolicyProvider> extensionPoint() {
+    return PolicyProvider.class;
+  }
+
+  @Override
+  public BalancerProtocol extendedBy(List<PolicyProvider> extensions) {
+    return new BalancerProtocol(extensions);
   }
 
   @Override
@@ -69,6 +81,11 @@ public final class BalancerProtocol implements Protocol<BalancerConfig> {
   }
 
   @Override
+  public List<Flaw> flaws() {
+    return KnownFlaw.flaws(FLAWS);
+  }
+
+  @Override
   public void checkUpgrade(BalancerConfig config, BalancerConfig upgraded) {
     // Servers give the feedback of one policy, and cycles are judged by one set of weights.
     if (!config.policy().equals(upgraded.policy())
@@ -79,10 +96,7 @@ public final class BalancerProtocol implements Protocol<BalancerConfig> {
 
   @Override
   public Deployment<?> deploy(BalancerConfig config, List<NodeId> nodes, Optional<String> flaw) {
-    return deploy(config, nodes, new BalancerRules());
-  }
-
-  Deployment<?> deploy(BalancerConfig config, List<NodeId> nodes, BalancerRules rules) {
+    BalancerRules rules = KnownFlaw.rules(NAME, FLAWS, flaw, BalancerRules::new);
     List<NodeId> servers = SERVERS.among(nodes);
     requireServers("weights", config.weights().keySet(), servers);
     requireServers("speeds", config.speeds().keySet(), servers);

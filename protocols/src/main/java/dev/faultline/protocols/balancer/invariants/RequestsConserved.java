@@ -1,0 +1,90 @@
+package dev.faultline.protocols.balancer.invariants;
+
+import dev.faultline.check.Claim;
+import dev.faultline.check.Invariant;
+import dev.faultline.check.Verdicts;
+import dev.faultline.protocols.balancer.BalancerFact.CountedRequests;
+import dev.faultline.protocols.balancer.BalancerFact.Executed;
+import dev.faultline.trace.Fact;
+import dev.faultline.values.NodeId;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Sent = succeeded + failed + in flight, on each hop and at each server. What is in flight is not
+ * derived from the others: it is what policies go by, or what the simulator's workers hold. And
+ * nobody counts more successes than servers have reported executions.
+ */
+final class RequestsConserved implements Invariant {
+  /** Executions by each server and for each client; looked up, never iterated. */
+  private final Map<NodeId, long[]> executions = new HashMap<>();
+
+  private final Set<NodeId> servers;
+
+  RequestsConserved(List<NodeId> servers) {
+    this.servers = Set.copyOf(servers);
+  }
+
+  @Override
+  public String name() {
+    return "balancer/requests-conserved";
+  }
+
+  @Override
+  public String reason() {
+    return "A balancer that miscounts its requests takes an idle server for a busy one, or a failing"
+        + " one for a good one.";
+  }
+
+  @Override
+  public Optional<Claim> claim(Fact fact, NodeId node) {
+    return fact instanceof CountedRequests counted
+        ? Optional.of(
+            new Claim(
+                "the count of " + node + " for " + counted.at(), counted.inFlight() + " in flight"))
+        : Optional.empty();
+  }
+
+  @Override
+  public List<Class<? extends Fact>> observes() {
+    return List.of(Executed.class, CountedRequests.class);
+  }
+
+  @Override
+  public void on(Fact fact, NodeId node, Verdicts verdicts) {
+    if (fact instanceof Executed executed) {
+      executions(node)[0]++;
+      executions(executed.request().client())[0]++;
+    } else if (fact instanceof CountedRequests counted) {
+      judgeSum(counted, node, verdicts);
+      judgeSuccesses(counted, node, verdicts);
+    }
+  }
+
+  private static void judgeSum(CountedRequests counted, NodeId node, Verdicts verdicts) {
+    if (counted.sent() != counted.succeeded() + counted.failed() + counted.inFlight()) {
+      verdicts.violated(
+          List.of(verdicts.sighting()), "%s %s, which does not add up", node, counted.inWords());
+    }
+  }
+
+  /** Every hop ends at a server or begins at a client. */
+  private void judgeSuccesses(CountedRequests counted, NodeId node, Verdicts verdicts) {
+    long executed = executions(servers.contains(counted.at()) ? counted.at() : node)[0];
+    if (counted.succeeded() > executed) {
+      verdicts.violated(
+          List.of(verdicts.sighting()),
+          "%s %s, but at most %d had been executed",
+          node,
+          counted.inWords(),
+          executed);
+    }
+  }
+
+  private long[] executions(NodeId node) {
+    return executions.computeIfAbsent(node, first -> new long[1]);
+  }
+}

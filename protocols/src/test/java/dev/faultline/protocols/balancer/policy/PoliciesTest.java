@@ -1,0 +1,137 @@
+package dev.faultline.protocols.balancer.policy;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.faultline.protocols.balancer.BalancerConfig;
+import java.time.Duration;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class PoliciesTest {
+  private static final long MILLI = 1_000_000;
+  private static final Duration SECOND = Duration.ofSeconds(1);
+
+  private static Policy usual(StandardPolicy policy) {
+    return policy.create(BalancerConfig.DEFAULT);
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void equalServersGetEqualShares(StandardPolicy policy) {
+    new Pool(1, 1, 1, 1).assertShares(usual(policy), 0.25, 0.25, 0.25, 0.25);
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void aHostThatIsNoLongerOfferedIsNotPicked(StandardPolicy standard) {
+    Pool pool = new Pool(3, 1);
+    Policy policy = usual(standard);
+    pool.picks(policy, 3);
+    policy.idle(pool.host(0));
+    policy.reported(pool.host(0), 0, 0);
+
+    assertThat(pool.withoutFirst().picks(policy, 4)).isEqualTo("bbbb");
+  }
+
+  @Test
+  void randomIgnoresWeightsAndLoad() {
+    new Pool(9, 1).active(0, 9).assertShares(usual(StandardPolicy.RANDOM), 0.5, 0.5);
+  }
+
+  @Test
+  void roundRobinBeginsAnywhereAndGoesInTurn() {
+    Pool pool = new Pool(5, 1, 1);
+
+    assertThat(Stream.generate(() -> pool.picks(usual(StandardPolicy.ROUND_ROBIN), 5)).limit(50))
+        .containsOnly("abcab", "bcabc", "cabca");
+  }
+
+  @Test
+  void weightedRandomFollowsWeights() {
+    new Pool(1, 6, 3).assertShares(usual(StandardPolicy.WEIGHTED_RANDOM), 0.1, 0.6, 0.3);
+  }
+
+  @Test
+  void smoothWeightingGivesTheSequenceOfNginxInEveryCycle() {
+    assertThat(new Pool(5, 1, 1).picks(usual(StandardPolicy.WEIGHTED_ROUND_ROBIN), 700))
+        .isEqualTo("aabacaa".repeat(100));
+  }
+
+  @Test
+  void leastRequestsSharesTiesAndSparesTheRest() {
+    new Pool(2, 2, 2)
+        .active(1, 2, 1)
+        .assertShares(usual(StandardPolicy.LEAST_REQUESTS), 0.5, 0, 0.5);
+  }
+
+  /** The first row is the example of Envoy's documentation. */
+  @ParameterizedTest
+  @CsvSource({"1, 0.4", "0, 2", "2, 0.08"})
+  void activeRequestsLowerAWeightByTheBias(double bias, double effective) {
+    Pool pool = new Pool(2, 1).active(4, 0);
+    LeastRequests policy = new LeastRequests(bias);
+
+    assertThat(policy.effectiveWeight(pool.host(0))).isEqualTo(effective);
+    pool.assertShares(policy, effective / (effective + 1), 1 / (effective + 1));
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2, 3})
+  void theBusierOfTwoIsPickedOnlyWhenEveryChoiceFallsOnIt(int choices) {
+    double busier = StrictMath.pow(0.5, choices);
+
+    new Pool(1, 1).active(3, 2).assertShares(new PowerOfChoices(choices), busier, 1 - busier);
+  }
+
+  @Test
+  void idleServersAreTakenOnceEachInTheOrderOfTheirNotices() {
+    Pool pool = new Pool(1, 1, 1, 1);
+    Policy policy = usual(StandardPolicy.JOIN_IDLE_QUEUE);
+    IntStream.of(2, 2, 0, 2, 3, 1).forEach(place -> policy.idle(pool.host(place)));
+
+    assertThat(pool.picks(policy, 4)).isEqualTo("cadb");
+    pool.assertShares(policy, 0.25, 0.25, 0.25, 0.25);
+  }
+
+  @Test
+  void theLeastReportedLoadGetsEverythingUntilItsReportExpires() {
+    Pool pool = new Pool(1, 1, 1).active(0, 50, 0);
+    Policy policy = usual(StandardPolicy.LEAST_LOADED);
+    policy.reported(pool.host(1), 0.2, 0);
+    policy.reported(pool.host(2), 0.7, 2000 * MILLI);
+
+    pool.at(Duration.ofSeconds(3)).assertShares(policy, 0, 1, 0);
+    pool.at(Duration.ofSeconds(4)).assertShares(policy, 0, 0, 1);
+  }
+
+  @Test
+  void peakEwmaWeighsLatencyByActiveRequests() {
+    Pool pool = new Pool(1, 1);
+    Policy policy = usual(StandardPolicy.PEAK_EWMA);
+    policy.ended(pool.host(0), Status.OK, 10 * MILLI, 0);
+    pool.active(9, 1).assertShares(policy, 1, 0); // b's first answer is still awaited
+    policy.ended(pool.host(1), Status.OK, 25 * MILLI, 0);
+
+    pool.active(1, 0).assertShares(policy, 1, 0);
+    pool.active(2, 0).assertShares(policy, 0, 1);
+  }
+
+  /** 100ms fade to 10ms in ln 10 = 2.3 decays. */
+  @ParameterizedTest
+  @CsvSource({"0, b", "2250, b", "2350, a"})
+  void aPeakCountsAtOnceAndFades(long millis, String picked) {
+    Pool pool = new Pool(1, 1).at(Duration.ofMillis(millis));
+    Policy policy = new PeakEwma(SECOND, Duration.ZERO);
+    LongStream.of(1, 100, 1)
+        .forEach(latency -> policy.ended(pool.host(0), Status.OK, latency * MILLI, 0));
+    policy.ended(pool.host(1), Status.OK, 10 * MILLI, pool.nowNanos());
+
+    assertThat(pool.picks(policy, 1)).isEqualTo(picked);
+  }
+}

@@ -1,0 +1,40 @@
+package dev.faultline.balancing;
+
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.faultline.scenario.Protocols;
+import dev.faultline.scenario.ScenarioException;
+import dev.faultline.scenario.ScenarioLoader;
+import java.util.List;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class BadSettingsTest {
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '"',
+      textBlock =
+          """
+          weights: { s1: 0, s2: 0 }                 | weights sum to 0
+          weights: { s1: -1 }                       | weights.s1: expected 0 to 1000000, got -1
+          weights: { b1: 2 }                        | weights.b1: expected a server, s1 to s2
+          speeds: { s2: 0 }                         | speeds.s2: expected 0.001 to 1000
+          policy: least-loaded, reportPeriod: 0s    | no server reports, but least-loaded
+          policy: join-idle-queue, reportPeriod: 0s | no server reports, but join-idle-queue
+          policy: least_request                     | 'least-requests'?
+          choices: 0                                | choices: expected 1 to 10000, got 0
+          reportChoices: 0                          | reportChoices: expected 1 to 10000, got 0
+          reportDelay: 25h                          | at most 24h
+          """)
+  void getOneLineWithTheirPlace(String config, String complaint) {
+    String text = "system:\n  protocol: balancer\n  nodes: 2\n  config: { " + config + " }\n";
+
+    assertThatThrownBy(
+            () -> new ScenarioLoader(Protocols.installed()).parse(text, "bad", List.of()))
+        .isInstanceOf(ScenarioException.class)
+        .hasMessageStartingWith("bad:4:")
+        .hasMessageContaining(complaint)
+        .hasMessageNotContaining("\n");
+  }
+}
