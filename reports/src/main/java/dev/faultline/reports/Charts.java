@@ -58,7 +58,7 @@ public final class Charts {
   }
 
   /** Draws some charts. */
-  private interface Drawing {
+  interface Drawing {
     /**
      * Draws.
      *
@@ -67,7 +67,7 @@ public final class Charts {
     void into(Map<String, byte[]> files) throws IOException;
   }
 
-  private static List<Path> write(Drawing drawing, Path directory) {
+  static List<Path> write(Drawing drawing, Path directory) {
     requireFonts(Charts::measureText);
     Map<String, byte[]> files = contents(drawing);
     List<Path> written = new ArrayList<>();
@@ -119,7 +119,7 @@ public final class Charts {
     draw(name, chart, Style.HEIGHT, scenario, files);
   }
 
-  private static void draw(
+  static void draw(
       String name, JFreeChart chart, int height, String scenario, Map<String, byte[]> files)
       throws IOException {
     files.put(name + ".png", Picture.png(chart, height));

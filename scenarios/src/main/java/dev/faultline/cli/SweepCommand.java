@@ -144,7 +144,9 @@ final class SweepCommand implements Callable<Integer> {
     if (!report.result().isComplete() && surroundings.interruption().happened()) {
       rows.row("interrupted", "the same command goes on from here");
     }
-    folder.write(report);
+    folder
+        .write(report, surroundings::complain)
+        .ifPresent(picture -> rows.whole("picture", picture.toString()));
     return rows.whole("files", folder.path().toString()).toString();
   }
 

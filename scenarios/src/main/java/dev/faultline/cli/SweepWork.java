@@ -8,6 +8,7 @@ import dev.faultline.cli.terminal.LateBar;
 import dev.faultline.execution.CompletedRun;
 import dev.faultline.execution.Execution;
 import dev.faultline.execution.Progress;
+import dev.faultline.execution.Reserve;
 import dev.faultline.execution.Vigil;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.sweep.RunSummary;
@@ -52,8 +53,7 @@ final class SweepWork {
     if (folder.isPresent()) {
       done.putAll(folder.get().open());
     }
-    List<Sweep.Run> left =
-        sweep.runs().stream().filter(run -> !done.containsKey(run.key())).toList();
+    List<Sweep.Run> left = folder.isPresent() ? folder.get().left(done) : sweep.runs();
     reused = Math.toIntExact(sweep.size() - left.size());
     surroundings.interruption().listen();
     Pieces pieces = new Pieces(surroundings.interruption(), jobs, patience, Pieces.A_MOMENT);
@@ -108,11 +108,15 @@ final class SweepWork {
   }
 
   private RunSummary keep(Sweep.Run run, CompletedRun completed) {
+    if (Reserve.isNeededAfter(completed.result())) {
+      // That is up to the machine and the other jobs: kept, it would outlast a larger heap.
+      throw new OutOfMemoryError();
+    }
     RunSummary summary = RunSummary.of(completed);
     done.put(run.key(), summary);
     try {
       if (folder.isPresent()) {
-        folder.get().keep(run, summary);
+        folder.get().keep(run, summary, completed.result());
       }
     } catch (IOException e) {
       unwritable = e;

@@ -43,7 +43,7 @@ public record RunSummary(
   /** Where the distribution of latency is kept. */
   public static final List<Double> PERCENTILES =
       List.of(
-          1.0, 10.0, 25.0, 50.0, 65.0, 80.0, 90.0, 95.0, 98.0, 99.0, 99.5, 99.8, 99.9, 99.95, 99.98,
+          10.0, 30.0, 50.0, 65.0, 80.0, 90.0, 95.0, 98.0, 99.0, 99.5, 99.8, 99.9, 99.95, 99.98,
           99.99);
 
   /** The latency of the operations that succeeded, as thresholds judge it. */

@@ -2,6 +2,7 @@ package dev.faultline.sweep;
 
 import dev.faultline.campaign.Seeds;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -28,9 +29,15 @@ public record Sweep(Grid grid, List<Point> points, Seeds seeds, int focus) {
     return points.getFirst().scenario().name();
   }
 
-  /** Seed by seed, so that a sweep that is cut short has seen the whole grid. */
+  /**
+   * Seed by seed, and from the focus outwards, so that a sweep that is cut short has its ranking.
+   */
   public List<Run> runs() {
-    return eachSeed().flatMap(seed -> points.stream().map(point -> new Run(point, seed))).toList();
+    List<Point> urgent =
+        points.stream()
+            .sorted(Comparator.comparingInt(point -> Math.abs(point.place() - focus)))
+            .toList();
+    return eachSeed().flatMap(seed -> urgent.stream().map(point -> new Run(point, seed))).toList();
   }
 
   /** How many runs there are. */

@@ -2,6 +2,9 @@ package dev.faultline.cli.sweep;
 
 import dev.faultline.cli.record.RunFolder;
 import dev.faultline.cli.record.WholeFile;
+import dev.faultline.reports.ReportException;
+import dev.faultline.reports.SweepCharts;
+import dev.faultline.simulation.RunResult;
 import dev.faultline.sweep.Axis;
 import dev.faultline.sweep.RunSummary;
 import dev.faultline.sweep.Sweep;
@@ -10,7 +13,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -21,6 +26,7 @@ public final class SweepFolder {
   private final Sweep sweep;
   private final Path path;
   private final RunJournal runs;
+  private final RunJournal loads;
 
   /** Named after what is varied, so that more values and seeds find what is there. */
   public SweepFolder(Path out, Sweep sweep) {
@@ -35,6 +41,7 @@ public final class SweepFolder {
             RunFolder.ofScenario(out, sweep.name()),
             name.substring(0, Math.min(name.length(), LONGEST_NAME)));
     this.runs = new RunJournal(path.resolve("runs.journal"));
+    this.loads = new RunJournal(path.resolve("servers.journal"));
   }
 
   public Path path() {
@@ -52,19 +59,62 @@ public final class SweepFolder {
     return runs.read(keys(sweep.runs().stream()), RunSummary.class);
   }
 
+  /** The runs that are not done, or were done before a chart needed the load of their servers. */
+  public List<Sweep.Run> left(Map<String, RunSummary> done) throws IOException {
+    Set<String> mapped = loads.present(keys(sweep.runs().stream()));
+    return sweep.runs().stream()
+        .filter(run -> {
+          RunSummary summary = done.get(run.key());
+          return summary == null || (needsMaps(run, summary) && !mapped.contains(run.key()));
+        })
+        .toList();
+  }
+
+  private boolean needsMaps(Sweep.Run run, RunSummary summary) {
+    return summary.servers().isPresent()
+        && run.seed() == sweep.seeds().first()
+        && SweepPictures.isCompared(run.point(), sweep);
+  }
+
   private static Set<String> keys(Stream<Sweep.Run> runs) {
     return runs.map(Sweep.Run::key).collect(Collectors.toSet());
   }
 
   /** Keeps a run that has just ended, on any thread. */
-  public void keep(Sweep.Run run, RunSummary summary) throws IOException {
+  public void keep(Sweep.Run run, RunSummary summary, RunResult result) throws IOException {
+    if (needsMaps(run, summary)) {
+      loads.add(run.key(), LoadMaps.of(result));
+    }
     runs.add(run.key(), summary);
   }
 
-  /** Writes the tables, each as a whole. */
-  public void write(SweepReport report) throws IOException {
+  /**
+   * Writes tables and charts in place of earlier ones.
+   *
+   * @param complaints told when charts cannot be drawn on this machine; the tables stand without
+   * @return the picture with the answer, if there is one
+   */
+  public Optional<Path> write(SweepReport report, Consumer<String> complaints) throws IOException {
     WholeFile.write(path.resolve("sweep.csv"), new RunTable(report.result()).csv());
     WholeFile.write(path.resolve("sweep.json"), SweepJson.of(report));
-    WholeFile.write(path.resolve("sweep.md"), SweepMarkdown.of(report, List.of()));
+    List<String> charts = draw(report, complaints);
+    WholeFile.write(path.resolve("sweep.md"), SweepMarkdown.of(report, charts));
+    return charts.stream().findFirst().map(name -> path.resolve(name + ".png"));
+  }
+
+  private List<String> draw(SweepReport report, Consumer<String> complaints) throws IOException {
+    for (String earlier : SweepCharts.NAMES) {
+      Files.deleteIfExists(path.resolve(earlier + ".png"));
+      Files.deleteIfExists(path.resolve(earlier + ".svg"));
+    }
+    try {
+      return SweepCharts.write(new SweepPictures(report).view(loads), path);
+    } catch (ReportException e) {
+      if (e.getCause() instanceof IOException full) {
+        throw full;
+      }
+      complaints.accept("faultline: " + e.getMessage());
+      return List.of();
+    }
   }
 }

@@ -1,0 +1,134 @@
+package dev.faultline.reports;
+
+import dev.faultline.reports.SweepView.Entry;
+import dev.faultline.reports.SweepView.Measured;
+import java.util.List;
+import java.util.function.BiConsumer;
+import java.util.function.DoubleUnaryOperator;
+import java.util.function.Function;
+
+/** The compared points of a sweep, a row each, drawn column by column. */
+record EntryTable(Pen pen, List<Entry> entries) {
+
+  private static final int HEAD = 28;
+  private static final int BODY = SweepSheet.TOP + HEAD;
+  private static final int ROW = 34;
+
+  /** Where it ends; it begins at the top of its sheet. */
+  static int bottom(List<Entry> entries) {
+    return BODY + ROW * entries.size();
+  }
+
+  /** How much room a column of texts takes, up to a limit. */
+  double width(Function<Entry, String> text, double most) {
+    return Math.min(most, entries.stream().map(text).mapToDouble(pen::width).max().orElse(0) + 2);
+  }
+
+  void rules(double left) {
+    for (int row = 0; row <= entries.size(); row++) {
+      double y = BODY + row * ROW;
+      pen.in(row == 0 ? Style.AXIS : Style.GRID).rule(left, y, SweepSheet.RIGHT, y);
+    }
+  }
+
+  void names(double left, double room) {
+    each((entry, y) -> pen.text(entry.name(), left, y, room));
+  }
+
+  /** Their places, from 1. */
+  void ranks(double right) {
+    each((entry, y) -> pen.bold().before(Integer.toString(entries.indexOf(entry) + 1), right, y));
+  }
+
+  /** The names with the looks of their lines. */
+  void legend(double left, double room) {
+    each((entry, y) -> new LineLook(entry.number()).label(pen, entry.name(), left, y, room));
+  }
+
+  void percentile(double percent, double right) {
+    numbers(
+        "p" + Units.plain(percent),
+        right,
+        percent == 99 ? pen.bold() : pen,
+        point -> MeasureScale.time(point.percentile(percent).middle()));
+  }
+
+  void availability(double right) {
+    numbers("available", right, pen, point -> Units.percent(point.availability().middle()));
+  }
+
+  void numbers(String heading, double right, Pen ink, Function<Measured, String> cell) {
+    pen.quiet().before(heading, right, headY());
+    each((entry, y) -> ink.before(cell.apply(entry.point()), right, y));
+  }
+
+  /** The last column; what is too long for a line gets two. */
+  void checks(String heading, double left) {
+    double room = SweepSheet.RIGHT - left;
+    pen.quiet().text(heading, left, headY());
+    each((entry, y) -> {
+      Pen ink = entry.point().holds() ? pen : pen.in(Style.VERMILION_TEXT);
+      String text = entry.checks();
+      int cut =
+          text.contains(" (") ? text.indexOf(" (") : text.lastIndexOf(' ', text.length() / 2 + 4);
+      if (ink.width(text) <= room || cut < 0) {
+        ink.text(text, left, y, room);
+      } else {
+        ink.text(text.substring(0, cut), left, y - 7, room);
+        ink.in(Style.LANE_FONT).text(text.substring(cut + 1), left, y + 8, room);
+      }
+    });
+  }
+
+  /** A bar in each row, with a whisker over the seeds, and the scale below. */
+  void bars(
+      String heading,
+      double left,
+      double width,
+      MeasureScale scale,
+      Function<Measured, SeedSpread> measure) {
+    DoubleUnaryOperator x = value -> left + width * Math.min(1, scale.at(value));
+    pen.bold().text(heading, left, headY());
+    for (Ticks.Tick tick : scale.ticks()) {
+      double at = x.applyAsDouble(tick.value());
+      pen.in(Style.GRID).rule(at, BODY + 1, at, end());
+      pen.quiet().centred(tick.label(), at, end() + 11);
+    }
+    each((entry, y) -> {
+      SeedSpread value = measure.apply(entry.point());
+      pen.in(entry.point().holds() ? Style.SKY_BLUE : Style.OUTAGE_BAR)
+          .box(left, y - 9, x.applyAsDouble(value.middle()) - left, 18);
+      if (scale.at(value.middle()) > 1) {
+        pen.before(MeasureScale.time(value.middle()) + " →", left + width - 4, y);
+      } else if (value.low() < value.high()) {
+        whisker(x.applyAsDouble(value.low()), x.applyAsDouble(value.high()), y);
+      }
+    });
+  }
+
+  private void whisker(double from, double to, double y) {
+    pen.rule(from, y, to, y);
+    pen.rule(from, y - 4, from, y + 4);
+    pen.rule(to, y - 4, to, y + 4);
+  }
+
+  /** A line through all rows, named below the scale. */
+  void mark(String name, double x) {
+    pen.dashes(x, BODY, x, end() + 3);
+    pen.in(Style.LABEL_FONT).centred(name, x, end() + 26);
+  }
+
+  private void each(BiConsumer<Entry, Double> cell) {
+    for (int row = 0; row < entries.size(); row++) {
+      cell.accept(entries.get(row), BODY + (row + 0.5) * ROW);
+    }
+  }
+
+  static double headY() {
+    return BODY - HEAD / 2.0;
+  }
+
+  private double end() {
+    return bottom(entries);
+  }
+}

@@ -1,0 +1,215 @@
+package dev.faultline.reports;
+
+import dev.faultline.reports.SweepView.Along;
+import dev.faultline.reports.SweepView.Measured;
+import dev.faultline.reports.SweepView.Stop;
+import java.awt.geom.Path2D;
+import java.awt.geom.Rectangle2D;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.ToDoubleFunction;
+
+/** One plot of lines with their bands over seeds. */
+final class LinePanel {
+  /** Room for the axes and the heading, pixels. */
+  private static final int LEFT = 56;
+
+  private static final int ABOVE = 28;
+  private static final int BELOW = 52;
+  private static final int INSET = 24;
+
+  /** Symbols that would cover each other stand this far apart, so that equal lines are all seen. */
+  private static final double STAGGER = 6;
+
+  private static final int LEAST_SYMBOL_GAP = 14;
+  private static final int NUMBER_HEIGHT = 13;
+
+  private final Pen pen;
+  private final Rectangle2D area;
+  private final Along along;
+  private final MeasureScale scale;
+  private final boolean isToScale;
+
+  /** A value at the stop with an index. */
+  record Dot(int place, SeedSpread value, boolean isFilled) {}
+
+  record Curve(LineLook look, List<Dot> dots) {
+    /** One measure of each line. */
+    static List<Curve> of(SweepView view, Function<Measured, SeedSpread> measure) {
+      Function<Measured, Dot> dot =
+          point -> new Dot(point.place(), measure.apply(point), point.holds());
+      return view.lines().stream()
+          .map(line ->
+              new Curve(new LineLook(line.number()), line.points().stream().map(dot).toList()))
+          .toList();
+    }
+  }
+
+  /**
+   * @param room for the plot with its axes and heading
+   */
+  LinePanel(Pen pen, Rectangle2D room, Along along, MeasureScale scale) {
+    this.pen = pen;
+    this.area =
+        new Rectangle2D.Double(
+            room.getX() + LEFT,
+            room.getY() + ABOVE,
+            room.getWidth() - LEFT,
+            room.getHeight() - ABOVE - BELOW);
+    this.along = along;
+    this.scale = scale;
+    this.isToScale = isToScale(along.stops());
+  }
+
+  /** Values such as 1, 10, 100, 1000 would crowd at one end; they get equal steps. */
+  private static boolean isToScale(List<Stop> stops) {
+    double span = stops.getLast().position() - stops.getFirst().position();
+    return stops.get(stops.size() / 2).position() - stops.getFirst().position() > span / 6;
+  }
+
+  /** The first curve lies on top. */
+  void draw(String heading, List<Curve> curves, Optional<Double> limit) {
+    pen.bold().text(heading, area.getX(), headingY(), area.getWidth());
+    drawScale();
+    drawStops();
+    curves.forEach(this::drawBand);
+    limit.ifPresent(this::drawLimit);
+    curves.reversed().forEach(this::drawLine);
+    double gap = (area.getWidth() - 2 * INSET) / (along.stops().size() - 1);
+    double stagger = Math.min(STAGGER, Math.min(gap / 2, 2.0 * INSET) / curves.size());
+    for (int i = curves.size() - 1; i >= 0; i--) {
+      drawSymbols(curves.get(i), curves, (int) Math.ceil(LEAST_SYMBOL_GAP / gap), stagger);
+    }
+  }
+
+  /** Numbers the curves from 1 at their right ends, moved apart where they end together. */
+  void number(List<Curve> curves) {
+    ToDoubleFunction<Curve> end = curve -> y(curve.dots().getLast().value().middle());
+    List<Curve> upwards =
+        curves.stream().sorted(Comparator.comparingDouble(end).reversed()).toList();
+    double y = Double.POSITIVE_INFINITY;
+    for (int i = 0; i < upwards.size(); i++) {
+      Curve curve = upwards.get(i);
+      double highest = area.getY() + (upwards.size() - i) * NUMBER_HEIGHT;
+      y = Math.max(highest, Math.min(end.applyAsDouble(curve), y - NUMBER_HEIGHT));
+      pen.bold()
+          .in(curve.look().color())
+          .text(Integer.toString(curves.indexOf(curve) + 1), area.getMaxX() + 2, y);
+    }
+  }
+
+  /** Shades a stop; before anything is drawn. */
+  void highlight(int place) {
+    pen.in(Style.band(0)).box(x(place) - 16, area.getY(), 32, area.getHeight());
+  }
+
+  private void drawScale() {
+    if (scale.hasFailures()) {
+      pen.in(Style.translucent(Style.VERMILION, 24))
+          .box(
+              area.getX(),
+              area.getY(),
+              area.getWidth(),
+              area.getHeight() * (1 - MeasureScale.FINITE));
+    }
+    for (Ticks.Tick tick : scale.ticks()) {
+      double y = y(tick.value());
+      pen.in(Style.GRID).rule(area.getX(), y, area.getMaxX(), y);
+      pen.in(Style.LABEL_FONT).before(tick.label(), area.getX() - 6, y);
+    }
+  }
+
+  /** From the right, leaving out labels that have no room. */
+  private void drawStops() {
+    double bottom = area.getMaxY();
+    Pen small = pen.in(Style.LABEL_FONT);
+    pen.in(Style.AXIS).rule(area.getX(), bottom, area.getMaxX(), bottom);
+    double free = Double.POSITIVE_INFINITY;
+    for (int i = along.stops().size() - 1; i >= 0; i--) {
+      Stop stop = along.stops().get(i);
+      double half = Math.max(small.width(stop.label()), small.width(stop.remark())) / 2 + 2;
+      if (!stop.label().isEmpty() && x(i) + half <= free) {
+        pen.in(Style.AXIS).rule(x(i), bottom, x(i), bottom + 4);
+        small.centred(stop.label(), x(i), bottom + 13);
+        pen.quiet().centred(stop.remark(), x(i), bottom + 27);
+        free = x(i) - half;
+      }
+    }
+    boolean hasRemarks = along.stops().stream().anyMatch(stop -> !stop.remark().isEmpty());
+    pen.quiet()
+        .centred(
+            along.name() + (isToScale ? "" : " (not to scale)"),
+            area.getCenterX(),
+            bottom + (hasRemarks ? 44 : 32));
+  }
+
+  private void drawLimit(double nanos) {
+    pen.dashes(area.getX(), y(nanos), area.getMaxX(), y(nanos));
+    // Its name stands above the plot, where no line crosses it.
+    Pen small = pen.in(Style.LABEL_FONT);
+    String name = "limit " + MeasureScale.time(nanos);
+    double left = area.getMaxX() - small.width(name);
+    small.text(name, left, headingY());
+    small.dashes(left - 29, headingY(), left - 6, headingY());
+  }
+
+  private double headingY() {
+    return area.getY() - ABOVE / 2.0;
+  }
+
+  private void drawBand(Curve curve) {
+    Path2D band = path(curve.dots(), SeedSpread::high);
+    band.append(path(curve.dots().reversed(), SeedSpread::low), true);
+    pen.in(Style.translucent(curve.look().color(), 36)).fill(band);
+  }
+
+  private void drawLine(Curve curve) {
+    pen.in(curve.look().color())
+        .draw(path(curve.dots(), SeedSpread::middle), curve.look().stroke());
+  }
+
+  private void drawSymbols(Curve curve, List<Curve> all, int every, double stagger) {
+    for (int i = curve.dots().size() - 1; i >= 0; i -= every) {
+      Dot dot = curve.dots().get(i);
+      List<Curve> crowd = all.stream().filter(other -> covers(other, dot)).toList();
+      double aside = stagger * (crowd.indexOf(curve) - (crowd.size() - 1) / 2.0);
+      curve.look().symbol(pen, x(dot.place()) + aside, y(dot.value().middle()), dot.isFilled());
+    }
+  }
+
+  private boolean covers(Curve curve, Dot dot) {
+    return curve.dots().stream()
+        .anyMatch(other ->
+            other.place() == dot.place()
+                && Math.abs(y(other.value().middle()) - y(dot.value().middle())) < 4);
+  }
+
+  private Path2D path(List<Dot> dots, ToDoubleFunction<SeedSpread> value) {
+    Path2D path = new Path2D.Double();
+    for (Dot dot : dots) {
+      double y = y(value.applyAsDouble(dot.value()));
+      if (path.getCurrentPoint() == null) {
+        path.moveTo(x(dot.place()), y);
+      } else {
+        path.lineTo(x(dot.place()), y);
+      }
+    }
+    return path;
+  }
+
+  private double x(int place) {
+    List<Stop> stops = along.stops();
+    double first = stops.getFirst().position();
+    double share =
+        isToScale
+            ? (stops.get(place).position() - first) / (stops.getLast().position() - first)
+            : place / (stops.size() - 1.0);
+    return area.getX() + INSET + share * (area.getWidth() - 2 * INSET);
+  }
+
+  private double y(double value) {
+    return area.getMaxY() - scale.at(value) * area.getHeight();
+  }
+}

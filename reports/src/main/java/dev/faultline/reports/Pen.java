@@ -1,0 +1,87 @@
+package dev.faultline.reports;
+
+import java.awt.BasicStroke;
+import java.awt.Color;
+import java.awt.Font;
+import java.awt.Graphics2D;
+import java.awt.Shape;
+import java.awt.geom.Line2D;
+import java.awt.geom.Rectangle2D;
+
+/** Draws text, lines and shapes at places in pixels. Text is centred on its height. */
+record Pen(Graphics2D g2, Font font, Color color) {
+  private static final BasicStroke DASHED =
+      new BasicStroke(1, BasicStroke.CAP_BUTT, BasicStroke.JOIN_ROUND, 1, new float[] {5, 4}, 0);
+
+  Pen in(Color other) {
+    return new Pen(g2, font, other);
+  }
+
+  Pen in(Font other) {
+    return new Pen(g2, other, color);
+  }
+
+  Pen quiet() {
+    return new Pen(g2, Style.LABEL_FONT, Style.QUIET_TEXT);
+  }
+
+  Pen bold() {
+    return in(font.deriveFont(Font.BOLD));
+  }
+
+  double width(String text) {
+    return Labels.width(text, font);
+  }
+
+  void text(String text, double left, double y) {
+    if (!text.isEmpty()) {
+      g2.setFont(font);
+      g2.setPaint(color);
+      g2.drawString(
+          Labels.printable(text), (float) left, (float) Math.rint(y + 0.36 * font.getSize()));
+    }
+  }
+
+  /** Cut where it is wider than its room; in the middle, for long names often differ at the end. */
+  void text(String text, double left, double y, double room) {
+    int[] letters = text.codePoints().toArray();
+    String shown = text;
+    for (int half = Math.min(letters.length / 2, (int) room / 4);
+        half > 0 && width(shown) > room;
+        half--) {
+      shown = new String(letters, 0, half) + "…" + new String(letters, letters.length - half, half);
+    }
+    text(shown, left, y);
+  }
+
+  void centred(String text, double x, double y) {
+    text(text, x - width(text) / 2, y);
+  }
+
+  void before(String text, double right, double y) {
+    text(text, right - width(text), y);
+  }
+
+  void rule(double x1, double y1, double x2, double y2) {
+    draw(new Line2D.Double(x1, y1, x2, y2), Style.HAIRLINE);
+  }
+
+  void dashes(double x1, double y1, double x2, double y2) {
+    draw(new Line2D.Double(x1, y1, x2, y2), DASHED);
+  }
+
+  void box(double left, double top, double width, double height) {
+    fill(new Rectangle2D.Double(left, top, width, height));
+  }
+
+  void fill(Shape shape) {
+    g2.setPaint(color);
+    g2.fill(shape);
+  }
+
+  void draw(Shape shape, BasicStroke stroke) {
+    g2.setPaint(color);
+    g2.setStroke(stroke);
+    g2.draw(shape);
+  }
+}

@@ -1,0 +1,161 @@
+package dev.faultline.reports;
+
+import dev.faultline.reports.LinePanel.Curve;
+import dev.faultline.reports.SweepView.Along;
+import dev.faultline.reports.SweepView.Entry;
+import dev.faultline.reports.SweepView.Line;
+import dev.faultline.reports.SweepView.Measured;
+import java.awt.geom.Rectangle2D;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** The charts of a sweep that draw measures against a setting. */
+record SweepLines(SweepView view, Along along) {
+  static final String SUCCEEDED = "operations that succeeded";
+  static final String OUTAGES = "outage time of a run";
+
+  private static final List<Double> PERCENTILES = List.of(50.0, 99.0, 99.9);
+  private static final int HEIGHT = 480;
+  private static final int GAP = 24;
+  private static final int NUMBER = 64;
+  private static final int LEGEND_ROW = 20;
+  private static final String HOLLOW = " Hollow: not all checks hold.";
+
+  /**
+   * The answer: p99 of each line beside their ranking, or beside the availability of the only one.
+   */
+  SweepSheet overview() {
+    return new SweepSheet(
+        view,
+        SweepHeadline.of(view),
+        SweepSheet.aboutLatency(view, "bands") + HOLLOW,
+        SweepSheet.TOP + HEIGHT,
+        view.isOneLine() ? this::drawOnlyLine : this::drawRanked);
+  }
+
+  private void drawOnlyLine(Pen pen) {
+    int panels = longestOutage() > 0 ? 3 : 2;
+    drawPercentile(new LinePanel(pen, room(0, panels), along, scale(List.of(99.0))), 99);
+    drawAvailability(pen, room(1, panels));
+    if (longestOutage() > 0) {
+      drawOutages(pen, room(2, panels));
+    }
+  }
+
+  private void drawRanked(Pen pen) {
+    EntryTable table = new EntryTable(pen, view.compared());
+    double checks = SweepSheet.RIGHT - Math.max(90, table.width(Entry::checks, 120));
+    double numbers = checks - 18 - 3 * NUMBER;
+    double left =
+        numbers - GAP - LineLook.SAMPLE_WIDTH - Math.max(120, table.width(Entry::name, 220));
+    Rectangle2D room =
+        new Rectangle2D.Double(
+            SweepSheet.LEFT, SweepSheet.TOP, left - 2 * GAP - SweepSheet.LEFT, HEIGHT);
+    LinePanel panel = new LinePanel(pen, room, along, scale(List.of(99.0)));
+    panel.highlight(view.compared().getFirst().point().place());
+    drawPercentile(panel, 99);
+    panel.number(Curve.of(view, point -> point.percentile(99)));
+    pen.bold().text(view.where().strip(), left, EntryTable.headY(), numbers + NUMBER / 2.0 - left);
+    table.rules(left);
+    table.ranks(left + GAP - 8);
+    table.legend(left + GAP, numbers - left - GAP);
+    table.percentile(50, numbers + NUMBER);
+    table.percentile(99, numbers + 2 * NUMBER);
+    table.availability(numbers + 3 * NUMBER);
+    table.checks("all checks hold", checks);
+  }
+
+  /** Three percentiles on one scale. */
+  SweepSheet latency() {
+    return withLegend(
+        "Latency against ",
+        SweepSheet.aboutLatency(view, "bands"),
+        pen -> {
+          for (int i = 0; i < PERCENTILES.size(); i++) {
+            drawPercentile(
+                new LinePanel(pen, room(i, PERCENTILES.size()), along, scale(PERCENTILES)),
+                PERCENTILES.get(i));
+          }
+        });
+  }
+
+  /** Does availability make lines that are worth comparing, rather than one, or all at the top? */
+  boolean differInAvailability() {
+    return !view.isOneLine() && (longestOutage() > 0 || leastAvailability() < 1);
+  }
+
+  SweepSheet availability() {
+    return withLegend(
+        "Availability against ",
+        SweepSheet.aboutSeeds(view, "Mean", "bands"),
+        pen -> {
+          drawAvailability(pen, room(0, 2));
+          drawOutages(pen, room(1, 2));
+        });
+  }
+
+  private MeasureScale scale(List<Double> percents) {
+    return MeasureScale.latency(
+        view.pointsOfLines().flatMap(point -> percents.stream().map(point::percentile)),
+        percents.stream().flatMap(percent -> view.limit(percent).stream()).toList());
+  }
+
+  private void drawPercentile(LinePanel panel, double percent) {
+    panel.draw(
+        "p" + Units.plain(percent) + " latency",
+        Curve.of(view, point -> point.percentile(percent)),
+        view.limit(percent));
+  }
+
+  private void drawAvailability(Pen pen, Rectangle2D room) {
+
+    new LinePanel(pen, room, along, MeasureScale.share(leastAvailability()))
+        .draw(SUCCEEDED, Curve.of(view, Measured::availability), Optional.empty());
+  }
+
+  private void drawOutages(Pen pen, Rectangle2D room) {
+    new LinePanel(pen, room, along, MeasureScale.duration(longestOutage()))
+        .draw(OUTAGES, Curve.of(view, Measured::outage), Optional.empty());
+  }
+
+  private double leastAvailability() {
+    return view.pointsOfLines().mapToDouble(point -> point.availability().low()).min().orElse(0);
+  }
+
+  private double longestOutage() {
+    return view.pointsOfLines().mapToDouble(point -> point.outage().high()).max().orElse(0);
+  }
+
+  private static Rectangle2D room(int index, int count) {
+    double step = (double) (SweepSheet.WIDTH + GAP) / count;
+    return new Rectangle2D.Double(
+        SweepSheet.LEFT + index * step, SweepSheet.TOP, step - GAP, HEIGHT);
+  }
+
+  private SweepSheet withLegend(String title, String footnote, Consumer<Pen> panels) {
+    List<Line> named = view.isOneLine() ? List.of() : view.lines();
+    double widest =
+        named.stream()
+            .mapToDouble(line -> Labels.width(line.name(), Style.SUBTITLE_FONT))
+            .max()
+            .orElse(0);
+    double step = Math.min(SweepSheet.WIDTH, widest + LineLook.SAMPLE_WIDTH + GAP);
+    int columns = (int) (SweepSheet.WIDTH / step);
+    int top = SweepSheet.TOP + HEIGHT;
+    Consumer<Pen> legend =
+        pen -> {
+          for (int i = 0; i < named.size(); i++) {
+            int y = top + 14 + i / columns * LEGEND_ROW;
+            new LineLook(named.get(i).number())
+                .label(pen, named.get(i).name(), SweepSheet.LEFT + i % columns * step, y, step);
+          }
+        };
+    return new SweepSheet(
+        view,
+        title + along.name(),
+        footnote + HOLLOW,
+        top + LEGEND_ROW * Math.ceilDiv(named.size(), columns),
+        panels.andThen(legend));
+  }
+}

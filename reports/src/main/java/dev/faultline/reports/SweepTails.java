@@ -1,0 +1,90 @@
+package dev.faultline.reports;
+
+import dev.faultline.reports.LinePanel.Curve;
+import dev.faultline.reports.LinePanel.Dot;
+import dev.faultline.reports.SweepView.Along;
+import dev.faultline.reports.SweepView.Entry;
+import dev.faultline.reports.SweepView.Measured;
+import dev.faultline.reports.SweepView.Stop;
+import java.awt.geom.Rectangle2D;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The distributions of latency of the compared points, with as much room for each further nine. */
+final class SweepTails {
+  private static final int HEIGHT = 480;
+  private static final int NUMBER = 64;
+  private static final List<Double> LABELLED = List.of(10.0, 50.0, 90.0, 99.0, 99.9, 99.99);
+
+  /** A percentile with fewer operations beyond it is mere chance. */
+  private static final int LEAST_BEYOND = 3;
+
+  private final SweepView view;
+  private final List<Double> percents;
+
+  SweepTails(SweepView view) {
+    this.view = view;
+    this.percents =
+        view.compared().stream()
+            .flatMap(entry -> known(entry.point()))
+            .distinct()
+            .sorted()
+            .toList();
+  }
+
+  private static Stream<Double> known(Measured point) {
+    return point.latency().keySet().stream()
+        .filter(
+            percent -> percent <= 90 || point.operations() * (1 - percent / 100) >= LEAST_BEYOND);
+  }
+
+  SweepSheet sheet() {
+    return new SweepSheet(
+        view,
+        "Latency distribution" + view.where(),
+        SweepSheet.aboutLatency(view, "bands"),
+        SweepSheet.TOP + HEIGHT,
+        this::draw);
+  }
+
+  private void draw(Pen pen) {
+    EntryTable table = new EntryTable(pen, view.compared());
+    double numbers = SweepSheet.RIGHT - 3 * NUMBER;
+    double left = numbers - LineLook.SAMPLE_WIDTH - table.width(Entry::name, 260);
+    table.rules(left);
+    table.legend(left, numbers - left);
+    table.percentile(50, numbers + NUMBER);
+    table.percentile(99, numbers + 2 * NUMBER);
+    table.percentile(99.9, SweepSheet.RIGHT);
+
+    List<Curve> curves = view.compared().stream().map(this::curve).toList();
+    MeasureScale scale =
+        MeasureScale.latency(
+            curves.stream().flatMap(curve -> curve.dots().stream()).map(Dot::value), List.of());
+    Rectangle2D room =
+        new Rectangle2D.Double(SweepSheet.LEFT, SweepSheet.TOP, left - 2 * SweepSheet.LEFT, HEIGHT);
+    new LinePanel(
+            pen,
+            room,
+            new Along("percentile", percents.stream().map(SweepTails::stop).toList()),
+            scale)
+        .draw("latency", curves, Optional.empty());
+  }
+
+  private Curve curve(Entry entry) {
+    return new Curve(
+        new LineLook(entry.number()),
+        known(entry.point())
+            .map(percent ->
+                new Dot(percents.indexOf(percent), entry.point().percentile(percent), true))
+            .toList());
+  }
+
+  private static Stop stop(double percent) {
+    return new Stop(
+        -StrictMath.log10(1 - percent / 100),
+        LABELLED.contains(percent) ? "p" + Units.plain(percent) : "",
+        "");
+  }
+}

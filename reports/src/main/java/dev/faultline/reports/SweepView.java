@@ -1,0 +1,98 @@
+package dev.faultline.reports;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.stream.Stream;
+
+/**
+ * What the charts of a sweep show. Times are virtual nanoseconds.
+ *
+ * @param facts what all runs have in common, a few words each
+ * @param along the setting that lines run along; empty where there are only points
+ * @param lines the best first; none without {@code along}
+ * @param compared each line's point at one value, the best first; or the points of the only line
+ * @param at that value with its setting, or how busy servers are at all points
+ * @param limits what checks allow, by percentile
+ */
+public record SweepView(
+    String scenario,
+    List<String> facts,
+    long seeds,
+    Optional<Along> along,
+    List<Line> lines,
+    List<Entry> compared,
+    Optional<String> at,
+    Map<Double, Double> limits) {
+
+  /** A setting with at least two values, ascending. */
+  public record Along(String name, List<Stop> stops) {}
+
+  /**
+   * A value of the setting.
+   *
+   * @param remark stands below its label
+   */
+  public record Stop(double position, String label, String remark) {}
+
+  /**
+   * @param number decides colour and symbol, below {@link SweepCharts#MOST_LINES}
+   * @param holding where its checks hold, in words
+   */
+  public record Line(String name, int number, List<Measured> points, String holding) {}
+
+  /**
+   * A point with a name.
+   *
+   * @param number as for a line
+   * @param checks how they ended, in words
+   * @param load of its servers under one seed
+   */
+  public record Entry(
+      String name, int number, Measured point, String checks, Optional<HeatGrid> load) {}
+
+  /**
+   * What was measured at a point.
+   *
+   * @param place the index of its stop
+   * @param latency of all operations by percentile, with 50, 99 and 99.9; infinite where they
+   *     failed
+   * @param operations of the run that had the fewest
+   * @param holds did no check fail or stay undecided?
+   * @param isBroken did a rule fail that is no threshold?
+   */
+  public record Measured(
+      int place,
+      SortedMap<Double, SeedSpread> latency,
+      long operations,
+      SeedSpread availability,
+      SeedSpread outage,
+      boolean holds,
+      boolean isBroken) {
+    SeedSpread percentile(double percent) {
+      return Objects.requireNonNull(latency.get(percent));
+    }
+  }
+
+  /** Are the compared points those of one line, in its order? */
+  boolean isOneLine() {
+    return along.isPresent() && at.isEmpty();
+  }
+
+  /** To follow a heading about the compared points. */
+  String where() {
+    return at.map(value -> " at " + value)
+        .or(() -> along.map(axis -> " by " + axis.name()))
+        .orElse("");
+  }
+
+  Optional<Double> limit(double percent) {
+    return Optional.ofNullable(limits.get(percent));
+  }
+
+  Stream<Measured> pointsOfLines() {
+    return lines.stream().flatMap(line -> line.points().stream());
+  }
+}

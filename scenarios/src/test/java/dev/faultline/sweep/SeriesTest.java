@@ -1,0 +1,89 @@
+package dev.faultline.sweep;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
+
+import dev.faultline.history.Latencies;
+import dev.faultline.scenario.Protocols;
+import dev.faultline.scenario.Scenario;
+import dev.faultline.scenario.ScenarioLoader;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class SeriesTest {
+  private static final Scenario ANY =
+      new ScenarioLoader(Protocols.installed())
+          .parse("system: { protocol: raft, nodes: 3 }", "any", List.of());
+
+  /** Each word is a point with two seeds: + holds, - misses, ? is undecided. */
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          workload.clients | ++ ++ +- -- | up to 2
+          workload.clients | ++ +? -- -- | up to 1
+          workload.clients | ++ ++ ++ ++ | up to 4 (highest tried)
+          workload.clients | -- -- -- -+ | at no load tried
+          workload.clients | ++ ++ -+ ++ | not monotone: from 1 to 2, at 4
+          workload.clients | ++ + - --   | so far at 1
+          workload.clients | + + + +     | not known yet
+          system.nodes     | -- ++ ++ -- | from 2 to 3
+          system.nodes     | ++ ++ ++ ++ | at every value tried
+          """)
+  void tellsWhereChecksHoldOnAllSeeds(String path, String standings, String words) {
+    Axis axis = new Variation(path + "=1..4:4").axis();
+    List<PointResult> points = new ArrayList<>();
+    for (String seeds : standings.split(" ", -1)) {
+      Point point =
+          new Point(List.of(axis.values().get(points.size())), points.size(), List.of(), ANY, "");
+      points.add(new PointResult(point, seeds.chars().mapToObj(SeriesTest::run).toList(), 2));
+    }
+
+    assertThat(new Series("", points).holding(axis)).isEqualTo(words);
+  }
+
+  @Test
+  void operationsThatFailedAreTheSlowest() {
+    Latencies latencies = Latencies.fine();
+    LongStream.rangeClosed(1, 900).forEach(latencies::add);
+
+    RunSummary run = run(Standing.HOLD, RunSummary.tail(latencies, 1000));
+
+    assertThat(run.percentile(50)).isCloseTo(500, within(1.0));
+    assertThat(run.percentile(90)).isEqualTo(900);
+    assertThat(run.percentile(95)).isInfinite();
+    assertThat(RunSummary.tail(Latencies.fine(), 10)).isEmpty();
+  }
+
+  private static RunSummary run(int sign) {
+    return run(
+        sign == '+' ? Standing.HOLD : sign == '-' ? Standing.MISSED : Standing.UNDECIDED,
+        List.of());
+  }
+
+  private static RunSummary run(Standing standing, List<Long> tail) {
+    return new RunSummary(
+        1,
+        0,
+        standing,
+        true,
+        List.of(),
+        "",
+        0,
+        0,
+        0,
+        0,
+        Optional.empty(),
+        tail,
+        0,
+        0,
+        0,
+        Optional.empty());
+  }
+}
