@@ -101,15 +101,21 @@ record EntryTable(Pen pen, List<Entry> entries) {
       if (scale.at(value.middle()) > 1) {
         pen.before(MeasureScale.time(value.middle()) + " →", left + width - 4, y);
       } else if (value.low() < value.high()) {
-        whisker(x.applyAsDouble(value.low()), x.applyAsDouble(value.high()), y);
+        whisker(
+            x.applyAsDouble(value.low()),
+            x.applyAsDouble(value.high()),
+            y,
+            scale.at(value.high()) > 1);
       }
     });
   }
 
-  private void whisker(double from, double to, double y) {
+  private void whisker(double from, double to, double y, boolean isCut) {
     pen.rule(from, y, to, y);
     pen.rule(from, y - 4, from, y + 4);
-    pen.rule(to, y - 4, to, y + 4);
+    if (!isCut) {
+      pen.rule(to, y - 4, to, y + 4);
+    }
   }
 
   /** A line through all rows, named below the scale. */

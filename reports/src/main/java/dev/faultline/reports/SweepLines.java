@@ -45,7 +45,7 @@ record SweepLines(SweepView view, Along along) {
 
   private void drawRanked(Pen pen) {
     EntryTable table = new EntryTable(pen, view.compared());
-    double checks = SweepSheet.RIGHT - Math.max(90, table.width(Entry::checks, 120));
+    double checks = SweepSheet.RIGHT - Math.max(90, table.width(Entry::checks, 140));
     double numbers = checks - 18 - 3 * NUMBER;
     double left =
         numbers - GAP - LineLook.SAMPLE_WIDTH - Math.max(120, table.width(Entry::name, 220));

@@ -40,7 +40,7 @@ import picocli.CommandLine.Spec;
       "",
       "Examples:",
       "  faultline sweep balancer/hundred-servers --vary system.config.policy=random,round-robin,p2c",
-      "  faultline sweep balancer/calm --vary system.config.policy=random,p2c \\",
+      "  faultline sweep balancer/hundred-servers --vary system.config.policy=random,p2c \\",
       "      --vary workload.rate=100/s..900/s:9 --seeds 10",
       "  faultline sweep raft/leader-crashes --vary system.config.electionTimeout=150ms..300ms,1s..2s"
     })
@@ -141,7 +141,7 @@ final class SweepCommand implements Callable<Integer> {
     if (work.reused() > 0) {
       rows.row("reused", Figures.count(work.reused(), "run") + " from before");
     }
-    if (!report.result().isComplete() && surroundings.interruption().happened()) {
+    if (surroundings.interruption().happened()) {
       rows.row("interrupted", "the same command goes on from here");
     }
     folder

@@ -56,7 +56,10 @@ final class SweepOptions {
   @Option(
       names = "--at",
       paramLabel = "VALUE",
-      description = "the load, or other number, to rank at (default: the highest)")
+      description = {
+        "the load, or other number, at which lines are ranked",
+        "(default: the highest at which the checks of any line hold)"
+      })
   private @Nullable String at;
 
   @Option(
@@ -87,11 +90,11 @@ final class SweepOptions {
       List<Variation> variations = varied.stream().map(Variation::new).toList();
       requireModerate(Grid.size(variations).multiply(BigInteger.valueOf(seeds(1).count())));
       Grid grid = new Grid(variations);
-      int focus = grid.focus(Optional.ofNullable(at));
+      Optional<Integer> place = Optional.ofNullable(at).map(grid::place);
       Path file = new ScenarioFinder(surroundings.library()).find(scenario);
       String code = CodeDigest.of(surroundings.version().toString(), classPath.path(), out);
       List<Point> points = new Points(protocols, code).load(file, settings, grid);
-      return new Sweep(grid, points, seeds(points.getFirst().scenario().seed()), focus);
+      return new Sweep(grid, points, seeds(points.getFirst().scenario().seed()), place);
     } catch (InputException e) {
       throw new ScenarioException(e.line());
     }

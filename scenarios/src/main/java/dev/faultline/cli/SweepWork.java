@@ -51,24 +51,38 @@ final class SweepWork {
   /** Goes on until all is done, Ctrl-C is pressed, or there is trouble. */
   SweepResult run(Sweep sweep, int jobs, Duration patience) throws IOException {
     if (folder.isPresent()) {
-      done.putAll(folder.get().open());
+      done.putAll(folder.get().open(sweep));
     }
-    List<Sweep.Run> left = folder.isPresent() ? folder.get().left(done) : sweep.runs();
+    List<Sweep.Run> left = left(sweep);
     reused = Math.toIntExact(sweep.size() - left.size());
     surroundings.interruption().listen();
     Pieces pieces = new Pieces(surroundings.interruption(), jobs, patience, Pieces.A_MOMENT);
+    runAll(sweep, left, pieces);
+    // Heat maps are kept at the focus alone: if it moves, one run of each line is done again.
+    Sweep focused = sweep.result(done).focused();
+    runAll(focused, left(focused), pieces);
+    return focused.result(done);
+  }
+
+  private List<Sweep.Run> left(Sweep sweep) throws IOException {
+    return folder.isPresent()
+        ? folder.get().left(sweep, done)
+        : sweep.runs().stream().filter(run -> !done.containsKey(run.key())).toList();
+  }
+
+  private void runAll(Sweep sweep, List<Sweep.Run> left, Pieces pieces) throws IOException {
     try (LateBar bar = surroundings.bar(Figures.count(left.size(), "run"))) {
       for (int i = 0; i < left.size() && goesOn(); i += BATCH) {
         int before = i;
         List<Sweep.Run> batch = left.subList(i, Math.min(left.size(), i + BATCH));
-        runBatch(batch, pieces, share -> bar.at((before + share * batch.size()) / left.size()));
+        runBatch(
+            sweep, batch, pieces, share -> bar.at((before + share * batch.size()) / left.size()));
       }
     }
     IOException trouble = unwritable;
     if (trouble != null) {
       throw trouble;
     }
-    return sweep.result(done);
   }
 
   private boolean goesOn() {
@@ -79,9 +93,9 @@ final class SweepWork {
     return unwritable != null || surroundings.interruption().happened();
   }
 
-  private void runBatch(List<Sweep.Run> batch, Pieces pieces, Progress progress) {
+  private void runBatch(Sweep sweep, List<Sweep.Run> batch, Pieces pieces, Progress progress) {
     List<Shift.End<RunSummary>> ends =
-        pieces.ends(batch.stream().map(this::piece).toList(), progress);
+        pieces.ends(batch.stream().map(run -> piece(sweep, run)).toList(), progress);
     for (int i = 0; i < ends.size(); i++) {
       if (ends.get(i) instanceof Shift.End.Stuck<RunSummary>(Hang hang)) {
         unended.add(new Unended(batch.get(i), hang));
@@ -93,11 +107,11 @@ final class SweepWork {
   }
 
   /** A run goes on after a violation, so that all are measured over the same time. */
-  private Function<Vigil, RunSummary> piece(Sweep.Run run) {
+  private Function<Vigil, RunSummary> piece(Sweep sweep, Sweep.Run run) {
     return vigil -> {
       Execution execution =
           new Execution(run.point().scenario().withSeed(run.seed()), protocols, true);
-      return keep(run, execution.watchedBy(vigil).run(share -> stopIfCancelled()));
+      return keep(sweep, run, execution.watchedBy(vigil).run(share -> stopIfCancelled()));
     };
   }
 
@@ -107,7 +121,7 @@ final class SweepWork {
     }
   }
 
-  private RunSummary keep(Sweep.Run run, CompletedRun completed) {
+  private RunSummary keep(Sweep sweep, Sweep.Run run, CompletedRun completed) {
     if (Reserve.isNeededAfter(completed.result())) {
       // That is up to the machine and the other jobs: kept, it would outlast a larger heap.
       throw new OutOfMemoryError();
@@ -116,7 +130,7 @@ final class SweepWork {
     done.put(run.key(), summary);
     try {
       if (folder.isPresent()) {
-        folder.get().keep(run, summary, completed.result());
+        folder.get().keep(sweep, run, summary, completed.result());
       }
     } catch (IOException e) {
       unwritable = e;

@@ -67,20 +67,16 @@ public final class Grid {
   }
 
   /**
-   * The place along the lines at which they are compared: that of a value, or the last.
+   * The place of the value of {@code --at} along the lines.
    *
    * @throws InputException when lines have no such value
    */
-  public int focus(Optional<String> value) {
-    if (value.isEmpty()) {
-      return pointsPerLine() - 1;
-    }
-    Place option = Place.whole("--at " + value.get());
+  public int place(String value) {
+    Place option = Place.whole("--at " + value);
     Axis axis =
         along.orElseThrow(() ->
             new InputException(option, "expected a --vary of several numbers to choose from"));
-    int place =
-        axis.values().stream().map(Axis::canonical).toList().indexOf(Axis.canonical(value.get()));
+    int place = axis.values().stream().map(Axis::canonical).toList().indexOf(Axis.canonical(value));
     if (place < 0) {
       throw new InputException(
           option, "expected a value of " + axis.path() + ": " + String.join(", ", axis.values()));

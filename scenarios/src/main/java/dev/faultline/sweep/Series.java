@@ -38,7 +38,7 @@ public record Series(String name, List<PointResult> points) {
     if (isMonotone()) {
       return upTo;
     }
-    return (along.isLoad() ? "not monotone: " : "") + stretches();
+    return stretches() + (along.isLoad() ? " (not monotone)" : "");
   }
 
   private String stretches() {
@@ -48,7 +48,8 @@ public record Series(String name, List<PointResult> points) {
       if (!points.get(to).holds()) {
         from = to + 1;
       } else if (to + 1 == points.size() || !points.get(to + 1).holds()) {
-        String start = from == to ? "at " : "from " + value(points.get(from)) + " to ";
+        String start =
+            from == to ? "at " : from == 0 ? "up to " : "from " + value(points.get(from)) + " to ";
         stretches.add(start + value(points.get(to)));
       }
     }

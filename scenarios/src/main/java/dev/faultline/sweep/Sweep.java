@@ -6,6 +6,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
@@ -13,15 +14,20 @@ import java.util.stream.Stream;
  * What is to be run: every point of a grid under the same seeds.
  *
  * @param points line by line
- * @param focus the place along the lines at which they are ranked and looked at closely
+ * @param at the {@link #focus}, once the user or the results have chosen it
  */
-public record Sweep(Grid grid, List<Point> points, Seeds seeds, int focus) {
+public record Sweep(Grid grid, List<Point> points, Seeds seeds, Optional<Integer> at) {
   /** A point under one seed. */
   public record Run(Point point, long seed) {
     /** See {@link Point#key}. */
     public String key() {
       return point.key(seed);
     }
+  }
+
+  /** The place along the lines at which they are ranked and looked at closely. */
+  public int focus() {
+    return at.orElse(grid.pointsPerLine() - 1);
   }
 
   /** Of the scenario. */
@@ -35,7 +41,7 @@ public record Sweep(Grid grid, List<Point> points, Seeds seeds, int focus) {
   public List<Run> runs() {
     List<Point> urgent =
         points.stream()
-            .sorted(Comparator.comparingInt(point -> Math.abs(point.place() - focus)))
+            .sorted(Comparator.comparingInt(point -> Math.abs(point.place() - focus())))
             .toList();
     return eachSeed().flatMap(seed -> urgent.stream().map(point -> new Run(point, seed))).toList();
   }

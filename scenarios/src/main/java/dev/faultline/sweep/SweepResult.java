@@ -22,6 +22,24 @@ public record SweepResult(Sweep sweep, List<Series> lines) {
     return rows().count() == sweep.size();
   }
 
+  /**
+   * The sweep with its focus at the highest value that any line bears, unless it has one. Where all
+   * are overloaded, their order says nothing about which to choose.
+   */
+  public Sweep focused() {
+    if (sweep.at().isPresent() || sweep.isOneLine()) {
+      return sweep;
+    }
+    Optional<Integer> highest =
+        points()
+            .filter(point -> point.hasTraffic() && Double.isFinite(point.latency(99).middle()))
+            .max(
+                Comparator.comparing((PointResult point) -> point.standing() == Standing.HOLD)
+                    .thenComparingInt(point -> point.point().place()))
+            .map(point -> point.point().place());
+    return new Sweep(sweep.grid(), sweep.points(), sweep.seeds(), highest);
+  }
+
   /** The point of a line by which it is ranked. */
   public PointResult focus(Series line) {
     return line.points().get(sweep.focus());

@@ -79,8 +79,8 @@ class SweepCommandTest {
   }
 
   @Test
-  void namesTheHighestLoadAndTheBestPolicy() {
-    Answer answer = sweep(shell, GRID + "100/s,200/s,600/s --seeds 2 --at 200/s");
+  void namesTheHighestLoadAndRanksThereRatherThanInOverload() {
+    Answer answer = sweep(shell, GRID + "100/s,200/s,600/s --seeds 2");
 
     assertThat(answer.code()).as(answer.err()).isZero();
     assertThat(answer.out())

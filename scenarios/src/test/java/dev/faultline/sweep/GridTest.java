@@ -2,7 +2,6 @@ package dev.faultline.sweep;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -42,7 +41,7 @@ class GridTest {
     assertThat(grid.along().map(Axis::path)).contains("workload.rate");
     assertThat(grid.combinations()).hasSize(8).doesNotHaveDuplicates();
     assertThat(grid.lineName(grid.combinations().getLast())).isEqualTo("b, nodes 5");
-    assertThat(grid.focus(Optional.of("60/m"))).isZero();
+    assertThat(grid.place("60/m")).isZero();
     assertThat(grid("policy=a,b", "workload.rate=1/s").along()).isEmpty();
   }
 

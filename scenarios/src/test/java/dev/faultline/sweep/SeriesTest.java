@@ -30,7 +30,7 @@ class SeriesTest {
           workload.clients | ++ +? -- -- | up to 1
           workload.clients | ++ ++ ++ ++ | up to 4 (highest tried)
           workload.clients | -- -- -- -+ | at no load tried
-          workload.clients | ++ ++ -+ ++ | not monotone: from 1 to 2, at 4
+          workload.clients | ++ ++ -+ ++ | up to 2, at 4 (not monotone)
           workload.clients | ++ + - --   | so far at 1
           workload.clients | + + + +     | not known yet
           system.nodes     | -- ++ ++ -- | from 2 to 3

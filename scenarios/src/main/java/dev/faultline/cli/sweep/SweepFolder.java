@@ -23,7 +23,6 @@ import java.util.stream.Stream;
 public final class SweepFolder {
   private static final int LONGEST_NAME = 60;
 
-  private final Sweep sweep;
   private final Path path;
   private final RunJournal runs;
   private final RunJournal loads;
@@ -35,7 +34,7 @@ public final class SweepFolder {
             .map(Axis::key)
             .sorted()
             .collect(Collectors.joining("-", "sweep-", ""));
-    this.sweep = sweep;
+
     this.path =
         RunFolder.ofScenario(
             RunFolder.ofScenario(out, sweep.name()),
@@ -51,26 +50,26 @@ public final class SweepFolder {
   /**
    * Makes the folder, or takes up what is in it.
    *
-   * @return the runs of this sweep that are done, by their keys
+   * @return the runs of the sweep that are done, by their keys
    */
-  public Map<String, RunSummary> open() throws IOException {
+  public Map<String, RunSummary> open(Sweep sweep) throws IOException {
     Files.createDirectories(path);
     WholeFile.tryOut(path.resolve("sweep.csv"));
     return runs.read(keys(sweep.runs().stream()), RunSummary.class);
   }
 
   /** The runs that are not done, or were done before a chart needed the load of their servers. */
-  public List<Sweep.Run> left(Map<String, RunSummary> done) throws IOException {
+  public List<Sweep.Run> left(Sweep sweep, Map<String, RunSummary> done) throws IOException {
     Set<String> mapped = loads.present(keys(sweep.runs().stream()));
     return sweep.runs().stream()
         .filter(run -> {
           RunSummary summary = done.get(run.key());
-          return summary == null || (needsMaps(run, summary) && !mapped.contains(run.key()));
+          return summary == null || (needsMaps(sweep, run, summary) && !mapped.contains(run.key()));
         })
         .toList();
   }
 
-  private boolean needsMaps(Sweep.Run run, RunSummary summary) {
+  private static boolean needsMaps(Sweep sweep, Sweep.Run run, RunSummary summary) {
     return summary.servers().isPresent()
         && run.seed() == sweep.seeds().first()
         && SweepPictures.isCompared(run.point(), sweep);
@@ -81,8 +80,9 @@ public final class SweepFolder {
   }
 
   /** Keeps a run that has just ended, on any thread. */
-  public void keep(Sweep.Run run, RunSummary summary, RunResult result) throws IOException {
-    if (needsMaps(run, summary)) {
+  public void keep(Sweep sweep, Sweep.Run run, RunSummary summary, RunResult result)
+      throws IOException {
+    if (needsMaps(sweep, run, summary)) {
       loads.add(run.key(), LoadMaps.of(result));
     }
     runs.add(run.key(), summary);

@@ -23,14 +23,13 @@ import dev.faultline.sweep.Sweep;
 import dev.faultline.sweep.SweepResult;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalDouble;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -38,7 +37,7 @@ import java.util.stream.Stream;
 /** Chooses and names what the charts of a sweep show. */
 final class SweepPictures {
   /** Servers that are so busy may be offered any load beyond. */
-  private static final double SATURATED = 0.995;
+  private static final double SATURATED = 0.98;
 
   private final SweepReport report;
   private final SweepResult result;
@@ -182,16 +181,20 @@ final class SweepPictures {
    * only where nearly all operations succeed.
    */
   private static Optional<String> utilisation(Stream<PointResult> points) {
-    double[] means =
-        points
-            .filter(point -> point.hasTraffic() && point.availability().middle() >= 0.99)
-            .map(point -> servers(point).mapToDouble(RunSummary.Servers::utilisation).average())
-            .flatMapToDouble(OptionalDouble::stream)
-            .toArray();
-    return Optional.of(means)
-        .filter(all -> all.length > 0)
-        .map(all -> SeedSpread.aroundMedian(Arrays.stream(all)))
-        .filter(spread -> spread.high() - spread.low() < 0.05 && spread.high() < SATURATED)
+    List<PointResult> all =
+        points.filter(point -> point.hasTraffic() && servers(point).findAny().isPresent()).toList();
+    ToDoubleFunction<PointResult> mean =
+        point ->
+            SeedSpread.aroundMean(servers(point).mapToDouble(RunSummary.Servers::utilisation))
+                .middle();
+    double highest = all.stream().mapToDouble(mean).max().orElse(0);
+    List<PointResult> carried =
+        all.stream().filter(point -> point.availability().middle() >= 0.99).toList();
+    if (carried.isEmpty() || highest >= SATURATED) {
+      return Optional.empty();
+    }
+    return Optional.of(SeedSpread.aroundMedian(carried.stream().mapToDouble(mean)))
+        .filter(spread -> highest - spread.low() < 0.05)
         .map(spread -> Math.round(100 * spread.middle()) + " %");
   }
 
