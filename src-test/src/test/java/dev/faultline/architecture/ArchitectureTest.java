@@ -33,6 +33,7 @@ class ArchitectureTest {
                       ROOT + ".scenario..",
                       ROOT + ".execution..",
                       ROOT + ".comparison..",
+                      ROOT + ".sweep..",
                       ROOT + ".campaign..",
                       ROOT + ".cli..",
                       ROOT + ".junit..")))
