@@ -86,10 +86,13 @@ record BalancerDeployment(List<NodeId> servers, List<NodeId> balancers, Route ro
     return false;
   }
 
-  /** Nothing is on disks, and some requests succeed as long as one of each tier is left. */
+  /**
+   * Without health checks a node that is stopped loses its share of the requests. Most of them
+   * succeed as long as that is a third at most.
+   */
   @Override
   public FaultBudget budget() {
-    return stopping(spare(route.hosts()) + spare(balancers));
+    return stopping(Math.max(spare(route.hosts()), spare(balancers)));
   }
 
   @Override
@@ -98,8 +101,10 @@ record BalancerDeployment(List<NodeId> servers, List<NodeId> balancers, Route ro
         spare(group.equals(BalancerProtocol.SERVERS.name()) ? route.hosts() : balancers));
   }
 
-  private static int spare(List<NodeId> tier) {
-    return Math.max(0, tier.size() - 1);
+  private int spare(List<NodeId> tier) {
+    long total = tier.stream().mapToLong(route.config()::weight).sum();
+    long heaviest = tier.stream().mapToLong(route.config()::weight).max().orElse(1);
+    return (int) (total / (3 * heaviest));
   }
 
   private static FaultBudget stopping(int nodes) {
