@@ -21,6 +21,8 @@ export type Opening =
   | 'operations'
   /** Nothing got done, or too slowly. */
   | 'outage'
+  /** Too little got done under load, or too slowly: charts show it, no event. */
+  | 'load'
   /** A handler threw, or never returned. */
   | 'exception'
   /** Nothing went wrong: the faults of the run. */
@@ -53,6 +55,7 @@ export interface RunData {
   faults: FaultData[];
   leaders: LeaderData[];
   levels: LevelData[];
+  load?: LoadData;
   checks: CheckData[];
   /** Facts by kind, the most frequent first: [name, count]. */
   coverage: [string, number][];
@@ -85,6 +88,49 @@ export interface FiguresData {
   p99: number;
   slowest: number;
   messages: number;
+  /** Of the latency, where a run has workers or a warm-up; 0 otherwise. */
+  mean?: number;
+  /** So long, from the start, counts for none of them but the messages. */
+  warmUp?: number;
+}
+
+/** What was measured window by window, from the start until `measured`. */
+export interface LoadData {
+  /** The length of one. */
+  window: number;
+  /** Of the operations due in each, where they were only counted; empty otherwise. */
+  traffic: TrafficData[];
+  /** Of groups of servers with workers. */
+  curves: CurveData[];
+  /** Of each such server, one for each measure. */
+  maps: HeatData[];
+}
+
+export type TrafficData = Pick<FiguresData, 'due' | 'succeeded' | 'median' | 'p99' | 'slowest'>;
+
+export type LoadMeasure = 'queue length' | 'utilisation' | 'requests/s';
+
+export interface CurveData {
+  measure: LoadMeasure;
+  /** "mean of servers" */
+  whose: string;
+  values: number[];
+  /** The server that had far more than the mean, if there is one. */
+  worst: ServerValues[];
+}
+
+export interface HeatData {
+  measure: LoadMeasure;
+  caption: string;
+  /** Ascending from 0; a shade lies between two of them, and has the upper one. */
+  bounds: number[];
+  /** At most 100; of neighbours that share one, it has the name of the first. */
+  rows: ServerValues[];
+}
+
+export interface ServerValues {
+  name: string;
+  values: number[];
 }
 
 export interface NodeData {

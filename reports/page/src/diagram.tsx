@@ -6,6 +6,7 @@ import { around, sceneOf } from './diagram/scene.ts';
 import { StoryPicture } from './diagram/story-picture.tsx';
 import { Legend } from './legend.tsx';
 import { useNarrow } from './narrow.ts';
+import { firstUntil, isUnderLoad, Overview } from './overview.tsx';
 import type { Run } from './run.ts';
 import { allEvents, Slider, storyEvents } from './slider.tsx';
 import { States } from './states.tsx';
@@ -17,39 +18,67 @@ export function Diagram({ run, view }: { run: Run; view: View }) {
   const upright = useNarrow();
   const { printing } = useAppearance();
   const hasStory = data.story.events.length > 0;
-  const [whole, setWhole] = useState(!hasStory || data.opening === 'faults');
-  const rows = useMemo(() => (whole ? allRows(run) : storyRows(data)), [run, whole]);
+  const hasLoad = isUnderLoad(data);
+  const withoutStory = hasLoad ? 'load' : 'whole';
+  const [shown, show] = useState<'story' | 'load' | 'whole'>(
+    hasStory && data.opening !== 'faults' ? 'story' : withoutStory,
+  );
+  const whole = shown !== 'story';
+  const rows = useMemo(
+    () => (whole ? allRows(run, upright) : storyRows(data)),
+    [run, whole, upright],
+  );
   const story = useMemo(() => storyEvents(run), [run]);
   const events = useMemo(() => (whole ? allEvents(run) : story), [run, whole]);
   const scene = useMemo(() => sceneOf(run), [run]);
   const Picture = whole ? Everything : StoryPicture;
   const showAll = () => {
     // In a long run the story is a speck: it is shown with what was around it.
-    if (!whole && view.from === 0 && view.to === data.end) view.zoom(...around(scene, data.end));
-    setWhole(true);
+    if (!whole && view.from === 0 && view.to === firstUntil(data))
+      view.zoom(...around(scene, data.end));
+    // Of a long run under load only the end has events.
+    if (shown === 'load' && view.from < run.steps.time[0]) view.zoom(run.steps.time[0], data.end);
+    show('whole');
+  };
+  const showLoad = () => {
+    view.zoom(0, firstUntil(data));
+    show('load');
   };
   const before = events.at(events.until(view.event - 1)) ?? view.event - 1;
   return (
     <>
       <div class="choice">
-        {hasStory && (
+        {(hasStory || hasLoad) && (
           <fieldset>
             <legend class="unseen">What the diagram shows</legend>
-            <button type="button" aria-pressed={!whole} onClick={() => setWhole(false)}>
-              What led to it <span class="faint">{story.count} events</span>
-            </button>
-            <button type="button" aria-pressed={whole} onClick={showAll}>
+            {hasStory && (
+              <button type="button" aria-pressed={!whole} onClick={() => show('story')}>
+                What led to it <span class="faint">{story.count} events</span>
+              </button>
+            )}
+            {hasLoad && (
+              <button type="button" aria-pressed={shown === 'load'} onClick={showLoad}>
+                Load
+              </button>
+            )}
+            <button type="button" aria-pressed={shown === 'whole'} onClick={showAll}>
               Everything <span class="faint">{data.events.toLocaleString('en')}</span>
             </button>
           </fieldset>
         )}
-        <Legend data={data} rows={rows} scene={scene} />
+        {shown !== 'load' && <Legend data={data} rows={rows} scene={scene} />}
       </div>
-      <div class="scene">
-        <Picture run={run} scene={scene} view={view} upright={upright} />
-        <States {...{ run, before, rows }} event={view.event} apart={upright || printing} />
-      </div>
-      <Slider run={run} view={view} events={events} />
+      {shown === 'load' ? (
+        <Overview run={run} view={view} fitted={!upright && !printing} />
+      ) : (
+        <>
+          <div class="scene">
+            <Picture run={run} scene={scene} view={view} upright={upright} />
+            <States {...{ run, before, rows }} event={view.event} apart={upright || printing} />
+          </div>
+          <Slider run={run} view={view} events={events} />
+        </>
+      )}
     </>
   );
 }

@@ -3,7 +3,7 @@ import { duration } from './time.ts';
 
 /** How clients fared, in a few lines. */
 export function Figures({ of: figures }: { of: FiguresData }) {
-  const { due, succeeded, outages, longestOutage } = figures;
+  const { due, succeeded, outages, longestOutage, mean = 0, warmUp = 0 } = figures;
   if (due === 0) return null;
   const count = (number: number) => number.toLocaleString('en');
   const share = Math.floor((10_000 * succeeded) / due) / 100;
@@ -11,14 +11,14 @@ export function Figures({ of: figures }: { of: FiguresData }) {
     <dl class="figures">
       <dt>Operations</dt>
       <dd>
-        {count(due)}, {share} % succeeded
+        {count(due)}, {share} % succeeded{warmUp > 0 && `, after a warm-up of ${duration(warmUp)}`}
       </dd>
       {succeeded > 0 && (
         <>
           <dt>Latency</dt>
           <dd>
-            half within {duration(figures.median)}, 99 % within {duration(figures.p99)}, all within{' '}
-            {duration(figures.slowest)}
+            {mean > 0 && `${duration(mean)} on average, `}half within {duration(figures.median)}, 99
+            % within {duration(figures.p99)}, all within {duration(figures.slowest)}
           </dd>
         </>
       )}

@@ -1,6 +1,7 @@
 import { useEffect, useMemo, useState } from 'preact/hooks';
 import type { RunData } from './data.ts';
 import { Diagram } from './diagram.tsx';
+import { firstUntil } from './overview.tsx';
 import { Panels } from './panels/index.tsx';
 import { Run } from './run.ts';
 import { StoryText } from './story.tsx';
@@ -38,7 +39,7 @@ function useView(data: RunData): View {
   const [{ event, said }, setChosen] = useState<Pick<View, 'event' | 'said'>>(() => ({
     event: firstEvent(data),
   }));
-  const [[from, to], setShown] = useState([0, data.end]);
+  const [[from, to], setShown] = useState([0, firstUntil(data)]);
   return useMemo(
     () => ({
       event,

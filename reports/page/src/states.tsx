@@ -31,7 +31,7 @@ export function States(props: {
   );
   const { nodes } = run.data;
   const [now, then] = [run.statesAt(event), run.statesAt(before)];
-  const isServer = (row: Row) => nodes[row.nodes[0]].kind === 'server';
+  const isServer = (row: Row) => row.nodes.length === 1 && nodes[row.nodes[0]].kind === 'server';
   const lanes = apart ? rows.filter(isServer) : rows;
   const lane = apart ? 'auto' : `${(height - SIDE.top - SIDE.bottom) / lanes.length}px`;
   return (

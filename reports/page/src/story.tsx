@@ -1,6 +1,7 @@
 import type { RunData } from './data.ts';
 import { FaultList } from './fault-list.tsx';
 import { Figures } from './figures.tsx';
+import { duration } from './time.ts';
 import type { View } from './view.ts';
 import { Words } from './words.tsx';
 
@@ -48,6 +49,7 @@ function Steps({ data, view }: { data: RunData; view: View }) {
           >
             <span class="number">{place + 1}</span>
             <span>
+              {data.opening === 'load' && <span class="faint">{`${duration(step.time)} `}</span>}
               <Words text={step.text} nodes={nodes} values={story.values} />
             </span>
           </button>

@@ -12,6 +12,7 @@ export function duration(micros: number): string {
   return `${short(micros / SECOND)} s`;
 }
 
-function short(value: number): string {
+/** A number in three digits. */
+export function short(value: number): string {
   return value.toLocaleString('en', { maximumSignificantDigits: 3 });
 }

@@ -1,4 +1,5 @@
 import type { Bar, FaultData, Mark } from '../data.ts';
+import { tracksOf } from '../tracks.ts';
 import type { Frame } from './frame.ts';
 import { stretch } from './paint-lanes.ts';
 import type { Place } from './pen.ts';
@@ -63,14 +64,19 @@ export function markBoxes(
   });
 }
 
+/** Operations that one client has open at once stand side by side in its lane. */
 export function barBoxes(frame: Frame, bars: Bar[], upright: boolean): BarBox[] {
   return bars.flatMap((bar) => {
     const lane = frame.laneOf[bar.node];
     if (!lane || bar.to < frame.from || bar.from > frame.to) return [];
     const [from, to] = stretch(frame, bar);
     const length = Math.max(to - from, 4);
-    const [x, y] = upright ? [lane.across - 12, from] : [from, lane.across - 12];
-    const [width, height] = upright ? [24, length] : [length, 24];
+    const tracks = tracksOf(bars.filter((other) => other.node === bar.node));
+    const thick = Math.min(24, Math.max(24, frame.gap - 4) / tracks.length);
+    const edge =
+      lane.across + (tracks.findIndex((track) => track.includes(bar)) - tracks.length / 2) * thick;
+    const [x, y] = upright ? [edge, from] : [from, edge];
+    const [width, height] = upright ? [thick, length] : [length, thick];
     return [{ bar, box: { x, y, width, height } }];
   });
 }

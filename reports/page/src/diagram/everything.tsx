@@ -39,7 +39,7 @@ export function Everything(props: { run: Run; scene: Scene; view: View; upright:
 
   const [pointed, point] = useState<{ x: number; y: number; event: number } | null>(null);
   const { gestures, from, to, moving } = useShown(run, view, around, { upright, start, end });
-  const rows = useMemo(() => allRows(run), [run]);
+  const rows = useMemo(() => allRows(run, upright), [run, upright]);
   const measure = useMemo(() => measureOf(upright), [upright]);
   const linear = scaleLinear([from, to], [start, end]);
   const frame = frameOf(

@@ -34,7 +34,9 @@ export function paintLanes(
     pen.area([from, across - 5], [to, across + 5], colour);
   }
   for (const rest of rests) {
-    const across = frame.laneOf[rest.node]?.across;
+    // A shared lane goes on while one of its nodes is down.
+    const lane = frame.laneOf[rest.node];
+    const across = lane?.nodes.length === 1 ? lane.across : undefined;
     const [from, to] = stretch(frame, rest);
     if (across === undefined || to <= from) continue;
     pen.area([from, across - 6], [to, across + 6], colours.back);

@@ -8,8 +8,14 @@ export interface Chart {
   title: string;
   /** How many pixels its ground is high. */
   height: number;
+  /** Does it paint the same however high it is? */
+  rigid?: boolean;
   /** Explains the colours: how many operations had each of the `ENDINGS`. */
   endings?: number[];
+  /** Explains other colours, each as CSS has it. */
+  key?: { colour: string; text: string }[];
+  /** Where labels stand on an axis of so many pixels, if not at round values. */
+  ticks?(height: number): number[];
   /** The values from bottom to top, for the shown stretch of time. */
   range(from: number, to: number): [number, number];
   logarithmic?: boolean;

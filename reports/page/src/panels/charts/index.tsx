@@ -11,18 +11,38 @@ import { lanesChart } from './lanes.ts';
 import { latencyChart } from './latency.ts';
 import { levelChart } from './levels.ts';
 import { Plot } from './plot.tsx';
+import { curveChart, heatChart } from './servers.ts';
+import { Steps } from './steps.ts';
+import { goodputChart, quantilesChart } from './traffic.ts';
 
 /** Width of a sheet of paper between its margins, A4 or Letter. */
 const PAPER = 690;
 
 /** The charts of a run, one below the other; empty when there is nothing to chart. */
 export function chartsOf(run: Run): Chart[] {
+  const { clients, curves, maps, lanes } = chartsByTopic(run);
+  const levels = run.data.levels.map((level) => levelChart(level, run.data.end));
+  return [...clients, ...levels, ...curves, ...maps, ...lanes];
+}
+
+/** The few that tell most about a run under load. */
+export function overviewOf(run: Run): Chart[] {
+  const { clients, maps, lanes } = chartsByTopic(run);
+  return [...clients, ...maps.slice(0, 1), ...lanes];
+}
+
+function chartsByTopic(run: Run) {
+  const { window = 1, traffic = [], curves = [], maps = [] } = run.data.load ?? {};
+  const steps = new Steps(window, run.data.measured);
+  const counted =
+    traffic.length > 0 ? [quantilesChart(traffic, steps), goodputChart(traffic, steps)] : [];
   const lanes = lanesChart(run);
-  return [
-    ...(run.operations.rows > 0 ? [latencyChart(run), endingsChart(run)] : []),
-    ...run.data.levels.map((level) => levelChart(level, run.data.end)),
-    ...(lanes ? [lanes] : []),
-  ];
+  return {
+    clients: run.operations.rows > 0 ? [latencyChart(run), endingsChart(run)] : counted,
+    curves: curves.map((curve) => curveChart(curve, steps)),
+    maps: maps.map((map) => heatChart(map, steps)),
+    lanes: lanes ? [lanes] : [],
+  };
 }
 
 /** Everything over time: all charts show the same stretch of it. */

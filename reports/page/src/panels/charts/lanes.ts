@@ -1,5 +1,6 @@
 import { faultText } from '../../event-text.ts';
 import type { Run } from '../../run.ts';
+import { tracksOf } from '../../tracks.ts';
 import { nodeName } from '../words.ts';
 import type { Chart } from './chart.ts';
 import type { Sheet } from './sheet.ts';
@@ -12,7 +13,7 @@ interface Span {
   /** For little room. */
   short: string;
   event: number;
-  leads: boolean;
+  light: boolean;
 }
 
 /** Rows with room for words; when there are more, all get thinner and say nothing. */
@@ -25,21 +26,28 @@ export function lanesChart(run: Run): Chart | null {
   const leaders = run.data.leaders.map(({ node, term, from, to }): Span => {
     const short = nodeName(run, node);
     const text = term > 0 ? `${short} leads term ${term}` : `${short} leads`;
-    return { from, to, text, short, event: 0, leads: true };
+    return { from, to, text, short, event: 0, light: true };
   });
   const faults = run.data.faults
     .filter((fault) => fault.skipped === '')
     .map((fault): Span => {
       const { from, kind, event } = fault;
       const to = Math.min(fault.to, run.data.end);
-      return { from, to, text: faultText(fault).slice(0, 200), short: kind, event, leads: false };
+      return { from, to, text: faultText(fault).slice(0, 200), short: kind, event, light: false };
     });
-  const lanes = [...lanesOf(leaders), ...lanesOf(faults)];
+  const lanes = [...tracksOf(leaders), ...tracksOf([...warmUpOf(run), ...faults])];
   if (lanes.length === 0) return null;
+  const withoutLeaders = faults.length === 0 ? 'Phases' : 'Faults';
   const high = lanes.length > MOST_WITH_WORDS ? LOW : HIGH;
   return {
-    title: leaders.length === 0 ? 'Faults' : faults.length === 0 ? 'Leaders' : 'Leaders and faults',
+    title:
+      leaders.length === 0
+        ? withoutLeaders
+        : faults.length === 0
+          ? 'Leaders'
+          : 'Leaders and faults',
     height: lanes.length * high + 2,
+    rigid: true,
     range: () => [0, 1],
     paint(sheet) {
       lanes.forEach((lane, place) => {
@@ -59,27 +67,18 @@ export function lanesChart(run: Run): Chart | null {
   };
 }
 
-/** Each stands on the first lane that is free by then. */
-function lanesOf(spans: Span[]): Span[][] {
-  const lanes: Span[][] = [];
-  for (const span of [...spans].sort((one, other) => one.from - other.from)) {
-    const free = lanes.find((lane) => lane[lane.length - 1].to <= span.from);
-    if (free) {
-      free.push(span);
-    } else {
-      lanes.push([span]);
-    }
-  }
-  return lanes;
+function warmUpOf({ data }: Run): Span[] {
+  const to = data.figures.warmUp;
+  return to ? [{ from: 0, to, text: 'warm-up', short: '', event: 0, light: true }] : [];
 }
 
 function paint(sheet: Sheet, span: Span, top: number, height: number): void {
   const { pen, colours } = sheet;
   if (span.to < sheet.from || span.from > sheet.to) return;
-  const ground = span.leads ? colours.leader : colours.faint;
+  const ground = span.light ? colours.leader : colours.faint;
   const [left, width] = sheet.box(span.from, span.to, top, height, ground);
   if (height < LOW * 2) return;
-  pen.fillStyle = span.leads ? colours.text : colours.back;
+  pen.fillStyle = span.light ? colours.text : colours.back;
   pen.font = '11px system-ui, sans-serif';
   pen.textAlign = 'left';
   pen.textBaseline = 'middle';

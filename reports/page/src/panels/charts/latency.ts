@@ -19,10 +19,7 @@ export function latencyChart(run: Run): Chart {
   const took = operations.took.map((took, row) => Math.max(1, took + operations.waited[row]));
   const least = took.reduce((one, other) => Math.min(one, other), Infinity);
   const most = took.reduce((one, other) => Math.max(one, other), 1);
-  const range: [number, number] = [
-    10 ** Math.floor(Math.log10(Math.min(least, most))),
-    10 ** Math.ceil(Math.log10(most + 1)),
-  ];
+  const range = decades(least, most);
   return {
     title: 'Latency',
     height: 170,
@@ -72,6 +69,14 @@ export function latencyChart(run: Run): Chart {
       };
     },
   };
+}
+
+/** The powers of ten around some latencies. */
+export function decades(least: number, most: number): [number, number] {
+  return [
+    10 ** Math.floor(Math.log10(Math.min(least, most))),
+    10 ** Math.ceil(Math.log10(most + 1)),
+  ];
 }
 
 type Marker = (sheet: Sheet, colours: Colours) => (x: number, y: number) => void;

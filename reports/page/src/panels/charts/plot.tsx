@@ -11,8 +11,10 @@ import { type Chart, ENDING_COLOURS, type Found } from './chart.ts';
 import { Sheet } from './sheet.ts';
 
 /** Room for the values beside the axis, and for the times below. */
-const BESIDE = 58;
+export const BESIDE = 58;
 const BELOW = 24;
+/** Room for half of the last time. */
+export const AFTER = 14;
 /** Half a line of text above and below the ground. */
 const EDGE = 7;
 /** From one time on the axis to the next: 1, 2 or 5 with zeros, in microseconds. */
@@ -67,6 +69,11 @@ export function Plot(props: Props) {
             </span>
           ),
         )}
+        {chart.key?.map(({ colour, text }) => (
+          <span key={text} class="swatch" style={{ '--swatch': colour }}>
+            {text}
+          </span>
+        ))}
         <output>
           <bdi>{told}</bdi>
         </output>
@@ -95,7 +102,7 @@ function make(
     {
       width,
       height: chart.height + EDGE + (last ? BELOW : EDGE),
-      padding: [EDGE, 14, last ? 0 : EDGE, 0],
+      padding: [EDGE, AFTER, last ? 0 : EDGE, 0],
       legend: { show: false },
       scales: {
         x: { time: false },
@@ -116,7 +123,7 @@ function make(
         {
           ...axis,
           size: BESIDE,
-          splits: chart.logarithmic ? powers : undefined,
+          splits: chart.logarithmic ? powers : chart.ticks?.(chart.height),
           space: chart.height < 100 ? 24 : 30,
           grid: { ...axis.grid, show: chart.label !== undefined },
           values: (_, splits) =>
@@ -194,11 +201,13 @@ function make(
   );
 }
 
-/** Faults stand behind everything, and recovery begins at a line. */
+/** Faults stand behind everything, and lines end the warm-up and begin the recovery. */
 function backdrop({ data }: Run, sheet: Sheet): void {
   for (const fault of data.faults) {
     if (fault.skipped === '') sheet.band(fault.from, fault.to, sheet.colours.cut);
   }
+  const { warmUp } = data.figures;
+  if (warmUp) sheet.band(warmUp, warmUp, sheet.colours.faint);
   if (data.measured < data.end) sheet.band(data.measured, data.measured, sheet.colours.faint);
 }
 

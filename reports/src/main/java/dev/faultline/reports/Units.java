@@ -3,7 +3,7 @@ package dev.faultline.reports;
 import dev.faultline.metrics.Windows;
 
 /** Prints measured values the way people read them, the same in every locale. */
-final class Units {
+public final class Units {
   private static final String[] TIME = {"ns", "µs", "ms", "s"};
 
   /** Stands between the parts of a line of numbers. */
@@ -20,7 +20,7 @@ final class Units {
    *
    * @param nanos at least 0
    */
-  static String duration(long nanos) {
+  public static String duration(long nanos) {
     if (nanos >= 2 * HOUR) {
       return significant(nanos / HOUR) + " h";
     }
@@ -55,7 +55,7 @@ final class Units {
   }
 
   /** Prints how many: {@code 1 operation}, {@code 12 000 operations}. */
-  static String count(long number, String noun) {
+  public static String count(long number, String noun) {
     return count(number) + " " + noun + (number == 1 ? "" : "s");
   }
 
@@ -64,7 +64,7 @@ final class Units {
    *
    * @param share 0 to 1
    */
-  static String percent(double share) {
+  public static String percent(double share) {
     // The small addition takes back what 0.29 * 10000 = 2899.9999999999995 loses.
     return fixed((long) Math.floor(share * 10_000 + 1e-9), 2) + " %";
   }
@@ -75,7 +75,7 @@ final class Units {
   }
 
   /** Prints a number with about three digits: {@code 0.25}, {@code 87.2}, {@code 12 000}. */
-  static String significant(double value) {
+  public static String significant(double value) {
     if (value >= 99.95) {
       return count(Math.round(value));
     }

@@ -13,6 +13,7 @@ import dev.faultline.scenario.PreparedRun;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.simulation.Options;
+import dev.faultline.simulation.Retention;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.simulation.Simulation;
 import dev.faultline.trace.EventKind;
@@ -40,6 +41,9 @@ public final class HangPage {
     }
     Scenario scenario = hang.scenario();
     UntilEvent recording = new UntilEvent(hang.event());
+    if (scenario.retention() == Retention.SUMMARY) {
+      recording.keepOnlyEndOf(hang.event());
+    }
     try {
       simulation(scenario, protocols, Options.DEFAULT.taping(recording))
           .runUntilEvent(hang.event());

@@ -67,6 +67,13 @@ final class RunFiles {
     }
     rows.whole("files", folder.path().toString());
     contents.trace().ifPresent(kept -> rows.row("", RunFolder.TRACE + " has " + kept.about()));
+    if (!run.result().hasHistory()) {
+      rows.row(
+          "",
+          "no "
+              + RunFolder.HISTORY
+              + ": operations were only counted; --set history=full keeps them");
+    }
     if (opened && hasPage) {
       open(page);
     }

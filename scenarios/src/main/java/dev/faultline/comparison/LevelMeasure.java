@@ -1,11 +1,14 @@
 package dev.faultline.comparison;
 
 import dev.faultline.execution.CompletedRun;
+import dev.faultline.execution.Execution;
+import dev.faultline.execution.Progress;
 import dev.faultline.history.LevelCurve;
 import dev.faultline.history.Operation;
 import dev.faultline.history.Outcome;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.service.Service;
+import dev.faultline.simulation.Retention;
 import dev.faultline.simulation.RunResult;
 import java.util.List;
 import java.util.Optional;
@@ -23,14 +26,26 @@ public record LevelMeasure(String level, String heading, Optional<Long> nanosPer
   /** Those by which a run is compared. */
   static List<LevelMeasure> of(CompletedRun run, Protocols protocols) {
     RunResult result = run.result();
+    if (result.levels().stream().allMatch(level -> level.comparedAs().isEmpty())) {
+      return List.of();
+    }
     Optional<Service> service = protocols.service(run.scenario());
-    long changes = service.map(used -> changes(result, used)).orElse(0L);
+    long changes = service.map(used -> changes(withHistory(run, protocols), used)).orElse(0L);
     return result.levels().stream()
         .flatMap(level ->
             level.comparedAs().stream()
                 .map(heading ->
                     new LevelMeasure(level.name(), heading, each(level, result, changes))))
         .toList();
+  }
+
+  /** A summary does not know which operations changed something; the same run again does. */
+  private static RunResult withHistory(CompletedRun run, Protocols protocols) {
+    return run.result().hasHistory()
+        ? run.result()
+        : new Execution(run.scenario().keeping(Retention.FULL), protocols, run.keepGoing())
+            .run(Progress.NONE)
+            .result();
   }
 
   private static long changes(RunResult result, Service service) {

@@ -10,7 +10,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a run is compared by, all of its fault phase.
+ * What a run is compared by, all of its fault phase; latency and availability leave its warm-up
+ * out.
  *
  * @param latency of the operations that succeeded; empty when none did
  * @param availability of the operations that were due
@@ -18,6 +19,8 @@ import java.util.Optional;
  * @param syncs of disks that completed
  * @param clientLoad whether the clients had time for their operations
  * @param levels those that nodes report for systems to be compared by
+ * @param meanLatency nanoseconds; empty when no operation succeeded
+ * @param succeeded operations that messages and syncs were for: those of the warm-up too
  */
 public record Measures(
     Optional<Latency> latency,
@@ -25,9 +28,30 @@ public record Measures(
     long messages,
     long syncs,
     ClientLoad clientLoad,
-    List<LevelMeasure> levels) {
+    List<LevelMeasure> levels,
+    Optional<Long> meanLatency,
+    long succeeded) {
   public Measures {
     levels = List.copyOf(levels);
+  }
+
+  /** Without a mean and a warm-up. */
+  public Measures(
+      Optional<Latency> latency,
+      Availability availability,
+      long messages,
+      long syncs,
+      ClientLoad clientLoad,
+      List<LevelMeasure> levels) {
+    this(
+        latency,
+        availability,
+        messages,
+        syncs,
+        clientLoad,
+        levels,
+        Optional.empty(),
+        availability.succeeded());
   }
 
   /** Without levels. */
@@ -66,7 +90,9 @@ public record Measures(
         result.messages(),
         result.syncs(),
         result.clientLoad(),
-        levels);
+        levels,
+        result.traffic().meanLatency(),
+        result.traffic().outcomes().ok());
   }
 
   /** The longest time without a success although operations were due, nanoseconds; 0 for none. */
@@ -88,8 +114,6 @@ public record Measures(
   }
 
   private Optional<Double> perOperation(long total) {
-    return availability.succeeded() == 0
-        ? Optional.empty()
-        : Optional.of((double) total / availability.succeeded());
+    return succeeded == 0 ? Optional.empty() : Optional.of((double) total / succeeded);
   }
 }

@@ -1,10 +1,12 @@
 package dev.faultline.execution;
 
+import dev.faultline.check.Violation;
 import dev.faultline.recording.Recording;
 import dev.faultline.scenario.PreparedRun;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.simulation.Options;
+import dev.faultline.simulation.Retention;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.simulation.Simulation;
 import dev.faultline.trace.TraceEntry;
@@ -85,8 +87,30 @@ public final class Execution {
         .run(Options.DEFAULT.tracing(trace), null, progress);
   }
 
-  /** Runs the scenario up to its first violation; a recording keeps everything that happens. */
+  /**
+   * Runs the scenario up to its first violation; a recording keeps everything that happens. Of a
+   * run without a history it keeps the end, which a first run has to find.
+   */
   public CompletedRun recordTo(Recording recording, Progress progress) {
+    return scenario.retention() == Retention.FULL
+        ? tape(recording, progress)
+        : recordAgain(run(progress).result(), recording, progress);
+  }
+
+  /** The same where the result of a run is at hand. */
+  public CompletedRun recordAgain(RunResult known, Recording recording, Progress progress) {
+    if (!known.hasHistory()) {
+      recording.keepOnlyEndOf(
+          known.violations().stream()
+              .mapToLong(Violation::event)
+              .filter(event -> event != Violation.AT_THE_END)
+              .findFirst()
+              .orElse(known.events()));
+    }
+    return tape(recording, progress);
+  }
+
+  private CompletedRun tape(Recording recording, Progress progress) {
     return new Execution(scenario, protocols, false, vigil)
         .run(Options.DEFAULT.taping(recording), null, progress);
   }

@@ -2,6 +2,7 @@ package dev.faultline.history;
 
 import dev.faultline.work.Period;
 import dev.faultline.work.ServerLoad;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
@@ -22,6 +23,19 @@ public record Readings(
   public Readings {
     servers = List.copyOf(servers);
     groups = List.copyOf(groups);
+  }
+
+  /** Has the run a warm-up or workers? Then people ask for means, as queueing theory does. */
+  public boolean isAboutLoad() {
+    return period.from() > 0 || !servers.isEmpty();
+  }
+
+  /** The server whose workers had least time to spare; among those with none, the longest queue. */
+  public Optional<ServerLoad> busiest() {
+    return servers.stream()
+        .max(
+            Comparator.comparingLong((ServerLoad server) -> Math.round(100 * server.utilisation()))
+                .thenComparingDouble(ServerLoad::meanQueue));
   }
 
   /** The groups that leave out some of the servers. */

@@ -10,14 +10,16 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Whether the clients of a run had time for what was asked of them. Each does one operation at a
- * time; what comes faster than that waits, until it is given up.
+ * Whether the clients of a run had time for what was asked of them. What comes faster than they can
+ * take it waits, until it is given up. How many would carry the load is known only from a history
+ * of clients that do one operation at a time.
  *
  * @param clients that had something to do
  * @param rate operations a second that were due, of all clients together
  * @param neverStarted operations that never started because their client was busy with others that
  *     succeeded
- * @param clientsNeeded so many clients carry this rate; 0 when those of the run do
+ * @param clientsNeeded so many clients carry this rate; 0 when those of the run do, or when it is
+ *     not known
  * @param rateCarried so many operations a second the clients of the run carry; infinite when that
  *     was enough
  */
@@ -38,6 +40,8 @@ public record ClientLoad(
     private int judged;
     private int neverStarted;
     private boolean hasWaited;
+    private long busyUntil;
+    private boolean hadSeveralOpen;
 
     private void add(Operation operation, long until) {
       judged++;
@@ -46,6 +50,8 @@ public record ClientLoad(
       }
       if (operation.completed() > operation.invoked()) {
         load.started(operation);
+        hadSeveralOpen |= operation.invoked() < busyUntil;
+        busyUntil = operation.completed();
       }
       if (operation.outcome() instanceof Outcome.Ok<?> && operation.completed() < until) {
         taken.add(operation.completed() - operation.invoked());
@@ -93,16 +99,18 @@ public record ClientLoad(
   private static ClientLoad of(List<Client> clients, double rate, long until) {
     List<Client> overloaded =
         clients.stream().filter(client -> client.isOverloaded(until)).toList();
-    if (overloaded.isEmpty()) {
-      return new ClientLoad(clients.size(), rate, 0, 0, Double.POSITIVE_INFINITY);
+    long neverStarted = overloaded.stream().mapToLong(client -> client.neverStarted).sum();
+    if (overloaded.isEmpty() || clients.stream().anyMatch(client -> client.hadSeveralOpen)) {
+      return withoutEstimate(clients.size(), rate, neverStarted);
     }
     int needed = clientsNeeded(clients.size(), overloaded);
     return new ClientLoad(
-        clients.size(),
-        rate,
-        overloaded.stream().mapToLong(client -> client.neverStarted).sum(),
-        needed,
-        rate * clients.size() / needed);
+        clients.size(), rate, neverStarted, needed, rate * clients.size() / needed);
+  }
+
+  /** Where no more clients are needed, or nobody can tell how many. */
+  public static ClientLoad withoutEstimate(int clients, double rate, long neverStarted) {
+    return new ClientLoad(clients, rate, neverStarted, 0, Double.POSITIVE_INFINITY);
   }
 
   /** So many that each of those without time would have had time for what then is its part. */

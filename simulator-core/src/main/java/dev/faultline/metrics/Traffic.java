@@ -44,6 +44,11 @@ public sealed interface Traffic permits KeptTraffic, CountedTraffic {
     return Latency.of(latencies());
   }
 
+  /** The mean of that, nanoseconds; empty when none succeeded. */
+  default Optional<Long> meanLatency() {
+    return Optional.of(latencies()).filter(all -> all.count() > 0).map(Latencies::mean);
+  }
+
   /** How many succeeded, with the outages. */
   Availability availability();
 

@@ -15,6 +15,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,6 +30,9 @@ public class Recording implements Tape {
    */
   private static final int MOST = 2_000_000;
 
+  /** So many are kept of a run of which only the end is wanted. */
+  private static final int END = 100_000;
+
   private final int most;
   private final List<Happening> happenings = new ArrayList<>();
   private final List<Step> steps = new ArrayList<>();
@@ -37,6 +42,8 @@ public class Recording implements Tape {
   private final States states = new States();
   private final List<Wait> waits = new ArrayList<>();
   private final List<Stop> stops = new ArrayList<>();
+  private final Map<Class<?>, long[]> skippedFacts = new HashMap<>();
+  private long skipped;
   private long forgottenSteps;
   private long forgottenHappenings;
   private final Map<Long, Wait> waiting = new HashMap<>();
@@ -74,6 +81,19 @@ public class Recording implements Tape {
     this.most = most;
   }
 
+  /**
+   * Said before a run of about so many events: only its last ones are wanted, and of the time
+   * before them the lives of nodes. To keep millions and forget them again takes many times as long
+   * as the run.
+   */
+  public void keepOnlyEndOf(long events) {
+    skipped = Math.max(0, events - END);
+  }
+
+  private boolean isSkipping() {
+    return skipped > 0 && steps.isEmpty();
+  }
+
   // What a tape sees.
 
   @Override
@@ -87,15 +107,23 @@ public class Recording implements Tape {
       @Nullable Object content,
       long cause,
       long message) {
-    if (steps.size() == most) {
-      forgetHalf();
-    }
     Step step = new Step(event, time, kind, node, peer, type.name(), content, cause, message);
-    happenings.add(step);
-    steps.add(step);
     if (kind == EventKind.START) {
       starts.add(step);
     }
+    if (event <= skipped) {
+      forgottenSteps++;
+      forgottenHappenings++;
+      return;
+    }
+    if (isSkipping()) {
+      states.catchUp(skipped);
+    }
+    if (steps.size() == most) {
+      forgetHalf();
+    }
+    happenings.add(step);
+    steps.add(step);
     Wait wait = message == 0 ? null : waiting.remove(message);
     if (wait != null && wait.from() < time) {
       waits.add(new Wait(event, wait.from(), time, wait.why()));
@@ -113,6 +141,11 @@ public class Recording implements Tape {
 
   @Override
   public void reported(TraceEntry.Reported fact) {
+    if (isSkipping()) {
+      skippedFacts.computeIfAbsent(fact.fact().getClass(), kind -> new long[1])[0]++;
+      forgottenHappenings++;
+      return;
+    }
     happenings.add(new Told(fact));
     facts.add(fact);
   }
@@ -120,11 +153,19 @@ public class Recording implements Tape {
   @Override
   public void sent(
       long event, long time, NodeId from, NodeId to, String type, Object content, long number) {
+    if (isSkipping()) {
+      forgottenHappenings++;
+      return;
+    }
     happenings.add(new Sending(event, time, from, to, type, content, number));
   }
 
   @Override
   public void lost(TraceEntry.Lost message) {
+    if (isSkipping()) {
+      forgottenHappenings++;
+      return;
+    }
     happenings.add(new Told(message));
     lost.add(message);
     waiting.remove(message.message());
@@ -133,12 +174,18 @@ public class Recording implements Tape {
   /** What kept it first counts. */
   @Override
   public void held(long number, long time, String why) {
-    waiting.putIfAbsent(number, new Wait(0, time, time, why));
+    if (!isSkipping()) {
+      waiting.putIfAbsent(number, new Wait(0, time, time, why));
+    }
   }
 
   @Override
   public void state(long event, NodeId node, Record view) {
-    states.on(event, node, view);
+    if (isSkipping()) {
+      states.skip(node, view);
+    } else {
+      states.on(event, node, view);
+    }
   }
 
   @Override
@@ -149,12 +196,16 @@ public class Recording implements Tape {
 
   @Override
   public void began(long event, long operation) {
-    beginnings.put(operation, event);
+    if (!isSkipping()) {
+      beginnings.put(operation, event);
+    }
   }
 
   @Override
   public void ended(long event, long operation) {
-    endings.put(operation, event);
+    if (!isSkipping()) {
+      endings.put(operation, event);
+    }
   }
 
   // What others ask.
@@ -194,6 +245,19 @@ public class Recording implements Tape {
   /** The facts, in order. */
   public List<TraceEntry.Reported> facts() {
     return Collections.unmodifiableList(facts);
+  }
+
+  /** How many facts came before those. */
+  public long skippedFacts() {
+    return skippedFacts.values().stream().mapToLong(count -> count[0]).sum();
+  }
+
+  /** How many facts of each kind there were, skipped ones too. */
+  public SortedMap<String, Long> factCounts() {
+    SortedMap<String, Long> counts = new TreeMap<>();
+    skippedFacts.forEach((kind, count) -> counts.merge(kind.getSimpleName(), count[0], Long::sum));
+    facts.forEach(fact -> counts.merge(fact.fact().getClass().getSimpleName(), 1L, Long::sum));
+    return counts;
   }
 
   /** The messages that reached nobody. */

@@ -4,6 +4,7 @@ import dev.faultline.values.NodeId;
 import dev.faultline.values.RecordShape;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -13,6 +14,18 @@ import org.jspecify.annotations.Nullable;
 final class States {
   private final Map<NodeId, Record> last = new HashMap<>();
   private final List<StateChange> changes = new ArrayList<>();
+
+  private final Map<NodeId, Record> skipped = new LinkedHashMap<>();
+
+  /** A picture that counts only if it is the node's last before {@link #catchUp}. */
+  void skip(NodeId node, Record view) {
+    skipped.put(node, view);
+  }
+
+  void catchUp(long event) {
+    skipped.forEach((node, view) -> on(event, node, view));
+    skipped.clear();
+  }
 
   void on(long event, NodeId node, Record view) {
     Record before = last.put(node, view);
@@ -38,6 +51,7 @@ final class States {
   }
 
   void stopped(long event, NodeId node) {
+    skipped.remove(node);
     if (last.remove(node) != null) {
       changes.add(StateChange.stopped(event, node));
     }

@@ -25,7 +25,6 @@ final class Instruments {
     long end = settings.duration().toNanos();
     boolean keepsHistory =
         settings.history() == Retention.FULL
-            || options.tape().isPresent()
             || options.validations().stream().anyMatch(Validation::readsHistory);
     this.period = new Period(settings.warmUp().toNanos(), end, Windows.of(end).length());
     this.tallier = keepsHistory ? Optional.empty() : Optional.of(new Tallier(period));

@@ -4,6 +4,6 @@ package dev.faultline.simulation;
 public enum Retention {
   /** Each of them. */
   FULL,
-  /** Counts and histograms, unless a check reads single operations or somebody traces the run. */
+  /** Counts and histograms, unless a check reads single operations. */
   SUMMARY
 }

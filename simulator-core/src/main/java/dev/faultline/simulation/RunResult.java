@@ -228,6 +228,8 @@ public record RunResult(
 
   /** Whether the clients had time for the load of the fault phase, as far as a history tells. */
   public ClientLoad clientLoad() {
-    return ClientLoad.of(operations, history, measured());
+    return hasHistory()
+        ? ClientLoad.of(operations, history, measured())
+        : ClientLoad.withoutEstimate(0, 0, clientBusy());
   }
 }

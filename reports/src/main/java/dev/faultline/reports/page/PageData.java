@@ -28,6 +28,7 @@ record PageData(int format, String program, String title) {
       List<Fault> faults,
       List<Leader> leaders,
       List<Level> levels,
+      LoadData load,
       List<Check> checks,
       List<List<Object>> coverage,
       long measured,
@@ -47,7 +48,9 @@ record PageData(int format, String program, String title) {
       long median,
       long p99,
       long slowest,
-      long messages) {}
+      long messages,
+      long mean,
+      long warmUp) {}
 
   record Node(String name, String kind) {}
 

@@ -4,6 +4,7 @@ import dev.faultline.check.CheckResult;
 import dev.faultline.check.Invariant;
 import dev.faultline.check.Violation;
 import dev.faultline.fault.FaultSpan;
+import dev.faultline.history.LeaderSpan;
 import dev.faultline.history.LevelCurve;
 import dev.faultline.history.Outcome;
 import dev.faultline.metrics.Availability;
@@ -17,7 +18,7 @@ import dev.faultline.reports.story.Sides;
 import dev.faultline.reports.story.Story;
 import dev.faultline.simulation.RunResult;
 import java.nio.charset.StandardCharsets;
-import java.util.HashMap;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -88,7 +89,7 @@ final class RunData {
         figures(),
         nodes.nodes(),
         result.faults().stream().map(this::fault).toList(),
-        Believers.of(recording, recorded).stream()
+        leaders().stream()
             .map(span ->
                 new PageData.Leader(
                     nodes.of(span.node()),
@@ -97,6 +98,7 @@ final class RunData {
                     Micros.of(span.to())))
             .toList(),
         result.levels().stream().map(RunData::level).toList(),
+        LoadData.of(result),
         result.checks().stream().map(this::check).toList(),
         coverage(),
         Micros.of(result.measured()),
@@ -109,13 +111,21 @@ final class RunData {
         Packed.deflated(List.of(details.getBytes(StandardCharsets.UTF_8))));
   }
 
+  private List<LeaderSpan> leaders() {
+    return recording.skippedFacts() == 0 ? Believers.of(recording, recorded) : result.leaders();
+  }
+
   private List<String> notes(Selection selection) {
     String further =
         "The run went on after its first violation, at event "
             + recording.events()
             + ". What happened in it is shown up to there.";
-    return Stream.concat(goesOn() ? Stream.of(further) : Stream.empty(), selection.notes().stream())
-        .toList();
+    List<String> notes = new ArrayList<>(goesOn() ? List.of(further) : List.of());
+    notes.addAll(selection.notes());
+    if (!result.hasHistory()) {
+      notes.add("Operations were only counted; with history: full the page has each of them.");
+    }
+    return notes;
   }
 
   private static String word(Enum<?> constant) {
@@ -136,7 +146,9 @@ final class RunData {
         latency.map(known -> Micros.of(known.p50())).orElse(0L),
         latency.map(known -> Micros.of(known.p99())).orElse(0L),
         latency.map(known -> Micros.of(known.max())).orElse(0L),
-        result.messages());
+        result.messages(),
+        result.readings().isAboutLoad() ? Micros.of(result.traffic().latencies().mean()) : 0,
+        Micros.of(result.readings().period().from()));
   }
 
   private PageData.Tale tale() {
@@ -249,13 +261,10 @@ final class RunData {
 
   /** The most frequent facts first. */
   private List<List<Object>> coverage() {
-    Map<String, Long> counts = new HashMap<>();
-    recording
-        .facts()
-        .forEach(fact -> counts.merge(fact.fact().getClass().getSimpleName(), 1L, Long::sum));
+
     Function<Map.Entry<String, Long>, List<Object>> pair =
         entry -> List.of(entry.getKey(), entry.getValue());
-    return counts.entrySet().stream()
+    return recording.factCounts().entrySet().stream()
         .sorted(
             Map.Entry.<String, Long>comparingByValue()
                 .reversed()

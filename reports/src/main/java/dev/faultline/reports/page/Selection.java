@@ -27,6 +27,7 @@ final class Selection {
   private static final int FAULTS = 50;
 
   private final BitSet never = new BitSet();
+  private final boolean onlyLast;
   private final long total;
   private final long steps;
   private final long detailed;
@@ -36,7 +37,8 @@ final class Selection {
    * @param share how many runs the page has, which share its room
    */
   Selection(Recording recording, Story story, List<FaultSpan> faults, int share) {
-    this.steps = STEPS / share;
+    this.steps = Math.min(STEPS / share, recording.steps().size());
+    this.onlyLast = recording.steps().size() <= STEPS && recording.forgotten() > 0;
     this.detailed = DETAILED / share;
     this.total = recording.events();
     story.picture().events().forEach(event -> never.set(event.intValue()));
@@ -69,6 +71,16 @@ final class Selection {
   List<String> notes() {
     if (total <= detailed) {
       return List.of();
+    }
+    if (onlyLast) {
+      return List.of(
+          "Of "
+              + total
+              + " events the last "
+              + steps
+              + " are kept, and what was said in the last "
+              + detailed
+              + ".");
     }
     String texts =
         "What messages said and facts in words are kept for the story, for "

@@ -10,6 +10,7 @@ import dev.faultline.reports.story.Sentence.Weight;
 import dev.faultline.reports.story.Story.Bar;
 import dev.faultline.reports.story.Story.Gap;
 import dev.faultline.reports.story.Story.Picture;
+import dev.faultline.simulation.RunResult;
 import dev.faultline.trace.EventKind;
 import dev.faultline.trace.Leadership;
 import dev.faultline.values.Durations;
@@ -26,13 +27,14 @@ import java.util.TreeSet;
  * what the servers did again and again instead.
  */
 final class Standstill {
-  private static final String LATENCY = "latency.";
-  private static final String AVAILABILITY = "availability";
+  static final String LIVENESS = "liveness";
+  static final String LATENCY = "latency.";
+  static final String AVAILABILITY = "availability";
 
   private static final String STILL =
       "A system that breaks no rule but does nothing is of no use to its clients.";
 
-  private static final String SLOW =
+  static final String SLOW =
       "Clients wait for the answer. One that comes too late may be as bad as none.";
 
   private static final int TOLD_FACTS = 3;
@@ -56,7 +58,7 @@ final class Standstill {
 
   /** Is a violation that no facts and no operations show about time in which nothing got done? */
   static boolean isShownBy(Account account, Violation violation) {
-    return violation.check().equals("liveness")
+    return violation.check().equals(LIVENESS)
         || violation.check().startsWith(LATENCY)
         || (violation.check().equals(AVAILABILITY) && longestOutage(account).isPresent());
   }
@@ -66,9 +68,10 @@ final class Standstill {
         .max(Comparator.comparingLong(outage -> outage.to() - outage.from()));
   }
 
-  /** Of those that count: what was due after the faults is not measured. */
+  /** Of those that count: what was due in the warm-up or after the faults is not measured. */
   private Optional<Operation> slowest() {
     return account.result().history().stream()
+        .filter(operation -> operation.intended() >= account.result().readings().period().from())
         .filter(operation -> operation.intended() < account.result().duration())
         .filter(operation -> operation.outcome() instanceof Outcome.Ok<?>)
         .max(Comparator.comparingLong(operation -> operation.completed() - operation.intended()));
@@ -87,12 +90,21 @@ final class Standstill {
     long end = violation.time();
     Optional<Outage> longest =
         violation.check().equals(AVAILABILITY) ? longestOutage(account) : Optional.empty();
-    long from =
-        longest
-            .map(Outage::from)
-            .orElseGet(() -> lastSuccess(end).map(Operation::completed).orElse(0L));
+    long from = longest.map(Outage::from).orElseGet(() -> stillSince(end));
     long to = longest.map(Outage::to).orElse(end);
     return new Gap(from, to, "no success for " + length(from, to));
+  }
+
+  /** A summary knows the outage in which the fault phase ended. */
+  private long stillSince(long end) {
+    RunResult result = account.result();
+    return result.hasHistory()
+        ? lastSuccess(end).map(Operation::completed).orElse(0L)
+        : result.availability().outages().stream()
+            .filter(outage -> outage.to() >= result.measured())
+            .map(Outage::from)
+            .findFirst()
+            .orElse(result.measured());
   }
 
   private static String length(long from, long to) {

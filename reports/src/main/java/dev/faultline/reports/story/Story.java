@@ -37,6 +37,8 @@ public record Story(
     OPERATIONS,
     /** Nothing got done, or too slowly. */
     OUTAGE,
+    /** Too little got done under load, or too slowly: measures over time show it, no event. */
+    LOAD,
     /** A handler threw or never returned. */
     EXCEPTION,
     /** Nothing went wrong, or nothing shows why: the faults of the run. */

@@ -26,6 +26,9 @@ public final class Storyteller {
     if (!broken.evidence().isEmpty()) {
       return new ContradictingFacts(account, broken).story();
     }
+    if (Overload.isShownBy(account, broken)) {
+      return new Overload(account, broken).story();
+    }
     return Standstill.isShownBy(account, broken)
         ? new Standstill(account, broken).story()
         : new BareMessage(account, broken).story();

@@ -9,11 +9,8 @@ import dev.faultline.metrics.Latency;
 import dev.faultline.reports.page.JsonValues;
 import dev.faultline.simulation.RunResult;
 import java.io.StringWriter;
-import java.math.BigDecimal;
-import java.math.RoundingMode;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.ToLongFunction;
 import tools.jackson.core.JsonGenerator;
 
 /** Runs side by side as one JSON object: what {@code --json} prints. */
@@ -64,15 +61,17 @@ public final class ComparisonJson {
     json.writeNumberProperty("succeeded", measures.availability().succeeded());
     json.writeNumberProperty("clientBusy", measures.clientLoad().neverStarted());
     json.writeObjectPropertyStart("latencyMillis");
-    latency("p50", measures, Latency::p50);
-    latency("p99", measures, Latency::p99);
-    latency("max", measures, Latency::max);
+    JsonText.millis(json, "p50", measures.latency().map(Latency::p50));
+    JsonText.millis(json, "p99", measures.latency().map(Latency::p99));
+    JsonText.millis(json, "max", measures.latency().map(Latency::max));
+    JsonText.millis(json, "mean", measures.meanLatency());
     json.writeEndObject();
     number("availability", Optional.of(measures.availability().share()));
     json.writeNumberProperty("longestOutageMillis", JsonValues.millis(measures.longestOutage()));
     number("messagesPerOperation", measures.messagesPerOperation());
     number("syncsPerOperation", measures.syncsPerOperation());
     levels(measures.levels());
+    ReadingsJson.write(json, result.readings());
     json.writeEndObject();
   }
 
@@ -84,33 +83,16 @@ public final class ComparisonJson {
         json.writeStartObject();
         json.writeStringProperty("name", level.level());
         json.writeStringProperty("comparedAs", level.heading());
-        level
-            .nanosPerOperation()
-            .ifPresentOrElse(
-                nanos -> json.writeNumberProperty("millisPerOperation", JsonValues.millis(nanos)),
-                () -> json.writeNullProperty("millisPerOperation"));
+        JsonText.millis(json, "millisPerOperation", level.nanosPerOperation());
         json.writeEndObject();
       }
       json.writeEndArray();
     }
   }
 
-  /** Null where no operation succeeded. */
-  private void latency(String name, Measures measures, ToLongFunction<Latency> nanos) {
-    measures
-        .latency()
-        .ifPresentOrElse(
-            latency ->
-                json.writeNumberProperty(name, JsonValues.millis(nanos.applyAsLong(latency))),
-            () -> json.writeNullProperty(name));
-  }
-
   private void number(String name, Optional<Double> value) {
     value.ifPresentOrElse(
-        number ->
-            json.writeNumberProperty(
-                name,
-                BigDecimal.valueOf(number).setScale(6, RoundingMode.DOWN).stripTrailingZeros()),
+        number -> json.writeNumberProperty(name, JsonText.fine(number)),
         () -> json.writeNullProperty(name));
   }
 

@@ -1,8 +1,10 @@
 package dev.faultline.cli.record;
 
+import dev.faultline.reports.page.JsonValues;
 import java.io.Writer;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
+import java.util.Optional;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.ObjectWriteContext;
 import tools.jackson.core.PrettyPrinter;
@@ -67,5 +69,17 @@ public final class JsonText {
   /** A measured number to the hundredth, never rounded up. */
   static BigDecimal rounded(double number) {
     return BigDecimal.valueOf(number).setScale(2, RoundingMode.DOWN).stripTrailingZeros();
+  }
+
+  /** The same to the millionth. */
+  static BigDecimal fine(double number) {
+    return BigDecimal.valueOf(number).setScale(6, RoundingMode.DOWN).stripTrailingZeros();
+  }
+
+  /** Writes nanoseconds as milliseconds; null where there was nothing to measure. */
+  static void millis(JsonGenerator json, String name, Optional<Long> nanos) {
+    nanos.ifPresentOrElse(
+        time -> json.writeNumberProperty(name, JsonValues.millis(time)),
+        () -> json.writeNullProperty(name));
   }
 }

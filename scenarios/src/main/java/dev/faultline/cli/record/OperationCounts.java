@@ -1,11 +1,14 @@
 package dev.faultline.cli.record;
 
 import dev.faultline.history.Operation;
-import dev.faultline.history.Outcome;
+import dev.faultline.history.Readings;
+import dev.faultline.history.Tally;
+import dev.faultline.metrics.Traffic;
 import java.util.List;
 
 /**
- * How the operations of a run's fault phase ended; the writes of the recovery do not count.
+ * How the operations of a run's fault phase ended; the writes of the recovery do not count. For
+ * programs that were written before {@link Traffic#outcomes}, which needs no history.
  *
  * @param clientBusy never started, though all that their client did meanwhile succeeded
  */
@@ -21,22 +24,9 @@ public record OperationCounts(long ok, long failed, long unknown, long clientBus
    * @param until operations that were due later are left out, virtual nanoseconds
    */
   public static OperationCounts of(List<Operation> history, long until) {
-    long ok = 0;
-    long failed = 0;
-    long unknown = 0;
-    long clientBusy = 0;
-    for (Operation operation : history) {
-      if (operation.intended() >= until) {
-        continue;
-      }
-      switch (operation.outcome()) {
-        case Outcome.Ok<?> success -> ok++;
-        case Outcome.Failed<?> failure when operation.isClientBusy() -> clientBusy++;
-        case Outcome.Failed<?> failure -> failed++;
-        case Outcome.Unknown<?> open -> unknown++;
-      }
-    }
-    return new OperationCounts(ok, failed, unknown, clientBusy);
+    Tally.Outcomes counted = Traffic.of(history, Readings.NONE, until, until).outcomes();
+    return new OperationCounts(
+        counted.ok(), counted.failed(), counted.unknown(), counted.clientBusy());
   }
 
   /** All of them. */

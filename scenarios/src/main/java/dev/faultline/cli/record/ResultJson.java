@@ -7,6 +7,7 @@ import dev.faultline.execution.CompletedRun;
 import dev.faultline.execution.Fingerprints;
 import dev.faultline.fault.IdleFault;
 import dev.faultline.history.LevelCurve;
+import dev.faultline.history.Tally;
 import dev.faultline.metrics.Availability;
 import dev.faultline.metrics.ClientLoad;
 import dev.faultline.metrics.Latency;
@@ -15,12 +16,9 @@ import dev.faultline.reports.page.JsonValues;
 import dev.faultline.scenario.Expectation;
 import dev.faultline.simulation.RunResult;
 import java.io.StringWriter;
-import java.math.BigDecimal;
-import java.math.RoundingMode;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.function.ToLongFunction;
 import tools.jackson.core.JsonGenerator;
 
 /**
@@ -79,11 +77,12 @@ public final class ResultJson {
     json.writeNumberProperty("wallMillis", run.wallNanos() / 1_000_000);
     json.writeNumberProperty("events", result.events());
     json.writeNumberProperty("messages", result.messages());
-    operations(OperationCounts.of(result.history(), result.measured()));
+    operations(result.traffic().outcomes());
     clients(result.clientLoad());
     latency(result.latency());
     availability(result.availability());
     levels(result);
+    ReadingsJson.write(json, result.readings());
     idleFaults(result.idleFaults());
     violations(result.violations());
     checks(result.checks());
@@ -91,7 +90,7 @@ public final class ResultJson {
     json.writeEndObject();
   }
 
-  private void operations(OperationCounts counts) {
+  private void operations(Tally.Outcomes counts) {
     json.writeObjectPropertyStart("operations");
     json.writeNumberProperty("ok", counts.ok());
     json.writeNumberProperty("failed", counts.failed());
@@ -115,25 +114,18 @@ public final class ResultJson {
   /** Null where no operation succeeded: there is no such latency. */
   private void latency(Optional<Latency> latency) {
     json.writeObjectPropertyStart("latencyMillis");
-    quantile("p50", latency, Latency::p50);
-    quantile("p90", latency, Latency::p90);
-    quantile("p99", latency, Latency::p99);
-    quantile("max", latency, Latency::max);
+    JsonText.millis(json, "p50", latency.map(Latency::p50));
+    JsonText.millis(json, "p90", latency.map(Latency::p90));
+    JsonText.millis(json, "p99", latency.map(Latency::p99));
+    JsonText.millis(json, "max", latency.map(Latency::max));
+    JsonText.millis(json, "mean", result.traffic().meanLatency());
     json.writeEndObject();
-  }
-
-  private void quantile(String name, Optional<Latency> latency, ToLongFunction<Latency> nanos) {
-    if (latency.isPresent()) {
-      json.writeNumberProperty(name, JsonValues.millis(nanos.applyAsLong(latency.get())));
-    } else {
-      json.writeNullProperty(name);
-    }
   }
 
   private void availability(Availability availability) {
     json.writeObjectPropertyStart("availability");
-    BigDecimal share = BigDecimal.valueOf(availability.share()).setScale(6, RoundingMode.DOWN);
-    json.writeNumberProperty("share", share.stripTrailingZeros());
+
+    json.writeNumberProperty("share", JsonText.fine(availability.share()));
     json.writeArrayPropertyStart("outages");
     for (Availability.Outage outage : availability.outages()) {
       json.writeStartObject();

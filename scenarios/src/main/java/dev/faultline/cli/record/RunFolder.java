@@ -30,7 +30,7 @@ public final class RunFolder {
   public static final String TRACE = "trace.jsonl";
   public static final String LATEST = "latest";
 
-  private static final String HISTORY = "history.jsonl";
+  public static final String HISTORY = "history.jsonl";
 
   /** The folder of all runs of the scenario. */
   private final Path runs;
@@ -89,7 +89,7 @@ public final class RunFolder {
       boolean violated = !run.result().violations().isEmpty();
       Optional<String> end =
           violated || traced ? Optional.of(violated ? "violation" : "end") : Optional.empty();
-      Optional<Recording> recorded = recorded(execution, progress);
+      Optional<Recording> recorded = recorded(run, execution, progress);
       if (recorded.isEmpty()) {
         Optional<Trace> trace = end.map(Trace::new);
         trace.ifPresent(steps -> execution.runToViolation(steps, progress));
@@ -107,10 +107,11 @@ public final class RunFolder {
     }
 
     /** Empty when a run is too long for the memory: a trace needs little, and has to do then. */
-    private static Optional<Recording> recorded(Execution execution, Progress progress) {
+    private static Optional<Recording> recorded(
+        CompletedRun run, Execution execution, Progress progress) {
       Recording recording = new Recording();
       try {
-        CompletedRun again = execution.recordTo(recording, progress);
+        CompletedRun again = execution.recordAgain(run.result(), recording, progress);
         return Reserve.isNeededAfter(again.result()) ? Optional.empty() : Optional.of(recording);
       } catch (OutOfMemoryError full) {
         return Optional.empty();
@@ -195,7 +196,7 @@ public final class RunFolder {
     Files.writeString(fresh.resolve(RESULT), contents.json(), StandardCharsets.UTF_8);
     Files.writeString(fresh.resolve(SCENARIO), contents.yaml(), StandardCharsets.UTF_8);
     CheckpointFile.write(fresh.resolve(CHECKPOINTS), run);
-    if (contents.service().isPresent()) {
+    if (contents.service().isPresent() && run.result().hasHistory()) {
       HistoryFile.write(fresh.resolve(HISTORY), run.result().history(), contents.service().get());
     }
     if (contents.trace().isPresent()) {

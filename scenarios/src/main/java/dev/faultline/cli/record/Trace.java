@@ -63,6 +63,7 @@ public final class Trace implements Consumer<TraceEntry> {
     List<Happening> all = recording.happenings();
     List<Happening> last = all.subList(Math.max(0, all.size() - STEPS), all.size());
     trace.seen = recording.forgotten() + all.size() - last.size();
+    trace.facts = recording.skippedFacts();
     long factsAmongLast = last.stream().filter(Trace::isFact).count();
     List<TraceEntry.Reported> facts = recording.facts();
     facts.subList(0, facts.size() - (int) factsAmongLast).forEach(trace::keepEarlier);
@@ -110,7 +111,7 @@ public final class Trace implements Consumer<TraceEntry> {
     if (seen == steps.size()) {
       return "all " + seen + " steps up to the " + end;
     }
-    String kept = facts == earlierFacts.size() ? "all" : "the last " + FACTS;
+    String kept = facts == earlierFacts.size() ? "all" : "the last " + earlierFacts.size();
     return "the last "
         + STEPS
         + " of "

@@ -12,7 +12,11 @@ public final class Clients {
 
   /** A sentence or two; empty when the clients kept up. */
   public static Optional<String> warning(ClientLoad load) {
-    return load.isTooMuch() ? Optional.of(sentence(load)) : Optional.empty();
+    return load.isTooMuch()
+        ? Optional.of(sentence(load))
+        : inAll(load.neverStarted())
+            .map(busy ->
+                busy + ". That is no unavailability; use more clients, or a higher workload.open");
   }
 
   /** The same in a few words, for one of several runs. */
@@ -23,10 +27,10 @@ public final class Clients {
                 + " never started; "
                 + Figures.count(load.clientsNeeded())
                 + " clients have time for all")
-        : Optional.empty();
+        : inAll(load.neverStarted());
   }
 
-  /** What the clients of a campaign had no time for; empty for nothing. */
+  /** What the clients of a run or a campaign had no time for; empty for nothing. */
   public static Optional<String> inAll(long neverStarted) {
     return neverStarted == 0
         ? Optional.empty()

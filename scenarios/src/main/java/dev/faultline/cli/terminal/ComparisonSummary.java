@@ -3,6 +3,8 @@ package dev.faultline.cli.terminal;
 import dev.faultline.check.CheckResult;
 import dev.faultline.check.Verdict;
 import dev.faultline.comparison.Side;
+import dev.faultline.execution.CompletedRun;
+import dev.faultline.simulation.Retention;
 import dev.faultline.simulation.RunResult;
 import java.util.List;
 import java.util.Optional;
@@ -25,11 +27,12 @@ public final class ComparisonSummary {
         "seed "
             + first.seed()
             + " · "
-            + Figures.count(first.operations().size(), "operation")
+            + operations(sides)
             + " · "
             + Figures.count(first.actions().size(), "fault")
             + " · "
             + Figures.duration(first.duration()));
+    WarmUp.of(first).ifPresent(words -> rows.row("warm-up", words));
     if (!notes.isEmpty()) {
       rows.row("not the same", notes);
     }
@@ -37,6 +40,20 @@ public final class ComparisonSummary {
     rows.row("clients", sides.stream().flatMap(side -> clients(side).stream()).toList());
     rows.row("broken", sides.stream().flatMap(side -> broken(side).stream()).toList());
     return ComparisonTable.of(sides, ink) + rows;
+  }
+
+  /** With a summary each run draws its own, and in a closed loop a faster system gets more. */
+  private static String operations(List<Side> sides) {
+    CompletedRun first = sides.getFirst().run();
+    if (first.scenario().retention() == Retention.FULL) {
+      return Figures.count(first.result().operations().size(), "operation");
+    }
+    List<Long> counts =
+        sides.stream()
+            .map(side -> side.run().result().traffic().outcomes().total())
+            .distinct()
+            .toList();
+    return counts.size() == 1 ? Figures.count(counts.getFirst(), "operation") : "the workload";
   }
 
   /** Says so when the clients of a run had no time for their operations. */

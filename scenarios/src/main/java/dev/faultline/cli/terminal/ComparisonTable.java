@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** What runs are compared by: a line for each run. */
@@ -19,8 +20,8 @@ public final class ComparisonTable {
   private static final String NONE = "-";
   private static final int WIDTH = 100;
 
-  /** With columns for levels, names keep to their lines for longer. */
-  private static final int WIDTH_WITH_LEVELS = 120;
+  /** With columns for levels or means, names keep to their lines for longer. */
+  private static final int WIDTH_WITH_MORE = 120;
 
   private static final int GAP = 2;
   private static final String PER_OPERATION = "per op";
@@ -53,11 +54,26 @@ public final class ComparisonTable {
       List<String> spent = levels.stream().map(level -> level(side.measures(), level)).toList();
       table.add(cells(side), spent, verdict(side.run()));
     }
+    if (sides.stream().anyMatch(side -> side.run().result().readings().isAboutLoad())) {
+      table.addMeans();
+    }
     return table.text();
   }
 
+  /** As the first of the latencies, under their heading. */
+  private void addMeans() {
+    cells.get(0).add(2, "");
+    cells.get(1).add(1, "mean");
+    for (int i = 0; i < sides.size(); i++) {
+      cells.get(i + 2).add(1, duration(sides.get(i).measures().meanLatency()));
+    }
+  }
+
   private void add(List<String> usual, List<String> levels, String verdict) {
-    cells.add(Stream.of(usual, levels, List.of(verdict)).flatMap(List::stream).toList());
+    cells.add(
+        Stream.of(usual, levels, List.of(verdict))
+            .flatMap(List::stream)
+            .collect(Collectors.toCollection(ArrayList::new)));
   }
 
   private static List<String> cells(Side side) {
@@ -83,12 +99,13 @@ public final class ComparisonTable {
         .orElse(NONE);
   }
 
-  /** A latency of a run; a dash when no operation succeeded. */
-  static String latency(Measures measures, ToLongFunction<Latency> quantile) {
-    return measures
-        .latency()
-        .map(latency -> Figures.duration(quantile.applyAsLong(latency)))
-        .orElse(NONE);
+  private static String latency(Measures measures, ToLongFunction<Latency> quantile) {
+    return duration(measures.latency().map(quantile::applyAsLong));
+  }
+
+  /** A dash where nothing was measured. */
+  static String duration(Optional<Long> nanos) {
+    return nanos.map(Figures::duration).orElse(NONE);
   }
 
   /** The share that succeeded; a dash when nothing was due. */
@@ -124,8 +141,8 @@ public final class ComparisonTable {
       all += width + GAP;
     }
     // A name too long for its line stands on one of its own.
-    boolean hasLevels = widths.length > ABOVE.size() + 1;
-    boolean inline = all <= (hasLevels ? WIDTH_WITH_LEVELS : WIDTH);
+    boolean hasMore = widths.length > ABOVE.size() + 1;
+    boolean inline = all <= (hasMore ? WIDTH_WITH_MORE : WIDTH);
     widths[0] = inline ? widths[0] : GAP;
     StringBuilder text = new StringBuilder();
     for (int i = 0; i < cells.size(); i++) {

@@ -70,6 +70,9 @@ public final class CounterfactualSummary {
   }
 
   private void measures() {
+    if (was.result().readings().isAboutLoad()) {
+      latency("latency mean", before.meanLatency(), after.meanLatency());
+    }
     latency("latency p50", Latency::p50);
     latency("latency p99", Latency::p99);
     latency("latency max", Latency::max);
@@ -94,17 +97,15 @@ public final class CounterfactualSummary {
   }
 
   private void latency(String name, ToLongFunction<Latency> quantile) {
-    String difference =
-        before.latency().isPresent() && after.latency().isPresent()
-            ? span(
-                quantile.applyAsLong(after.latency().get())
-                    - quantile.applyAsLong(before.latency().get()))
-            : "";
-    line(
+    latency(
         name,
-        ComparisonTable.latency(before, quantile),
-        ComparisonTable.latency(after, quantile),
-        difference);
+        before.latency().map(quantile::applyAsLong),
+        after.latency().map(quantile::applyAsLong));
+  }
+
+  private void latency(String name, Optional<Long> was, Optional<Long> would) {
+    String difference = was.isPresent() && would.isPresent() ? span(would.get() - was.get()) : "";
+    line(name, ComparisonTable.duration(was), ComparisonTable.duration(would), difference);
   }
 
   private void perOperation(String name, Optional<Double> was, Optional<Double> would) {

@@ -2,10 +2,10 @@ package dev.faultline.cli.terminal;
 
 import dev.faultline.check.CheckResult;
 import dev.faultline.check.Verdict;
-import dev.faultline.cli.record.OperationCounts;
 import dev.faultline.cli.record.ResultJson;
 import dev.faultline.execution.CompletedRun;
 import dev.faultline.execution.Fingerprints;
+import dev.faultline.history.Tally;
 import dev.faultline.metrics.Availability;
 import dev.faultline.metrics.Latency;
 import dev.faultline.scenario.Expectation;
@@ -52,6 +52,9 @@ public final class Summary {
     rows.gap();
     undecided();
     operations();
+    if (!WarmUp.tookAll(result)) {
+      rows.row("servers", ServerLoads.of(result.readings()));
+    }
     checks();
     new Faults(rows, result).write();
     rows.row("fingerprint", Fingerprints.text(result.fingerprint()));
@@ -115,7 +118,7 @@ public final class Summary {
   }
 
   private void operations() {
-    OperationCounts counts = OperationCounts.of(result.history(), result.measured());
+    Tally.Outcomes counts = result.traffic().outcomes();
     if (counts.total() == 0) {
       rows.row("operations", "none");
       return;
@@ -131,11 +134,19 @@ public final class Summary {
             + (counts.clientBusy() == 0
                 ? ""
                 : " · " + Figures.count(counts.clientBusy()) + " client busy"));
-    Answers.of(result.history(), result.measured())
-        .ifPresent(answers -> rows.row("answers", answers));
+    Answers.of(result.traffic().answers()).ifPresent(answers -> rows.row("answers", answers));
     Clients.warning(result.clientLoad()).ifPresent(warning -> rows.row("clients", warning));
-    result.latency().ifPresent(latency -> rows.row("latency", latency(latency)));
-    rows.row("availability", availability(result.availability()));
+    WarmUp.of(result).ifPresent(words -> rows.row("warm-up", words));
+    result.latency().ifPresent(latency -> rows.row("latency", mean() + latency(latency)));
+    if (!WarmUp.tookAll(result)) {
+      rows.row("availability", availability(result.availability()));
+    }
+  }
+
+  private String mean() {
+    return result.readings().isAboutLoad()
+        ? "mean " + Figures.duration(result.traffic().latencies().mean()) + " · "
+        : "";
   }
 
   private static String latency(Latency latency) {

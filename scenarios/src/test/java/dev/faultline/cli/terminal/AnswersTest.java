@@ -5,9 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.faultline.history.Counted;
 import dev.faultline.history.Operation;
 import dev.faultline.history.Outcome;
+import dev.faultline.history.Readings;
+import dev.faultline.metrics.Traffic;
 import dev.faultline.values.NodeId;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -22,6 +25,10 @@ class AnswersTest {
         completed, client, 1, new Wish(), new Outcome.Ok<>(result), 0, 0, completed);
   }
 
+  private static Optional<String> told(List<Operation> history, long until) {
+    return Answers.of(Traffic.of(history, Readings.NONE, until, until).answers());
+  }
+
   @Test
   @DisplayName("answers are counted by kind, the most frequent first, until a moment")
   void counts() {
@@ -30,12 +37,12 @@ class AnswersTest {
     history.add(answered(2, new Told("completed")));
     history.add(answered(3, new Told("completed")));
     history.add(answered(9, new Told("refused")));
-    assertThat(Answers.of(history, 5)).contains("2 completed · 1 refused");
+    assertThat(told(history, 5)).contains("2 completed · 1 refused");
   }
 
   @Test
   @DisplayName("where every answer is what the client wanted, there is nothing to say")
   void none() {
-    assertThat(Answers.of(List.of(answered(1, new Wish())), 5)).isEmpty();
+    assertThat(told(List.of(answered(1, new Wish())), 5)).isEmpty();
   }
 }

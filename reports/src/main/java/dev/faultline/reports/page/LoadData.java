@@ -1,0 +1,83 @@
+package dev.faultline.reports.page;
+
+import dev.faultline.metrics.Availability;
+import dev.faultline.metrics.Latency;
+import dev.faultline.metrics.Traffic;
+import dev.faultline.reports.HeatGrid;
+import dev.faultline.reports.HeatScale;
+import dev.faultline.reports.LoadCurve;
+import dev.faultline.reports.LoadMeasure;
+import dev.faultline.simulation.RunResult;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
+/**
+ * What a run measured window by window; {@code reports/page/src/data.ts} says what each part means.
+ */
+record LoadData(double window, List<Window> traffic, List<Curve> curves, List<Heat> maps) {
+  private static final int MOST_ROWS = 100;
+
+  record Window(long due, long succeeded, long median, long p99, long slowest) {}
+
+  record Curve(String measure, String whose, List<Double> values, List<Row> worst) {}
+
+  record Heat(String measure, String caption, List<Double> bounds, List<Row> rows) {}
+
+  record Row(String name, List<Double> values) {}
+
+  static LoadData of(RunResult result) {
+    return new LoadData(
+        result.readings().period().window() / 1e3,
+        result.hasHistory() ? List.of() : traffic(result.traffic()),
+        LoadCurve.ofGroups(result).stream().map(LoadData::curve).toList(),
+        result.readings().servers().isEmpty()
+            ? List.of()
+            : Arrays.stream(LoadMeasure.values())
+                .map(measure -> heat(HeatGrid.of(result, measure, MOST_ROWS)))
+                .toList());
+  }
+
+  private static List<Window> traffic(Traffic traffic) {
+    List<Availability.Counts> counts = traffic.availability().perWindow();
+    List<Optional<Latency>> latencies = traffic.latencyPerWindow();
+    return IntStream.range(0, counts.size())
+        .mapToObj(i -> window(counts.get(i).due(), latencies.get(i)))
+        .toList();
+  }
+
+  private static Window window(long due, Optional<Latency> latency) {
+    return latency
+        .map(known ->
+            new Window(
+                due,
+                known.count(),
+                Micros.of(known.p50()),
+                Micros.of(known.p99()),
+                Micros.of(known.max())))
+        .orElse(new Window(due, 0, 0, 0, 0));
+  }
+
+  private static Curve curve(LoadCurve curve) {
+    return new Curve(
+        curve.measure().label(),
+        curve.whose(),
+        rounded(curve.values()),
+        curve.worst().stream()
+            .map(worst -> new Row(worst.name(), rounded(worst.values())))
+            .toList());
+  }
+
+  private static Heat heat(HeatGrid grid) {
+    return new Heat(
+        grid.measure().label(),
+        grid.caption(),
+        rounded(HeatScale.of(List.of(grid)).bounds()),
+        grid.rows().stream().map(row -> new Row(row.name(), rounded(row.values()))).toList());
+  }
+
+  private static List<Double> rounded(List<Double> values) {
+    return values.stream().map(value -> Math.rint(value * 100) / 100).toList();
+  }
+}

@@ -1,0 +1,27 @@
+package dev.faultline.cli.terminal;
+
+import dev.faultline.simulation.RunResult;
+import java.util.Optional;
+
+/** Says what the figures of a run leave out. */
+final class WarmUp {
+  private WarmUp() {}
+
+  /** Empty for a run without a warm-up. */
+  static Optional<String> of(RunResult result) {
+    long nanos = result.readings().period().from();
+    if (nanos == 0) {
+      return Optional.empty();
+    }
+    String rest =
+        tookAll(result)
+            ? "the run ended before anything was measured"
+            : Figures.count(result.availability().due(), "operation") + " measured after it";
+    return Optional.of(Figures.duration(nanos) + " · " + rest);
+  }
+
+  /** Was the run stopped in it? */
+  static boolean tookAll(RunResult result) {
+    return result.measured() < result.readings().period().from();
+  }
+}
