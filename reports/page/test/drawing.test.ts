@@ -1,6 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { grown, markBoxes } from '../src/diagram/boxes.ts';
+import { barBoxes, grown, markBoxes } from '../src/diagram/boxes.ts';
+import { frameOf } from '../src/diagram/frame.ts';
+import { allRows } from '../src/diagram/rows.ts';
 import { spotOf } from '../src/diagram/scene.ts';
 import type { Box } from '../src/diagram/space.ts';
 import { targetsOf } from '../src/diagram/targets.ts';
@@ -91,4 +93,32 @@ test('what happened at the end of a run is not cut off', async () => {
   const measure = { upright: false, text: () => 40 };
   const [moved] = markBoxes({ ...frame, scale }, [last.spot], measure, () => true);
   assert(moved.box.x + moved.box.width < frame.end);
+});
+
+test('of a hundred servers those that faults hit keep their lanes, and most share one', async () => {
+  const [data] = SAMPLES.load().runs;
+  const faults = [
+    fault('crash', 'crash n77', [data.nodes.findIndex((node) => node.name === 'n77')], 0, 1),
+  ];
+  const rows = allRows(await Run.load({ ...data, faults }));
+  assert.deepEqual(
+    rows.slice(-2).map((row) => row.name),
+    ['n77', '+ 92'],
+  );
+});
+
+test('operations that a client has open at once do not cover each other', () => {
+  const same = (value: number) => value;
+  const frame = frameOf(
+    { at: same, time: same },
+    [0, 100],
+    [0, 100],
+    [0, 80],
+    [{ name: 'c1', nodes: [0] }],
+  );
+  const [bar] = SAMPLES.operations().runs[0].story.bars;
+  const bars = [0, 10, 30].map((from) => ({ ...bar, node: 0, from, to: from + 20 }));
+  const [first, second, third] = barBoxes(frame, bars, false).map((each) => each.box);
+  assert.ok(second.y >= first.y + first.height);
+  assert.equal(third.y, first.y);
 });

@@ -78,6 +78,13 @@ for (const sample of Object.keys(SAMPLES)) {
   }
 }
 
+test('a run under load begins with charts, which tell what is under the pointer', () =>
+  on('load', DESK, async (page) => {
+    await page.locator('.overview .u-over').first().hover();
+    for (const text of ['p99 80 ms', '90 of 100 succeeded', 'n3 40'])
+      await page.locator('.overview output', { hasText: text }).waitFor();
+  }));
+
 test('a click on a step, or on its number over the diagram, chooses its event', () =>
   on('facts', DESK, async (page) => {
     assert.match(await chosen(page), /n5 committed entry 15/);

@@ -8,6 +8,7 @@ export const SAMPLES: Record<string, () => PageData> = {
   outage: () => page('Outage', outage()),
   exception: () => page('Exception', exception()),
   faults: () => page('Faults', passing()),
+  load: () => page('Load', underLoad()),
   several: () => page('Several', contradictingFacts(), outage(), passing()),
   large: () => page('Large', large(200_000)),
 };
@@ -465,6 +466,36 @@ function exception(): RunData {
 }
 
 /** Forty faults, and all is well. */
+/** A hundred servers whose operations were counted; requests pile up at the third. */
+function underLoad(): RunData {
+  const run = passing();
+  const windows = <T>(value: T) => Array.from({ length: 60 }, () => value);
+  const rows = Array.from({ length: 100 }, (_, place) => ({
+    name: `n${place + 1}`,
+    values: windows(place === 2 ? 40 : 1),
+  }));
+  return {
+    ...run,
+    faults: [],
+    leaders: [],
+    nodes: [...run.nodes, ...rows.slice(5).map(({ name }) => ({ name, kind: 'server' as const }))],
+    operations: new Recording(1, 1).finish().operations,
+    load: {
+      window: SECOND,
+      traffic: windows({ due: 100, succeeded: 90, median: 5_000, p99: 80_000, slowest: SECOND }),
+      curves: [
+        {
+          measure: 'queue length',
+          whose: 'mean of servers',
+          values: windows(1.39),
+          worst: [rows[2]],
+        },
+      ],
+      maps: [{ measure: 'queue length', caption: 'queue length', bounds: [0, 1, 10, 100], rows }],
+    },
+  };
+}
+
 function passing(): RunData {
   const all = new Recording(5, 4);
   const draw = random(11);

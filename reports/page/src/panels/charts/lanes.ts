@@ -37,7 +37,7 @@ export function lanesChart(run: Run): Chart | null {
     });
   const lanes = [...tracksOf(leaders), ...tracksOf([...warmUpOf(run), ...faults])];
   if (lanes.length === 0) return null;
-  const withoutLeaders = faults.length === 0 ? 'Phases' : 'Faults';
+  const withoutLeaders = faults.length === 0 ? 'Warm-up' : 'Faults';
   const high = lanes.length > MOST_WITH_WORDS ? LOW : HIGH;
   return {
     title:

@@ -28,7 +28,7 @@ final class Frame {
   private static final int PLOTS_HEIGHT = 460;
 
   /** What titles and the time axis take. */
-  private static final int TEXT_HEIGHT = 102;
+  private static final int TEXT_HEIGHT = 104;
 
   private static final int GAP = 8;
 

@@ -5,6 +5,7 @@ import dev.faultline.work.ServerLoad;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.DoubleStream;
 
 /**
  * The values of a heat map: a row for each server, a column for each window. It holds nothing else
@@ -59,7 +60,7 @@ public record HeatGrid(
     return measure.label() + which + Units.count(serversPerRow, "server") + " in each row";
   }
 
-  double greatest() {
-    return rows.stream().flatMap(row -> row.values().stream()).reduce(0.0, Math::max);
+  DoubleStream values() {
+    return rows.stream().flatMap(row -> row.values().stream()).mapToDouble(Double::doubleValue);
   }
 }

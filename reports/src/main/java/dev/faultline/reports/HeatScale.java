@@ -18,14 +18,19 @@ public record HeatScale(LoadMeasure measure, List<Double> bounds) {
   /** One scale for at least one grid, all of the same measure. */
   public static HeatScale of(List<HeatGrid> grids) {
     LoadMeasure measure = grids.getFirst().measure();
-    double greatest = grids.stream().mapToDouble(HeatGrid::greatest).max().orElseThrow();
+    double greatest = grids.stream().flatMapToDouble(HeatGrid::values).max().orElse(0);
     return new HeatScale(
         measure,
         switch (measure) {
           case QUEUE -> logarithmic(greatest);
           case UTILISATION -> linear(1);
-          case REQUESTS -> linear(Math.max(0.1, greatest));
+          case REQUESTS -> linear(Math.max(0.1, Math.max(greatest, 2 * mean(grids))));
         });
+  }
+
+  /** A fair share of requests gets a middle shade, so that more is seen as well as less. */
+  private static double mean(List<HeatGrid> grids) {
+    return grids.stream().flatMapToDouble(HeatGrid::values).average().orElse(0);
   }
 
   private static List<Double> linear(double greatest) {
@@ -35,14 +40,14 @@ public record HeatScale(LoadMeasure measure, List<Double> bounds) {
         .toList();
   }
 
-  /** Queues differ by powers of ten. The scale reaches 10 at least: a short one is never dark. */
+  /** Queues differ by powers of ten. The scale reaches 20 at least: a short one is never dark. */
   private static List<Double> logarithmic(double greatest) {
     List<Integer> factors =
-        greatest <= 100 ? List.of(1, 2, 5) : greatest <= 3_000 ? List.of(1, 3) : List.of(1);
-    List<Double> bounds = new ArrayList<>(List.of(0.0));
-    for (int i = 0; bounds.getLast() < Math.max(10, greatest); i++) {
+        greatest <= 500 ? List.of(1, 2, 5) : greatest <= 10_000 ? List.of(1, 3) : List.of(1);
+    List<Double> bounds = new ArrayList<>(List.of(0.0, 0.5));
+    for (int i = 0; bounds.getLast() < Math.max(20, greatest); i++) {
       int decade = i / factors.size();
-      bounds.add(factors.get(i % factors.size()) * StrictMath.pow(10, decade) / 10);
+      bounds.add(factors.get(i % factors.size()) * StrictMath.pow(10, decade));
     }
     return List.copyOf(bounds);
   }

@@ -63,7 +63,8 @@ final class LanesPlot {
       drawLine(g2, curve.line(), left, top + height, height);
     }
     if (!curve.note().isEmpty()) {
-      drawNote(g2, curve.note(), left, top);
+      g2.setPaint(Style.TEXT);
+      g2.drawString(curve.note(), (float) (left + Lanes.GAP), (float) (top + height - 7));
     }
   }
 
@@ -78,16 +79,6 @@ final class LanesPlot {
     g2.setPaint(Style.LEVEL_LINE);
     g2.setStroke(Style.HAIRLINE);
     g2.draw(line);
-  }
-
-  private static void drawNote(Graphics2D g2, String note, double left, double top) {
-    double width = Labels.width(note, Style.LANE_FONT) + 2 * Lanes.GAP;
-    fill(
-        g2,
-        new Rectangle2D.Double(left, top, width, BAR_HEIGHT),
-        Style.translucent(Style.PAPER, 170));
-    g2.setPaint(Style.TEXT);
-    g2.drawString(note, (float) (left + Lanes.GAP), (float) (top + BAR_HEIGHT - 3));
   }
 
   private static void draw(Graphics2D g2, Lanes.Bar bar, double left, double top) {

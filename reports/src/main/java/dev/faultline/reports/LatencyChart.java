@@ -205,13 +205,20 @@ final class LatencyChart {
     return result
         .latency()
         .map(latency ->
-            SHOWN.getFirst().print(latency)
+            mean(result)
+                + SHOWN.getFirst().print(latency)
                 + SHOWN.getLast().print(latency)
                 + "max "
                 + Units.duration(latency.max())
                 + Units.DOT
                 + Units.count(result.availability().due(), "operation"))
         .orElse(result.hasOperations() ? "no operation succeeded" : "no operations");
+  }
+
+  private static String mean(RunResult result) {
+    return result.readings().isAboutLoad()
+        ? "mean " + Units.duration(result.traffic().latencies().mean()) + Units.DOT
+        : "";
   }
 
   /** Of what there is to see. */

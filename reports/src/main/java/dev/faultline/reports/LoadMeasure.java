@@ -2,6 +2,7 @@ package dev.faultline.reports;
 
 import dev.faultline.simulation.RunResult;
 import dev.faultline.work.ServerLoad;
+import java.util.List;
 import java.util.stream.IntStream;
 
 /** What is shown of the load of servers over time. */
@@ -29,18 +30,24 @@ public enum LoadMeasure {
   /** Its value in each window of a run, for one of its servers or groups. */
   public double[] overTime(ServerLoad load, RunResult result) {
     long window = result.readings().period().window();
-    return IntStream.range(0, load.overTime().size())
-        .mapToDouble(
-            i -> of(load.overTime().get(i), Math.clamp(result.measured() - i * window, 1, window)))
-        .toArray();
+    List<ServerLoad.Slice> slices = load.overTime();
+    return switch (this) {
+      case QUEUE -> slices.stream().mapToDouble(ServerLoad.Slice::meanQueue).toArray();
+      case UTILISATION -> slices.stream().mapToDouble(ServerLoad.Slice::utilisation).toArray();
+      case REQUESTS ->
+          IntStream.range(0, slices.size())
+              .mapToDouble(i -> rate(slices, i, window, result.measured()))
+              .toArray();
+    };
   }
 
-  private double of(ServerLoad.Slice slice, long nanos) {
-    return switch (this) {
-      case QUEUE -> slice.meanQueue();
-      case UTILISATION -> slice.utilisation();
-      case REQUESTS -> slice.arrived() * NANOS_PER_SECOND / nanos;
-    };
+  /** A last window that was cut short would show mere chance: the one before it counts too. */
+  private static double rate(List<ServerLoad.Slice> slices, int place, long window, long until) {
+    long nanos = Math.clamp(until - place * window, 1, window);
+    long arrived = slices.get(place).arrived();
+    return place > 0 && nanos < window / 2
+        ? (arrived + slices.get(place - 1).arrived()) * NANOS_PER_SECOND / (nanos + window)
+        : arrived * NANOS_PER_SECOND / nanos;
   }
 
   /** A value as people read it. */

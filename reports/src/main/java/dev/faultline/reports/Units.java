@@ -37,7 +37,7 @@ public final class Units {
   }
 
   /** Prints a whole number in groups of three digits: {@code 12 000}. */
-  static String count(long number) {
+  public static String count(long number) {
     String digits = Long.toString(number);
     StringBuilder text = new StringBuilder();
     for (int i = 0; i < digits.length(); i++) {

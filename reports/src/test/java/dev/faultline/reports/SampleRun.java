@@ -7,6 +7,7 @@ import dev.faultline.history.LeaderSpan;
 import dev.faultline.history.LevelCurve;
 import dev.faultline.history.Operation;
 import dev.faultline.history.Outcome;
+import dev.faultline.history.Readings;
 import dev.faultline.service.KvOperation;
 import dev.faultline.service.KvResult;
 import dev.faultline.simulation.RunResult;
@@ -125,6 +126,10 @@ final class SampleRun {
   }
 
   RunResult result() {
+    return result(Readings.NONE);
+  }
+
+  RunResult result(Readings readings) {
     Verdict verdict = violations.isEmpty() ? Verdict.PASS : Verdict.VIOLATION;
     return new RunResult(
         1,
@@ -144,7 +149,8 @@ final class SampleRun {
         List.of(),
         List.of(),
         leaders,
-        levels);
+        levels,
+        readings);
   }
 
   private void operation(long intended, long completed) {

@@ -118,7 +118,7 @@ final class TraceCommand implements Callable<Integer> {
             if (story) {
               StorySteps.of(execution, source, bar).forEach(sink);
             } else {
-              execution.runToViolation(sink, bar);
+              execution.runUntil(() -> entries.size() > MOST || filter.isDone(), sink, bar);
             }
             return entries.size();
           });
@@ -131,6 +131,10 @@ final class TraceCommand implements Callable<Integer> {
     if (filter.unseen().isPresent()) {
       surroundings.complain("faultline: " + filter.unseen().get());
       return ExitCode.NOTHING_MATCHED;
+    }
+    if (story && entries.isEmpty()) {
+      surroundings.complain(
+          "faultline: no step shows the story of this run; explain tells it in words");
     }
     format.format().write(entries, surroundings.out());
     surroundings.out().flush();

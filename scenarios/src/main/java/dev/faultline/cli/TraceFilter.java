@@ -22,6 +22,7 @@ final class TraceFilter {
   private final List<String> hidden;
   private final Set<String> seenNodes = new TreeSet<>();
   private final Set<String> seenTypes = new TreeSet<>();
+  private long seenUntil;
 
   /**
    * @param nodes only steps with one of them; empty for all
@@ -44,6 +45,7 @@ final class TraceFilter {
   boolean keeps(TraceEntry entry) {
     String type = type(entry);
     List<String> with = TraceNodes.of(entry).stream().map(NodeId::name).toList();
+    seenUntil = entry.time();
     seenTypes.add(type);
     seenNodes.addAll(with);
     return entry.time() >= from
@@ -51,6 +53,11 @@ final class TraceFilter {
         && (types.isEmpty() || types.contains(type))
         && !hidden.contains(type)
         && (nodes.isEmpty() || with.stream().anyMatch(nodes::contains));
+  }
+
+  /** Can no later step be wanted, or change what is said about a name? */
+  boolean isDone() {
+    return seenUntil >= to && unseen().isEmpty();
   }
 
   /** A node or type that was asked for and never seen, with the nearest that was. */

@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -108,6 +109,26 @@ public final class Execution {
               .orElse(known.events()));
     }
     return tape(recording, progress);
+  }
+
+  /** Like {@link #runToViolation}, but ends soon after somebody has seen enough. */
+  public void runUntil(BooleanSupplier enough, Consumer<TraceEntry> trace, Progress progress) {
+    try {
+      runToViolation(
+          trace,
+          share -> {
+            if (enough.getAsBoolean()) {
+              throw new Enough();
+            }
+            progress.at(share);
+          });
+    } catch (Enough seen) {
+      // Thrown at a checkpoint, between two events: nothing is half done.
+    }
+  }
+
+  private static final class Enough extends RuntimeException {
+    private static final long serialVersionUID = 1;
   }
 
   private CompletedRun tape(Recording recording, Progress progress) {

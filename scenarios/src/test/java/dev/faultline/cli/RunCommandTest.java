@@ -216,7 +216,8 @@ class RunCommandTest {
             "replay");
     assertThat(keys(result.get("operations")))
         .containsExactly("ok", "failed", "unknown", "clientBusy");
-    assertThat(keys(result.get("latencyMillis"))).containsExactly("p50", "p90", "p99", "max");
+    assertThat(keys(result.get("latencyMillis")))
+        .containsExactly("p50", "p90", "p99", "max", "mean");
     assertThat(keys(result.get("availability"))).containsExactly("share", "outages");
     assertThat(keys(result.get("violations").get(0)))
         .containsExactly("check", "message", "timeMillis", "event");

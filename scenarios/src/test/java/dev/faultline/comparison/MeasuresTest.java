@@ -12,10 +12,14 @@ import dev.faultline.simulation.Simulation;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Each operation holds a lock for 2 ms: until the client has the answer, and frees it. */
 class MeasuresTest {
   private final Protocols protocols = Protocols.of(List.of(new LocksProtocol()));
+
+  private String history = "full";
 
   private List<LevelMeasure> levels(String... operations) {
     String text =
@@ -27,7 +31,8 @@ class MeasuresTest {
         operations: [%s]
         """
             .formatted(String.join(", ", operations));
-    Scenario scenario = new ScenarioLoader(protocols).parse(text, "locks.yaml", List.of());
+    Scenario scenario =
+        new ScenarioLoader(protocols).parse(text + "history: " + history, "locks.yaml", List.of());
     PreparedRun run = scenario.prepare(protocols);
     Simulation simulation = new Simulation(run.deployment(), run.settings(), run.options());
     return Measures.of(new CompletedRun(scenario, simulation.run(), List.of(), false, 0), protocols)
@@ -38,8 +43,10 @@ class MeasuresTest {
     return List.of(new LevelMeasure("held", "locked", Optional.of(micros * 1000)));
   }
 
-  @Test
-  void aLevelIsSharedByTheOperationsThatChangeSomething() {
+  @ParameterizedTest
+  @ValueSource(strings = {"full", "summary"})
+  void aLevelIsSharedByTheOperationsThatChangeSomething(String kept) {
+    history = kept;
     String write = "{ at: 100ms, client: c1, write: { value: a } }";
     String another = "{ at: 101ms, client: c2, write: { value: b } }";
     String read = "{ at: 200ms, client: c1, read: {} }";

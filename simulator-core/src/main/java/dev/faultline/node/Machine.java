@@ -382,7 +382,7 @@ public final class Machine<M> implements Endpoint, Prefetchable, DiskHost, WorkH
     Tape tape = recorder.tape();
     Node<M> running = node;
     if (tape != null && running != null) {
-      picture(running).ifPresent(view -> tape.state(recorder.events(), id, view));
+      tape.acted(recorder.events(), id, () -> picture(running));
     }
   }
 

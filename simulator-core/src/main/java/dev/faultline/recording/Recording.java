@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,7 +32,7 @@ public class Recording implements Tape {
   private static final int MOST = 2_000_000;
 
   /** So many are kept of a run of which only the end is wanted. */
-  private static final int END = 100_000;
+  private static final int END = 50_000;
 
   private final int most;
   private final List<Happening> happenings = new ArrayList<>();
@@ -180,12 +181,17 @@ public class Recording implements Tape {
   }
 
   @Override
-  public void state(long event, NodeId node, Record view) {
+  public void acted(long event, NodeId node, Supplier<Optional<Record>> view) {
     if (isSkipping()) {
       states.skip(node, view);
     } else {
-      states.on(event, node, view);
+      Tape.super.acted(event, node, view);
     }
+  }
+
+  @Override
+  public void state(long event, NodeId node, Record view) {
+    states.on(event, node, view);
   }
 
   @Override

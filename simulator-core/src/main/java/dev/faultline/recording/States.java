@@ -8,6 +8,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Keeps of the nodes' pictures of themselves what has changed, field by field. */
@@ -15,15 +17,15 @@ final class States {
   private final Map<NodeId, Record> last = new HashMap<>();
   private final List<StateChange> changes = new ArrayList<>();
 
-  private final Map<NodeId, Record> skipped = new LinkedHashMap<>();
+  private final Map<NodeId, Supplier<Optional<Record>>> skipped = new LinkedHashMap<>();
 
-  /** A picture that counts only if it is the node's last before {@link #catchUp}. */
-  void skip(NodeId node, Record view) {
+  /** A picture that is made only if it is the node's last before {@link #catchUp}. */
+  void skip(NodeId node, Supplier<Optional<Record>> view) {
     skipped.put(node, view);
   }
 
   void catchUp(long event) {
-    skipped.forEach((node, view) -> on(event, node, view));
+    skipped.forEach((node, view) -> view.get().ifPresent(picture -> on(event, node, picture)));
     skipped.clear();
   }
 

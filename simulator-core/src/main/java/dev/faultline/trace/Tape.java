@@ -1,6 +1,8 @@
 package dev.faultline.trace;
 
 import dev.faultline.values.NodeId;
+import java.util.Optional;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -55,6 +57,15 @@ public interface Tape {
    * @param why what keeps it, in a few words
    */
   default void held(long number, long time, String why) {}
+
+  /**
+   * A handler of a node has returned.
+   *
+   * @param view makes the node's picture of itself, which may cost more than the handler did
+   */
+  default void acted(long event, NodeId node, Supplier<Optional<Record>> view) {
+    view.get().ifPresent(picture -> state(event, node, picture));
+  }
 
   /** A node's picture of itself after one of its handlers. */
   default void state(long event, NodeId node, Record view) {}

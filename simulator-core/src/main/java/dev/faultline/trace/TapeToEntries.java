@@ -3,6 +3,7 @@ package dev.faultline.trace;
 import dev.faultline.values.NodeId;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,4 +44,8 @@ public record TapeToEntries(Consumer<TraceEntry> sink) implements Tape {
   public void lost(TraceEntry.Lost message) {
     sink.accept(message);
   }
+
+  /** A trace has no states. */
+  @Override
+  public void acted(long event, NodeId node, Supplier<Optional<Record>> view) {}
 }

@@ -23,6 +23,7 @@ import dev.faultline.recording.Happening.Told;
 import dev.faultline.recording.Recording.Stop;
 import dev.faultline.service.KvOperation;
 import dev.faultline.simulation.Options;
+import dev.faultline.simulation.RunSettings;
 import dev.faultline.simulation.Simulation;
 import dev.faultline.trace.EventKind;
 import dev.faultline.trace.TraceEntry;
@@ -32,8 +33,10 @@ import dev.faultline.values.Share;
 import dev.faultline.workload.PlannedOperation;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -252,6 +255,33 @@ class RecordingTest {
     assertThat(ends.content()).isInstanceOf(SingleKv.Reply.class);
     assertThat(recording.beginning(1)).isGreaterThan(recording.ending(0));
     assertThat(recording.ending(1)).isZero();
+  }
+
+  @Test
+  @DisplayName("of a long run the end alone can be kept, with the states and counts of the whole")
+  void onlyTheEnd() {
+    RunSettings settings = new Runs().workload(Runs.kv(8, Optional.empty())).settings();
+    long events =
+        new Simulation(new SingleKv(), settings, Options.DEFAULT.taping(recording)).run().events();
+    Recording end = new Recording();
+    end.keepOnlyEndOf(events);
+    new Simulation(new SingleKv(), settings, Options.DEFAULT.taping(end)).run();
+
+    List<Happening> all = recording.happenings();
+    assertThat(end.forgotten()).isPositive();
+    assertThat(end.happenings().equals(all.subList((int) end.forgotten(), all.size()))).isTrue();
+    assertThat(end.starts()).isEqualTo(recording.starts());
+    assertThat(end.factCounts()).isEqualTo(recording.factCounts());
+    long first = end.steps().getFirst().event();
+    assertThat(statesBefore(first, end)).isNotEmpty().isEqualTo(statesBefore(first, recording));
+  }
+
+  private static Map<String, String> statesBefore(long event, Recording recorded) {
+    Map<String, String> states = new TreeMap<>();
+    recorded.changes().stream()
+        .filter(change -> change.event() < event)
+        .forEach(change -> states.put(change.node() + " " + change.field(), change.text()));
+    return states;
   }
 
   @Test

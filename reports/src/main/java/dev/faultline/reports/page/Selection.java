@@ -3,6 +3,7 @@ package dev.faultline.reports.page;
 import dev.faultline.fault.FaultSpan;
 import dev.faultline.recording.Happening.Step;
 import dev.faultline.recording.Recording;
+import dev.faultline.reports.Units;
 import dev.faultline.reports.story.FaultEvents;
 import dev.faultline.reports.story.Story;
 import java.util.BitSet;
@@ -75,11 +76,11 @@ final class Selection {
     if (onlyLast) {
       return List.of(
           "Of "
-              + total
-              + " events the last "
-              + steps
+              + Units.count(total, "event")
+              + " the last "
+              + Units.count(steps)
               + " are kept, and what was said in the last "
-              + detailed
+              + Units.count(detailed)
               + ".");
     }
     String texts =

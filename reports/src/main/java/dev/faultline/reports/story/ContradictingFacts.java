@@ -11,9 +11,11 @@ import dev.faultline.trace.EventKind;
 import dev.faultline.trace.Leadership;
 import dev.faultline.trace.TraceEntry.Reported;
 import dev.faultline.values.NodeId;
+import java.util.Comparator;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * The story of facts that contradict each other: what led to each of them, link by link, and what
@@ -36,7 +38,7 @@ final class ContradictingFacts {
   }
 
   Story story() {
-    List<Reported> about = subject.facts(recording.facts());
+    List<Reported> about = subject.facts(knownFacts());
     gatherEvents(about);
     Cast cast = new Cast(account, events);
     long from = events.isEmpty() ? violation.time() : recording.timeOf(events.first());
@@ -50,6 +52,19 @@ final class ContradictingFacts {
         steps(about, impact),
         Picture.of(events, cast.lanes(impact.faults()), impact.faults())
             .with(subject.name(), Marks.of(subject, about)));
+  }
+
+  /** Evidence may be older than what was recorded. */
+  private List<Reported> knownFacts() {
+    if (recording.skippedFacts() == 0) {
+      return recording.facts();
+    }
+    Stream<Reported> older =
+        violation.evidence().stream()
+            .filter(seen -> recording.step(seen.event()).isEmpty())
+            .sorted(Comparator.comparingLong(Sighting::event))
+            .map(seen -> new Reported(seen.event(), seen.time(), seen.node(), seen.fact()));
+    return Stream.concat(older, recording.facts().stream()).toList();
   }
 
   /**

@@ -1,0 +1,100 @@
+package dev.faultline.reports;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.faultline.history.Readings;
+import dev.faultline.simulation.RunResult;
+import dev.faultline.work.Period;
+import dev.faultline.work.ServerLoad;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class ServersChartTest {
+  private static final long SECOND = SampleRun.SECONDS;
+
+  /** Servers with queues below 2 and 10 requests a second; s2 has the given queue. */
+  private static RunResult run(int count, double queueOfSecond, long duration) {
+    SplittableRandom random = new SplittableRandom(1);
+    Period period = new Period(0, duration, SECOND);
+    List<ServerLoad> servers = new ArrayList<>();
+    for (int i = 1; i <= count; i++) {
+      List<ServerLoad.Slice> slices = new ArrayList<>();
+      for (long from = 0; from < duration; from += SECOND) {
+        slices.add(
+            new ServerLoad.Slice(
+                from + SECOND <= duration ? 10 : 1,
+                random.nextDouble(),
+                i == 2 ? queueOfSecond : random.nextDouble(2)));
+      }
+      servers.add(
+          new ServerLoad(
+              "s" + i,
+              1,
+              new ServerLoad.Requests(0, 0, 0, 0, 0, 0, 0),
+              0.5,
+              1,
+              2,
+              List.of(),
+              slices));
+    }
+    List<ServerLoad> groups =
+        List.of(
+            ServerLoad.together("every", servers),
+            ServerLoad.together("east", servers.subList(0, 2)));
+    return new SampleRun(duration, duration)
+        .result(new Readings(period, Optional.empty(), servers, groups));
+  }
+
+  @Test
+  void oneLongQueueAmongTenThousandIsSeen() {
+    RunResult result = run(10_000, 500, 2 * SECOND);
+    HeatGrid queues = HeatGrid.of(result, LoadMeasure.QUEUE, 100);
+    assertThat(queues.rows()).hasSize(100);
+    assertThat(queues.rows().getFirst().values()).containsOnly(500.0);
+    assertThat(queues.rows().getLast().name()).isEqualTo("s9901");
+    assertThat(HeatGrid.of(result, LoadMeasure.REQUESTS, 100).values())
+        .allMatch(rate -> Math.abs(rate - 10) < 1e-9);
+  }
+
+  @Test
+  void aScaleOfSeveralMapsReachesTheGreatestOfAll() {
+    HeatScale scale =
+        HeatScale.of(
+            Stream.of(1, 150)
+                .map(queue -> HeatGrid.of(run(3, queue, SECOND), LoadMeasure.QUEUE, 3))
+                .toList());
+    assertThat(scale.labels()).endsWith("50", "100", "200");
+    assertThat(scale.shade(0)).isZero();
+    assertThat(scale.shade(150)).isEqualTo(scale.shades() - 1).isGreaterThan(scale.shade(100));
+  }
+
+  @Test
+  void theWorstServerIsNamedOnlyWhereTheMeanHidesIt() {
+    assertThat(LoadCurve.ofAll(run(10, 50, 100 * SECOND)).getFirst().worst().map(LoadCurve::name))
+        .contains("s2");
+    assertThat(LoadCurve.ofAll(run(10, 1, 100 * SECOND)))
+        .allMatch(curve -> curve.worst().isEmpty());
+  }
+
+  @Test
+  void oneRequestInTheLastMicrosecondIsNoPeak() {
+    assertThat(HeatGrid.of(run(3, 1, 2 * SECOND + 1000), LoadMeasure.REQUESTS, 3).values())
+        .allMatch(rate -> rate <= 11);
+  }
+
+  @Test
+  void aHundredNoisyServersWithTheirGroupsAreASmallPicture() {
+    ServersChart chart = new ServersChart(run(100, 1, 120 * SECOND), "noise");
+    String svg =
+        new String(Picture.svg(chart.chart(), "noise", chart.height()), StandardCharsets.UTF_8);
+    assertThat(svg)
+        .hasSizeLessThan(1_000_000)
+        .contains(">s91<", "mean of east")
+        .doesNotContain(">s92<", "mean of every");
+  }
+}
