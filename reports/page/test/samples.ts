@@ -479,7 +479,7 @@ function underLoad(): RunData {
     faults: [],
     leaders: [],
     nodes: [...run.nodes, ...rows.slice(5).map(({ name }) => ({ name, kind: 'server' as const }))],
-    operations: new Recording(1, 1).finish().operations,
+    operations: { ...run.operations, rows: 0 },
     load: {
       window: SECOND,
       traffic: windows({ due: 100, succeeded: 90, median: 5_000, p99: 80_000, slowest: SECOND }),

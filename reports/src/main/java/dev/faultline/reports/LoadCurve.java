@@ -61,7 +61,8 @@ public record LoadCurve(
         members.stream()
             .map(server -> of(server, measure, result))
             .max(Comparator.comparingDouble(LoadCurve::sum))
-            .filter(server -> server.sum() > FAR_MORE * sum() && server.greatest() >= NOTABLE));
+            .filter(server ->
+                server.sum() > FAR_MORE * sum() && server.sum() >= NOTABLE * values.size()));
   }
 
   private double sum() {

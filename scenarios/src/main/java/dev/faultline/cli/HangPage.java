@@ -42,7 +42,7 @@ public final class HangPage {
     Scenario scenario = hang.scenario();
     UntilEvent recording = new UntilEvent(hang.event());
     if (scenario.retention() == Retention.SUMMARY) {
-      recording.keepOnlyEndOf(hang.event());
+      recording.keepOnlyEndOf(hang.event(), scenario.system().nodes().size());
     }
     try {
       simulation(scenario, protocols, Options.DEFAULT.taping(recording))

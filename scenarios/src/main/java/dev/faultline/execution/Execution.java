@@ -106,7 +106,8 @@ public final class Execution {
               .mapToLong(Violation::event)
               .filter(event -> event != Violation.AT_THE_END)
               .findFirst()
-              .orElse(known.events()));
+              .orElse(known.events()),
+          scenario.system().nodes().size());
     }
     return tape(recording, progress);
   }

@@ -34,6 +34,11 @@ public class Recording implements Tape {
   /** So many are kept of a run of which only the end is wanted. */
   private static final int END = 50_000;
 
+  /** With more servers than these it is fewer: a state may say something of each of them. */
+  private static final int MANY_SERVERS = 100;
+
+  private static final int SHORTEST_END = 500;
+
   private final int most;
   private final List<Happening> happenings = new ArrayList<>();
   private final List<Step> steps = new ArrayList<>();
@@ -87,8 +92,8 @@ public class Recording implements Tape {
    * before them the lives of nodes. To keep millions and forget them again takes many times as long
    * as the run.
    */
-  public void keepOnlyEndOf(long events) {
-    skipped = Math.max(0, events - END);
+  public void keepOnlyEndOf(long events, int servers) {
+    skipped = Math.max(0, events - Math.clamp(END * MANY_SERVERS / servers, SHORTEST_END, END));
   }
 
   private boolean isSkipping() {

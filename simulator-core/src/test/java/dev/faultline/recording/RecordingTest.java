@@ -264,7 +264,7 @@ class RecordingTest {
     long events =
         new Simulation(new SingleKv(), settings, Options.DEFAULT.taping(recording)).run().events();
     Recording end = new Recording();
-    end.keepOnlyEndOf(events);
+    end.keepOnlyEndOf(events, 1);
     new Simulation(new SingleKv(), settings, Options.DEFAULT.taping(end)).run();
 
     List<Happening> all = recording.happenings();

@@ -40,7 +40,7 @@ final class Selection {
   Selection(Recording recording, Story story, List<FaultSpan> faults, int share) {
     this.steps = Math.min(STEPS / share, recording.steps().size());
     this.onlyLast = recording.steps().size() <= STEPS && recording.forgotten() > 0;
-    this.detailed = DETAILED / share;
+    this.detailed = Math.min(DETAILED / share, steps);
     this.total = recording.events();
     story.picture().events().forEach(event -> never.set(event.intValue()));
     story.steps().forEach(step -> step.events().forEach(event -> never.set(event.intValue())));

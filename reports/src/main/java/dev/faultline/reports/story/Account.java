@@ -13,6 +13,7 @@ import dev.faultline.service.Service;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.simulation.Simulation;
 import dev.faultline.values.NodeId;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
@@ -53,7 +54,7 @@ public record Account(
   /** The servers that had a part in the run, by name. */
   public SortedSet<NodeId> servers() {
     TreeSet<NodeId> servers = nodes();
-    servers.retainAll(system);
+    servers.retainAll(new HashSet<>(system));
     return servers;
   }
 

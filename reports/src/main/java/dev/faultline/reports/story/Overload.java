@@ -8,6 +8,7 @@ import dev.faultline.recording.Recording;
 import dev.faultline.reports.Units;
 import dev.faultline.reports.story.Sentence.Weight;
 import dev.faultline.simulation.RunResult;
+import dev.faultline.values.NodeId;
 import dev.faultline.work.ServerLoad;
 import java.util.Comparator;
 import java.util.List;
@@ -23,9 +24,11 @@ import java.util.stream.IntStream;
  */
 final class Overload {
   private static final String LASTING =
-      "Clients do not stop asking when a fault ends. An overload that feeds on itself, by retries or by work that nobody waits for any more, outlasts its cause.";
+      "Clients do not stop asking when a fault ends. What piled up meanwhile, retries, and work that nobody waits for any more can keep a system overloaded long after.";
   private static final String UNSERVED =
       "Each operation that fails, or gets no answer in time, is a user who was not served.";
+
+  private static final int TOLD_FAULTS = 2;
 
   private final Account account;
   private final Violation violation;
@@ -54,8 +57,10 @@ final class Overload {
 
   Story story() {
     tellCalm();
-    account.faults().forEach(this::tell);
-    tellQueue();
+    Optional<ServerLoad> behind =
+        result.readings().servers().stream().max(Comparator.comparingDouble(ServerLoad::meanQueue));
+    tellFaults(behind.map(server -> NodeId.of(server.name())));
+    behind.ifPresent(this::tellQueue);
     return switch (violation.check()) {
       case Standstill.LIVENESS -> {
         tellFailures();
@@ -94,19 +99,29 @@ final class Overload {
     }
   }
 
+  /**
+   * Those that hit the server with the longest queue come first, then those that lasted longest.
+   */
+  private void tellFaults(Optional<NodeId> behind) {
+    account.faults().stream()
+        .sorted(
+            Comparator.comparing(
+                    (FaultSpan fault) -> behind.filter(fault.nodes()::contains).isEmpty())
+                .thenComparingLong(fault -> fault.from() - fault.to()))
+        .limit(TOLD_FAULTS)
+        .forEach(this::tell);
+  }
+
   private void tell(FaultSpan fault) {
     Recording recording = account.recording();
     String text = new FaultSentence(recording, fault, result.end()).text();
     telling.add(fault.from(), FaultEvents.of(recording, fault), List.of(), text, Weight.FAULT);
   }
 
-  private void tellQueue() {
-    result.readings().servers().stream()
-        .max(Comparator.comparingDouble(ServerLoad::meanQueue))
-        .ifPresent(server ->
-            highest(window -> queue(server, window))
-                .filter(window -> queue(server, window) >= 1)
-                .ifPresent(window -> tellQueue(server, window)));
+  private void tellQueue(ServerLoad server) {
+    highest(window -> queue(server, window))
+        .filter(window -> queue(server, window) >= 1)
+        .ifPresent(window -> tellQueue(server, window));
   }
 
   private void tellQueue(ServerLoad server, int window) {
@@ -127,7 +142,7 @@ final class Overload {
         "The queue of "
             + server.name()
             + " has grown to "
-            + Units.count(Math.round(queue(server, window)), "request")
+            + Math.round(queue(server, window))
             + others,
         Weight.SUBJECT);
   }
@@ -156,7 +171,8 @@ final class Overload {
 
   private void tell(int window, String when) {
     long length = Math.min(start(window + 1), result.measured()) - start(window);
-    String asked = Units.significant(counts(window).due() * 1e9 / length) + " operations a second";
+    String asked =
+        unbroken(Units.significant(counts(window).due() * 1e9 / length)) + " operations a second";
     say(
         start(window),
         when + ": of " + asked + " " + fared(share(window), latencies.get(window)),
@@ -167,9 +183,7 @@ final class Overload {
     say(result.duration(), "All faults are over, and clients go on asking", Weight.SUBJECT);
     say(
         violation.time(),
-        "Goodput is still not back, "
-            + Units.duration(violation.time() - result.duration())
-            + " later",
+        "Goodput is still not back, " + time(violation.time() - result.duration()) + " later",
         Weight.CULPRIT);
   }
 
@@ -177,8 +191,7 @@ final class Overload {
     String asked =
         Units.count(availability.due(), "operation")
             + (result.readings().period().from() > 0 ? " after the warm-up " : " ");
-    String mean =
-        result.traffic().meanLatency().map(nanos -> ", mean " + Units.duration(nanos)).orElse("");
+    String mean = result.traffic().meanLatency().map(nanos -> ", mean " + time(nanos)).orElse("");
     say(
         result.measured(),
         "Of " + asked + fared(availability.share(), result.latency()) + mean,
@@ -188,12 +201,21 @@ final class Overload {
   private static String fared(double share, Optional<Latency> latency) {
     return latency
         .map(known ->
-            (share == 1 ? "all" : Units.percent(share))
+            (share == 1 ? "all" : unbroken(Units.percent(share)))
                 + " succeed, with p50 "
-                + Units.duration(known.p50())
+                + time(known.p50())
                 + ", p99 "
-                + Units.duration(known.p99()))
+                + time(known.p99()))
         .orElse("none succeeds");
+  }
+
+  private static String time(long nanos) {
+    return unbroken(Units.duration(nanos));
+  }
+
+  /** No line may end within a number. */
+  private static String unbroken(String number) {
+    return number.replace(" ", "");
   }
 
   private void say(long time, String words, Weight weight) {

@@ -113,7 +113,7 @@ public final class Trace implements Consumer<TraceEntry> {
     }
     String kept = facts == earlierFacts.size() ? "all" : "the last " + earlierFacts.size();
     return "the last "
-        + STEPS
+        + steps.size()
         + " of "
         + seen
         + " steps up to the "
