@@ -96,6 +96,9 @@ final class AvailabilityChart {
   }
 
   private String numbers() {
+    if (result.endedInWarmUp()) {
+      return Frame.UNMEASURED;
+    }
     if (!result.hasOperations()) {
       return "no operations";
     }

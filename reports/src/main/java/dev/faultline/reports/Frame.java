@@ -24,6 +24,9 @@ import org.jfree.chart.ui.RectangleInsets;
 
 /** What all charts share: title, lanes, time axis, legend, and the plots one above the other. */
 final class Frame {
+  /** In place of the numbers of a run that has none. */
+  static final String UNMEASURED = "stopped in the warm-up";
+
   /** What the plots share in height, pixels; the rest is text. */
   private static final int PLOTS_HEIGHT = 460;
 

@@ -16,6 +16,11 @@ final class LanesPlot {
 
   private static final double BAR_HEIGHT = 13;
 
+  /** The baseline of a note in a level, which keeps out of the way of its line. */
+  private static final double NOTE_FROM_TOP = 9;
+
+  private static final double NOTE_FROM_BOTTOM = 4;
+
   /** A level above zero is seen, however low it is. */
   private static final double LEAST_HEIGHT = 2;
 
@@ -64,7 +69,10 @@ final class LanesPlot {
     }
     if (!curve.note().isEmpty()) {
       g2.setPaint(Style.TEXT);
-      g2.drawString(curve.note(), (float) (left + Lanes.GAP), (float) (top + height - 7));
+      g2.drawString(
+          curve.note(),
+          (float) (left + Lanes.GAP),
+          (float) (top + (curve.hasLowLineAtFirst() ? NOTE_FROM_TOP : height - NOTE_FROM_BOTTOM)));
     }
   }
 

@@ -202,6 +202,9 @@ final class LatencyChart {
   }
 
   private static String numbers(RunResult result) {
+    if (result.endedInWarmUp()) {
+      return Frame.UNMEASURED;
+    }
     return result
         .latency()
         .map(latency ->

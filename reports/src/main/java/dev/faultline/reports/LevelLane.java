@@ -28,6 +28,17 @@ record LevelLane(String name, String greatest, List<Step> steps, List<Step> line
    */
   record Step(int from, int to, double height) {}
 
+  /** Does a line run through the lower half where the note stands? */
+  boolean hasLowLineAtFirst() {
+    double width = Labels.width(note, Style.LANE_FONT);
+    return line.stream()
+            .filter(step -> step.from() < width)
+            .mapToDouble(Step::height)
+            .average()
+            .orElse(1)
+        < 0.5;
+  }
+
   static LevelLane of(LevelCurve level, long greatest, TimeScale scale) {
     long[] columns = new long[Style.PLOT_WIDTH];
     List<Change> changes = level.changes();

@@ -54,6 +54,9 @@ final class ServersChart {
   }
 
   private String numbers() {
+    if (result.endedInWarmUp()) {
+      return Frame.UNMEASURED;
+    }
     List<ServerLoad> servers = result.readings().servers();
     ServerLoad all = ServerLoad.together("", servers);
     return String.join(

@@ -2,6 +2,7 @@ package dev.faultline.reports;
 
 import dev.faultline.check.Violation;
 import dev.faultline.history.Operation;
+import dev.faultline.history.Outcome;
 import dev.faultline.simulation.RunResult;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,7 +37,18 @@ record TimeScale(String unit, long nanosPerUnit, long end) {
       return result.end();
     }
     long recovery = result.duration() / (result.hasHistory() ? 2 : ROOM);
-    return Math.min(result.end(), result.duration() + recovery);
+    return Math.min(beforeCutOff(result), result.duration() + recovery);
+  }
+
+  /** Under load, the end of a run cuts off what is open. That would look like a failure. */
+  private static long beforeCutOff(RunResult result) {
+    return result.history().stream()
+        .filter(operation -> operation.intended() >= result.duration())
+        .filter(operation -> operation.completed() == result.end())
+        .filter(operation -> operation.outcome() instanceof Outcome.Unknown<?>)
+        .mapToLong(operation -> operation.intended() - 1)
+        .min()
+        .orElse(result.end());
   }
 
   /**

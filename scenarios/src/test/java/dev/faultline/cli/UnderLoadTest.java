@@ -81,6 +81,23 @@ class UnderLoadTest {
     assertThat(Shell.in(folder).run("replay", files.toString()).out()).contains("the same run");
   }
 
+  @Test
+  void whatTheEndCutsOffIsNotDrawnAsTrouble() {
+    out("run", "--set=history=full", "--set=workload.work=18ms", "--out=" + folder);
+    assertThat(folder.resolve("even/seed-1/history.jsonl")).content().contains("unknown");
+    assertThat(folder.resolve("even/seed-1/latency.svg")).content().doesNotContain("unknown");
+  }
+
+  @Test
+  void aRunThatStopsInItsWarmUpClaimsNoAvailability() {
+    assertThat(out("run", "--set=bounds.events=500", "--out=" + folder))
+        .contains("before anything was measured")
+        .doesNotContain("100 %");
+    assertThat(folder.resolve("even/seed-1/availability.svg"))
+        .content()
+        .contains("stopped in the warm-up");
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"full", "summary"})
   void clientsWithSeveralOpenOperationsGetNoEstimateMadeForOne(String history) {

@@ -196,6 +196,11 @@ public record RunResult(
     return readings.tally().isEmpty();
   }
 
+  /** Was it stopped in its warm-up, before anything was measured? */
+  public boolean endedInWarmUp() {
+    return measured() < readings.period().from();
+  }
+
   /** Did any operation end, kept or counted? */
   public boolean hasOperations() {
     return !history.isEmpty() || traffic().outcomes().total() > 0;

@@ -52,7 +52,7 @@ public final class Summary {
     rows.gap();
     undecided();
     operations();
-    if (!WarmUp.tookAll(result)) {
+    if (!result.endedInWarmUp()) {
       rows.row("servers", ServerLoads.of(result.readings()));
     }
     checks();
@@ -138,7 +138,7 @@ public final class Summary {
     Clients.warning(result.clientLoad()).ifPresent(warning -> rows.row("clients", warning));
     WarmUp.of(result).ifPresent(words -> rows.row("warm-up", words));
     result.latency().ifPresent(latency -> rows.row("latency", mean() + latency(latency)));
-    if (!WarmUp.tookAll(result)) {
+    if (!result.endedInWarmUp()) {
       rows.row("availability", availability(result.availability()));
     }
   }

@@ -14,14 +14,9 @@ final class WarmUp {
       return Optional.empty();
     }
     String rest =
-        tookAll(result)
+        result.endedInWarmUp()
             ? "the run ended before anything was measured"
             : Figures.count(result.availability().due(), "operation") + " measured after it";
     return Optional.of(Figures.duration(nanos) + " · " + rest);
-  }
-
-  /** Was the run stopped in it? */
-  static boolean tookAll(RunResult result) {
-    return result.measured() < result.readings().period().from();
   }
 }
