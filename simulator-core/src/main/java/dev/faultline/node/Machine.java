@@ -253,6 +253,11 @@ public final class Machine<M> implements Endpoint, Prefetchable, DiskHost, WorkH
     call(event, EventKind.OPERATION, type, content, action);
   }
 
+  /** The same for an operation, which is called like its class. */
+  public void call(Event event, Record operation, Runnable action) {
+    call(event, world.names().of(operation.getClass()), operation, action);
+  }
+
   private void call(
       Event event, EventKind kind, TypeName type, @Nullable Object content, Runnable action) {
     if (isFree) {

@@ -8,7 +8,6 @@ import dev.faultline.history.Outcome;
 import dev.faultline.node.Machine;
 import dev.faultline.trace.Recorder;
 import dev.faultline.trace.Tape;
-import dev.faultline.trace.TypeName;
 import dev.faultline.values.Capacity;
 import dev.faultline.values.NodeId;
 import java.util.ArrayDeque;
@@ -207,7 +206,7 @@ final class ClientDriver {
     link(begun);
     ledger.start(engine.now());
     watch();
-    machine.call(event, TypeName.of(due.operation().getClass()), due.operation(), begun);
+    machine.call(event, due.operation(), begun);
   }
 
   /**

@@ -17,13 +17,22 @@ final class Duplicates {
   /** By sender; looked up, never iterated. */
   private final Map<NodeId, Window> windows = new HashMap<>();
 
+  // Behind one balancer all calls come from the same sender.
+  private @Nullable NodeId lastSender;
+  private @Nullable Window lastWindow;
+
   boolean isFirstCopy(NodeId from, Call call) {
-    Window window = windows.get(from);
+    if (!from.equals(lastSender)) {
+      lastSender = from;
+      lastWindow = windows.get(from);
+    }
+    Window window = lastWindow;
     while (window != null && window.session != call.session()) {
       window = window.earlier;
     }
     if (window == null) {
-      window = new Window(call.session(), windows.get(from));
+      window = new Window(call.session(), lastWindow);
+      lastWindow = window;
       windows.put(from, window);
     }
     return window.add(call.sequence());
@@ -36,6 +45,7 @@ final class Duplicates {
     private final int session;
     private final @Nullable Window earlier;
     private long base = 1;
+    private long highest;
     private BitSet seen = new BitSet();
 
     Window(int session, @Nullable Window earlier) {
@@ -46,6 +56,12 @@ final class Duplicates {
     boolean add(long sequence) {
       if (sequence < base) {
         return false;
+      }
+      boolean inOrder = sequence == base && highest < base;
+      highest = Math.max(highest, sequence);
+      if (inOrder) {
+        base++;
+        return true;
       }
       if (sequence - base >= WINDOW) {
         slide(sequence - base - WINDOW / 2);
