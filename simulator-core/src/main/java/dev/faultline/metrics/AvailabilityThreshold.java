@@ -29,7 +29,7 @@ public record AvailabilityThreshold(Share atLeast) implements Validation {
   public Judgement judge(Ending ending) {
     Availability availability = Traffic.of(ending).availability();
     if (availability.due() == 0) {
-      return Measured.nothing("no operation was due");
+      return Measured.nothing("no operation was due" + Measured.afterWarmUp(ending));
     }
     String measured =
         Measured.percent(availability.succeeded(), availability.due())

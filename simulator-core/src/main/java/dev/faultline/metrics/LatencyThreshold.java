@@ -60,7 +60,7 @@ public record LatencyThreshold(Quantile quantile, Threshold threshold) implement
   public Judgement judge(Ending ending) {
     Latencies latency = Traffic.of(ending).latencies();
     if (latency.count() == 0) {
-      return Measured.nothing("no operation succeeded");
+      return Measured.nothing("no operation succeeded" + Measured.afterWarmUp(ending));
     }
     long nanos = quantile.of(latency);
     String measured =

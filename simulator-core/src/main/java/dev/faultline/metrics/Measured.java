@@ -20,6 +20,11 @@ final class Measured {
     return new Judgement(Verdict.UNDECIDED, 0, Optional.of(why), Optional.empty());
   }
 
+  /** What limits a sentence to the time that is measured, where that is not all. */
+  static String afterWarmUp(Ending ending) {
+    return ending.readings().period().from() > 0 ? " after the warm-up" : "";
+  }
+
   /** The measured value, in words, met the threshold or did not. */
   static Judgement judgement(
       String check, boolean met, long evaluations, String measured, String expected, Ending end) {

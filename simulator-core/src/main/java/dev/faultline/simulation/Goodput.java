@@ -57,9 +57,10 @@ final class Goodput {
    * How the same run goes on that had no faults.
    *
    * @param share that of its worst stretch
+   * @param median that of a usual one
    * @param saturated a server that has no time to spare there
    */
-  private record Baseline(double share, Optional<ServerLoad> saturated) {}
+  private record Baseline(double share, double median, Optional<ServerLoad> saturated) {}
 
   /** Lets the load go on from now. */
   Goodput(Simulation simulation, Recovery recovery) {
@@ -175,13 +176,15 @@ final class Goodput {
     Simulation twin = simulation.withoutFaults();
     twin.runTo(healed - 1);
     if (twin.isStopped()) {
-      return new Baseline(0, Optional.empty());
+      return new Baseline(0, 0, Optional.empty());
     }
     twin.engine().advanceTo(healed);
     Goodput unharmed = new Goodput(twin, recovery);
     unharmed.await(Double.POSITIVE_INFINITY, bound);
+    double[] shares = unharmed.stretches.stream().mapToDouble(Stretch::share).sorted().toArray();
     return new Baseline(
-        unharmed.stretches.stream().mapToDouble(Stretch::share).min().orElse(0),
+        shares[0],
+        shares[shares.length / 2],
         twin.cluster().servers().stream()
             .flatMap(server -> server.load().stream())
             .filter(load -> load.utilisation() > SATURATED)
@@ -204,7 +207,7 @@ final class Goodput {
             + " after the faults ended: "
             + percent(atBound(bound).share())
             + " of the operations succeed, and "
-            + percent(usual.share())
+            + percent(usual.median())
             + " without faults";
     return new CheckResult(RecoveryPhase.LIVENESS, Verdict.VIOLATION, 1, Optional.of(message));
   }

@@ -26,6 +26,9 @@ import org.jspecify.annotations.Nullable;
  * and so have clients: for the servers, or to pick a balancer.
  */
 final class Dispatcher implements Pick {
+  /** A recording keeps a view for each event, and there may be thousands of hosts. */
+  private static final int HOSTS_IN_VIEW = 16;
+
   private final Context<BalancerMessage> context;
   private final Route route;
   private final int session;
@@ -36,8 +39,8 @@ final class Dispatcher implements Pick {
   private final Subscriptions subscriptions;
   private final Policy policy;
 
-  /** The hosts that have active requests. */
-  record View(List<Active> active) {}
+  /** How many requests are active, and the first hosts that have some. */
+  record View(int requests, List<Active> active) {}
 
   record Active(NodeId at, int requests) {}
 
@@ -140,8 +143,10 @@ final class Dispatcher implements Pick {
 
   View view() {
     return new View(
+        hosts.stream().mapToInt(Host::active).sum(),
         hosts.stream()
             .filter(host -> host.active() > 0)
+            .limit(HOSTS_IN_VIEW)
             .map(host -> new Active(host.id(), host.active()))
             .toList());
   }

@@ -4,6 +4,7 @@ import dev.faultline.check.Model;
 import dev.faultline.random.Distribution;
 import dev.faultline.service.Service;
 import dev.faultline.values.About;
+import dev.faultline.values.Durations;
 import dev.faultline.values.Share;
 import java.time.Duration;
 import java.util.List;
@@ -20,7 +21,12 @@ public final class RequestsService implements Service {
 
   /** The only operation. */
   @About("Keeps a worker of some server busy.")
-  public record Request(@About("for how long, on a server of speed 1") Duration work) {}
+  public record Request(@About("for how long, on a server of speed 1") Duration work) {
+    @Override
+    public String toString() {
+      return "Request[work=" + Durations.format(work) + "]";
+    }
+  }
 
   /** The only result. */
   public record Served() {}
