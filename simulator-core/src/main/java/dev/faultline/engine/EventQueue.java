@@ -21,6 +21,9 @@ final class EventQueue {
   /** Shorter queues stay in the cache by themselves. */
   private static final int PREFETCH_FROM = 2048;
 
+  /** From here on it pays to fetch what lies behind a destination, too. */
+  private static final int DEEP_PREFETCH_FROM = 8192;
+
   /** The load is measured over so many entries, or over as many as wait if those are more. */
   private static final int SAMPLE = 4096;
 
@@ -163,11 +166,16 @@ final class EventQueue {
               + Prefetchable.touch(event.subject)
               + Prefetchable.touch(event.destination);
     }
+    prefetched = size < DEEP_PREFETCH_FROM ? seen : seen + prefetchDestinations(from);
+  }
+
+  private int prefetchDestinations(Wheel from) {
+    int seen = 0;
     for (int i = 0; i < from.sorted(); i++) {
       if (entry(from.rank(i)).destination instanceof Prefetchable destination) {
         seen += destination.prefetch();
       }
     }
-    prefetched = seen;
+    return seen;
   }
 }

@@ -7,7 +7,11 @@ import dev.faultline.values.NodeId;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 
 /** Turns the shape of a cut into the links it cuts. */
 final class CutShapes {
@@ -93,20 +97,19 @@ final class CutShapes {
   private LinkFilter ring() {
     List<NodeId> order = new ArrayList<>(serverIds());
     order.sort(null);
-    List<Cut.Link> cut = new ArrayList<>();
-    int size = order.size();
-    for (int i = 0; i < size; i++) {
-      for (int j = i + 2; j < size; j++) {
-        if (!(i == 0 && j == size - 1)) {
-          cut.add(new Cut.Link(order.get(i), order.get(j)));
-        }
-      }
-    }
-    return single(cut);
+    Map<NodeId, Integer> places = new HashMap<>();
+    order.forEach(server -> places.put(server, places.size()));
+    return (a, b) -> {
+      Integer placeOfA = places.get(a.id());
+      Integer placeOfB = places.get(b.id());
+      int apart = placeOfA == null || placeOfB == null ? 0 : Math.abs(placeOfA - placeOfB);
+      return apart > 1 && apart < places.size() - 1;
+    };
   }
 
   private List<NodeId> others(List<NodeId> nodes) {
-    return serverIds().stream().filter(node -> !nodes.contains(node)).toList();
+    Set<NodeId> excluded = new HashSet<>(nodes);
+    return serverIds().stream().filter(node -> !excluded.contains(node)).toList();
   }
 
   List<NodeId> serverIds() {

@@ -13,6 +13,9 @@ final class Link {
   final @Nullable BurstLoss burst;
   final boolean fifo;
 
+  /** Does it do nothing but delay and lose messages, each by itself? */
+  final boolean isPlain;
+
   private final LinkSettings settings;
   private @Nullable Noise lastNoise;
   private @Nullable Link lastUnderNoise;
@@ -26,6 +29,7 @@ final class Link {
     Optional<BurstLoss> bursts = settings.burst();
     this.burst = bursts.isPresent() ? bursts.get() : null;
     this.fifo = settings.fifo();
+    this.isPlain = !fifo && burst == null && duplicate == 0 && corrupt == 0;
   }
 
   /** This link under noise; the last answer is kept, because noise lasts for many messages. */

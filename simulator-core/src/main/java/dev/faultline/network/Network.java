@@ -102,14 +102,31 @@ public final class Network implements Receiver {
     long who = Hash.combine(from.key(), receiver.key());
     long now = engine.now();
     int ordinal = ordinals.next(who, now);
+    if (!link.isPlain || !rules.isEmpty()) {
+      transmitWithFaults(from, to, message, link, who, ordinal);
+    } else if (happens(link.loss, Decision.LOSS, who, now, ordinal)) {
+      lost(from.id(), to.id(), message, "lost", sent);
+    } else {
+      dispatch(from, to, message, now + delay(link, who, now, ordinal), INTACT, 0);
+    }
+  }
+
+  private long delay(Link link, long who, long now, int ordinal) {
+    return link.latency.sample(choices.bits(Decision.DELAY, who, now, ordinal));
+  }
+
+  /** All that can befall a message; most need none of it but loss and delay. */
+  private void transmitWithFaults(
+      Endpoint from, Endpoint to, Object message, Link link, long who, int ordinal) {
+    long now = engine.now();
     Optional<MessageRule.Interference> forced =
         rules.isEmpty() ? Optional.empty() : interference(from, to, message);
     if (forced.isPresent() && forced.get().drop()) {
-      lost(from.id(), receiver, message, "dropped", sent);
+      lost(from.id(), to.id(), message, "dropped", sent);
       return;
     }
     if (isLost(link, who, now, ordinal)) {
-      lost(from.id(), receiver, message, "lost", sent);
+      lost(from.id(), to.id(), message, "lost", sent);
       return;
     }
     boolean corrupt =
@@ -117,7 +134,7 @@ public final class Network implements Receiver {
             || happens(link.corrupt, Decision.CORRUPTION, who, now, ordinal);
     byte state = corrupt ? CORRUPT : INTACT;
     int lives = link.fifo ? lives(from, to) : 0;
-    long delay = link.latency.sample(choices.bits(Decision.DELAY, who, now, ordinal));
+    long delay = delay(link, who, now, ordinal);
     long extra = forced.isPresent() ? forced.get().delayNanos() : 0;
     if (extra > 0) {
       held(sent, Tape.DELAYED);

@@ -72,6 +72,7 @@ final class LifeTimer implements Timer, Receiver, Prefetchable {
     queuedTime = due;
     queuedSequence = sequence;
     queued.subject = this;
+    queued.origin = machine.id(); // like a message, so that prefetching need not branch
     queued.destination = this;
   }
 
