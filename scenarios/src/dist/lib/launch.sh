@@ -153,6 +153,16 @@ faultline_train() {
   rm -rf "$faultline_lock"
 }
 
+# What the cache remembers of one run's hot code holds the second compiler back: with it a campaign takes
+# more than twice as long. The classes in the cache still help. Any release of the JVM may drop a
+# diagnostic option, and would then refuse to start.
+faultline_forget_profiles() {
+  if [ "${java_major:-0}" -ge 25 ]; then
+    faultline_options="$faultline_options -XX:+IgnoreUnrecognizedVMOptions"
+    faultline_options="$faultline_options -XX:+UnlockDiagnosticVMOptions -XX:-AOTReplayTraining"
+  fi
+}
+
 # Sets faultline_options for the command $1, and for the training of the class cache. -Xlog:disable: a
 # cache that does not fit is ignored in silence.
 faultline_set_options() {
@@ -162,20 +172,17 @@ faultline_set_options() {
     fuzz | score | shrink | sweep)
       # Thousands of runs keep every core busy, with garbage too.
       faultline_collector=-XX:+UseParallelGC
-      # What the cache remembers of one run's hot code holds the second compiler back: with it a
-      # campaign takes more than twice as long. The classes in the cache still help. Any release of the
-      # JVM may drop a diagnostic option, and would then refuse to start.
-      if [ "${java_major:-0}" -ge 25 ]; then
-        faultline_options="$faultline_options -XX:+IgnoreUnrecognizedVMOptions"
-        faultline_options="$faultline_options -XX:+UnlockDiagnosticVMOptions -XX:-AOTReplayTraining"
-      fi
+      faultline_forget_profiles
       ;;
     *)
       # One run is one thread and wants the least to start. It is over before the second compiler pays:
       # a minute takes half the time without it, an hour of virtual time a fifth more. Comparisons and
       # the short trials of `tolerates` are over before it pays as well.
       faultline_collector=-XX:+UseSerialGC
-      faultline_options="$faultline_options -XX:TieredStopAtLevel=1"
+      case "${FAULTLINE_JAVA_OPTS:-}" in
+        *-XX:TieredStopAtLevel=4*) faultline_forget_profiles ;; # the user knows that the run is long
+        *) faultline_options="$faultline_options -XX:TieredStopAtLevel=1" ;;
+      esac
       ;;
   esac
   case "${FAULTLINE_JAVA_OPTS:-} ${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-} ${_JAVA_OPTIONS:-}" in

@@ -114,6 +114,17 @@ class LauncherTest {
     assertThat(here.withCache().faultline("fuzz", "raft/calm", "--seeds", "2").exit()).isZero();
   }
 
+  @Test
+  @DisplayName("one run gets the second compiler when it is asked for, with the class cache too")
+  void longRun() throws Exception {
+    String script =
+        "java_major=25; FAULTLINE_JAVA_OPTS=-XX:TieredStopAtLevel=4;"
+            + " faultline_set_options run; echo \"$faultline_options\"";
+    assertThat(Installation.in(folder.resolve("here")).script(script).output())
+        .doesNotContain("TieredStopAtLevel=1")
+        .contains("-XX:-AOTReplayTraining");
+  }
+
   private static String optionsOf(Installation here, String command) throws Exception {
     return here.script(
             "java_major=25; faultline_set_options " + command + "; echo \"$faultline_options\"")
