@@ -48,6 +48,14 @@ public final class Event {
     kept = true;
   }
 
+  /** Reads both of its ends, which may lie in two lines of the cache, and what it refers to. */
+  int prefetch() {
+    return slot
+        + Prefetchable.touch(subject)
+        + Prefetchable.touch(origin)
+        + Prefetchable.touch(destination);
+  }
+
   void clear() {
     receiver = null;
     subject = null;

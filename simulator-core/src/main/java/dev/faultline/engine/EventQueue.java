@@ -160,11 +160,7 @@ final class EventQueue {
   private void prefetch(Wheel from) {
     int seen = 0;
     for (int i = 0; i < from.sorted(); i++) {
-      Event event = entry(from.rank(i));
-      seen +=
-          Prefetchable.touch(event.origin)
-              + Prefetchable.touch(event.subject)
-              + Prefetchable.touch(event.destination);
+      seen += entry(from.rank(i)).prefetch();
     }
     prefetched = size < DEEP_PREFETCH_FROM ? seen : seen + prefetchDestinations(from);
   }

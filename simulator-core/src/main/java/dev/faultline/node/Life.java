@@ -1,6 +1,7 @@
 package dev.faultline.node;
 
 import dev.faultline.disk.Disk;
+import dev.faultline.engine.Prefetchable;
 import dev.faultline.trace.Fact;
 import dev.faultline.trace.Level;
 import dev.faultline.values.NodeId;
@@ -19,7 +20,7 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /** One life of a node, as its program sees it. Of no use once the life has ended. */
-final class Life<M> implements Context<M> {
+final class Life<M> implements Context<M>, Prefetchable {
   private final Machine<M> machine;
   private final World world;
   private final List<LifeTimer> timers = new ArrayList<>(4);
@@ -128,6 +129,11 @@ final class Life<M> implements Context<M> {
   @Override
   public <N> Context<N> embed(Function<N, M> wrap) {
     return new EmbeddedContext<>(this, wrap);
+  }
+
+  @Override
+  public int prefetch() {
+    return Prefetchable.touch(machine) + Prefetchable.touch(deferred);
   }
 
   void rearmTimers() {

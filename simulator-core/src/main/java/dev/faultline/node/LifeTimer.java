@@ -108,7 +108,9 @@ final class LifeTimer implements Timer, Receiver, Prefetchable {
 
   @Override
   public int prefetch() {
-    return machine.prefetch() + Prefetchable.touch(action) + (int) machine.clock().elapsed();
+    return machine.prefetch()
+        + Prefetchable.touch(action)
+        + (int) (due + machine.clock().elapsed());
   }
 
   /** Is this entry still the one to act on? It may have waited while the timer was stopped. */

@@ -213,7 +213,7 @@ public final class Machine<M> implements Endpoint, Prefetchable, DiskHost, WorkH
 
   @Override
   public int prefetch() {
-    return Prefetchable.touch(life) + Prefetchable.touch(node);
+    return (int) key + pauses + Prefetchable.touch(node) + (life == null ? 0 : life.prefetch());
   }
 
   @Override
