@@ -54,6 +54,7 @@ final class ScenarioReader {
     Keys keys = forms.record(Scenario.class).keys(root);
     SystemSection system = keys.require("system", new SystemForm(protocols, forms));
     Optional<WorkloadSettings> workload = workload(keys, system, forms);
+    workload.ifPresent(load -> refuseTooManyClients(load.clients(), system, keys));
     Language language = Language.of(protocols, folder, system, workload, end(keys));
     List<Check> checks = keys.read("checks", language.checks()).orElseGet(language.judged()::usual);
     RecordForm<Scenario> scenario =
@@ -86,6 +87,16 @@ final class ScenarioReader {
     }
   }
 
+  private void refuseTooManyClients(int clients, SystemSection system, Keys keys) {
+    int most = protocols.deploy(system).mostClients();
+    if (clients > most) {
+      throw keys.get("workload")
+          .flatMap(workload -> workload.get("clients"))
+          .orElse(keys.mapping())
+          .error("expected at most " + most + " clients for so many servers, got " + clients);
+    }
+  }
+
   /**
    * A warm-up ends, and listed arrivals begin, before the end; a search may have cut a run short.
    */
@@ -95,7 +106,11 @@ final class ScenarioReader {
     }
     MomentForm moment = new MomentForm(Optional.of(scenario.duration()));
     keys.get("measure").flatMap(measure -> measure.get("from")).ifPresent(moment::read);
-    if (scenario.workload().flatMap(WorkloadSettings::arrivals).orElse(null)
+    if (scenario
+                .workload()
+                .filter(load -> load.rate().isEmpty())
+                .flatMap(WorkloadSettings::arrivals)
+                .orElse(null)
             instanceof Arrivals.Times(List<Duration> times)
         && times.getFirst().compareTo(scenario.duration()) >= 0) {
       throw keys.get("workload")

@@ -95,6 +95,18 @@ class LoadSettingsTest {
         .hasSizeGreaterThan(500);
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "2026-03-01T12:00:00+01:00\n2026-03-01 11:00:01.5",
+        "timestamp_ms,status\n1772362800000,200\n1772362801500,503"
+      })
+  void timestampsCountFromTheFirst(String text) throws IOException {
+    Files.writeString(folder.resolve("times.csv"), text);
+    assertThat(load(FROM_FILE).workload().orElseThrow().arrivals())
+        .contains(new Arrivals.Times(List.of(Duration.ZERO, Duration.ofMillis(1500))));
+  }
+
   @Test
   void shrinkingWritesCountedOperationsDown() throws IOException {
     Scenario scenario = load("workload.rate=200/s", "checks=[{ availability: { atLeast: 100% } }]");
@@ -114,7 +126,8 @@ class LoadSettingsTest {
         "5ms\n1.5s\n",
         "\uFEFFtime\r\n\"5ms\",,\r\n,,\r\n 1.5 s \r\n",
         "# from the log\nArrival (ms)\n5\n\n1500",
-        "time_s\n0.005\n1.5\n"
+        "time_s\n0.005\n1.5\n",
+        "id;path;TIME_MS\n1;\"/a;b\";5\n2;/;1.5e3"
       })
   void aFileOfTimesAsPeopleSaveIt(String text) throws IOException {
     Files.writeString(folder.resolve("times.csv"), text);
@@ -128,7 +141,9 @@ class LoadSettingsTest {
       textBlock =
           """
           1s 2s 1.5s | file: line 3: expected times in ascending order, got 1.5s after 2s
-          time 1 2   | file: line 2:
+          time 1 2   | file: line 2: expected a time such as 1.5s
+          t_s 1,5    | no commas in numbers
+          id,x 1,2   | a heading with time, date or arriv
           time       | expected at least one time
           9s         | which ends at 3s, and the first is 9s
           """)
@@ -150,12 +165,15 @@ class LoadSettingsTest {
           workload.arrivals=poison | did you mean 'poisson'?
           workload.arrivals=constant | workload.arrivals: these need a rate
           workload.arrivals={ times: [2s, 1s] } | times[1]: expected times in ascending order
-          workload.arrivals={ times: [1s] } & workload.rate=1/s | leave the rate out
           workload.think=1s & workload.rate=1/s | only clients of a closed loop think
           system.protocol=raft | operations of kv carry no work
           system.protocol=raft & workload.open=2 | use more clients
           system.nodes={ balancer: 2 } | did you mean 'balancers'?
           faults[0].crash.target=n1 | s1 to s4
+          workload.open=1000000 | a closed loop keeps at most a million going
+          workload.rate=900/s & workload.arrivals={ bursts: { on: 1ns, off: 1s } } | in such short bursts
+          system.nodes={ servers: 1000, balancers: 0 } & workload.clients=2001 | at most 2000 clients
+          system.nodes={ servers: 2000, balancers: 1001 } | at most 1000 balancers
           measure.from=3s | measure.from:
           """)
   void whatCannotBeUsedGetsOneLine(String settings, String message) {

@@ -103,6 +103,11 @@ final class Inbox implements Receiver {
     return (long) ((double) (waiting.size() + arriving) * each);
   }
 
+  /** How long all that was served took. */
+  long servedNanos() {
+    return servedNanos;
+  }
+
   /** Is nothing waiting and nothing in service? */
   boolean isEmpty() {
     return waiting.isEmpty() && inService == null;

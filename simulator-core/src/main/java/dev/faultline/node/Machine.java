@@ -529,6 +529,14 @@ public final class Machine<M> implements Endpoint, Prefetchable, DiskHost, WorkH
     return disk == null ? 0 : disk.syncs();
   }
 
+  /**
+   * For how long it was busy so far: with messages, or on an average worker, whichever is longer.
+   */
+  public long busyNanos() {
+    return Math.max(
+        inbox == null ? 0 : inbox.servedNanos(), meter == null ? 0 : meter.busyNanosEach());
+  }
+
   /** What its workers had to do; empty when it never had any. */
   public Optional<ServerLoad> load() {
     return Optional.ofNullable(meter).map(measured -> measured.load(id));

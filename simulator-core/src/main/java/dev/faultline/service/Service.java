@@ -4,9 +4,11 @@ import dev.faultline.check.Model;
 import dev.faultline.check.Validation;
 import dev.faultline.random.Distribution;
 import dev.faultline.values.About;
+import dev.faultline.values.Durations;
 import dev.faultline.values.RecordShape;
 import dev.faultline.values.Share;
 import java.lang.reflect.RecordComponent;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -135,7 +137,11 @@ public interface Service {
    */
   default SequencedMap<String, String> fields(Record operation) {
     SequencedMap<String, String> texts = new LinkedHashMap<>();
-    kind(operation).values(operation).forEach((name, value) -> texts.put(name, value.toString()));
+    kind(operation)
+        .values(operation)
+        .forEach((name, value) ->
+            texts.put(
+                name, value instanceof Duration time ? Durations.format(time) : value.toString()));
     return Collections.unmodifiableSequencedMap(texts);
   }
 

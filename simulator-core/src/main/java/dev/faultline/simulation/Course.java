@@ -29,15 +29,13 @@ final class Course {
   }
 
   RunResult toEnd() {
-    long end = simulation.settings().duration().toNanos();
-    simulation.runTo(end - 1);
+    simulation.runFaultPhase();
     count();
     Workload workload = simulation.workload();
-    if (!simulation.isStopped()) {
-      simulation.engine().advanceTo(end);
-      if (simulation.settings().recovery() != Healing.NONE && workload != null) {
-        checks.addAll(new RecoveryPhase(simulation).run(workload));
-      }
+    if (!simulation.isStopped()
+        && simulation.settings().recovery() != Healing.NONE
+        && workload != null) {
+      checks.addAll(new RecoveryPhase(simulation).run(workload));
     }
     return result();
   }

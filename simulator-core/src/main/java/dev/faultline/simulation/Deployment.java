@@ -58,6 +58,11 @@ public interface Deployment<M> {
     return true;
   }
 
+  /** How many clients a scenario may have, where each takes much memory. */
+  default int mostClients() {
+    return Integer.MAX_VALUE;
+  }
+
   /** The rules that apply under this configuration, for one run. */
   List<Invariant> invariants();
 

@@ -2,30 +2,42 @@ package dev.faultline.simulation;
 
 import dev.faultline.check.CheckResult;
 import dev.faultline.check.Verdict;
+import dev.faultline.fault.FaultSpan;
 import dev.faultline.values.Durations;
-import dev.faultline.work.ServerLoad;
+import dev.faultline.values.NodeId;
+import dev.faultline.workload.Arrivals;
+import dev.faultline.workload.Cohorts;
+import dev.faultline.workload.Cohorts.Cohort;
 import dev.faultline.workload.Ledger;
-import dev.faultline.workload.Workload;
-import java.util.ArrayList;
-import java.util.List;
+import dev.faultline.workload.WorkloadSettings;
+import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Recovery under load: the faults are over, clients go on, and about as many of their operations
  * have to succeed as without faults. Probes would not do: an overload that feeds on itself ends
  * when the load does.
+ *
+ * <p>An operation counts where it was due, so what the faults left open is not held against the
+ * time after them.
  */
 final class Goodput {
   /** Of what succeeds without faults, so much has to succeed again. */
   private static final double BACK = 0.95;
 
-  /** The bound is looked at in so many stretches, and no system is blamed after fewer. */
-  private static final int STRETCHES = 10;
+  /** Of so many operations, 95 % do not succeed by luck where one server of ten is dead. */
+  private static final int OPERATIONS_PER_STRETCH = 1000;
 
-  /** In a stretch with fewer operations, their share is mere chance. */
-  private static final int LEAST_OPERATIONS = 200;
+  /** Unless the bound is strict, no system is blamed after fewer. */
+  private static final int LEAST_STRETCHES = 10;
+
+  /** A shortfall of fewer standard deviations may be chance. */
+  private static final int DEVIATIONS = 4;
 
   /** A server that is busier than this without faults has no time to catch up. */
   private static final double SATURATED = 0.93;
@@ -36,203 +48,212 @@ final class Goodput {
   private static final int BACKLOG_FACTOR = 25;
 
   private final Simulation simulation;
-  private final Ledger ledger;
-  private final Recovery recovery;
-  private final long healed;
-  private final boolean isLoaded;
-  private final List<Stretch> stretches = new ArrayList<>();
+  private final WorkloadSettings load;
+  private final boolean isStrict;
+  private final Set<NodeId> clients;
+  private final Aftermath run;
 
-  /**
-   * @param from nanoseconds after the faults ended
-   * @param share of its operations, how many succeeded
-   */
-  private record Stretch(long from, long operations, double share) {
-    /** Is the share below another by more than four standard deviations? */
-    boolean isClearlyBelow(double other) {
-      return share < other - 2 / StrictMath.sqrt((double) operations);
-    }
-  }
+  /** The slot from which the bound counts. */
+  private final long calm;
 
-  /**
-   * How the same run goes on that had no faults.
-   *
-   * @param share that of its worst stretch
-   * @param median that of a usual one
-   * @param saturated a server that has no time to spare there
-   */
-  private record Baseline(double share, double median, Optional<ServerLoad> saturated) {}
+  /** The length of a stretch is a multiple of this, so that it has whole bursts; slots. */
+  private final long cycle;
+
+  /** However many operations come, a stretch has so many slots. */
+  private final long shortest;
+
+  /** Where operations are rare, a stretch has those that come in so many slots. */
+  private final long longEnough;
+
+  /** The same seed without faults; run only when it is needed. */
+  private @Nullable Aftermath twin;
+
+  /** The operations that were due from one slot to another. */
+  private record Stretch(long from, long to, Cohort cohort) {}
 
   /** Lets the load go on from now. */
   Goodput(Simulation simulation, Recovery recovery) {
-    Workload workload = Objects.requireNonNull(simulation.workload());
     this.simulation = simulation;
-    this.ledger = workload.ledger();
-    this.recovery = recovery;
-    this.healed = simulation.engine().now();
-    this.isLoaded = workload.goOn();
+    this.load = simulation.settings().workload().orElseThrow();
+    this.isStrict = recovery.proof() == Recovery.Proof.GOODPUT;
+    this.clients = Objects.requireNonNull(simulation.workload()).clientsUp();
+    this.run = new Aftermath(simulation, clients);
+    this.calm = slots(isStrict ? lastFaultEnded(simulation) : simulation.engine().now());
+    this.cycle =
+        load.arrivals().orElse(null) instanceof Arrivals.Bursts(Duration on, Duration off)
+            ? slots(on.plus(off).toNanos())
+            : 1;
+    this.shortest =
+        Math.min(
+            slots(recovery.bound().toNanos()) / LEAST_STRETCHES, slots(simulation.engine().now()));
+    this.longEnough = slots(Math.max(simulation.engine().now(), recovery.bound().toNanos()));
   }
 
   /**
-   * Goes on until goodput is back, or should have been.
+   * A strict bound counts from the end of the last fault, which may be long before that of their
+   * phase.
+   */
+  static void prepare(Deployment<?> system, Ledger ledger) {
+    // What is wrong with the answer is told when the recovery asks again.
+    Recovery recovery =
+        new Breaches().ask(system, "recovery", system::recovery, GuardedDeployment.SOON);
+    if (recovery.proof() == Recovery.Proof.GOODPUT) {
+      ledger.follow(0);
+    }
+  }
+
+  private static long lastFaultEnded(Simulation simulation) {
+    return simulation.faults().spans().stream().mapToLong(FaultSpan::to).max().orElse(0);
+  }
+
+  /**
+   * Goes on until goodput is back, or should have been. What it says of a run that was stopped
+   * meanwhile means nothing.
    *
-   * @param bound nanoseconds, without what waits at the servers
+   * @param boundNanos without what waits at the servers
    * @param backlog how long the busiest of them takes for that, nanoseconds; asked once what faults
    *     held back has reached them
-   * @return empty when the run was stopped for something else
    */
-  Optional<CheckResult> judge(long bound, LongSupplier backlog) {
-    if (!isLoaded) {
-      return Optional.of(undecided("no client is up"));
+  CheckResult judge(long boundNanos, LongSupplier backlog) {
+    if (clients.isEmpty()) {
+      return undecided("no client is up");
     }
-    Optional<Stretch> back = await(BACK, bound);
-    if (simulation.isStopped() || back.isPresent()) {
-      return back.map(Goodput::passed);
+    long bound = calm + slots(boundNanos);
+    Stretch last = await(bound, stretch -> load.isClosedLoop() || isPlainlyBack(stretch.cohort()));
+    if (!isPlainlyBack(last.cohort())) {
+      last = await(bound, this::isBack);
     }
-    Baseline usual = baseline(bound);
-    if (usual.share() == 0) {
-      return Optional.of(undecided("without faults nothing succeeds at times either"));
+    if (!isStrict && !isBack(last)) {
+      bound = Math.max(bound, run.slot()) + BACKLOG_FACTOR * slots(backlog.getAsLong());
+      long seen = last.from();
+      last =
+          await(
+              bound,
+              stretch ->
+                  isBack(stretch)
+                      || (stretch.from() >= seen && withoutFaults(stretch).succeeded() == 0));
     }
-    boolean catchesUp = recovery.proof() == Recovery.Proof.GOODPUT_AFTER_BACKLOG;
-    Optional<ServerLoad> saturated = usual.saturated().filter(server -> catchesUp);
-    long whole =
-        catchesUp && saturated.isEmpty()
-            ? sinceHealed() + BACKLOG_FACTOR * backlog.getAsLong()
-            : bound;
-    back = await(BACK * usual.share(), whole);
-    if (simulation.isStopped() || back.isPresent()) {
-      return back.map(Goodput::passed);
-    }
-    return Optional.of(
-        saturated.map(Goodput::withoutSpareTime).orElseGet(() -> missed(whole, usual)));
+    return isBack(last) ? passed(last) : notBack(last, bound);
   }
 
-  /** Lets the operations of the fault phase end, under the load that they would have met. */
+  /** Lets what was due in the fault phase end. */
   void drain() {
-    simulation.runWhile(() -> ledger.owed() > 0);
+    run.drain();
   }
 
-  /**
-   * The first stretch that was good enough, of those so far and those that the bound has room for.
-   */
-  private Optional<Stretch> await(double share, long bound) {
-    for (int i = 0; i < stretches.size() || (isWithin(bound) && observe()); i++) {
-      if (stretches.get(i).share() >= share) {
-        return Optional.of(stretches.get(i)).filter(back -> isInTime(back, share, bound));
+  /** The first stretch that decides, or else the one that begins at the bound. */
+  private Stretch await(long bound, Predicate<Stretch> decides) {
+    Stretch stretch = stretchFrom(calm);
+    for (int seen = 1; !run.isOver() && !decides.test(stretch); seen++) {
+      if (stretch.from() >= bound && (isStrict || seen >= LEAST_STRETCHES)) {
+        break;
       }
+      stretch = stretchFrom(isStrict ? Math.min(stretch.to(), bound) : stretch.to());
     }
-    return Optional.empty();
+    return stretch;
   }
 
-  /** Few operations make long stretches: past a strict bound they may only make up for bad luck. */
-  private boolean isInTime(Stretch back, double share, long bound) {
-    return recovery.proof() != Recovery.Proof.GOODPUT
-        || back.from() <= bound
-        || !atBound(bound).isClearlyBelow(share);
+  private Stretch stretchFrom(long from) {
+    long to = from;
+    long due = 0;
+    while (!isStretch(to - from, due) && !run.isOver()) {
+      due += run.dueIn(to++);
+    }
+    return new Stretch(from, to, run.settled(from, to, this::isPlainlyBack));
   }
 
-  /** The first stretch after the bound, or the last that there is. */
-  private Stretch atBound(long bound) {
-    return stretches.stream()
-        .filter(stretch -> stretch.from() > bound)
-        .findFirst()
-        .orElseGet(stretches::getLast);
+  private boolean isStretch(long slots, long operations) {
+    return slots >= shortest
+        && slots % cycle == 0
+        && operations >= (slots >= longEnough ? 1 : OPERATIONS_PER_STRETCH);
   }
 
-  private boolean isWithin(long bound) {
-    return stretches.size() < STRETCHES || sinceHealed() <= bound;
-  }
-
-  /** Lets one more stretch pass; false when the run was stopped in it. */
-  private boolean observe() {
-    long from = sinceHealed();
-
-    long due = ledger.due();
-    long ended = ledger.ended();
-    long succeeded = ledger.succeeded();
-    simulation.runWhile(() -> !isStretch(sinceHealed() - from, ledger.ended() - ended));
-    // What piles up has not ended yet, and what is worked off was due earlier.
-    long operations = Math.max(1, Math.max(ledger.due() - due, ledger.ended() - ended));
-    stretches.add(
-        new Stretch(from, operations, (double) (ledger.succeeded() - succeeded) / operations));
-    return !simulation.isStopped() && !simulation.engine().isIdle();
-  }
-
-  /** Where operations are rare, as many have to do as come in the time of a whole run. */
-  private boolean isStretch(long nanos, long operations) {
-    long bound = recovery.bound().toNanos();
-    return operations >= LEAST_OPERATIONS
-        ? nanos >= bound / STRETCHES
-        : operations > 0 && nanos >= Math.max(healed, bound);
-  }
-
-  private long sinceHealed() {
-    return simulation.engine().now() - healed;
+  /** A closed loop asks less of a slow system, so there a share says nothing. */
+  private boolean isPlainlyBack(Cohort cohort) {
+    return !load.isClosedLoop()
+        && cohort.succeeded() > 0
+        && cohort.succeeded() >= BACK * cohort.due();
   }
 
   /**
    * A system that sheds load, or has a lossy network, is not to blame for doing so after faults.
    */
-  private Baseline baseline(long bound) {
-    Simulation twin = simulation.withoutFaults();
-    twin.runTo(healed - 1);
-    if (twin.isStopped()) {
-      return new Baseline(0, 0, Optional.empty());
+  private boolean isBack(Stretch stretch) {
+    long succeeded = stretch.cohort().succeeded();
+    return isPlainlyBack(stretch.cohort())
+        || (succeeded > 0 && succeeded >= BACK * withoutFaults(stretch).succeeded());
+  }
+
+  private Cohort withoutFaults(Stretch stretch) {
+    return twin().settled(stretch.from(), stretch.to(), cohort -> false);
+  }
+
+  private Aftermath twin() {
+    if (twin == null) {
+      Simulation unharmed = simulation.withoutFaults();
+      unharmed.runFaultPhase();
+      twin = new Aftermath(unharmed, clients);
     }
-    twin.engine().advanceTo(healed);
-    Goodput unharmed = new Goodput(twin, recovery);
-    unharmed.await(Double.POSITIVE_INFINITY, bound);
-    double[] shares = unharmed.stretches.stream().mapToDouble(Stretch::share).sorted().toArray();
-    return new Baseline(
-        shares[0],
-        shares[shares.length / 2],
-        twin.cluster().servers().stream()
-            .flatMap(server -> server.load().stream())
-            .filter(load -> load.utilisation() > SATURATED)
-            .findFirst());
+    return twin;
   }
 
-  private static CheckResult passed(Stretch back) {
-    String when = back.from() == 0 ? "as soon as" : time(back.from()) + " after";
-    return new CheckResult(
-        RecoveryPhase.LIVENESS,
-        Verdict.PASS,
-        1,
-        Optional.of("goodput was back " + when + " the faults ended"));
-  }
-
-  private CheckResult missed(long bound, Baseline usual) {
-    String message =
-        "goodput did not come back within "
-            + time(bound)
-            + " after the faults ended: "
-            + percent(atBound(bound).share())
-            + " of the operations succeed, and "
-            + percent(usual.median())
+  private CheckResult notBack(Stretch last, long bound) {
+    long succeeded = last.cohort().succeeded();
+    long usual = withoutFaults(last).succeeded();
+    if (usual == 0) {
+      return undecided("without faults nothing succeeds by then either");
+    }
+    Optional<NodeId> saturated = twin().busierThan(SATURATED);
+    if (saturated.isPresent() && !isStrict && !load.isClosedLoop()) {
+      return undecided(
+          saturated.get() + " is so busy without faults that it has no time to catch up");
+    }
+    String counts =
+        "in "
+            + time(last.to() - last.from())
+            + " then, "
+            + succeeded
+            + " operations succeed, and "
+            + usual
             + " without faults";
-    return new CheckResult(RecoveryPhase.LIVENESS, Verdict.VIOLATION, 1, Optional.of(message));
+    if (usual - succeeded < DEVIATIONS * deviation(succeeded + usual, last.cohort().due())) {
+      return undecided("that may be chance: " + counts);
+    }
+    return result(
+        Verdict.VIOLATION,
+        "goodput did not come back within "
+            + time(bound - calm)
+            + " after the faults ended: "
+            + counts);
   }
 
-  private static CheckResult withoutSpareTime(ServerLoad server) {
-    return undecided(
-        server.name()
-            + " is "
-            + percent(server.utilisation())
-            + " busy without faults, and has no time to catch up");
+  /**
+   * Of the difference of two counts of successes: binomial ones, or Poisson ones in a closed loop.
+   */
+  private double deviation(long succeededInBoth, long due) {
+    double failing = load.isClosedLoop() ? 1 : 1 - succeededInBoth / (2.0 * due);
+    return StrictMath.sqrt(succeededInBoth * failing);
+  }
+
+  private CheckResult passed(Stretch back) {
+    String when = back.from() == calm ? "as soon as" : time(back.from() - calm) + " after";
+    return result(Verdict.PASS, "goodput was back " + when + " the faults ended");
   }
 
   private static CheckResult undecided(String why) {
+    return result(Verdict.UNDECIDED, "goodput is not back, but " + why);
+  }
+
+  private static CheckResult result(Verdict verdict, String why) {
     return new CheckResult(
-        RecoveryPhase.LIVENESS,
-        Verdict.UNDECIDED,
-        0,
-        Optional.of("goodput is not back, but " + why));
+        RecoveryPhase.LIVENESS, verdict, verdict == Verdict.UNDECIDED ? 0 : 1, Optional.of(why));
   }
 
-  private static String percent(double share) {
-    return Math.round(100 * share) + "%";
+  private static long slots(long nanos) {
+    return Math.ceilDiv(nanos, Cohorts.SLOT_NANOS);
   }
 
-  private static String time(long nanos) {
-    return Durations.format(nanos < 1_000_000 ? nanos : nanos - nanos % 1_000_000);
+  private static String time(long slots) {
+    return Durations.format(slots * Cohorts.SLOT_NANOS);
   }
 }

@@ -69,6 +69,7 @@ public final class GuardedDeployment<M> implements Deployment<M> {
       guarded.servers.stream().limit(1).forEach(guarded::mayLead);
     }
     deployment.timeouts();
+    deployment.mostClients();
     deployment.recovery();
   }
 
@@ -156,6 +157,11 @@ public final class GuardedDeployment<M> implements Deployment<M> {
   @Override
   public boolean isLinearizable(String service) {
     return breaches.ask(system, "isLinearizable", () -> system.isLinearizable(service), true);
+  }
+
+  @Override
+  public int mostClients() {
+    return breaches.ask(system, "mostClients", system::mostClients, Integer.MAX_VALUE);
   }
 
   @Override

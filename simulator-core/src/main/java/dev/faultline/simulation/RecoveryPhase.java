@@ -37,11 +37,19 @@ final class RecoveryPhase {
   /** What waits at a server leads to answers, and these to requests, which take their time too. */
   private static final int ROUNDS = 3;
 
-  /** More clients that probe at once are an overload of the run's own making. */
-  private static final int CROWD = 500;
+  /** Fewer clients are never a crowd. */
+  private static final int FEW_CLIENTS = 50;
 
-  /** The same where servers take time for each message. */
-  private static final int CROWD_AT_BUSY_SERVERS = 50;
+  /** More always are: they all write to one key. */
+  private static final int MANY_CLIENTS = 1000;
+
+  /**
+   * Where one message of each keeps a server busy for longer, clients lose patience and ask again.
+   */
+  private static final long CROWDED_NANOS = Duration.ofMillis(20).toNanos();
+
+  /** Of all 64-bit numbers, which are the quantiles of a distribution, three quarters are below. */
+  private static final long UPPER_QUARTILE = 3L << 62;
 
   /** Of a crowd, so many probe at once; each such wave has the whole bound. */
   private static final int WAVE = 4;
@@ -79,7 +87,8 @@ final class RecoveryPhase {
     Optional<CheckResult> found =
         simulation.faults().spans().isEmpty()
             ? Optional.empty()
-            : goodput.judge(goodputBound(recovery), this::backlog);
+            : Optional.of(goodput.judge(goodputBound(recovery), this::backlog))
+                .filter(check -> !simulation.isStopped());
     goodput.drain();
     found.ifPresent(check -> {
       if (check.verdict() == Verdict.VIOLATION) {
@@ -92,7 +101,7 @@ final class RecoveryPhase {
         && found.stream().noneMatch(check -> check.verdict() == Verdict.VIOLATION);
   }
 
-  /** What is open when the faults end may fail as late as its time limit, and counts then. */
+  /** What is open when the faults end may hold its client up until its time limit. */
   private long goodputBound(Recovery recovery) {
     long open = simulation.settings().workload().orElseThrow().timeout().toNanos();
     return recovery.proof() == Recovery.Proof.GOODPUT
@@ -108,8 +117,7 @@ final class RecoveryPhase {
   /** Every client has to complete a write, in a calm. */
   private boolean probe(Workload workload, Recovery recovery) {
     int clients = simulation.settings().workload().orElseThrow().clients();
-    int crowd = simulation.settings().service().isPresent() ? CROWD_AT_BUSY_SERVERS : CROWD;
-    int wave = clients > crowd ? WAVE : clients;
+    int wave = isCrowd(clients) ? WAVE : clients;
     long bound = bound(recovery, workload.ledger().begun());
     simulation.network().addNoise(calm(recovery));
     Sampler syncs = recovery.sync().sampler();
@@ -123,6 +131,12 @@ final class RecoveryPhase {
       last = probeWave(workload, bound, first, wave);
     }
     return !simulation.isStopped() && judgeProgress(workload, bound, recovery, last);
+  }
+
+  /** Would so many probes at once be an overload of the run's own making? */
+  private boolean isCrowd(int clients) {
+    long each = simulation.settings().service().map(time -> time.sample(UPPER_QUARTILE)).orElse(0L);
+    return clients > MANY_CLIENTS || (clients > FEW_CLIENTS && each > CROWDED_NANOS / clients);
   }
 
   private LastStretch probeWave(Workload workload, long bound, int first, int clients) {

@@ -126,6 +126,9 @@ public final class Simulation {
     if (!settings.replayed()) {
       new RuleExpander(faults, engine, choices).plan(settings.rules());
     }
+    if (workload != null && settings.recovery() != Healing.NONE) {
+      Goodput.prepare(deployment, workload.ledger());
+    }
     conduct.judgeSetUp(judges);
     if (!conduct.isUnfit()) {
       conduct.thread().during(this::begin);
@@ -320,6 +323,14 @@ public final class Simulation {
   /** Runs every entry that is due up to a time; time stays at the last of them. */
   void runTo(long time) {
     conduct.thread().during(() -> fireUntil(time));
+  }
+
+  /** Runs what is left of the fault phase, and moves time to its end unless the run is stopped. */
+  void runFaultPhase() {
+    runTo(end - 1);
+    if (!isStopped()) {
+      engine.advanceTo(end);
+    }
   }
 
   /** Runs entries as long as something is so, and there are any. */

@@ -57,6 +57,11 @@ public record Upgradable<M>(Deployment<M> before, Deployment<M> after) implement
   }
 
   @Override
+  public int mostClients() {
+    return before.mostClients();
+  }
+
+  @Override
   public List<Invariant> invariants() {
     return eachOnce(before.invariants(), after.invariants(), Invariant::name);
   }

@@ -96,6 +96,11 @@ public final class LoadMeter {
     return busyNanos;
   }
 
+  /** The same for an average worker. */
+  public long busyNanosEach() {
+    return busyNanos() / workers;
+  }
+
   private void catchUp() {
     long now = engine.now();
     long until = Math.min(now, period.until());

@@ -2,16 +2,17 @@ package dev.faultline.workload;
 
 import dev.faultline.values.About;
 import dev.faultline.values.Durations;
+import dev.faultline.values.Rate;
 import dev.faultline.values.Require;
 import dev.faultline.values.Spelled;
 import java.time.Duration;
 import java.util.List;
-import java.util.function.Supplier;
-import java.util.stream.IntStream;
 
 /** When the operations of an open loop are due. */
 public sealed interface Arrivals {
-  /** Do they go by the rate of the workload, rather than say by themselves how many come? */
+  /**
+   * Do they need the rate of the workload? The others say how many come, and a rate scales them.
+   */
   default boolean needRate() {
     return !(this instanceof Curve || this instanceof Times);
   }
@@ -30,6 +31,13 @@ public sealed interface Arrivals {
     public Bursts {
       Require.positive("on", on);
       Require.notNegative("off", off);
+    }
+
+    void requireTimeFor(Rate mean) {
+      if (mean.meanNanos() * on.toNanos() < on.plus(off).toNanos()) {
+        throw new IllegalArgumentException(
+            "arrivals: a mean of " + mean + " is more than one a nanosecond in such short bursts");
+      }
     }
   }
 
@@ -69,26 +77,18 @@ public sealed interface Arrivals {
     }
   }
 
-  /**
-   * Makes sure that a time may follow another.
-   *
-   * @param place of the later one, with which the complaint begins
-   */
-  static void requireOrder(Duration before, Duration time, Supplier<String> place) {
-    if (time.compareTo(before) < 0) {
-      throw new IllegalArgumentException(
-          place.get()
-              + ": expected times in ascending order, got "
-              + Durations.format(time)
-              + " after "
-              + Durations.format(before));
-    }
-  }
-
   private static void requireSorted(List<Duration> times) {
-    IntStream.range(0, times.size())
-        .forEach(i ->
-            requireOrder(
-                i == 0 ? Duration.ZERO : times.get(i - 1), times.get(i), () -> "[" + i + "]"));
+    for (int i = 0; i < times.size(); i++) {
+      Duration before = i == 0 ? Duration.ZERO : times.get(i - 1);
+      if (times.get(i).compareTo(before) < 0) {
+        throw new IllegalArgumentException(
+            "["
+                + i
+                + "]: expected times in ascending order, got "
+                + Durations.format(times.get(i))
+                + " after "
+                + Durations.format(before));
+      }
+    }
   }
 }

@@ -321,7 +321,7 @@ final class ClientDriver {
     }
   }
 
-  /** The faults are over, and these operations follow, until {@link #rest}. */
+  /** The faults are over, and these operations follow, until {@link #endLoad}. */
   void goOn(OperationSource more) {
     source = more;
     end = OperationSource.NEVER;
@@ -356,9 +356,14 @@ final class ClientDriver {
     return !progressed && machine.isUp();
   }
 
+  /** Nothing more falls due. */
+  void endLoad() {
+    end = 0;
+  }
+
   /** Begins nothing any more, not even if its machine comes back. */
   void rest() {
-    end = 0;
+    endLoad();
     queue.clear();
   }
 

@@ -2,7 +2,6 @@ package dev.faultline.workload;
 
 import dev.faultline.history.History;
 import dev.faultline.history.Operation;
-import dev.faultline.history.Outcome;
 import dev.faultline.values.NodeId;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -18,8 +17,7 @@ public final class Ledger {
   private final @Nullable Counter counter;
   private long due;
   private long begun;
-  private long ended;
-  private long succeeded;
+  private @Nullable Cohorts cohorts;
   private long owed;
 
   /**
@@ -39,6 +37,9 @@ public final class Ledger {
         recording.add(new PlannedOperation(Duration.ofNanos(time), client, operation));
       }
     }
+    if (cohorts != null) {
+      cohorts.fellDue(time);
+    }
   }
 
   /** The number of an operation whose turn has come. */
@@ -57,9 +58,12 @@ public final class Ledger {
   }
 
   void end(Operation operation, boolean started) {
-    ended++;
-    succeeded += operation.outcome() instanceof Outcome.Ok<?> ? 1 : 0;
-    owed -= operation.intended() < end ? 1 : 0;
+    if (operation.intended() < end) {
+      owed--;
+    }
+    if (cohorts != null) {
+      cohorts.ended(operation);
+    }
     if (counter == null) {
       history.end(operation);
     } else {
@@ -73,7 +77,7 @@ public final class Ledger {
   }
 
   /** How many operations fell due so far, probes left out. */
-  public long due() {
+  long due() {
     return due;
   }
 
@@ -82,14 +86,12 @@ public final class Ledger {
     return begun;
   }
 
-  /** How many have ended. */
-  public long ended() {
-    return ended;
-  }
-
-  /** How many have succeeded. */
-  public long succeeded() {
-    return succeeded;
+  /** Follows what is due from a moment on that has not passed, unless it follows more already. */
+  public Cohorts follow(long from) {
+    if (cohorts == null) {
+      cohorts = new Cohorts(from);
+    }
+    return cohorts;
   }
 
   /** How many of those of the fault phase have not ended. */

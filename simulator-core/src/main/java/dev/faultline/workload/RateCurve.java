@@ -2,7 +2,9 @@ package dev.faultline.workload;
 
 import dev.faultline.random.Distribution;
 import dev.faultline.random.Draws;
+import dev.faultline.values.Rate;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Poisson arrivals whose rate changes, by inversion: the next one comes when the area under the
@@ -13,14 +15,18 @@ final class RateCurve implements Timetable {
   private static final double NANOS_PER_SECOND = 1e9;
 
   private final List<Arrivals.Point> points;
-  private final int clients;
+
+  /** From the rate of a point to that of one client, per nanosecond. */
+  private final double scale;
 
   /** The first point that lies ahead. */
   private int next;
 
-  RateCurve(Arrivals.Curve curve, int clients) {
+  RateCurve(Arrivals.Curve curve, Optional<Rate> peak, int clients) {
     this.points = curve.points();
-    this.clients = clients;
+    double highest = points.stream().mapToDouble(Arrivals.Point::perSecond).max().orElseThrow();
+    this.scale =
+        peak.map(rate -> rate.perSecond() / highest).orElse(1.0) / NANOS_PER_SECOND / clients;
   }
 
   @Override
@@ -56,8 +62,7 @@ final class RateCurve implements Timetable {
     return points.get(point).at().toNanos();
   }
 
-  /** Of one client, per nanosecond. */
   private double rate(int point) {
-    return points.get(point).perSecond() / NANOS_PER_SECOND / clients;
+    return points.get(point).perSecond() * scale;
   }
 }

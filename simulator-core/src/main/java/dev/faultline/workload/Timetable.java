@@ -36,7 +36,9 @@ interface Timetable {
       case Arrivals.Constant() -> inTurn(client, clients, turn -> (long) (start + turn * gap));
       case Arrivals.Bursts(Duration on, Duration off) ->
           bursts(gap * clients, on.toNanos(), on.plus(off).toNanos());
-      case Arrivals.Curve curve -> new RateCurve(curve, clients);
+      case Arrivals.Curve curve -> new RateCurve(curve, load.rate(), clients);
+      case Arrivals.Times(List<Duration> times) when gap > 0 ->
+          inTurn(client, clients, repeated(times, gap));
       case Arrivals.Times(List<Duration> times) ->
           inTurn(
               client,
@@ -58,6 +60,17 @@ interface Timetable {
   private static Timetable inTurn(int client, int clients, LongUnaryOperator timeOfTurn) {
     PrimitiveIterator.OfLong turns = LongStream.iterate(client, turn -> turn + clients).iterator();
     return (last, bits) -> timeOfTurn.applyAsLong(turns.nextLong());
+  }
+
+  /** The times from the first on, again and again, stretched to a mean gap. */
+  private static LongUnaryOperator repeated(List<Duration> times, double meanGap) {
+    int count = times.size();
+    long first = times.getFirst().toNanos();
+    double stretch = meanGap * (count - 1) / Math.max(1, times.getLast().toNanos() - first);
+    return turn -> {
+      int place = (int) (turn % count);
+      return Math.round((turn - place) * meanGap + (times.get(place).toNanos() - first) * stretch);
+    };
   }
 
   /** Poisson arrivals by a clock that stands still between bursts. */

@@ -109,22 +109,31 @@ public final class Workload {
   }
 
   /**
-   * The faults are over, and the load of the clients that are up goes on until {@link #rest}. It is
-   * drawn from the settings alone, so it is the same after a recorded list as after what drew that
-   * list.
-   *
-   * @return false when no client is up
+   * The faults are over, and the load of some clients goes on until {@link #endLoad}. It is drawn
+   * from the settings alone, so it is the same after a recorded list as after what drew that list.
    */
-  public boolean goOn() {
+  public void goOn(Set<NodeId> clients) {
     WorkloadSettings load = endless();
     for (int i = 0; i < drivers.size(); i++) {
       ClientDriver driver = drivers.get(i);
-      if (driver.isUp()) {
+      if (clients.contains(driver.client())) {
         driver.goOn(
             new GeneratedOperations(driver.client(), i, load, menu, choices, ledger.until()));
       }
     }
-    return drivers.stream().anyMatch(ClientDriver::isUp);
+  }
+
+  /** The clients that are up; to be looked up, never iterated. */
+  public Set<NodeId> clientsUp() {
+    return drivers.stream()
+        .filter(ClientDriver::isUp)
+        .map(ClientDriver::client)
+        .collect(Collectors.toSet());
+  }
+
+  /** Nothing more falls due; what waits still has its turn. */
+  public void endLoad() {
+    drivers.forEach(ClientDriver::endLoad);
   }
 
   /** Arrivals that come to an end are followed by as many a second as there were on average. */

@@ -41,6 +41,8 @@ public record WorkloadSettings(
     Optional<Arrivals> arrivals,
     Optional<Distribution> think,
     Optional<Distribution> work) {
+  private static final int MOST_LOOPS = 1_000_000;
+
   public WorkloadSettings {
     if (clients < 1) {
       throw new IllegalArgumentException("clients is at least 1, got " + clients);
@@ -50,6 +52,20 @@ public record WorkloadSettings(
     }
     Require.atLeast(1, "open", open.most());
     requireOneLoop(rate, arrivals, think);
+    if (rate.isEmpty()
+        && arrivals.isEmpty()
+        && !open.isUnlimited()
+        && (long) clients * open.most() > MOST_LOOPS) {
+      throw new IllegalArgumentException(
+          "open: a closed loop keeps at most a million going, got "
+              + open
+              + " for each of "
+              + clients
+              + " clients");
+    }
+    if (arrivals.orElse(null) instanceof Arrivals.Bursts bursts) {
+      bursts.requireTimeFor(rate.orElseThrow());
+    }
     mix = Collections.unmodifiableMap(new TreeMap<>(mix));
   }
 
@@ -76,11 +92,9 @@ public record WorkloadSettings(
 
   private static void requireOneLoop(
       Optional<Rate> rate, Optional<Arrivals> arrivals, Optional<Distribution> think) {
-    if (arrivals.isPresent() && arrivals.get().needRate() != rate.isPresent()) {
+    if (arrivals.isPresent() && arrivals.get().needRate() && rate.isEmpty()) {
       throw new IllegalArgumentException(
-          rate.isPresent()
-              ? "rate: these arrivals say by themselves how many come; leave the rate out"
-              : "arrivals: these need a rate beside them, such as rate: 200/s");
+          "arrivals: these need a rate beside them, such as rate: 200/s");
     }
     if (think.isPresent() && (rate.isPresent() || arrivals.isPresent())) {
       throw new IllegalArgumentException(

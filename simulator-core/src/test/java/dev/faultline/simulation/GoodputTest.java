@@ -13,7 +13,10 @@ import dev.faultline.values.Capacity;
 import dev.faultline.values.Rate;
 import dev.faultline.work.QueuePolicy;
 import dev.faultline.work.WorkerSettings;
+import dev.faultline.workload.Arrivals;
+import dev.faultline.workload.WorkloadSettings;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -35,6 +38,17 @@ class GoodputTest {
     return system.run(runs.settings()).checks().getFirst();
   }
 
+  private static OneQueue strict(int workers) {
+    return new OneQueue(OneQueue.of(workers).workers(), 0, Recovery.Proof.GOODPUT);
+  }
+
+  /** Its time limit is twice the bound. */
+  private static WorkloadSettings patient(WorkloadSettings load) {
+    return new WorkloadSettings(
+            "kv", load.clients(), load.rate(), load.keys(), load.mix(), Duration.ofSeconds(10))
+        .withOpen(load.open());
+  }
+
   private static OneQueue retrying(WorkerSettings workers) {
     return new OneQueue(workers, 2, Recovery.Proof.GOODPUT_AFTER_BACKLOG);
   }
@@ -48,7 +62,7 @@ class GoodputTest {
           assertThat(violation.needsRecovery()).isTrue();
           assertThat(violation.message())
               .startsWith("goodput did not come back")
-              .contains(": 0% of the operations succeed");
+              .contains(" 0 operations succeed");
         });
   }
 
@@ -61,10 +75,73 @@ class GoodputTest {
   @Test
   void aBacklogMayBeWorkedOffUnlessTheBoundIsStrict() {
     assertThat(liveness(OneQueue.of(1), stalled(90)).verdict()).isEqualTo(Verdict.PASS);
-    assertThat(liveness(new OneQueue(ENDLESS, 0, Recovery.Proof.GOODPUT), stalled(70)).why())
+    assertThat(liveness(strict(1), stalled(70)).why())
         .get()
         .asString()
         .startsWith("goodput did not come back within 5s");
+  }
+
+  @Test
+  void whatTheFaultsLeftOpenIsNotHeldAgainstAStrictBound() {
+    Runs runs =
+        new Runs()
+            .nodes(1)
+            .workload(patient(OneQueue.load(500)))
+            .recovering()
+            .fault(Faults.fault("down", 0, Faults.crash("n1")));
+    assertThat(liveness(strict(100), runs).why())
+        .contains("goodput was back as soon as the faults ended");
+  }
+
+  @Test
+  void aClosedLoopIsJudgedByHowManySucceedAndNotByTheirShare() {
+    Runs runs =
+        new Runs().nodes(1).recovering().fault(Faults.fault("down", 9900, Faults.crash("n1")));
+    WorkloadSettings closed = Runs.kv(2, Optional.empty());
+    assertThat(liveness(strict(2), runs.workload(closed)).verdict()).isEqualTo(Verdict.PASS);
+    assertThat(liveness(strict(2), runs.workload(patient(closed))).verdict())
+        .isEqualTo(Verdict.VIOLATION);
+  }
+
+  @Test
+  void burstsAreJudgedWhole() {
+    WorkloadSettings bursts =
+        OneQueue.load(1)
+            .withArrivals(
+                Optional.of(new Rate(850)),
+                new Arrivals.Bursts(Duration.ofSeconds(4), Duration.ofSeconds(1)));
+    assertThat(liveness(strict(10), stalled(1).workload(bursts)).verdict())
+        .isEqualTo(Verdict.VIOLATION);
+    assertThat(liveness(OneQueue.of(10), stalled(1).workload(bursts)).verdict())
+        .isEqualTo(Verdict.PASS);
+  }
+
+  @Test
+  void theLoadThatGoesOnTellsWhetherThereIsTimeToCatchUp() {
+    Arrivals ramp =
+        new Arrivals.Curve(
+            List.of(
+                new Arrivals.Point(Duration.ZERO, 0),
+                new Arrivals.Point(Duration.ofSeconds(10), 995)));
+    Runs runs = stalled(1).workload(OneQueue.load(1).withArrivals(Optional.empty(), ramp));
+    assertThat(liveness(OneQueue.of(10), runs).why())
+        .get()
+        .asString()
+        .endsWith("no time to catch up");
+  }
+
+  @Test
+  void aStrictBoundCountsFromTheLastFaultHoweverLongTheRunGoesOn() {
+    Runs early =
+        new Runs()
+            .nodes(1)
+            .lasting(Duration.ofSeconds(90))
+            .recovering()
+            .fault(Faults.fault("stall", 1000, 5000, Faults.pause("n1")));
+    assertThat(liveness(strict(1), early.workload(OneQueue.load(80))).verdict())
+        .isEqualTo(Verdict.VIOLATION);
+    assertThat(liveness(strict(1), early.workload(OneQueue.load(30))).verdict())
+        .isEqualTo(Verdict.PASS);
   }
 
   @Test

@@ -75,6 +75,31 @@ class ArrivalsTest {
   }
 
   @Test
+  void aRateIsThePeakOfACurve() {
+    assertPerSecond(
+        due(THOUSAND, new Arrivals.Curve(List.of(point(2, 8), point(2, 2)))),
+        1000,
+        1000,
+        250,
+        250,
+        250,
+        250,
+        250,
+        250,
+        250,
+        250);
+  }
+
+  @Test
+  void aRateIsTheMeanOfTimesThatComeAgainAndAgain() {
+    Arrivals times = new Arrivals.Times(Stream.of(60, 61, 70).map(Duration::ofSeconds).toList());
+    assertThat(due(Optional.of(new Rate(10)), times))
+        .map(ArrivalsTest::words)
+        .hasSize(101)
+        .startsWith("0 c1", "20 c2", "200 c1", "300 c2", "320 c1");
+  }
+
+  @Test
   void listedTimesAreDealtOutUntilTheEnd() {
     Arrivals times =
         new Arrivals.Times(Stream.of(5, 5, 5, 70, 10_000).map(Duration::ofMillis).toList());

@@ -4,8 +4,6 @@ import dev.faultline.scenario.tree.Tree;
 import dev.faultline.values.Rate;
 import dev.faultline.workload.Arrivals;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.SequencedMap;
@@ -16,10 +14,7 @@ import tools.jackson.databind.node.ObjectNode;
  * alone.
  */
 final class ArrivalsForm {
-  private static final int MEBIBYTES = 32;
-
-  /** So many fit into a recording. */
-  private static final int MOST_TIMES = 1_000_000;
+  private static final int MEBIBYTES = 128;
 
   private static final Form<Double> RATE_OR_NONE =
       Forms.text(
@@ -71,23 +66,9 @@ final class ArrivalsForm {
 
     @Override
     public Arrivals read(Value file) {
-      return file.checked(() -> new Arrivals.Times(times(file)));
-    }
-
-    private List<Duration> times(Value file) {
-      List<Duration> times = new ArrayList<>();
-      new DurationsFile(folder, MEBIBYTES)
-          .read(
-              file,
-              (time, line) -> {
-                if (times.size() == MOST_TIMES) {
-                  throw file.error("expected at most a million times, got more");
-                }
-                Arrivals.requireOrder(
-                    times.isEmpty() ? Duration.ZERO : times.getLast(), time, () -> "line " + line);
-                times.add(time);
-              });
-      return times;
+      ArrivalLog log = new ArrivalLog();
+      new TimesFile(folder, MEBIBYTES, List.of("time", "date", "arriv")).read(file, log::add);
+      return file.checked(() -> new Arrivals.Times(log.times()));
     }
 
     @Override

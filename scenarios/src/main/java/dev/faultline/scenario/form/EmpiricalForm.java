@@ -33,7 +33,8 @@ record EmpiricalForm(Path folder) implements Form<Empirical> {
     Value file =
         Keys.of(value, List.of("file"), this).get("file").orElseThrow(() -> value.expected(what()));
     List<Duration> durations = new ArrayList<>();
-    new DurationsFile(folder, MEBIBYTES).read(file, (duration, line) -> durations.add(duration));
+    new TimesFile(folder, MEBIBYTES, List.of("latency", "duration"))
+        .read(file, (text, unit) -> durations.add(TimesFile.duration(text, unit)));
     return file.checked(() -> new Empirical(durations));
   }
 

@@ -55,10 +55,10 @@ public final class TreePrinter {
       out.append(' ').append(scalar(scalar, indent == 0 ? PLAIN : PLAIN_WITHIN)).append('\n');
       return;
     }
-    String flow = inLine(value);
+
     int begun = out.length() - (out.lastIndexOf("\n") + 1);
-    if (!isTable(value) && begun + 1 + flow.length() <= WIDTH) {
-      out.append(' ').append(flow).append('\n');
+    if (!isTable(value) && !hasLongList(value) && begun + 1 + inLine(value).length() <= WIDTH) {
+      out.append(' ').append(inLine(value)).append('\n');
       return;
     }
     out.append('\n');
@@ -72,6 +72,16 @@ public final class TreePrinter {
   /** An entry of a list; even one that is too wide keeps to its line. */
   private void item(Tree item, int indent) {
     out.append(" ".repeat(indent)).append("- ").append(inLine(item)).append('\n');
+  }
+
+  /** Such a value fits no line, and need not be spelled out to see that. */
+  private static boolean hasLongList(Tree value) {
+    return switch (value) {
+      case Sequence sequence -> sequence.items().size() > WIDTH;
+      case Mapping mapping ->
+          mapping.entries().stream().map(Entry::value).anyMatch(TreePrinter::hasLongList);
+      case Scalar scalar -> false;
+    };
   }
 
   private static boolean isTable(Tree value) {

@@ -41,6 +41,26 @@ record BalancerDeployment(List<NodeId> servers, List<NodeId> balancers, Route ro
   /** After so many report periods or decays, a policy has forgotten what the faults taught it. */
   private static final int FORGETTING = 5;
 
+  /** Whoever picks keeps an account of each host: so many take half a gigabyte. */
+  private static final int MOST_PAIRS = 2_000_000;
+
+  BalancerDeployment {
+    if (balancers.size() > MOST_PAIRS / servers.size()) {
+      throw new IllegalArgumentException(
+          "expected at most "
+              + MOST_PAIRS / servers.size()
+              + " balancers for "
+              + servers.size()
+              + " servers, got "
+              + balancers.size());
+    }
+  }
+
+  @Override
+  public int mostClients() {
+    return MOST_PAIRS / (balancers.isEmpty() ? servers : balancers).size();
+  }
+
   @Override
   public Node<BalancerMessage> node(Context<BalancerMessage> context) {
     return balancers.contains(context.self())
