@@ -9,12 +9,14 @@ import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioLoader;
 import dev.faultline.scenario.SystemSection;
+import dev.faultline.scenario.budget.ArrivalsOutlook;
 import dev.faultline.scenario.budget.Budgets;
 import dev.faultline.scenario.budget.FaultOutlook;
 import dev.faultline.scenario.budget.NetworkOutlook;
 import dev.faultline.values.NodeId;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -51,7 +53,7 @@ final class ScenarioSource {
 
   /**
    * What the faults of a scenario can do beyond the fault budget of its protocol, and which
-   * settings cannot work with its network.
+   * settings cannot work with its network or its length.
    */
   static List<String> warnings(Scenario scenario, Protocols protocols) {
     PreparedRun run = scenario.prepare(protocols);
@@ -63,7 +65,14 @@ final class ScenarioSource {
             ? FaultOutlook.excuses(run.settings(), protocol, budgets)
             : FaultOutlook.warnings(run.settings(), protocol, budgets);
     List<String> network = NetworkOutlook.warnings(run.settings(), run.deployment());
-    return Stream.concat(network.stream(), faults.stream()).toList();
+    Optional<String> arrivals =
+        scenario
+            .workload()
+            .filter(load -> scenario.drawsOperations() && scenario.found().isEmpty())
+            .flatMap(load -> ArrivalsOutlook.warning(load, scenario.duration()));
+    return Stream.of(network.stream(), arrivals.stream(), faults.stream())
+        .flatMap(all -> all)
+        .toList();
   }
 
   /** A search made it small because it breaks a rule, which has to hold while nothing is served. */

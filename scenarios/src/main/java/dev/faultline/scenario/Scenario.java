@@ -109,7 +109,7 @@ public record Scenario(
   }
 
   /** Do operations come from the workload's generator, rather than from a list? */
-  boolean drawsOperations() {
+  public boolean drawsOperations() {
     return operations.isEmpty()
         && recorded.map(mark -> mark.generated().orElse(false)).orElse(true);
   }

@@ -1,0 +1,38 @@
+package dev.faultline.scenario.budget;
+
+import dev.faultline.values.Durations;
+import dev.faultline.workload.Arrivals;
+import dev.faultline.workload.WorkloadSettings;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Looks ahead at listed arrivals: do they last about as long as the run? With a rate they repeat.
+ */
+public final class ArrivalsOutlook {
+  private ArrivalsOutlook() {}
+
+  /** A sentence when some come after the end, or all in the first half. */
+  public static Optional<String> warning(WorkloadSettings load, Duration duration) {
+    if (load.rate().isPresent()
+        || !(load.arrivals().orElse(null) instanceof Arrivals.Times(List<Duration> times))) {
+      return Optional.empty();
+    }
+    String ends =
+        "the last arrival is at "
+            + Durations.format(Duration.ofMillis(times.getLast().toMillis()))
+            + ", duration is "
+            + Durations.format(duration)
+            + ": ";
+    long late = times.stream().filter(time -> time.compareTo(duration) >= 0).count();
+    if (late > 0) {
+      return Optional.of(
+          ends + late + " of " + times.size() + (late == 1 ? " is" : " are") + " left out");
+    }
+    return times.getLast().compareTo(duration.dividedBy(2)) < 0
+        ? Optional.of(
+            ends + "most of the run has no load; shorten it, or repeat them with workload.rate")
+        : Optional.empty();
+  }
+}

@@ -1,0 +1,40 @@
+package dev.faultline.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.faultline.scenario.Protocols;
+import dev.faultline.scenario.Scenario;
+import dev.faultline.scenario.ScenarioLoader;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class ArrivalsWarningTest {
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "duration=2s | the last arrival is at 3s, duration is 2s: 2 of 3 are left out",
+        "duration=7s | most of the run has no load",
+        "duration=6s |",
+        "workload.rate=5/s |"
+      })
+  void listedArrivalsThatDoNotFitTheRunAreToldOf(String override, @Nullable String warning) {
+    Protocols protocols = Protocols.installed();
+    Scenario scenario =
+        new ScenarioLoader(protocols)
+            .parse(
+                """
+                system: { protocol: balancer }
+                duration: 1m
+                workload: { arrivals: { times: [1s, 2s, 3s] } }
+                """,
+                "listed",
+                List.of(override));
+
+    assertThat(ScenarioSource.warnings(scenario, protocols))
+        .hasSize(warning == null ? 0 : 1)
+        .allSatisfy(line -> assertThat(line).contains(warning));
+  }
+}
