@@ -122,7 +122,10 @@ final class FailureKeeper {
         FailureText.of(violation),
         group.seeds(),
         group.count(),
-        minimal.map(small -> OptionalInt.of(small.steps().size())).orElse(OptionalInt.empty()),
+        minimal
+            .filter(small -> !small.keepsLoad())
+            .map(small -> OptionalInt.of(small.steps().size()))
+            .orElse(OptionalInt.empty()),
         folder.of(name),
         replay,
         minimal.filter(Minimal::isCutShort).map(small -> shrink(name, CampaignFolder.MINIMAL)));
@@ -151,7 +154,11 @@ final class FailureKeeper {
   }
 
   private static String steps(Minimal minimal) {
-    String steps = Figures.count(minimal.steps().size(), "step") + " in the smallest scenario";
+    String steps =
+        (minimal.keepsLoad()
+                ? Figures.count(minimal.after().operations(), "operation")
+                : Figures.count(minimal.steps().size(), "step"))
+            + " in the smallest scenario";
     return minimal.isCutShort() ? steps + " so far; the search was cut short" : steps;
   }
 

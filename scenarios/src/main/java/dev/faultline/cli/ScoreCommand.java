@@ -211,6 +211,7 @@ final class ScoreCommand implements Callable<Integer> {
     return failing ->
         shrinker.shrink(failing).stream()
             .filter(minimal -> !surroundings.interruption().happened())
+            .filter(minimal -> !minimal.keepsLoad())
             .mapToInt(minimal -> minimal.steps().size())
             .findFirst();
   }

@@ -35,6 +35,11 @@ public final class ScenarioWriter {
     return TreePrinter.print(abbreviation.of(tree(scenario), tree(abbreviation.usual()), usualIds));
   }
 
+  /** Is its brief form well within what a file may have that is no recording? */
+  public boolean fitsInFile(Scenario scenario) {
+    return printBriefly(scenario).length() <= SourceText.LARGEST / 2;
+  }
+
   /** The same scenario, whose faults have the ids that they get when none is given. */
   public Scenario withUsualIds(Scenario scenario) {
     List<Fault> named = language(scenario).faults().withUsualIds(scenario.faults());

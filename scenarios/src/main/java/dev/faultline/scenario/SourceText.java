@@ -20,7 +20,7 @@ import java.util.regex.Pattern;
  * which says so in its first lines, at most 32 MiB.
  */
 final class SourceText {
-  private static final int LARGEST = 1 << 20;
+  static final int LARGEST = 1 << 20;
   private static final int LARGEST_RECORDING = 32 << 20;
   private static final int HEAD = 1 << 14;
   private static final Pattern RECORDED = Pattern.compile("(?m)^recorded:");

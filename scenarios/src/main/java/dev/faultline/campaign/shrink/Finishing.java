@@ -40,7 +40,7 @@ final class Finishing implements Pass {
    * What the scenario was about, and what was expected of it, does not hold for this one. Neither
    * is part of the run.
    */
-  private Scenario named(Scenario scenario) {
+  Scenario named(Scenario scenario) {
     String name = origin.name();
     return scenario.edited(draft -> {
       draft.name = name.endsWith(SUFFIX) ? name : name + SUFFIX;

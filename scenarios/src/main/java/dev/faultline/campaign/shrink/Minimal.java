@@ -12,7 +12,8 @@ import java.util.List;
  * @param after how large it is now
  * @param scenario with the mark of what was found
  * @param result of its run
- * @param steps what has to happen in the run: every other delivery can be lost
+ * @param steps what has to happen in the run: every other delivery can be lost; none where it
+ *     {@link #keepsLoad}
  * @param runs how many scenarios were run
  * @param end why it was not made smaller
  */
@@ -33,9 +34,14 @@ public record Minimal(
     return result.violations().getFirst();
   }
 
+  /** Are its operations still generated, and so its steps too many to tell? */
+  public boolean keepsLoad() {
+    return steps.isEmpty() && scenario.workload().isPresent() && scenario.drawsOperations();
+  }
+
   /** This one, after a search that went on from it: the smaller of both. */
   Minimal followedBy(Minimal next) {
-    Minimal best = next.steps.size() <= steps.size() ? next : this;
+    Minimal best = keepsLoad() || next.steps.size() <= steps.size() ? next : this;
     return new Minimal(
         before, best.after, best.scenario, best.result, best.steps, runs + next.runs, next.end);
   }

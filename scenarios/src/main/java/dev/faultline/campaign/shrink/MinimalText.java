@@ -46,7 +46,11 @@ public final class MinimalText {
     goOn.ifPresent(shrink -> comment("Make it smaller: " + shrink, 0));
     text.append(new ScenarioWriter(protocols).printBriefly(minimal.scenario()));
     text.append('\n');
-    steps(minimal);
+    if (minimal.keepsLoad()) {
+      comment("No short list of operations was found that fails, so the workload stays.", 0);
+    } else {
+      steps(minimal);
+    }
   }
 
   private void steps(Minimal minimal) {

@@ -19,6 +19,11 @@ final class Recorded {
 
   private Recorded() {}
 
+  /** The smallest way to write the run down that fails too. */
+  static Optional<Sample> start(Sample run, Failure failure, Lab lab) {
+    return forms(run, failure).flatMap(form -> lab.attempt(form).stream()).findFirst();
+  }
+
   /**
    * Ways to write the run down, the smallest first: only the check that broke, without what comes
    * after, without the calm after the faults.

@@ -30,4 +30,11 @@ record Sample(Scenario scenario, RunResult result) {
   long stepsEnd() {
     return violation().needsRecovery() ? scenario.duration().toNanos() - 1 : shows();
   }
+
+  /** How many operations there were, kept or counted. */
+  int operations() {
+    return result.hasHistory()
+        ? result.operations().size()
+        : (int) Math.min(Integer.MAX_VALUE, result.traffic().outcomes().total());
+  }
 }

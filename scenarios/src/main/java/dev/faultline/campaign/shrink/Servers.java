@@ -3,11 +3,15 @@ package dev.faultline.campaign.shrink;
 import dev.faultline.fault.Effect;
 import dev.faultline.fault.FaultAction;
 import dev.faultline.random.KeyedRandom;
+import dev.faultline.scenario.Fault;
+import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.SystemSection;
+import dev.faultline.simulation.Tier;
 import dev.faultline.values.NodeId;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -38,6 +42,56 @@ final class Servers {
     return of(scenario, names, scenario.system().spares());
   }
 
+  /** A few numbers below one that may be large, the smallest first. */
+  static Stream<Integer> counts(int least, int present) {
+    return Stream.of(least, 1, 2, present / 10, present / 2, present * 3 / 4)
+        .filter(count -> count >= least && count < present)
+        .distinct()
+        .sorted();
+  }
+
+  /** The tiers after the first: balancers, say. */
+  static Stream<Tier> otherTiers(Scenario scenario, Protocols protocols) {
+    return protocols.guarded(scenario.system().protocol()).tiers().stream().skip(1);
+  }
+
+  /** The scenario with one of those smaller. None is emptied, which would be another system. */
+  static Stream<Scenario> fewerInOtherTiers(Scenario scenario, Protocols protocols) {
+    return otherTiers(scenario, protocols)
+        .flatMap(tier -> {
+          List<NodeId> members = tier.among(scenario.system().nodes());
+          return counts(Math.max(1, tier.least()), members.size())
+              .map(count -> keeping(scenario, members, count));
+        });
+  }
+
+  /** The scenario with so many of a tier; those that explicit faults name stay before others. */
+  static Scenario keeping(Scenario scenario, List<NodeId> tier, int count) {
+    NavigableMap<NodeId, NodeId> names = new TreeMap<>();
+    named(scenario).forEach(node -> names.put(node, node));
+    List<NodeId> staying = tier.stream().filter(names::containsKey).limit(count).toList();
+    tier.forEach(names::remove);
+    IntStream.range(0, staying.size()).forEach(i -> names.put(staying.get(i), tier.get(i)));
+    List<NodeId> members = new ArrayList<>(scenario.system().nodes());
+    members.removeAll(new TreeSet<>(tier.subList(count, tier.size())));
+    return scenario.edited(draft -> {
+      draft.system = draft.system.withServers(members, draft.system.spares());
+      draft.faults =
+          draft.faults.stream()
+              .flatMap(fault ->
+                  fault instanceof Fault.Once(FaultAction action)
+                      ? renamed(action, names).<Fault>map(Fault.Once::new)
+                      : Stream.of(fault))
+              .toList();
+    });
+  }
+
+  private static Set<NodeId> named(Scenario scenario) {
+    Set<NodeId> all = new TreeSet<>();
+    Parts.actions(scenario).forEach(action -> all.addAll(Rewriting.nodes(action.effect())));
+    return all;
+  }
+
   /** The same scenario without the spares, and without the upgrade, that no fault is about. */
   static List<Scenario> withoutIdle(Scenario scenario) {
     boolean upgrades =
@@ -55,8 +109,7 @@ final class Servers {
 
   private static Optional<Scenario> withoutIdleSpares(Scenario scenario) {
     SystemSection system = scenario.system();
-    Set<NodeId> named = new TreeSet<>();
-    Parts.actions(scenario).forEach(action -> named.addAll(Rewriting.nodes(action.effect())));
+    Set<NodeId> named = named(scenario);
     List<NodeId> needed = system.spares().stream().filter(named::contains).toList();
     SortedMap<NodeId, NodeId> names = new TreeMap<>();
     system.firstTier().forEach(member -> names.put(member, member));

@@ -100,9 +100,8 @@ public final class Shrinker {
    * @return empty when the scenario breaks no check
    */
   public Optional<Minimal> shrink(Scenario scenario, Progress progress) {
-    // Operations that were only counted are written down first.
-    Sample sample =
-        run(scenario.retention() == Retention.FULL ? scenario : scenario.keeping(Retention.FULL));
+    boolean underLoad = UnderLoad.isSo(scenario, protocols);
+    Sample sample = run(underLoad ? UnderLoad.counting(scenario) : withHistory(scenario));
     Optional<Failure> failure = Failure.of(sample.result());
     long guess = firstGuess(scenario);
     if (failure.isPresent()) {
@@ -114,8 +113,18 @@ public final class Shrinker {
         .flatMap(found -> {
           Failure known = Failure.of(found.check(), scenario.prepare(protocols));
           Lab lab = lab(known, scenario, progress);
-          return redraw(scenario).again(sample, lab).map(again -> shrink(again, known, lab, guess));
+          Optional<Sample> failing =
+              underLoad
+                  ? otherwise(sample.scenario()).stream()
+                      .flatMap(other -> lab.attempt(other).stream())
+                      .findFirst()
+                  : redraw(scenario).again(sample, lab);
+          return failing.map(again -> shrink(again, known, lab, guess));
         });
+  }
+
+  private static Scenario withHistory(Scenario scenario) {
+    return scenario.retention() == Retention.FULL ? scenario : scenario.keeping(Retention.FULL);
   }
 
   /** What a search found is searched on with guesses that it did not make. */
@@ -152,11 +161,17 @@ public final class Shrinker {
 
   private Minimal shrink(Sample failing, Failure failure, Lab lab, long guess) {
     ScenarioWriter writer = new ScenarioWriter(protocols);
-    Pass finishing = new Finishing(failing.scenario(), writer);
+    Finishing finishing = new Finishing(failing.scenario(), writer);
+    Optional<Sample> first =
+        UnderLoad.isSo(failing.scenario(), protocols)
+            ? Optional.of(new UnderLoad(failure, lab).reduce(failing))
+            : Recorded.start(failing, failure, lab);
+    if (first.isPresent() && UnderLoad.isSo(first.get().scenario(), protocols)) {
+      return withGenerator(
+          failing, new Sample(finishing.named(first.get().scenario()), first.get().result()), lab);
+    }
     Sample smallest =
-        Recorded.forms(failing, failure)
-            .flatMap(form -> lab.attempt(form).stream())
-            .findFirst()
+        first
             .map(start -> search(start, writer.defaults(start.scenario()), lab, guess))
             .orElse(failing);
     Minimal.End searched = end(lab);
@@ -194,6 +209,7 @@ public final class Shrinker {
     Settings settings = new Settings(defaults);
     Pass fewer = fewer(Integer.MAX_VALUE);
     Pass plainer = new Choosing(settings::simpler, cost);
+    Pass narrower = new Descent(scenario -> Servers.fewerInOtherTiers(scenario, protocols));
     Pass rough =
         Sequence.of(
             fewer(FEW_PIECES),
@@ -207,6 +223,7 @@ public final class Shrinker {
             new ExplicitMessages(defaults, Sequence.of(fewer, plainer), cost),
             new Choosing(Weaker::neighbours, cost),
             new Choosing(Servers::withoutIdle, cost),
+            narrower,
             new Choosing(scenario -> Operations.simpler(scenario, protocols), cost),
             new Choosing(Times::briefer, cost),
             new Choosing(Times::sooner, cost),
@@ -218,7 +235,7 @@ public final class Shrinker {
             new Choosing(Shrinker::otherwise, cost),
             Afresh.patient(settings, cost, ENOUGH, guess));
     Pass brief = Afresh.brief(settings, cost, guess);
-    return (sample, lab) -> patient.shrink(brief.shrink(sample, lab), lab);
+    return (sample, lab) -> patient.shrink(brief.shrink(narrower.shrink(sample, lab), lab), lab);
   }
 
   /** Without faults and operations that do not matter. */
@@ -246,13 +263,34 @@ public final class Shrinker {
     Scenario marked = best.sample().scenario().edited(draft -> draft.found = Optional.of(found));
     Sample finished = new Sample(marked, lab.run(marked, Options.DEFAULT));
     return new Minimal(
-        Size.of(failing),
-        Size.of(finished),
+        Size.of(failing, protocols),
+        Size.of(finished, protocols),
         finished.scenario(),
         finished.result(),
         best.steps(),
         lab.runs(),
         end);
+  }
+
+  /**
+   * Its steps are too many to trace. With a long list of times it is a recording, which may be
+   * longer.
+   */
+  private Minimal withGenerator(Sample failing, Sample smallest, Lab lab) {
+    Found found =
+        new Found(
+            smallest.violation().check(), version, List.of(Witnesses.last(smallest.violation())));
+    Scenario marked = smallest.scenario().edited(draft -> draft.found = Optional.of(found));
+    return new Minimal(
+        Size.of(failing, protocols),
+        Size.of(smallest, protocols),
+        new ScenarioWriter(protocols).fitsInFile(marked)
+            ? marked
+            : marked.recording(smallest.result(), version),
+        smallest.result(),
+        List.of(),
+        lab.runs(),
+        end(lab));
   }
 
   private static Minimal.End end(Lab lab) {

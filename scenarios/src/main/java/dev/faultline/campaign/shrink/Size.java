@@ -1,25 +1,39 @@
 package dev.faultline.campaign.shrink;
 
+import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.simulation.RunResult;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.SequencedMap;
 
 /**
  * How large a failing run is.
  *
  * @param faults explicit ones, however the scenario drew them
  * @param operations likewise
- * @param servers how many
+ * @param servers how many, of the first tier
+ * @param otherTiers how many there are in each further tier, by its name
  * @param shows when the violation showed
  */
-public record Size(int faults, int operations, int servers, Duration shows) {
-  static Size of(Sample sample) {
+public record Size(
+    int faults,
+    int operations,
+    int servers,
+    SequencedMap<String, Integer> otherTiers,
+    Duration shows) {
+  static Size of(Sample sample, Protocols protocols) {
     RunResult result = sample.result();
     Scenario scenario = sample.scenario();
+    SequencedMap<String, Integer> others = new LinkedHashMap<>();
+    Servers.otherTiers(scenario, protocols)
+        .forEach(tier -> others.put(tier.name(), tier.among(scenario.system().nodes()).size()));
     return new Size(
         result.actions().size(),
-        result.operations().size(),
-        scenario.system().nodes().size(),
+        sample.operations(),
+        scenario.system().firstTier().size(),
+        Collections.unmodifiableSequencedMap(others),
         Duration.ofNanos(Math.min(sample.shows(), scenario.duration().toNanos())));
   }
 }

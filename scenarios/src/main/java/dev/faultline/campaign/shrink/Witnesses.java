@@ -37,13 +37,17 @@ final class Witnesses {
     List<Reported> all =
         Chronicle.of(sample, lab).facts().stream().filter(fact -> leads(fact, violation)).toList();
     List<String> words = new ArrayList<>(all.stream().map(Witnesses::words).distinct().toList());
-    String last =
-        violation.evidence().isEmpty() || violation.needsRecovery()
-            ? violation.claim()
-            : words(violation.evidence().getLast().node(), violation.evidence().getLast().fact());
+    String last = last(violation);
     words.remove(last);
     List<String> lead = reachedWithoutFlaw().map(reached -> inOrder(words, reached)).orElse(words);
     return Stream.concat(lead.stream(), Stream.of(last)).toList();
+  }
+
+  /** What must not happen. */
+  static String last(Violation violation) {
+    return violation.evidence().isEmpty() || violation.needsRecovery()
+        ? violation.claim()
+        : words(violation.evidence().getLast().node(), violation.evidence().getLast().fact());
   }
 
   /** Of some words those that another list has too, each after the one before. */

@@ -32,12 +32,7 @@ public final class ShrinkSummary {
     rows.gap();
     rows.row("before", size(minimal.before()));
     rows.row("after", size(minimal.after()));
-    String steps = Figures.count(minimal.steps().size());
-    rows.row(
-        "steps",
-        minimal.isCutShort()
-            ? "no more than " + steps + " have to happen"
-            : steps + " have to happen; the file tells");
+    rows.row("steps", steps(minimal));
     rows.row("runs", Figures.count(minimal.runs()));
     if (minimal.isCutShort()) {
       rows.row("cut short", interrupted ? "interrupted" : limit(minimal.end()));
@@ -53,12 +48,34 @@ public final class ShrinkSummary {
     return of(minimal, file, replay, Optional.empty(), false, ink);
   }
 
+  private static String steps(Minimal minimal) {
+    if (minimal.keepsLoad()) {
+      return "too many to tell; the file keeps the workload";
+    }
+    String steps = Figures.count(minimal.steps().size());
+    return minimal.isCutShort()
+        ? "no more than " + steps + " have to happen"
+        : steps + " have to happen; the file tells";
+  }
+
+  private static String otherTiers(Size size) {
+    StringBuilder text = new StringBuilder();
+    size.otherTiers()
+        .forEach((name, count) ->
+            text.append(" · ")
+                .append(Figures.count(count))
+                .append(' ')
+                .append(count == 1 ? name.replaceFirst("s$", "") : name));
+    return text.toString();
+  }
+
   private static String size(Size size) {
     return Figures.count(size.faults(), "fault")
         + " · "
         + Figures.count(size.operations(), "operation")
         + " · "
         + Figures.count(size.servers(), "server")
+        + otherTiers(size)
         + " · fails at "
         + Figures.moment(size.shows().toNanos());
   }
