@@ -43,6 +43,10 @@ final class CheckForm implements Form<Check> {
   }
 
   private Check named(Value value, String name) {
+    if (name.equals("liveness")) {
+      throw value.error(
+          "liveness is judged by itself, in the recovery after the faults; leave it out of checks");
+    }
     if (!judged.names().contains(name)) {
       throw value.error(
           "expected " + what() + ", got '" + name + "'" + Spelling.hint(name, known()));

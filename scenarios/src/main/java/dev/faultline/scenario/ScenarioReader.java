@@ -51,6 +51,7 @@ final class ScenarioReader {
     }
     // Neither a system nor a workload names nodes.
     Forms forms = new Forms(folder, new Roster(List.of(), List.of()));
+    MisplacedKeys.refuse(root, protocols, forms);
     Keys keys = forms.record(Scenario.class).keys(root);
     SystemSection system = keys.require("system", new SystemForm(protocols, forms));
     Optional<WorkloadSettings> workload = workload(keys, system, forms);

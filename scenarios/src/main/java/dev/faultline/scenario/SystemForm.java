@@ -30,7 +30,7 @@ import tools.jackson.databind.node.ObjectNode;
  */
 record SystemForm(Protocols protocols, Forms forms, Optional<Duration> roundTrip)
     implements Form<SystemSection> {
-  private static final List<String> KNOWN =
+  static final List<String> KNOWN =
       List.of("protocol", "nodes", "spares", "config", "upgrade", "flaw", "serviceTime");
 
   static final int MOST_NODES = 10_000;

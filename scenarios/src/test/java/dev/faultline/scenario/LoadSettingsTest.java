@@ -181,4 +181,22 @@ class LoadSettingsTest {
         .isInstanceOf(ScenarioException.class)
         .hasMessageContaining(message);
   }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "system.policy=p2c | it belongs at system.config.policy",
+        "policy=p2c | it belongs at system.config.policy",
+        "workload.history=full | it belongs at the top level",
+        "workload.measure.from=1s | it belongs at the top level",
+        "rate=5/s | rate: unknown key here, it belongs at workload.rate",
+        "system.config.speeds.s5=0.5 | expected s1 to s4",
+        "checks=[balancer, liveness] | leave it out of checks",
+        "system.config.policy=mine | a policy of your own needs --classpath",
+        "system.config.policy=p3c | did you mean 'p2c'?"
+      })
+  void aMistakeIsToldWithItsRemedy(String override, String remedy) {
+    assertThatThrownBy(() -> load(override)).hasMessageEndingWith(remedy);
+  }
 }

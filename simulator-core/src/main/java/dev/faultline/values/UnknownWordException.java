@@ -1,6 +1,7 @@
 package dev.faultline.values;
 
 import java.util.List;
+import java.util.Optional;
 
 /**
  * A word that is none of those that are known. Whoever shows it to people can add the nearest one.
@@ -8,14 +9,21 @@ import java.util.List;
 public final class UnknownWordException extends IllegalArgumentException {
   private final String word;
   private final List<String> known;
+  private final String advice;
 
   /**
    * @param where the setting that has it: {@code steps[1].at}
    * @param known at least one
    */
   public UnknownWordException(String where, String word, List<String> known) {
+    this(where, word, known, "");
+  }
+
+  /** The same with advice for when no known word is near. */
+  public UnknownWordException(String where, String word, List<String> known, String advice) {
     super(where + ": expected " + either(known) + ", got '" + word + "'");
     this.word = word;
+    this.advice = advice;
     this.known = List.copyOf(known);
   }
 
@@ -32,5 +40,9 @@ public final class UnknownWordException extends IllegalArgumentException {
 
   public List<String> known() {
     return known;
+  }
+
+  public Optional<String> advice() {
+    return Optional.of(advice).filter(text -> !text.isEmpty());
   }
 }

@@ -22,7 +22,7 @@ record ByNodeForm<T>(List<NodeId> servers, Form<T> item) implements Form<SortedM
 
   @Override
   public SortedMap<NodeId, T> read(Value value) {
-    Keys keys = Keys.of(value, servers.stream().map(NodeId::name).toList(), this);
+    Keys keys = Keys.ofServers(value, servers, this);
     SortedMap<NodeId, T> values = new TreeMap<>();
     for (NodeId server : servers) {
       keys.read(server.name(), item).ifPresent(read -> values.put(server, read));

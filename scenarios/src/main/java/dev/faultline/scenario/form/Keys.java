@@ -4,8 +4,11 @@ import dev.faultline.scenario.tree.InputException;
 import dev.faultline.scenario.tree.Spelling;
 import dev.faultline.scenario.tree.Tree.Entry;
 import dev.faultline.scenario.tree.Tree.Mapping;
+import dev.faultline.values.NodeId;
 import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /** A mapping whose keys are all known. */
 public final class Keys {
@@ -25,23 +28,45 @@ public final class Keys {
    * @throws InputException when the value is no mapping, or a key is unknown
    */
   public static Keys of(Value mapping, Collection<String> known, Form<?> form) {
+    return checked(mapping, known, form, key -> advice(key, known));
+  }
+
+  /** The same for names of servers, where one that is spelled alike is just another server. */
+  static Keys ofServers(Value mapping, List<NodeId> servers, Form<?> form) {
+    return checked(
+        mapping,
+        servers.stream().map(NodeId::name).toList(),
+        form,
+        key -> ", expected " + Roster.span(tierOf(key, servers), List.of()));
+  }
+
+  /** Those with the letter of a name; all when none has it. */
+  private static List<NodeId> tierOf(String name, List<NodeId> servers) {
+    return Roster.tiers(servers).stream()
+        .filter(tier -> name.startsWith(Roster.letter(tier.getFirst())))
+        .findFirst()
+        .orElse(servers);
+  }
+
+  private static Keys checked(
+      Value mapping, Collection<String> known, Form<?> form, UnaryOperator<String> advice) {
     if (!(mapping.tree() instanceof Mapping tree)) {
       throw mapping.expected(form.what());
     }
     for (Entry entry : tree.entries()) {
       if (!known.contains(entry.key())) {
-        throw unknown(mapping, entry, known);
+        throw new InputException(
+            entry.place(),
+            mapping.child(entry.key()) + ": unknown key" + advice.apply(entry.key()));
       }
     }
     return new Keys(mapping);
   }
 
-  /** The error about a key that is not known. */
-  private static InputException unknown(Value mapping, Entry entry, Collection<String> known) {
-    String hint = Spelling.hint(entry.key(), known);
+  private static String advice(String key, Collection<String> known) {
+    String hint = Spelling.hint(key, known);
     String all = hint.isEmpty() || known.size() <= FEW ? ", expected " + Words.either(known) : "";
-    return new InputException(
-        entry.place(), mapping.child(entry.key()) + ": unknown key" + all + hint);
+    return all + hint;
   }
 
   /** The mapping itself, for errors about all of it. */

@@ -44,7 +44,10 @@ public record Value(Tree tree, String path) {
     try {
       return made.get();
     } catch (UnknownWordException e) {
-      throw refusal(e.getMessage() + Spelling.hint(e.word(), e.known()));
+      String hint = Spelling.hint(e.word(), e.known());
+      throw refusal(
+          e.getMessage()
+              + (hint.isEmpty() ? e.advice().map(advice -> "; " + advice).orElse("") : hint));
     } catch (IllegalArgumentException e) {
       throw refusal(String.valueOf(e.getMessage()));
     }

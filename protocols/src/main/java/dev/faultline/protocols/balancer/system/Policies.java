@@ -33,7 +33,11 @@ final class Policies {
   PolicyProvider named(PolicyName name) {
     PolicyProvider policy = byWord.get(name.word());
     if (policy == null) {
-      throw new UnknownWordException("policy", name.word(), List.copyOf(byWord.keySet()));
+      throw new UnknownWordException(
+          "policy",
+          name.word(),
+          List.copyOf(byWord.keySet()),
+          "a policy of your own needs --classpath");
     }
     return policy;
   }
