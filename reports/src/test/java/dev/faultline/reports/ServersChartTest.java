@@ -47,7 +47,7 @@ class ServersChartTest {
             ServerLoad.together("every", servers),
             ServerLoad.together("east", servers.subList(0, 2)));
     return new SampleRun(duration, duration)
-        .result(new Readings(period, Optional.empty(), servers, groups));
+        .result(new Readings(period, Optional.empty(), servers, groups, true));
   }
 
   @Test

@@ -13,12 +13,17 @@ import java.util.Optional;
  * @param tally stands for the history, where none was kept
  * @param servers the load of each that has workers, in order
  * @param groups the load of each group that has such servers, in the order of the system
+ * @param severalOpen may a client have several operations open?
  */
 public record Readings(
-    Period period, Optional<Tally> tally, List<ServerLoad> servers, List<ServerLoad> groups) {
+    Period period,
+    Optional<Tally> tally,
+    List<ServerLoad> servers,
+    List<ServerLoad> groups,
+    boolean severalOpen) {
   /** Of a run with a history, without a warm-up and without workers. */
   public static final Readings NONE =
-      new Readings(Period.NEVER, Optional.empty(), List.of(), List.of());
+      new Readings(Period.NEVER, Optional.empty(), List.of(), List.of(), false);
 
   public Readings {
     servers = List.copyOf(servers);

@@ -12,6 +12,7 @@ import java.util.TreeMap;
  * @param answers how often each {@link Counted} result came
  * @param asked how many were due after the warm-up and count for availability
  * @param latencies of those of them that succeeded
+ * @param neverStarted how many more were due after the warm-up, at clients that stayed busy
  * @param windows over time, the warm-up included
  * @param outages in order
  */
@@ -20,6 +21,7 @@ public record Tally(
     SortedMap<String, Long> answers,
     long asked,
     Latencies latencies,
+    long neverStarted,
     List<Window> windows,
     List<Span> outages) {
   /**

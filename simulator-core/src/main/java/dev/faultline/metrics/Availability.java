@@ -118,6 +118,9 @@ public record Availability(
    * with the next success. If instead every operation is given up and the next one falls due more
    * than a window later, it ends with the last one given up, because nobody tried in between.
    *
+   * <p>Where clients may have several operations open, {@link Traffic} asks for more: see {@link
+   * Silences}.
+   *
    * @param from virtual nanoseconds
    * @param to virtual nanoseconds, after {@code from}; the end of the measurement for an outage
    *     that did not end before

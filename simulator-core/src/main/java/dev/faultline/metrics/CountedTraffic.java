@@ -48,4 +48,9 @@ record CountedTraffic(Tally tally, Period period) implements Traffic {
   public List<Optional<Latency>> latencyPerWindow() {
     return tally.windows().stream().map(window -> Latency.of(window.latencies())).toList();
   }
+
+  @Override
+  public long neverStarted() {
+    return tally.neverStarted();
+  }
 }

@@ -3,6 +3,7 @@ package dev.faultline.metrics;
 import dev.faultline.history.Latencies;
 import dev.faultline.history.Operation;
 import dev.faultline.history.Outcome;
+import dev.faultline.history.Readings;
 import dev.faultline.history.Tally;
 import java.util.List;
 import java.util.Optional;
@@ -10,7 +11,7 @@ import java.util.SortedMap;
 import java.util.stream.Stream;
 
 /** Traffic by its history. Times are virtual nanoseconds. */
-record KeptTraffic(List<Operation> history, long from, long until, long planned)
+record KeptTraffic(List<Operation> history, Readings readings, long until, long planned)
     implements Traffic {
   @Override
   public Tally.Outcomes outcomes() {
@@ -38,20 +39,31 @@ record KeptTraffic(List<Operation> history, long from, long until, long planned)
   @Override
   public Availability availability() {
     Availability whole = Availability.of(history, until, planned);
-    return from == 0
-        ? whole
-        : new Availability(
-            asked().count(),
-            succeeded().count(),
-            whole.windows(),
-            whole.perWindow(),
-            Outages.after(from, whole.outages()));
+    List<Availability.Outage> outages =
+        readings.severalOpen()
+            ? Silences.of(history, readings.period()).outages(until, latencies())
+            : whole.outages();
+    return new Availability(
+        asked().count(),
+        succeeded().count(),
+        whole.windows(),
+        whole.perWindow(),
+        Outages.after(readings.period().from(), outages));
+  }
+
+  @Override
+  public long neverStarted() {
+    return measured().filter(Operation::isClientBusy).count();
+  }
+
+  private Stream<Operation> measured() {
+    long from = readings.period().from();
+    return history.stream()
+        .filter(operation -> from <= operation.intended() && operation.intended() < until);
   }
 
   private Stream<Operation> asked() {
-    return history.stream()
-        .filter(operation -> from <= operation.intended() && operation.intended() < until)
-        .filter(operation -> !operation.isClientsOwn());
+    return measured().filter(operation -> !operation.isClientsOwn());
   }
 
   private Stream<Operation> succeeded() {

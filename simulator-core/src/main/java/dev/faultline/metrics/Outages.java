@@ -76,12 +76,20 @@ final class Outages {
     waiting++;
   }
 
-  void givenUp(long time) {
+  void ended(Operation operation) {
+    if (operation.outcome() instanceof Outcome.Ok<?>) {
+      succeeded(operation.completed());
+    } else {
+      givenUp(operation.completed());
+    }
+  }
+
+  private void givenUp(long time) {
     waiting--;
     lastGivenUp = time;
   }
 
-  void succeeded(long time) {
+  private void succeeded(long time) {
     waiting--;
     close(time);
     since = waiting > 0 ? time : NONE;

@@ -6,6 +6,7 @@ import dev.faultline.history.Outcome;
 import dev.faultline.history.Tally;
 import dev.faultline.work.Period;
 import dev.faultline.workload.Counter;
+import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -13,17 +14,23 @@ import java.util.stream.Stream;
 public final class Tallier implements Counter {
   private final Period period;
   private final OutcomeCounter outcomes;
+  private final boolean severalOpen;
   private final Outages outages;
+  private final Silences silences;
   private final Latencies latencies = Latencies.fine();
   private final long[] due;
   private final long[] completed;
   private final Latencies[] taken;
   private long asked;
+  private long neverStarted;
 
-  public Tallier(Period period) {
+  /** For clients that may have several operations open, or only one. */
+  public Tallier(Period period, boolean severalOpen) {
     int windows = period.windowsBefore(period.until());
     this.period = period;
     this.outcomes = new OutcomeCounter(period.until());
+    this.severalOpen = severalOpen;
+    this.silences = new Silences(period.window());
     this.outages = new Outages(period.window());
     this.due = new long[windows];
     this.completed = new long[windows];
@@ -33,7 +40,7 @@ public final class Tallier implements Counter {
   /** What waits for its client waits behind something that is open: outages need not know of it. */
   @Override
   public void started(long now) {
-    if (now < period.until()) {
+    if (!severalOpen && now < period.until()) {
       outages.due(now);
     }
   }
@@ -41,6 +48,9 @@ public final class Tallier implements Counter {
   @Override
   public void ended(Operation operation, boolean started) {
     outcomes.add(operation);
+    if (operation.isClientBusy() && period.contains(operation.intended())) {
+      neverStarted++;
+    }
     if (operation.intended() >= period.until() || operation.isClientsOwn()) {
       return;
     }
@@ -49,8 +59,11 @@ public final class Tallier implements Counter {
     asked += period.contains(operation.intended()) ? 1 : 0;
     if (operation.outcome() instanceof Outcome.Ok<?>) {
       succeeded(operation, window);
+    }
+    if (severalOpen) {
+      silences.ended(operation);
     } else if (started && operation.completed() < period.until()) {
-      outages.givenUp(operation.completed());
+      outages.ended(operation);
     }
   }
 
@@ -62,7 +75,6 @@ public final class Tallier implements Counter {
     }
     if (operation.completed() < period.until()) {
       completed[windowOf(operation.completed())]++;
-      outages.succeeded(operation.completed());
     }
   }
 
@@ -72,16 +84,18 @@ public final class Tallier implements Counter {
 
   /** What was counted when the run is over, at a moment in virtual nanoseconds. */
   public Tally tally(long end) {
+    long until = Math.min(end, period.until());
+    List<Availability.Outage> found =
+        severalOpen ? silences.outages(until, latencies) : outages.end(until);
     return new Tally(
         outcomes.outcomes(),
         outcomes.answers(),
         asked,
         latencies,
+        neverStarted,
         IntStream.range(0, period.windowsBefore(end))
             .mapToObj(i -> new Tally.Window(due[i], taken[i], completed[i]))
             .toList(),
-        outages.end(Math.min(end, period.until())).stream()
-            .map(outage -> new Tally.Span(outage.from(), outage.to()))
-            .toList());
+        found.stream().map(outage -> new Tally.Span(outage.from(), outage.to())).toList());
   }
 }

@@ -22,7 +22,7 @@ public sealed interface Traffic permits KeptTraffic, CountedTraffic {
     return readings
         .tally()
         .<Traffic>map(tally -> new CountedTraffic(tally, readings.period()))
-        .orElseGet(() -> new KeptTraffic(history, readings.period().from(), until, planned));
+        .orElseGet(() -> new KeptTraffic(history, readings, until, planned));
   }
 
   /** That of a run that is being judged. */
@@ -32,6 +32,9 @@ public sealed interface Traffic permits KeptTraffic, CountedTraffic {
 
   /** How the operations ended. */
   Tally.Outcomes outcomes();
+
+  /** How many of those due after the warm-up never started, because their client was busy. */
+  long neverStarted();
 
   /** How often each {@link dev.faultline.history.Counted} result came. */
   SortedMap<String, Long> answers();

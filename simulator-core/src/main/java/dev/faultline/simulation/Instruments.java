@@ -19,6 +19,7 @@ import java.util.SequencedMap;
 /** What measures a run as it goes. */
 final class Instruments {
   private final Period period;
+  private final boolean severalOpen;
   private final Optional<Tallier> tallier;
 
   Instruments(RunSettings settings, Options options) {
@@ -27,7 +28,8 @@ final class Instruments {
         settings.history() == Retention.FULL
             || options.validations().stream().anyMatch(Validation::readsHistory);
     this.period = new Period(settings.warmUp().toNanos(), end, Windows.of(end).length());
-    this.tallier = keepsHistory ? Optional.empty() : Optional.of(new Tallier(period));
+    this.severalOpen = settings.workload().filter(load -> load.open().most() > 1).isPresent();
+    this.tallier = keepsHistory ? Optional.empty() : Optional.of(new Tallier(period, severalOpen));
   }
 
   Period period() {
@@ -49,7 +51,8 @@ final class Instruments {
         period,
         tallier.map(counted -> counted.tally(end)),
         List.copyOf(servers.values()),
-        servers.isEmpty() ? List.of() : groups(system, servers));
+        servers.isEmpty() ? List.of() : groups(system, servers),
+        severalOpen);
   }
 
   private static List<ServerLoad> groups(Deployment<?> system, Map<NodeId, ServerLoad> servers) {
