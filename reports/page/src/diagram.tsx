@@ -6,10 +6,11 @@ import { around, sceneOf } from './diagram/scene.ts';
 import { StoryPicture } from './diagram/story-picture.tsx';
 import { Legend } from './legend.tsx';
 import { useNarrow } from './narrow.ts';
-import { firstUntil, isUnderLoad, Overview } from './overview.tsx';
+import { Overview } from './overview.tsx';
 import type { Run } from './run.ts';
 import { allEvents, Slider, storyEvents } from './slider.tsx';
 import { States } from './states.tsx';
+import { firstUntil, isUnderLoad } from './under-load.ts';
 import type { View } from './view.ts';
 
 /** The space-time diagram, of the story or of the whole run, with the states at one moment. */

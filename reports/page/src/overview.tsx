@@ -1,27 +1,16 @@
 import { useMemo, useRef } from 'preact/hooks';
-import type { RunData } from './data.ts';
 import { Numbers } from './diagram/numbers.tsx';
 import { useSize } from './diagram/size.ts';
 import type { Chart } from './panels/charts/chart.ts';
 import { overviewOf } from './panels/charts/index.tsx';
 import { AFTER, BESIDE, Plot } from './panels/charts/plot.tsx';
 import type { Run } from './run.ts';
+import { firstUntil } from './under-load.ts';
 import type { View } from './view.ts';
 
 /** Pixels around each chart, and for numbers above and times below all of them. */
 const AROUND = 40;
 const ENDS = 48;
-
-/** Do charts tell more of a run than its events? */
-export function isUnderLoad({ load, opening }: RunData): boolean {
-  return opening === 'load' || (load !== undefined && load.maps.length + load.traffic.length > 0);
-}
-
-/** Until when a run is shown at first: a recovery under load may be many times the rest. */
-export function firstUntil(data: RunData): number {
-  const recovery = data.measured * (data.operations.rows > 0 ? 0.5 : 0.05);
-  return isUnderLoad(data) ? Math.min(data.end, data.measured + recovery) : data.end;
-}
 
 /** What clients saw and where requests waited, on the first screen. */
 export function Overview({ run, view, fitted }: { run: Run; view: View; fitted: boolean }) {

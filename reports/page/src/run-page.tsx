@@ -1,10 +1,10 @@
 import { useEffect, useMemo, useState } from 'preact/hooks';
 import type { RunData } from './data.ts';
 import { Diagram } from './diagram.tsx';
-import { firstUntil } from './overview.tsx';
 import { Panels } from './panels/index.tsx';
 import { Run } from './run.ts';
 import { StoryText } from './story.tsx';
+import { firstUntil } from './under-load.ts';
 import { withFewValues } from './values.ts';
 import type { View } from './view.ts';
 

@@ -34,6 +34,7 @@ final class Backdrop {
   private final long warmUp;
   private final long duration;
   private final long end;
+  private final boolean chartsRecovery;
   private final TimeScale scale;
   private final List<LeaderSpan> leaders;
   private final List<Outage> outages;
@@ -75,6 +76,7 @@ final class Backdrop {
     this.warmUp = result.readings().period().from();
     this.duration = result.duration();
     this.end = end;
+    this.chartsRecovery = result.hasHistory();
     this.scale = scale;
     this.leaders = List.copyOf(leaders);
     this.outages = List.copyOf(outages);
@@ -160,7 +162,13 @@ final class Backdrop {
     }
     if (hasRecovery()) {
       String label = end > scale.end() ? "recovery until " + Units.duration(end) : "recovery";
-      spans.add(span(Lanes.Meaning.RECOVERY, "", label, duration, end));
+      spans.add(
+          span(
+              Lanes.Meaning.RECOVERY,
+              "",
+              chartsRecovery ? label : label + ", not charted",
+              duration,
+              end));
     }
     spans.addAll(leaders());
     for (Outage outage : outages) {

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.DoubleUnaryOperator;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /** The compared points of a sweep, a row each, drawn column by column. */
 record EntryTable(Pen pen, List<Entry> entries) {
@@ -86,7 +87,8 @@ record EntryTable(Pen pen, List<Entry> entries) {
       double left,
       double width,
       MeasureScale scale,
-      Function<Measured, SeedSpread> measure) {
+      Function<Measured, SeedSpread> measure,
+      Predicate<Measured> isGood) {
     DoubleUnaryOperator x = value -> left + width * Math.min(1, scale.at(value));
     pen.bold().text(heading, left, headY());
     for (Ticks.Tick tick : scale.ticks()) {
@@ -96,7 +98,7 @@ record EntryTable(Pen pen, List<Entry> entries) {
     }
     each((entry, y) -> {
       SeedSpread value = measure.apply(entry.point());
-      pen.in(entry.point().holds() ? Style.SKY_BLUE : Style.OUTAGE_BAR)
+      pen.in(isGood.test(entry.point()) ? Style.SKY_BLUE : Style.OUTAGE_BAR)
           .box(left, y - 9, x.applyAsDouble(value.middle()) - left, 18);
       if (scale.at(value.middle()) > 1) {
         pen.before(MeasureScale.time(value.middle()) + " →", left + width - 4, y);

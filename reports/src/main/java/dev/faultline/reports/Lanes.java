@@ -152,9 +152,13 @@ record Lanes(List<String> names, List<Bar> bars, List<Level> levels) {
       List<LevelLane> curves, int most, List<String> names, ToDoubleFunction<String> widthOf) {
     List<Level> levels = new ArrayList<>();
     for (LevelLane curve : curves.subList(0, Math.min(curves.size(), most))) {
-      levels.add(new Level(names.size(), curve));
-      names.add(Labels.shorten(curve.name(), MOST_NAME_WIDTH, widthOf));
-      names.add("most " + curve.greatest());
+      String name = Labels.shorten(curve.name(), MOST_NAME_WIDTH, widthOf);
+      // A note has a lane of its own, above the curve.
+      names.addAll(
+          curve.note().isEmpty()
+              ? List.of(name, "most " + curve.greatest())
+              : List.of(name, "0 to " + curve.greatest(), ""));
+      levels.add(new Level(names.size() - LEVEL_LANES, curve));
     }
     if (curves.size() > most) {
       names.add("+ " + Units.count(curves.size() - most, "level"));

@@ -16,10 +16,8 @@ final class LanesPlot {
 
   private static final double BAR_HEIGHT = 13;
 
-  /** The baseline of a note in a level, which keeps out of the way of its line. */
-  private static final double NOTE_FROM_TOP = 9;
-
-  private static final double NOTE_FROM_BOTTOM = 4;
+  /** From the baseline of a note down to its curve. */
+  private static final double NOTE_ABOVE = 6;
 
   /** A level above zero is seen, however low it is. */
   private static final double LEAST_HEIGHT = 2;
@@ -68,11 +66,8 @@ final class LanesPlot {
       drawLine(g2, curve.line(), left, top + height, height);
     }
     if (!curve.note().isEmpty()) {
-      g2.setPaint(Style.TEXT);
-      g2.drawString(
-          curve.note(),
-          (float) (left + Lanes.GAP),
-          (float) (top + (curve.hasLowLineAtFirst() ? NOTE_FROM_TOP : height - NOTE_FROM_BOTTOM)));
+      g2.setPaint(Style.QUIET_TEXT);
+      g2.drawString(curve.note(), (float) (left + Lanes.GAP), (float) (top - NOTE_ABOVE));
     }
   }
 

@@ -16,7 +16,7 @@ import java.util.stream.IntStream;
  *     recovery, where all clients begin at once, may have more
  * @param steps from left to right, where there is anything
  * @param line a second curve, drawn over the first; mostly none
- * @param note says in the lane whose the curves are; may be empty
+ * @param note says above the lane whose the curves are; may be empty
  */
 record LevelLane(String name, String greatest, List<Step> steps, List<Step> line, String note) {
   /**
@@ -27,17 +27,6 @@ record LevelLane(String name, String greatest, List<Step> steps, List<Step> line
    * @param height share of the greatest value
    */
   record Step(int from, int to, double height) {}
-
-  /** Does a line run through the lower half where the note stands? */
-  boolean hasLowLineAtFirst() {
-    double width = Labels.width(note, Style.LANE_FONT);
-    return line.stream()
-            .filter(step -> step.from() < width)
-            .mapToDouble(Step::height)
-            .average()
-            .orElse(1)
-        < 0.5;
-  }
 
   static LevelLane of(LevelCurve level, long greatest, TimeScale scale) {
     long[] columns = new long[Style.PLOT_WIDTH];

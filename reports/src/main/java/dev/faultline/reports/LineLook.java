@@ -21,10 +21,10 @@ record LineLook(int number) {
           Style.BLUE,
           Style.ORANGE,
           Style.PURPLE,
-          Style.SKY_BLUE,
           Style.GREEN,
+          Style.BLACK,
           Style.VERMILION,
-          Style.BLACK);
+          Style.SKY_BLUE);
 
   Color color() {
     return COLORS.get(number % COLORS.size());

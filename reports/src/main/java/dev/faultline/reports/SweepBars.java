@@ -15,6 +15,9 @@ record SweepBars(SweepView view) {
    */
   private static final int OUTLIER = 25;
 
+  /** The scale goes on after the limit, so that a bar that is cut is seen to cross it. */
+  private static final double PAST_LIMIT = 1.2;
+
   /** By p99, with the other measures beside it. */
   SweepSheet ranking() {
     return new SweepSheet(
@@ -31,7 +34,8 @@ record SweepBars(SweepView view) {
     double checks = SweepSheet.RIGHT - Math.max(NUMBER, table.width(Entry::checks, 210));
     double right = checks - GAP - 5 * NUMBER;
     MeasureScale scale = MeasureScale.duration(reach());
-    table.bars("p99 latency", left, right - left, scale, point -> point.percentile(99));
+    table.bars(
+        "p99 latency", left, right - left, scale, point -> point.percentile(99), Measured::holds);
     view.limit(99)
         .filter(limit -> scale.at(limit) <= 1)
         .ifPresent(limit ->
@@ -59,7 +63,10 @@ record SweepBars(SweepView view) {
     double greatest =
         Math.max(
             values[values.length - 1],
-            view.limit(99).filter(limit -> limit < 3 * values[values.length - 1]).orElse(0.0));
+            PAST_LIMIT
+                * view.limit(99)
+                    .filter(limit -> limit < 3 * values[values.length - 1])
+                    .orElse(0.0));
     return Math.min(greatest, Math.max(OUTLIER * values[0], values[values.length / 2]));
   }
 
@@ -74,7 +81,9 @@ record SweepBars(SweepView view) {
     return new SweepSheet(
         view,
         "Availability" + view.where(),
-        SweepSheet.aboutSeeds(view, "Mean", "whiskers") + " Orange: not all checks hold.",
+        SweepSheet.aboutSeeds(view, "Mean", "whiskers")
+            + " Orange: some operations failed."
+            + (longestOutage() == 0 ? " No run had an outage." : ""),
         EntryTable.bottom(view.compared()) + 24,
         this::drawAvailability);
   }
@@ -82,22 +91,40 @@ record SweepBars(SweepView view) {
   private void drawAvailability(Pen pen) {
     EntryTable table = new EntryTable(pen, view.compared());
     double left = drawNames(table);
-    double width = (SweepSheet.RIGHT - left) / 2 - NUMBER - GAP;
-    double longest =
-        view.compared().stream()
-            .mapToDouble(entry -> entry.point().outage().high())
-            .max()
-            .orElse(0);
-    table.bars(SweepLines.SUCCEEDED, left, width, MeasureScale.share(0), Measured::availability);
+    double longest = longestOutage();
+    double room = SweepSheet.RIGHT - left;
+    double width = (longest == 0 ? room : room / 2 - GAP) - NUMBER;
+    table.bars(
+        SweepLines.SUCCEEDED,
+        left,
+        width,
+        MeasureScale.share(0),
+        Measured::availability,
+        SweepBars::allSucceeded);
     table.availability(left + width + NUMBER);
+    if (longest == 0) {
+      return;
+    }
     table.bars(
         SweepLines.OUTAGES,
         SweepSheet.RIGHT - NUMBER - width,
         width,
         MeasureScale.duration(longest),
-        Measured::outage);
+        Measured::outage,
+        SweepBars::allSucceeded);
     table.numbers(
         "outages", SweepSheet.RIGHT, pen, point -> MeasureScale.time(point.outage().middle()));
+  }
+
+  private double longestOutage() {
+    return view.compared().stream()
+        .mapToDouble(entry -> entry.point().outage().high())
+        .max()
+        .orElse(0);
+  }
+
+  private static boolean allSucceeded(Measured point) {
+    return point.availability().low() == 1;
   }
 
   /** Tells where the next column begins. */

@@ -112,4 +112,31 @@ class SweepChartsTest {
           .doesNotContain("NaN", "∞");
     }
   }
+
+  @Test
+  void barsGoOnPastTheLimitAndNoPanelIsEmpty(@TempDir Path folder) {
+    List<Entry> entries = List.of(entry("a", false, 300), entry("b", false, FAILED));
+    SweepCharts.write(
+        new SweepView(
+            "s",
+            List.of(),
+            1,
+            Optional.empty(),
+            List.of(),
+            entries,
+            Optional.empty(),
+            Map.of(99.0, 500e6)),
+        folder);
+    assertThat(folder.resolve("sweep.svg")).content().contains(">600 ms<");
+    assertThat(folder.resolve("availability.svg"))
+        .content()
+        .contains("No run had an outage")
+        .doesNotContain(">outages<");
+  }
+
+  @Test
+  void sixLinesHaveOneBlue() {
+    assertThat(IntStream.range(0, 6).mapToObj(number -> new LineLook(number).color()))
+        .doesNotContain(Style.SKY_BLUE);
+  }
 }

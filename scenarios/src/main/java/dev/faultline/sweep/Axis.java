@@ -15,6 +15,9 @@ import java.util.stream.Stream;
  * @param unit the standard one of all values, if each is a single quantity
  */
 public record Axis(String path, List<String> values, boolean isOrdered, Optional<String> unit) {
+  private static final List<String> OF_GENERATOR =
+      List.of("rate", "arrivals", "think", "work", "mix", "keys", "clients");
+
   static Axis of(String path, List<String> values) {
     Optional<String> unit = commonUnit(values.stream());
     boolean isOrdered =
@@ -62,6 +65,11 @@ public record Axis(String path, List<String> values, boolean isOrdered, Optional
   /** Does a greater value ask more of the system? */
   public boolean isLoad() {
     return isRate() || path.equals("workload.clients") || path.equals("workload.open");
+  }
+
+  /** Does it say which operations are generated, or when? */
+  boolean isOfGenerator() {
+    return OF_GENERATOR.stream().anyMatch(key -> (path + ".").startsWith("workload." + key + "."));
   }
 
   boolean isRate() {

@@ -3,6 +3,7 @@ package dev.faultline.sweep;
 import dev.faultline.check.Verdict;
 import dev.faultline.check.Violation;
 import dev.faultline.execution.CompletedRun;
+import dev.faultline.reports.Units;
 import dev.faultline.scenario.Check;
 import dev.faultline.scenario.Expectation;
 import java.util.ArrayList;
@@ -11,12 +12,19 @@ import java.util.stream.Stream;
 
 /** Tells a run that missed a threshold from one that broke a rule. */
 final class Judgement {
+  /**
+   * Stands among the failed checks: what holds under a part of a load says nothing of the whole.
+   */
+  private static final String TOO_FEW_CLIENTS = "too few clients";
+
   private final CompletedRun run;
+  private final long neverStarted;
   private final List<Violation> broken = new ArrayList<>();
   private final List<Violation> missed = new ArrayList<>();
 
   Judgement(CompletedRun run) {
     this.run = run;
+    this.neverStarted = run.result().traffic().neverStarted();
     run.result().violations().forEach(each -> (isOfThreshold(each) ? missed : broken).add(each));
   }
 
@@ -29,7 +37,7 @@ final class Judgement {
 
   Standing standing() {
     return switch (run.result().verdict()) {
-      case PASS -> Standing.HOLD;
+      case PASS -> neverStarted == 0 ? Standing.HOLD : Standing.MISSED;
       case UNDECIDED -> Standing.UNDECIDED;
       case VIOLATION -> broken.isEmpty() ? Standing.MISSED : Standing.BROKEN;
     };
@@ -46,7 +54,8 @@ final class Judgement {
   }
 
   List<String> failed() {
-    return violations().map(Violation::check).distinct().toList();
+    Stream<String> clients = neverStarted == 0 ? Stream.empty() : Stream.of(TOO_FEW_CLIENTS);
+    return Stream.concat(violations().map(Violation::check).distinct(), clients).toList();
   }
 
   String why() {
@@ -58,7 +67,13 @@ final class Judgement {
         .map(each -> each.check() + ": " + each.message())
         .findFirst()
         .or(() -> Stream.concat(run.result().undecided().stream(), undecided).findFirst())
-        .orElse("");
+        .orElse(
+            neverStarted == 0
+                ? ""
+                : TOO_FEW_CLIENTS
+                    + ": "
+                    + Units.count(neverStarted, "operation")
+                    + " never started");
   }
 
   private Stream<Violation> violations() {

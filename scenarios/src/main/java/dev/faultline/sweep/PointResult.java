@@ -51,8 +51,7 @@ public record PointResult(Point point, List<RunSummary> runs, long seeds) {
 
   /** The share of the operations that succeeded. */
   public SeedSpread availability() {
-    return SeedSpread.aroundMean(
-        withTraffic().mapToDouble(run -> (double) run.succeeded() / run.due()));
+    return SeedSpread.aroundMean(withTraffic().mapToDouble(RunSummary::carried));
   }
 
   /** The outages of a run together, nanoseconds. */
@@ -61,7 +60,7 @@ public record PointResult(Point point, List<RunSummary> runs, long seeds) {
   }
 
   private Stream<RunSummary> withTraffic() {
-    return runs.stream().filter(run -> run.due() > 0);
+    return runs.stream().filter(run -> run.offered() > 0);
   }
 
   /** Its checks in a few words: {@code missed latency.p99 (2 of 5 seeds)}. */

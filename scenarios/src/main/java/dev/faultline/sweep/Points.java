@@ -13,10 +13,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Loads the scenario of every point of a grid, so that none is found wrong after hours. */
 public final class Points {
+  private static final Pattern SPAN = Pattern.compile("[^=]*=[0-9][^:]*\\.\\.[0-9][^:]*");
+
   private final Protocols protocols;
   private final String code;
 
@@ -47,7 +50,20 @@ public final class Points {
           new Point(
               values, points.size() % grid.pointsPerLine(), overrides, scenario, digest(scenario)));
     }
+    requireEffect(grid, points);
     return points;
+  }
+
+  private static void requireEffect(Grid grid, List<Point> points) {
+    boolean isListed = points.stream().noneMatch(point -> point.scenario().drawsOperations());
+    for (Axis axis : grid.axes()) {
+      if (isListed && axis.isOfGenerator()) {
+        throw new ScenarioException(
+            "--vary "
+                + axis.path()
+                + ": the scenario lists its operations, so no load is generated; expected one without 'operations'");
+      }
+    }
   }
 
   private Scenario scenario(Path file, List<String> overrides, List<String> varied) {
@@ -69,9 +85,17 @@ public final class Points {
   private static String placed(String message, List<String> varied) {
     List<String> shown =
         varied.stream().map(each -> each.replaceAll("[\\s\\p{Cntrl}]+", " ")).toList();
-    return shown.stream().anyMatch(each -> message.startsWith("--set " + each + ":"))
-        ? message.replaceFirst("--set", "--vary")
-        : message + " (with " + String.join(" ", shown) + ")";
+    return shown.stream()
+        .filter(each -> message.startsWith("--set " + each + ":"))
+        .findFirst()
+        .map(refused -> message.replaceFirst("--set", "--vary") + rangeHint(refused))
+        .orElseGet(() -> message + " (with " + String.join(" ", shown) + ")");
+  }
+
+  private static String rangeHint(String refused) {
+    return SPAN.matcher(refused).matches()
+        ? "; for a range of N values add :N, as in " + refused + ":5"
+        : "";
   }
 
   /** A printed scenario has every default, and the contents of the files that it names. */

@@ -15,7 +15,7 @@ import java.util.Optional;
  * @param failed the checks that failed, rules before thresholds
  * @param why the first of them failed, or the run is undecided; empty when all hold
  * @param due operations that count for availability
- * @param neverStarted those whose client was busy with others
+ * @param neverStarted those after the warm-up whose client was busy with others
  * @param measured from the end of the warm-up to that of the fault phase
  * @param latency of the operations that succeeded
  * @param tail the latency of all that were due at {@link #PERCENTILES}, as far as they succeeded
@@ -81,6 +81,7 @@ public record RunSummary(
     Judgement judgement = new Judgement(run);
     Availability availability = result.availability();
     Latencies latencies = result.traffic().latencies();
+    long neverStarted = result.traffic().neverStarted();
     var outages =
         availability.outages().stream().mapToLong(it -> it.to() - it.from()).summaryStatistics();
     return new RunSummary(
@@ -92,14 +93,23 @@ public record RunSummary(
         judgement.why(),
         availability.due(),
         availability.succeeded(),
-        result.clientBusy(),
+        neverStarted,
         Math.max(0, result.measured() - result.readings().period().from()),
         Optional.of(latencies).filter(all -> all.count() > 0).map(Successes::of),
-        tail(latencies, availability.due()),
+        tail(latencies, availability.due() + neverStarted),
         outages.getSum(),
         Math.max(0, outages.getMax()),
         result.messages(),
         Optional.of(result.readings().servers()).filter(all -> !all.isEmpty()).map(Servers::of));
+  }
+
+  /** The share of the whole load that succeeded, what never started included. */
+  double carried() {
+    return (double) succeeded / offered();
+  }
+
+  long offered() {
+    return due + neverStarted;
   }
 
   static List<Long> tail(Latencies succeeded, long due) {

@@ -8,7 +8,9 @@ public enum Standing {
   HOLD,
   /** None failed, but a bound was hit, a check gave up, or nothing happened. */
   UNDECIDED,
-  /** Only thresholds failed: what a sweep is there to find. */
+  /**
+   * Only thresholds failed, or clients were too few for the load: what a sweep is there to find.
+   */
   MISSED,
   /** A rule failed that no load or setting excuses. */
   BROKEN;

@@ -278,4 +278,32 @@ class SweepCommandTest {
     assertThat(sweep(shell.with(new Impatience(0)), "--vary duration=1s --seeds 10001 --yes").out())
         .contains("0 of 10 001 runs done");
   }
+
+  @Test
+  void aLoadThatClientsDidNotCarryDoesNotHold() {
+    Answer answer =
+        sweep(
+            shell,
+            "--set workload.open=1 --set workload.timeout=500ms --set checks=[balancer] --vary workload.rate=20/s,1000/s --no-files");
+    assertThat(answer.out())
+        .contains("up to 20/s")
+        .containsPattern("1000/s +failed +failed +failed .* missed: too few clients")
+        .doesNotContainPattern("1000/s .* 100 %");
+  }
+
+  @Test
+  void listedOperationsHaveNoRateToVary() {
+    Answer answer =
+        sweep(
+            shell,
+            GRID + "1/s,2/s",
+            "--set=operations=[{ at: 1s, client: c1, request: { work: 1ms } }]");
+    assertThat(answer.code()).isEqualTo(ExitCode.BAD_INPUT);
+    assertThat(answer.err()).contains("--vary workload.rate: the scenario lists its operations");
+  }
+
+  @Test
+  void aRangeWithoutItsNumberGetsAHint() {
+    assertThat(sweep(shell, GRID + "100/s..900/s").err()).contains("add :N", "100/s..900/s:5");
+  }
 }

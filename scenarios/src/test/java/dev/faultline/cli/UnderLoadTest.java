@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -72,7 +73,9 @@ class UnderLoadTest {
     Path files = folder.resolve("even/seed-1");
     assertThat(files.resolve("history.jsonl")).doesNotExist();
     assertThat(files.resolve("servers.svg")).content().contains(">s3<", "warm-up");
-    assertThat(files.resolve("latency.svg")).content().contains("slowest", "mean 14 ms");
+    assertThat(files.resolve("latency.svg"))
+        .content()
+        .contains("slowest", "mean 14 ms", ", not charted", "0 to 50 %");
     JsonNode page = WrittenPage.read(files.resolve("report.html")).run();
     assertThat(page.get("events").asInt()).isGreaterThan(80_000);
     assertThat(page.at("/steps/rows").asInt()).isEqualTo(50_000);
@@ -136,5 +139,77 @@ class UnderLoadTest {
         .containsSubsequence(
             "goodput did not come back", "The queue of s2", "All faults are over", "still not back")
         .doesNotContain("no client has got anything done");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"full", "summary"})
+  void neitherStragglersNorTheStartOfABurstAreOutages(String history) {
+    for (String work : List.of("100ms", "{ lognormal: { median: 40ms, p99: 400ms } }")) {
+      assertThat(
+              out(
+                  "run",
+                  "--no-files",
+                  "--set=history=" + history,
+                  "--set=system.config.workers=50",
+                  "--set=workload.arrivals={ bursts: { on: 500ms, off: 500ms } }",
+                  "--set=workload.work=" + work))
+          .contains("no outage");
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "pause, 500ms, 150/s, constant",
+    "crash, 2s, 5/s, constant",
+    "pause, 900ms, null, null"
+  })
+  void aRealOutageIsTheSameWithAHistory(String fault, String length, String rate, String arrivals) {
+    List<JsonNode> outages =
+        Stream.of("full", "summary")
+            .map(history ->
+                json(
+                        "--set=history=" + history,
+                        "--set=workload.work=1ms",
+                        "--set=workload.rate=" + rate,
+                        "--set=workload.arrivals=" + arrivals,
+                        "--set=faults=[{ at: 3s, for: "
+                            + length
+                            + ", "
+                            + fault
+                            + ": { target: b1 } }]")
+                    .findValue("outages"))
+            .toList();
+    assertThat(outages.getFirst()).hasSize(1).isEqualTo(outages.getLast());
+  }
+
+  @Test
+  void faultsAreOverWhenTheLastOneEnds() {
+    assertThat(
+            out(
+                "explain",
+                SLOW.replace("3s,", "3s, for: 20s,"),
+                "--set=system.config.recoverWithin=1s",
+                "--set=duration=50s"))
+        .containsPattern("23.000 s +All faults are over");
+  }
+
+  @Test
+  void headlineAndStepsRoundAlike() {
+    assertThat(out("explain", "--set=network.latency=414ms", "--set=workload.timeout=5s"))
+        .contains("is 1.67s", "p99 1.67s");
+  }
+
+  @Test
+  void thePageCutsALongListOfArrivalsShort() throws IOException {
+    Shell.in(folder).write("times.csv", "3s\n" + "7s\n".repeat(10_019));
+    out(
+        "run",
+        "--set=workload.rate=null",
+        "--set=workload.arrivals={ file: " + folder.resolve("times.csv") + " }",
+        "--out=" + folder);
+    JsonNode details = WrittenPage.read(folder.resolve("even/seed-1/report.html")).details();
+    assertThat(details.get("scenario").asString())
+        .contains("- and 10000 more", "checks:")
+        .hasSizeLessThan(5000);
   }
 }

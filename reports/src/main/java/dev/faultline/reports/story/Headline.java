@@ -1,5 +1,7 @@
 package dev.faultline.reports.story;
 
+import java.math.BigDecimal;
+import java.math.RoundingMode;
 import java.util.regex.Pattern;
 
 /**
@@ -16,5 +18,13 @@ final class Headline {
 
   static String of(String message) {
     return PRECISE.matcher(SPAN.matcher(message).replaceAll("")).replaceAll("$1");
+  }
+
+  /** For a story whose steps have the same figures, which they round. */
+  static String rounded(String message) {
+    return PRECISE
+        .matcher(message)
+        .replaceAll(
+            time -> new BigDecimal(time.group()).setScale(2, RoundingMode.HALF_UP).toPlainString());
   }
 }

@@ -83,7 +83,7 @@ final class Overload {
   private Story story(String reason) {
     return new Story(
         Story.Opening.LOAD,
-        Headline.of(violation.message()),
+        Headline.rounded(violation.message()),
         reason,
         "",
         telling.steps(),
@@ -179,11 +179,13 @@ final class Overload {
         Weight.SUBJECT);
   }
 
+  /** The verdict may come long after the bound, when goodput is back after all. */
   private void tellRecovery() {
-    say(result.duration(), "All faults are over, and clients go on asking", Weight.SUBJECT);
+    long over = account.faults().stream().mapToLong(FaultSpan::to).max().orElse(result.duration());
+    say(over, "All faults are over, and clients go on asking", Weight.SUBJECT);
     say(
         violation.time(),
-        "Goodput is still not back, " + time(violation.time() - result.duration()) + " later",
+        "The run is judged: goodput was still not back when the time for that was up",
         Weight.CULPRIT);
   }
 

@@ -39,7 +39,7 @@ public final class PageRuns {
         scenario.name(),
         expected(run),
         replay,
-        new ScenarioWriter(protocols).print(scenario, Optional.empty()),
+        LongLists.abbreviated(new ScenarioWriter(protocols).print(scenario, Optional.empty())),
         account,
         Storyteller.of(account));
   }

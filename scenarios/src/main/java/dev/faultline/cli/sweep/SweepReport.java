@@ -54,7 +54,7 @@ public record SweepReport(
       notes.add("no check limits latency or availability, so checks may hold under any overload");
     }
     Clients.inAll(result.rows().mapToLong(row -> row.run().neverStarted()).sum())
-        .ifPresent(busy -> notes.add(busy + ", so the system saw less than the load; add clients"));
+        .ifPresent(busy -> notes.add(busy + ". They count as failed; add clients"));
     return notes;
   }
 }

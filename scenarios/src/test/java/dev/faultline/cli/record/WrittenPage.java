@@ -39,7 +39,7 @@ public record WrittenPage(JsonNode data) {
     return data.get("runs").get(0);
   }
 
-  JsonNode details() {
+  public JsonNode details() {
     return JsonMapper.shared().readTree(inflated(run().get("details").asString()));
   }
 
