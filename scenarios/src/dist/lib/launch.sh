@@ -173,6 +173,11 @@ faultline_set_options() {
       # Thousands of runs keep every core busy, with garbage too.
       faultline_collector=-XX:+UseParallelGC
       faultline_forget_profiles
+      # Runs that only count keep little. A young generation that grows to gigabytes would cost them a
+      # fifth of their time, in pages that are touched for the first time.
+      if [ "$1" = sweep ] && faultline_cores=$(getconf _NPROCESSORS_ONLN 2>/dev/null); then
+        faultline_options="$faultline_options -XX:MaxNewSize=$((48 * faultline_cores))m"
+      fi
       ;;
     *)
       # One run is one thread and wants the least to start. It is over before the second compiler pays:

@@ -63,20 +63,20 @@ public final class CalibrationPage {
   private String table(List<Experiment> experiments) {
     StringBuilder table =
         new StringBuilder(
-            "| system | what | formula | theory | measured | off by | tolerance |\n|---|---|---|--:|--:|--:|--:|\n");
+            "| system | what | formula | theory | measured | difference | tolerance |\n|---|---|---|--:|--:|--:|--:|\n");
     for (Experiment experiment : experiments) {
       for (Experiment.Prediction each : experiment.predictions()) {
         Estimate measured = estimate(experiment, each.measure());
         table.append(
             String.format(
                 Locale.ROOT,
-                "| %s | %s | %s | %.4f | %s | %+.1f %% | %.3f |\n",
+                "| %s | %s | %s | %.4f | %s | %+.4f | %.3f |\n",
                 experiment,
                 each.what(),
                 each.formula(),
                 each.expected(),
                 words(measured),
-                100 * (measured.mean() / each.expected() - 1),
+                measured.mean() - each.expected(),
                 each.tolerance()));
       }
     }
