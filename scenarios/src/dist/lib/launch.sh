@@ -174,9 +174,11 @@ faultline_set_options() {
       faultline_collector=-XX:+UseParallelGC
       faultline_forget_profiles
       # Runs that only count keep little. A young generation that grows to gigabytes would cost them a
-      # fifth of their time, in pages that are touched for the first time.
+      # fifth of their time, in pages that are touched for the first time. With less inlining the second
+      # compiler is done sooner, and leaves the cores to the runs.
       if [ "$1" = sweep ] && faultline_cores=$(getconf _NPROCESSORS_ONLN 2>/dev/null); then
         faultline_options="$faultline_options -XX:MaxNewSize=$((48 * faultline_cores))m"
+        faultline_options="$faultline_options -XX:+IgnoreUnrecognizedVMOptions -XX:InlineSmallCode=1000 -XX:FreqInlineSize=120"
       fi
       ;;
     *)

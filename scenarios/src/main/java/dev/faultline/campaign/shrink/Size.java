@@ -23,6 +23,11 @@ public record Size(
     int servers,
     SequencedMap<String, Integer> otherTiers,
     Duration shows) {
+  /** Of a system with one tier. */
+  public Size(int faults, int operations, int servers, Duration shows) {
+    this(faults, operations, servers, Collections.emptyNavigableMap(), shows);
+  }
+
   static Size of(Sample sample, Protocols protocols) {
     RunResult result = sample.result();
     Scenario scenario = sample.scenario();
