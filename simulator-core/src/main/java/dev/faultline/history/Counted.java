@@ -1,5 +1,7 @@
 package dev.faultline.history;
 
+import java.util.Optional;
+
 /**
  * A result that a summary counts by its kind, where clients may get an answer that is not what they
  * wanted: {@code completed}, {@code refused by stock}.
@@ -7,4 +9,9 @@ package dev.faultline.history;
 public interface Counted {
   /** The kind in a few words, the same for all results that are to be counted together. */
   String countedAs();
+
+  /** How the business transaction ended, if this is the result of one; otherwise it succeeded. */
+  default Optional<BusinessOutcome> businessOutcome() {
+    return Optional.empty();
+  }
 }

@@ -2,6 +2,8 @@ package dev.faultline.service;
 
 import dev.faultline.check.Model;
 import dev.faultline.check.Validation;
+import dev.faultline.history.BusinessOutcome;
+import dev.faultline.history.Counted;
 import dev.faultline.random.Distribution;
 import dev.faultline.values.About;
 import dev.faultline.values.RecordShape;
@@ -65,6 +67,11 @@ public interface Service {
    */
   default Optional<Distribution> usualWork() {
     return Optional.empty();
+  }
+
+  /** The {@linkplain Counted#businessOutcome business outcomes} that its results can have. */
+  default List<BusinessOutcome> businessOutcomes() {
+    return List.of();
   }
 
   /** The share of each kind in a workload that does not say otherwise; together 100%. */

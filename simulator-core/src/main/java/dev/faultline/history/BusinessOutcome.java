@@ -1,0 +1,38 @@
+package dev.faultline.history;
+
+/** How a business transaction, such as an order, ended for its customer. */
+public enum BusinessOutcome {
+  /** Every step is done. */
+  COMPLETED("completed", "completed", OperationClass.SUCCEEDED),
+  /** A step refused it, and the earlier steps are compensated. */
+  REFUSED("refused", "refused by a step", OperationClass.REFUSED),
+  /** It was given up because a service did not answer in time, and is compensated. */
+  COMPENSATED("compensated", "compensated after a timeout", OperationClass.TIMED_OUT),
+  /** A compensation failed, so some of its effects remain until an operator resumes it. */
+  SET_ASIDE("setAside", "set aside", OperationClass.FAILED);
+
+  private final String key;
+  private final String label;
+  private final OperationClass operationClass;
+
+  BusinessOutcome(String key, String label, OperationClass operationClass) {
+    this.key = key;
+    this.label = label;
+    this.operationClass = operationClass;
+  }
+
+  /** The name in scenarios and JSON: {@code setAside}. */
+  public String key() {
+    return key;
+  }
+
+  /** The words after a count: {@code set aside}. */
+  public String label() {
+    return label;
+  }
+
+  /** The class of an operation with this outcome. */
+  public OperationClass operationClass() {
+    return operationClass;
+  }
+}

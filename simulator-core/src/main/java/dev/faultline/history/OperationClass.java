@@ -1,0 +1,37 @@
+package dev.faultline.history;
+
+/** How an operation is accounted for. Each operation that falls due is in exactly one class. */
+public enum OperationClass {
+  /** The system did what was asked. */
+  SUCCEEDED("succeeded", "ok"),
+  /** The system answered that a business rule forbids it. */
+  REFUSED("refused", "refused"),
+  /** The system answered with an error, or could not finish it. */
+  FAILED("failed", "failed"),
+  /** Its client or the system gave it up after a timeout. */
+  TIMED_OUT("timedOut", "timed out"),
+  /** It waited for its client until its timeout, or until the load ended. */
+  NEVER_STARTED("neverStarted", "never started"),
+  /** It was within its timeout when the run stopped, and the system was still answering. */
+  OPEN_AT_END("openAtEnd", "open at the end"),
+  /** Its client crashed before it ended, or was down when it was due. */
+  CLIENT_DIED("clientDied", "client died");
+
+  private final String key;
+  private final String label;
+
+  OperationClass(String key, String label) {
+    this.key = key;
+    this.label = label;
+  }
+
+  /** The name in scenarios and JSON: {@code timedOut}. */
+  public String key() {
+    return key;
+  }
+
+  /** The words after a count: {@code timed out}. */
+  public String label() {
+    return label;
+  }
+}
