@@ -118,6 +118,7 @@ public final class Circumstances {
     addUnless(recording.network().equals(other.network()), "network", sections);
     addUnless(recording.disk().equals(other.disk()), "disk", sections);
     addUnless(recording.clocks().equals(other.clocks()), "clocks", sections);
+    addUnless(recording.semantics() == other.semantics(), "semantics", sections);
     return sections;
   }
 

@@ -15,6 +15,7 @@ import dev.faultline.simulation.Healing;
 import dev.faultline.simulation.Protocol;
 import dev.faultline.simulation.RunSettings.Bounds;
 import dev.faultline.values.Drift;
+import dev.faultline.values.Semantics;
 import dev.faultline.workload.PlannedOperation;
 import dev.faultline.workload.WorkloadSettings;
 import java.nio.file.Path;
@@ -40,6 +41,10 @@ final class Language {
 
   private static final Form<Drift> GREATEST_DRIFT =
       Forms.DRIFT.as(Language::notNegative, drift -> drift);
+
+  private static final Form<Semantics> SEMANTICS =
+      Forms.whole(1, Semantics.CURRENT.number())
+          .as(Semantics::of, version -> (long) version.number());
 
   static final Duration USUAL_LENGTH = Duration.ofSeconds(60);
 
@@ -158,6 +163,8 @@ final class Language {
         .with("name", NAME)
         .orElse("about", "")
         .with("recorded", forms.record(Recording.class).with("fingerprint", FINGERPRINT))
+        .with("semantics", SEMANTICS)
+        .leftOut("semantics")
         .with("seed", Forms.SEED)
         .orElse("seed", 1L)
         .with("chance", chance())

@@ -154,7 +154,8 @@ final class Preparation {
         scenario.recovery(),
         scenario.bounds(),
         scenario.measure().map(MeasureSection::from).orElse(Duration.ZERO),
-        scenario.retention());
+        scenario.retention(),
+        scenario.semantics());
   }
 
   private static List<FaultAction> actions(List<Fault> faults) {

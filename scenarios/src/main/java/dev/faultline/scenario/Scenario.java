@@ -10,6 +10,7 @@ import dev.faultline.simulation.Retention;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.simulation.RunSettings.Bounds;
 import dev.faultline.values.About;
+import dev.faultline.values.Semantics;
 import dev.faultline.workload.PlannedOperation;
 import dev.faultline.workload.WorkloadSettings;
 import java.time.Duration;
@@ -27,6 +28,9 @@ public record Scenario(
     @About("What the scenario shows, in one sentence.") String about,
     @About("The faults and operations are those of a run; nothing is drawn in their place.")
         Optional<Recording> recorded,
+    @About(
+            "The version of simulated behaviour; when left out, 1 in a recording or a found failure, otherwise the latest.")
+        Semantics semantics,
     @About("The seed of every random decision.") long seed,
     @About("How random decisions are answered, other than by the seed alone.")
         Optional<Chance> chance,
@@ -59,6 +63,54 @@ public record Scenario(
     checks = List.copyOf(checks);
     // Campaigns and shrinking take nodes away.
     network = network.among(system, workload);
+  }
+
+  /** One that does not state its semantics. */
+  public Scenario(
+      String name,
+      String about,
+      Optional<Recording> recorded,
+      long seed,
+      Optional<Chance> chance,
+      Duration duration,
+      SystemSection system,
+      NetworkSection network,
+      DiskSettings disk,
+      ClockSettings clocks,
+      Optional<WorkloadSettings> workload,
+      Optional<MeasureSection> measure,
+      Optional<Retention> history,
+      List<PlannedOperation> operations,
+      List<Fault> faults,
+      List<Check> checks,
+      Expectation expect,
+      Healing recovery,
+      Bounds bounds,
+      Optional<FuzzSection> fuzz,
+      Optional<Found> found) {
+    this(
+        name,
+        about,
+        recorded,
+        unstated(recorded.isPresent() || found.isPresent()),
+        seed,
+        chance,
+        duration,
+        system,
+        network,
+        disk,
+        clocks,
+        workload,
+        measure,
+        history,
+        operations,
+        faults,
+        checks,
+        expect,
+        recovery,
+        bounds,
+        fuzz,
+        found);
   }
 
   /** One that says nothing of measuring and of its history. */
@@ -104,6 +156,15 @@ public record Scenario(
         bounds,
         fuzz,
         found);
+  }
+
+  /**
+   * The semantics of a scenario that states none. Only the first release stored runs without them.
+   *
+   * @param stored is it a recording or a found failure?
+   */
+  static Semantics unstated(boolean stored) {
+    return stored ? Semantics.V1 : Semantics.CURRENT;
   }
 
   /** Where servers and clients stand. */

@@ -6,6 +6,7 @@ import dev.faultline.random.Chance;
 import dev.faultline.simulation.Healing;
 import dev.faultline.simulation.Retention;
 import dev.faultline.simulation.RunSettings.Bounds;
+import dev.faultline.values.Semantics;
 import dev.faultline.workload.PlannedOperation;
 import dev.faultline.workload.WorkloadSettings;
 import java.time.Duration;
@@ -17,6 +18,7 @@ public final class ScenarioDraft {
   public String name;
   public String about;
   public Optional<Recording> recorded;
+  public Semantics semantics;
   public long seed;
   public Optional<Chance> chance;
   public Duration duration;
@@ -40,6 +42,7 @@ public final class ScenarioDraft {
     name = from.name();
     about = from.about();
     recorded = from.recorded();
+    semantics = from.semantics();
     seed = from.seed();
     chance = from.chance();
     duration = from.duration();
@@ -65,6 +68,7 @@ public final class ScenarioDraft {
         name,
         about,
         recorded,
+        semantics,
         seed,
         chance,
         duration,

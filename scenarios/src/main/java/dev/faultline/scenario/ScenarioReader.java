@@ -62,10 +62,12 @@ final class ScenarioReader {
         Language.of(
             protocols, folder, system, workload, end(keys), roster -> domains(keys, roster, forms));
     List<Check> checks = keys.read("checks", language.checks()).orElseGet(language.judged()::usual);
+    boolean stored = keys.get("recorded").isPresent() || keys.get("found").isPresent();
     RecordForm<Scenario> scenario =
         language
             .scenario(EnumForm.of(language.judged().violable(checks)))
             .orElse("name", name)
+            .orElse("semantics", Scenario.unstated(stored))
             .orElse("checks", checks);
     workload.ifPresent(usual -> scenario.orElse("workload", Optional.of(usual)));
     Scenario read = scenario.read(root);

@@ -82,6 +82,7 @@ class RoundTripTest {
             """
             name: least
             about: ""
+            semantics: 2
             seed: 1
             duration: 60s
             system:

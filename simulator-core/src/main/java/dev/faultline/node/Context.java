@@ -4,6 +4,7 @@ import dev.faultline.disk.Disk;
 import dev.faultline.network.Topology;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
+import dev.faultline.values.Semantics;
 import dev.faultline.work.Jobs;
 import dev.faultline.work.WorkerSettings;
 import dev.faultline.work.Workers;
@@ -62,6 +63,11 @@ public interface Context<M> {
 
   /** This node's disk. */
   Disk disk();
+
+  /** The version of simulated behaviour; a correction that changes runs is conditional on it. */
+  default Semantics semantics() {
+    return Semantics.CURRENT;
+  }
 
   /** Where this node and the others stand. */
   default Topology topology() {

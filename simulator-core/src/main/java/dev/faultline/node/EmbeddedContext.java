@@ -5,6 +5,7 @@ import dev.faultline.disk.NamedDisk;
 import dev.faultline.network.Topology;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
+import dev.faultline.values.Semantics;
 import dev.faultline.work.Jobs;
 import dev.faultline.work.WorkerSettings;
 import dev.faultline.work.Workers;
@@ -35,6 +36,11 @@ final class EmbeddedContext<N, M> implements Context<N> {
   @Override
   public NodeId self() {
     return outer.self();
+  }
+
+  @Override
+  public Semantics semantics() {
+    return outer.semantics();
   }
 
   @Override

@@ -6,6 +6,7 @@ import dev.faultline.network.Topology;
 import dev.faultline.trace.Fact;
 import dev.faultline.trace.Level;
 import dev.faultline.values.NodeId;
+import dev.faultline.values.Semantics;
 import dev.faultline.work.Jobs;
 import dev.faultline.work.SimulatedWorkers;
 import dev.faultline.work.WorkerSettings;
@@ -39,6 +40,11 @@ final class Life<M> implements Context<M>, Prefetchable {
   @Override
   public NodeId self() {
     return machine.id();
+  }
+
+  @Override
+  public Semantics semantics() {
+    return world.semantics();
   }
 
   @Override

@@ -9,6 +9,7 @@ import dev.faultline.random.Ordinals;
 import dev.faultline.trace.Recorder;
 import dev.faultline.trace.TypeNames;
 import dev.faultline.values.NodeId;
+import dev.faultline.values.Semantics;
 import dev.faultline.work.Period;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -27,6 +28,7 @@ public final class World {
   private final TypeNames names = new TypeNames();
   private final OwnThread thread;
   private Period measured = Period.NEVER;
+  private Semantics semantics = Semantics.CURRENT;
 
   /** Learns of what happens to machines, beside facts. */
   public interface Hooks {
@@ -117,6 +119,16 @@ public final class World {
   /** Says when the load of machines is measured; before any of them starts. */
   public void measure(Period period) {
     measured = period;
+  }
+
+  /** Says which version of simulated behaviour applies; before any machine starts. */
+  public void follow(Semantics version) {
+    semantics = version;
+  }
+
+  /** The version of simulated behaviour. */
+  public Semantics semantics() {
+    return semantics;
   }
 
   Period measured() {

@@ -10,6 +10,7 @@ import dev.faultline.network.Placement;
 import dev.faultline.random.Chance;
 import dev.faultline.random.Distribution;
 import dev.faultline.values.NodeId;
+import dev.faultline.values.Semantics;
 import dev.faultline.workload.PlannedOperation;
 import dev.faultline.workload.WorkloadSettings;
 import java.time.Duration;
@@ -43,6 +44,7 @@ import java.util.stream.Stream;
  * @param bounds where a run gives up
  * @param warmUp latency, availability and the load of servers are measured from then on
  * @param history what is kept of the operations
+ * @param semantics the version of simulated behaviour
  */
 public record RunSettings(
     long seed,
@@ -63,13 +65,58 @@ public record RunSettings(
     Healing recovery,
     Bounds bounds,
     Duration warmUp,
-    Retention history) {
+    Retention history,
+    Semantics semantics) {
   public RunSettings {
     nodes = List.copyOf(nodes);
     spares = List.copyOf(spares);
     actions = List.copyOf(actions);
     rules = List.copyOf(rules);
     operations = List.copyOf(operations);
+  }
+
+  /** For a run with the current semantics. */
+  public RunSettings(
+      long seed,
+      Chance chance,
+      Duration duration,
+      List<NodeId> nodes,
+      List<NodeId> spares,
+      Optional<Deployment<?>> upgrade,
+      NetworkSettings network,
+      DiskSettings disk,
+      ClockSettings clock,
+      Optional<Distribution> service,
+      List<FaultAction> actions,
+      List<FaultRule> rules,
+      Optional<WorkloadSettings> workload,
+      List<PlannedOperation> operations,
+      boolean replayed,
+      Healing recovery,
+      Bounds bounds,
+      Duration warmUp,
+      Retention history) {
+    this(
+        seed,
+        chance,
+        duration,
+        nodes,
+        spares,
+        upgrade,
+        network,
+        disk,
+        clock,
+        service,
+        actions,
+        rules,
+        workload,
+        operations,
+        replayed,
+        recovery,
+        bounds,
+        warmUp,
+        history,
+        Semantics.CURRENT);
   }
 
   /** For a run that is measured from its start and keeps its history. */
@@ -185,6 +232,11 @@ public record RunSettings(
     return edited(draft -> draft.history = other);
   }
 
+  /** The same under another version of simulated behaviour. */
+  public RunSettings with(Semantics other) {
+    return edited(draft -> draft.semantics = other);
+  }
+
   /** The same, measured from a moment on. */
   public RunSettings withWarmUp(Duration other) {
     return edited(draft -> draft.warmUp = other);
@@ -231,7 +283,8 @@ public record RunSettings(
         recovery,
         draft.bounds,
         draft.warmUp,
-        draft.history);
+        draft.history,
+        draft.semantics);
   }
 
   /** Settings while some of them are being replaced. */
@@ -247,6 +300,7 @@ public record RunSettings(
     private Bounds bounds;
     private Duration warmUp;
     private Retention history;
+    private Semantics semantics;
 
     Draft(RunSettings from) {
       network = from.network;
@@ -260,6 +314,7 @@ public record RunSettings(
       bounds = from.bounds;
       warmUp = from.warmUp;
       history = from.history;
+      semantics = from.semantics;
     }
   }
 

@@ -115,6 +115,7 @@ public final class Simulation {
             settings.clock(),
             new Hooks(),
             conduct.thread());
+    world.follow(settings.semantics());
     this.instruments = new Instruments(deployment, settings, options);
     this.observers =
         options.observing(instruments.watch()).observers().toArray(FactObserver[]::new);

@@ -129,9 +129,12 @@ public final class Shrinker {
 
   /** What a search found is searched on with guesses that it did not make. */
   private long firstGuess(Scenario scenario) {
-    return scenario.found().isPresent()
-        ? Hash.of(new ScenarioWriter(protocols).print(scenario, Optional.empty()))
-        : 0;
+    if (scenario.found().isEmpty()) {
+      return 0;
+    }
+    // Without the semantics, so that a failure of the first release shrinks as it did there.
+    String text = new ScenarioWriter(protocols).print(scenario, Optional.empty());
+    return Hash.of(text.replaceFirst("(?m)^semantics: .*\\n", ""));
   }
 
   /**

@@ -1,0 +1,46 @@
+package dev.faultline.values;
+
+/**
+ * The version of simulated behaviour. A correction that changes what happens in a run applies from
+ * one version on, so that stored recordings and failures replay as they were written.
+ */
+public enum Semantics {
+  /** The behaviour of the first release. */
+  V1(1),
+  /** Periodic timers take their phase from the seed. */
+  V2(2);
+
+  /** That of every run that does not ask for another. */
+  public static final Semantics CURRENT = V2;
+
+  private final int number;
+
+  Semantics(int number) {
+    this.number = number;
+  }
+
+  /**
+   * The version that a scenario calls by a number.
+   *
+   * @throws IllegalArgumentException when there is none
+   */
+  public static Semantics of(long number) {
+    for (Semantics each : values()) {
+      if (each.number == number) {
+        return each;
+      }
+    }
+    throw new IllegalArgumentException(
+        "expected semantics from 1 to " + CURRENT.number + ", got " + number);
+  }
+
+  /** What a scenario calls it. */
+  public int number() {
+    return number;
+  }
+
+  /** Does it include the corrections of another version? */
+  public boolean isAtLeast(Semantics other) {
+    return number >= other.number;
+  }
+}
