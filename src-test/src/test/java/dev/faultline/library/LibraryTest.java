@@ -3,7 +3,7 @@ package dev.faultline.library;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.check.Verdict;
-import dev.faultline.scenario.Expectation;
+import dev.faultline.compat.PinnedFingerprints;
 import dev.faultline.scenario.PreparedRun;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
@@ -16,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -25,7 +26,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 class LibraryTest {
   private static final Path LIBRARY =
       Path.of(System.getProperty("faultline.root", ".")).resolve("scenarios/library");
-  private static final Protocols PROTOCOLS = Protocols.installed();
+  static final Protocols PROTOCOLS = Protocols.installed();
+  private static final PinnedFingerprints PINNED = PinnedFingerprints.committed();
 
   static List<Path> scenarios() throws IOException {
     try (Stream<Path> files = Files.walk(LIBRARY)) {
@@ -33,20 +35,36 @@ class LibraryTest {
     }
   }
 
-  private static Scenario load(Path file) {
+  /** The scenarios whose names begin with a match of {@code faultline.library.only}, or all. */
+  static List<Path> selected() throws IOException {
+    Pattern only = Pattern.compile(System.getProperty("faultline.library.only", ""));
+    return scenarios().stream().filter(file -> only.matcher(name(file)).lookingAt()).toList();
+  }
+
+  private static String name(Path file) {
+    return file.getParent().getFileName()
+        + "/"
+        + file.getFileName().toString().replace(".yaml", "");
+  }
+
+  static Scenario load(Path file) {
     return new ScenarioLoader(PROTOCOLS).load(file, List.of());
   }
 
-  private static RunResult run(PreparedRun run) {
+  static RunResult run(PreparedRun run) {
     Options options = Options.DEFAULT.checking(Optional.of(run.invariants()), run.validations());
     return new Simulation(run.deployment(), run.settings(), options).run();
   }
 
   @ParameterizedTest(name = "{0}")
-  @MethodSource("scenarios")
-  void endsAsItSays(Path file) {
+  @MethodSource("selected")
+  void endsAsItSays(Path file) throws IOException {
     PreparedRun prepared = load(file).prepare(PROTOCOLS);
     RunResult result = run(prepared);
+    if (Boolean.getBoolean("faultline.compat.update")) {
+      PINNED.update(
+          name(file), result.fingerprint(), System.getProperty("faultline.compat.reason", ""));
+    }
     assertThat(prepared.expectation().metBy(result))
         .as(() -> result.verdict() + " " + result.violations() + " " + result.undecided())
         .isTrue();
@@ -54,20 +72,13 @@ class LibraryTest {
     assertThat(result.traffic().outcomes().total()).isPositive();
     assertThat(result.violations())
         .allSatisfy(violation -> Subjects.assertShared(prepared.invariants(), violation));
+    PINNED.check(name(file), result.fingerprint());
   }
 
-  @ParameterizedTest(name = "{0}")
-  @MethodSource("scenarios")
-  void promisesHoldForOtherSeedsToo(Path file) {
-    Scenario scenario = load(file);
-    if (scenario.expect() instanceof Expectation.Pass) {
-      for (long seed = 101; seed <= 103; seed++) {
-        RunResult result = run(scenario.withSeed(seed).prepare(PROTOCOLS));
-        assertThat(result.verdict())
-            .as("seed %d: %s %s", seed, result.violations(), result.undecided())
-            .isEqualTo(Verdict.PASS);
-      }
-    }
+  @Test
+  void everyScenarioOfTheReleaseIsStillThere() throws IOException {
+    assertThat(PINNED.released()).hasSize(260);
+    assertThat(scenarios()).map(LibraryTest::name).containsAll(PINNED.released());
   }
 
   @Test

@@ -1,0 +1,311 @@
+name: crashes
+about: Every server crashes now and then; messages get lost.
+recorded: { version: 0.1.0+587f5d9, fingerprint: e534c739ab86b393 }
+seed: 1
+duration: 3s
+system: { protocol: mirror, nodes: 3, spares: 0, config: { retry: 50ms } }
+network: { latency: 1ms..10ms, loss: 2%, duplicate: 2%, corrupt: 0%, fifo: false, checksums: true }
+disk: { sync: 1ms..5ms, damage: 10%, holes: false, checksums: true }
+clocks: { drift: 0%, offset: 0s }
+workload:
+  service: register
+  clients: 3
+  rate: 100/s
+  keys: { count: 16, distribution: uniform }
+  mix: { cas: 10%, read: 60%, write: 30% }
+  timeout: 500ms
+operations:
+  - { at: 3.766393ms, client: c2, write: { value: c2-1 } }
+  - { at: 5.088421ms, client: c1, read: {} }
+  - { at: 13.636588ms, client: c3, read: {} }
+  - { at: 35.334899ms, client: c2, read: {} }
+  - { at: 61.031659ms, client: c1, read: {} }
+  - { at: 70.301666ms, client: c1, read: {} }
+  - { at: 90.456115ms, client: c2, write: { value: c2-3 } }
+  - { at: 92.810327ms, client: c2, read: {} }
+  - { at: 105.926762ms, client: c2, read: {} }
+  - { at: 112.277579ms, client: c2, read: {} }
+  - { at: 117.051763ms, client: c3, cas: { expected: none, value: c3-2 } }
+  - { at: 138.008907ms, client: c1, write: { value: c1-4 } }
+  - { at: 143.839313ms, client: c3, read: {} }
+  - { at: 148.614867ms, client: c1, read: {} }
+  - { at: 156.959741ms, client: c3, read: {} }
+  - { at: 158.200353ms, client: c1, read: {} }
+  - { at: 159.398902ms, client: c1, read: {} }
+  - { at: 179.279126ms, client: c2, read: {} }
+  - { at: 186.86778ms, client: c1, read: {} }
+  - { at: 195.922355ms, client: c2, write: { value: c2-8 } }
+  - { at: 196.745667ms, client: c2, write: { value: c2-9 } }
+  - { at: 197.261116ms, client: c3, read: {} }
+  - { at: 251.147816ms, client: c1, cas: { expected: none, value: c1-9 } }
+  - { at: 254.48357ms, client: c3, read: {} }
+  - { at: 258.775312ms, client: c2, read: {} }
+  - { at: 266.618844ms, client: c2, cas: { expected: none, value: c2-11 } }
+  - { at: 268.74841ms, client: c1, write: { value: c1-10 } }
+  - { at: 268.753531ms, client: c3, cas: { expected: none, value: c3-7 } }
+  - { at: 283.141099ms, client: c1, write: { value: c1-11 } }
+  - { at: 290.825618ms, client: c2, read: {} }
+  - { at: 294.913422ms, client: c2, write: { value: c2-13 } }
+  - { at: 310.335678ms, client: c1, write: { value: c1-12 } }
+  - { at: 318.109372ms, client: c2, read: {} }
+  - { at: 322.301033ms, client: c1, read: {} }
+  - { at: 329.42545ms, client: c1, read: {} }
+  - { at: 334.727393ms, client: c1, write: { value: c1-15 } }
+  - { at: 383.86427ms, client: c1, write: { value: c1-16 } }
+  - { at: 384.307841ms, client: c2, cas: { expected: c2-11, value: c2-15 } }
+  - { at: 406.433882ms, client: c3, write: { value: c3-8 } }
+  - { at: 410.467729ms, client: c3, write: { value: c3-9 } }
+  - { at: 421.894201ms, client: c3, read: {} }
+  - { at: 433.812646ms, client: c3, write: { value: c3-11 } }
+  - { at: 434.841372ms, client: c1, read: {} }
+  - { at: 446.273513ms, client: c1, write: { value: c1-18 } }
+  - { at: 447.75438ms, client: c2, read: {} }
+  - { at: 453.22451ms, client: c1, write: { value: c1-19 } }
+  - { at: 487.331781ms, client: c2, read: {} }
+  - { at: 502.736896ms, client: c3, write: { value: c3-12 } }
+  - { at: 539.200775ms, client: c1, read: {} }
+  - { at: 559.884964ms, client: c1, read: {} }
+  - { at: 562.600627ms, client: c3, read: {} }
+  - { at: 571.516228ms, client: c2, read: {} }
+  - { at: 578.782846ms, client: c1, write: { value: c1-22 } }
+  - { at: 626.178722ms, client: c2, write: { value: c2-19 } }
+  - { at: 633.413443ms, client: c1, write: { value: c1-23 } }
+  - { at: 650.181797ms, client: c1, read: {} }
+  - { at: 671.635776ms, client: c3, read: {} }
+  - { at: 672.36843ms, client: c3, read: {} }
+  - { at: 674.689679ms, client: c2, write: { value: c2-20 } }
+  - { at: 682.170328ms, client: c3, write: { value: c3-16 } }
+  - { at: 685.831619ms, client: c1, cas: { expected: none, value: c1-25 } }
+  - { at: 692.164742ms, client: c1, read: {} }
+  - { at: 692.363778ms, client: c3, read: {} }
+  - { at: 699.16031ms, client: c1, write: { value: c1-27 } }
+  - { at: 707.11487ms, client: c1, write: { value: c1-28 } }
+  - { at: 710.726554ms, client: c1, read: {} }
+  - { at: 742.974387ms, client: c1, read: {} }
+  - { at: 743.573156ms, client: c1, write: { value: c1-31 } }
+  - { at: 755.582645ms, client: c2, write: { value: c2-21 } }
+  - { at: 781.270455ms, client: c2, cas: { expected: none, value: c2-22 } }
+  - { at: 782.276601ms, client: c3, read: {} }
+  - { at: 784.213633ms, client: c3, read: {} }
+  - { at: 796.019933ms, client: c3, write: { value: c3-20 } }
+  - { at: 815.429946ms, client: c2, read: {} }
+  - { at: 824.864437ms, client: c3, cas: { expected: none, value: c3-21 } }
+  - { at: 825.738045ms, client: c2, read: {} }
+  - { at: 840.892274ms, client: c1, cas: { expected: c1-18, value: c1-32 } }
+  - { at: 847.966265ms, client: c3, write: { value: c3-22 } }
+  - { at: 870.531462ms, client: c1, read: {} }
+  - { at: 870.741002ms, client: c1, read: {} }
+  - { at: 898.423883ms, client: c2, read: {} }
+  - { at: 914.420031ms, client: c1, cas: { expected: c1-32, value: c1-35 } }
+  - { at: 919.425798ms, client: c1, read: {} }
+  - { at: 930.20915ms, client: c3, read: {} }
+  - { at: 939.047475ms, client: c2, write: { value: c2-26 } }
+  - { at: 950.912013ms, client: c3, read: {} }
+  - { at: 958.406779ms, client: c3, read: {} }
+  - { at: 967.191434ms, client: c1, read: {} }
+  - { at: 980.146158ms, client: c2, read: {} }
+  - { at: 981.265703ms, client: c2, read: {} }
+  - { at: 1.016945136s, client: c3, read: {} }
+  - { at: 1.021210961s, client: c3, read: {} }
+  - { at: 1.053501916s, client: c2, read: {} }
+  - { at: 1.065991933s, client: c1, read: {} }
+  - { at: 1.07339088s, client: c3, read: {} }
+  - { at: 1.087993444s, client: c2, read: {} }
+  - { at: 1.102814308s, client: c2, read: {} }
+  - { at: 1.113150366s, client: c3, read: {} }
+  - { at: 1.132347696s, client: c1, write: { value: c1-39 } }
+  - { at: 1.150936495s, client: c2, write: { value: c2-32 } }
+  - { at: 1.154838833s, client: c2, read: {} }
+  - { at: 1.175352713s, client: c3, write: { value: c3-30 } }
+  - { at: 1.17723548s, client: c3, write: { value: c3-31 } }
+  - { at: 1.178188186s, client: c3, read: {} }
+  - { at: 1.19678738s, client: c3, write: { value: c3-33 } }
+  - { at: 1.203529291s, client: c3, read: {} }
+  - { at: 1.209550214s, client: c3, write: { value: c3-35 } }
+  - { at: 1.214372722s, client: c3, read: {} }
+  - { at: 1.228864384s, client: c1, read: {} }
+  - { at: 1.241417637s, client: c3, cas: { expected: none, value: c3-37 } }
+  - { at: 1.243886326s, client: c1, read: {} }
+  - { at: 1.246141874s, client: c1, write: { value: c1-42 } }
+  - { at: 1.266445069s, client: c1, read: {} }
+  - { at: 1.276341244s, client: c3, write: { value: c3-38 } }
+  - { at: 1.291311213s, client: c2, write: { value: c2-34 } }
+  - { at: 1.29291647s, client: c2, read: {} }
+  - { at: 1.293414856s, client: c2, read: {} }
+  - { at: 1.296136026s, client: c3, cas: { expected: none, value: c3-39 } }
+  - { at: 1.30037449s, client: c3, read: {} }
+  - { at: 1.316621614s, client: c3, read: {} }
+  - { at: 1.332467546s, client: c1, write: { value: c1-44 } }
+  - { at: 1.345204495s, client: c2, read: {} }
+  - { at: 1.346427934s, client: c2, read: {} }
+  - { at: 1.348617488s, client: c2, write: { value: c2-39 } }
+  - { at: 1.349155419s, client: c3, write: { value: c3-42 } }
+  - { at: 1.354661628s, client: c1, read: {} }
+  - { at: 1.356964905s, client: c3, write: { value: c3-43 } }
+  - { at: 1.368569803s, client: c2, read: {} }
+  - { at: 1.368757794s, client: c1, read: {} }
+  - { at: 1.36989154s, client: c2, read: {} }
+  - { at: 1.373802902s, client: c2, read: {} }
+  - { at: 1.382548366s, client: c2, read: {} }
+  - { at: 1.387264306s, client: c2, read: {} }
+  - { at: 1.403681352s, client: c3, write: { value: c3-44 } }
+  - { at: 1.408548204s, client: c2, write: { value: c2-45 } }
+  - { at: 1.412712569s, client: c3, read: {} }
+  - { at: 1.42068391s, client: c3, read: {} }
+  - { at: 1.423573723s, client: c3, cas: { expected: c3-44, value: c3-47 } }
+  - { at: 1.431443681s, client: c3, read: {} }
+  - { at: 1.432311378s, client: c3, read: {} }
+  - { at: 1.46180799s, client: c3, read: {} }
+  - { at: 1.486587057s, client: c3, read: {} }
+  - { at: 1.488298531s, client: c2, read: {} }
+  - { at: 1.505104886s, client: c1, cas: { expected: none, value: c1-47 } }
+  - { at: 1.511584407s, client: c1, read: {} }
+  - { at: 1.516033034s, client: c1, read: {} }
+  - { at: 1.539579749s, client: c3, read: {} }
+  - { at: 1.558563723s, client: c3, write: { value: c3-53 } }
+  - { at: 1.565846587s, client: c1, read: {} }
+  - { at: 1.58001301s, client: c3, read: {} }
+  - { at: 1.596278657s, client: c2, read: {} }
+  - { at: 1.6090638s, client: c2, cas: { expected: c2-39, value: c2-48 } }
+  - { at: 1.615477771s, client: c1, write: { value: c1-51 } }
+  - { at: 1.618969774s, client: c2, read: {} }
+  - { at: 1.643398789s, client: c2, write: { value: c2-50 } }
+  - { at: 1.649233171s, client: c1, read: {} }
+  - { at: 1.655258038s, client: c2, read: {} }
+  - { at: 1.691733991s, client: c1, read: {} }
+  - { at: 1.695647632s, client: c2, write: { value: c2-52 } }
+  - { at: 1.698517846s, client: c3, read: {} }
+  - { at: 1.71267624s, client: c1, write: { value: c1-54 } }
+  - { at: 1.715217249s, client: c2, read: {} }
+  - { at: 1.752223882s, client: c2, write: { value: c2-54 } }
+  - { at: 1.755965798s, client: c3, write: { value: c3-56 } }
+  - { at: 1.756529372s, client: c1, cas: { expected: c1-27, value: c1-55 } }
+  - { at: 1.780855555s, client: c2, write: { value: c2-55 } }
+  - { at: 1.788388503s, client: c3, read: {} }
+  - { at: 1.792978806s, client: c1, read: {} }
+  - { at: 1.826857449s, client: c2, read: {} }
+  - { at: 1.844002554s, client: c3, read: {} }
+  - { at: 1.85393284s, client: c1, read: {} }
+  - { at: 1.86758241s, client: c1, write: { value: c1-58 } }
+  - { at: 1.873034275s, client: c1, write: { value: c1-59 } }
+  - { at: 1.874784733s, client: c3, write: { value: c3-59 } }
+  - { at: 1.880963102s, client: c2, write: { value: c2-57 } }
+  - { at: 1.884752402s, client: c1, read: {} }
+  - { at: 1.887930265s, client: c2, cas: { expected: c2-13, value: c2-58 } }
+  - { at: 1.904480148s, client: c2, read: {} }
+  - { at: 1.907815229s, client: c1, read: {} }
+  - { at: 1.937504213s, client: c2, read: {} }
+  - { at: 1.958769552s, client: c2, write: { value: c2-61 } }
+  - { at: 1.969725574s, client: c3, read: {} }
+  - { at: 1.972234818s, client: c2, read: {} }
+  - { at: 1.995989177s, client: c3, read: {} }
+  - { at: 2.034731974s, client: c3, write: { value: c3-62 } }
+  - { at: 2.03518178s, client: c2, read: {} }
+  - { at: 2.049510196s, client: c3, read: {} }
+  - { at: 2.050216811s, client: c2, read: {} }
+  - { at: 2.060707164s, client: c2, read: {} }
+  - { at: 2.067914573s, client: c3, read: {} }
+  - { at: 2.081673124s, client: c2, read: {} }
+  - { at: 2.096082691s, client: c1, read: {} }
+  - { at: 2.101135282s, client: c3, write: { value: c3-65 } }
+  - { at: 2.102600193s, client: c1, read: {} }
+  - { at: 2.11953236s, client: c2, read: {} }
+  - { at: 2.121321752s, client: c1, read: {} }
+  - { at: 2.123117503s, client: c1, write: { value: c1-65 } }
+  - { at: 2.123207717s, client: c3, read: {} }
+  - { at: 2.141564739s, client: c1, read: {} }
+  - { at: 2.14697969s, client: c1, read: {} }
+  - { at: 2.152077954s, client: c3, cas: { expected: c3-39, value: c3-67 } }
+  - { at: 2.169848415s, client: c2, write: { value: c2-68 } }
+  - { at: 2.175781747s, client: c1, read: {} }
+  - { at: 2.179283067s, client: c3, read: {} }
+  - { at: 2.180040474s, client: c3, read: {} }
+  - { at: 2.198427532s, client: c2, write: { value: c2-69 } }
+  - { at: 2.206557205s, client: c3, read: {} }
+  - { at: 2.216809757s, client: c3, read: {} }
+  - { at: 2.225604162s, client: c1, write: { value: c1-69 } }
+  - { at: 2.237030052s, client: c1, read: {} }
+  - { at: 2.245341902s, client: c1, read: {} }
+  - { at: 2.247491333s, client: c2, read: {} }
+  - { at: 2.253445671s, client: c3, read: {} }
+  - { at: 2.263010562s, client: c1, write: { value: c1-72 } }
+  - { at: 2.288732509s, client: c3, read: {} }
+  - { at: 2.292628913s, client: c3, read: {} }
+  - { at: 2.29548958s, client: c3, read: {} }
+  - { at: 2.300933044s, client: c1, cas: { expected: c1-55, value: c1-73 } }
+  - { at: 2.303084602s, client: c3, write: { value: c3-76 } }
+  - { at: 2.30330296s, client: c3, write: { value: c3-77 } }
+  - { at: 2.311652259s, client: c1, read: {} }
+  - { at: 2.316405308s, client: c2, read: {} }
+  - { at: 2.318778925s, client: c3, write: { value: c3-78 } }
+  - { at: 2.331272695s, client: c3, read: {} }
+  - { at: 2.33651952s, client: c3, write: { value: c3-80 } }
+  - { at: 2.350628383s, client: c3, write: { value: c3-81 } }
+  - { at: 2.350892565s, client: c2, read: {} }
+  - { at: 2.362838341s, client: c1, read: {} }
+  - { at: 2.371046951s, client: c1, read: {} }
+  - { at: 2.392174123s, client: c1, cas: { expected: c1-73, value: c1-77 } }
+  - { at: 2.447073499s, client: c3, read: {} }
+  - { at: 2.460230032s, client: c3, cas: { expected: c3-77, value: c3-83 } }
+  - { at: 2.462673438s, client: c1, write: { value: c1-78 } }
+  - { at: 2.465487185s, client: c2, read: {} }
+  - { at: 2.499554448s, client: c1, write: { value: c1-79 } }
+  - { at: 2.501156289s, client: c3, write: { value: c3-84 } }
+  - { at: 2.505366148s, client: c1, read: {} }
+  - { at: 2.515964519s, client: c1, read: {} }
+  - { at: 2.526994426s, client: c1, read: {} }
+  - { at: 2.545054378s, client: c2, write: { value: c2-74 } }
+  - { at: 2.551552709s, client: c1, read: {} }
+  - { at: 2.556220118s, client: c1, read: {} }
+  - { at: 2.557383779s, client: c3, read: {} }
+  - { at: 2.579074793s, client: c3, read: {} }
+  - { at: 2.597751829s, client: c3, write: { value: c3-87 } }
+  - { at: 2.598275083s, client: c2, write: { value: c2-75 } }
+  - { at: 2.601327733s, client: c1, read: {} }
+  - { at: 2.626446095s, client: c2, read: {} }
+  - { at: 2.633126485s, client: c2, read: {} }
+  - { at: 2.64237685s, client: c3, read: {} }
+  - { at: 2.659181403s, client: c2, cas: { expected: c2-54, value: c2-78 } }
+  - { at: 2.664811978s, client: c1, cas: { expected: c1-58, value: c1-86 } }
+  - { at: 2.671337736s, client: c1, read: {} }
+  - { at: 2.683293935s, client: c1, cas: { expected: c1-79, value: c1-88 } }
+  - { at: 2.710172452s, client: c1, read: {} }
+  - { at: 2.733839007s, client: c1, read: {} }
+  - { at: 2.74094831s, client: c1, write: { value: c1-91 } }
+  - { at: 2.747405855s, client: c2, read: {} }
+  - { at: 2.747855049s, client: c2, cas: { expected: none, value: c2-80 } }
+  - { at: 2.750157947s, client: c3, write: { value: c3-89 } }
+  - { at: 2.761538386s, client: c2, read: {} }
+  - { at: 2.763079888s, client: c1, write: { value: c1-92 } }
+  - { at: 2.774390206s, client: c3, cas: { expected: none, value: c3-90 } }
+  - { at: 2.774888191s, client: c1, read: {} }
+  - { at: 2.784443367s, client: c1, read: {} }
+  - { at: 2.785264374s, client: c3, read: {} }
+  - { at: 2.788143895s, client: c2, read: {} }
+  - { at: 2.790175944s, client: c2, read: {} }
+  - { at: 2.79102662s, client: c1, read: {} }
+  - { at: 2.794430224s, client: c1, read: {} }
+  - { at: 2.806206716s, client: c3, read: {} }
+  - { at: 2.809556469s, client: c2, read: {} }
+  - { at: 2.833790919s, client: c3, write: { value: c3-93 } }
+  - { at: 2.834314676s, client: c3, write: { value: c3-94 } }
+  - { at: 2.841155826s, client: c2, read: {} }
+  - { at: 2.854962004s, client: c2, read: {} }
+  - { at: 2.856183852s, client: c2, read: {} }
+  - { at: 2.886430582s, client: c1, write: { value: c1-97 } }
+  - { at: 2.917001304s, client: c1, cas: { expected: c1-77, value: c1-98 } }
+  - { at: 2.923981198s, client: c3, read: {} }
+  - { at: 2.941095682s, client: c3, read: {} }
+  - { at: 2.951369691s, client: c3, cas: { expected: c3-78, value: c3-97 } }
+  - { at: 2.953984834s, client: c3, write: { value: c3-98 } }
+  - { at: 2.966499424s, client: c1, write: { value: c1-99 } }
+  - { at: 2.980393823s, client: c2, read: {} }
+faults:
+  - { id: crash-random.1, at: 1.882110438s, for: 55.28171ms, crash: { target: n2 } }
+  - { id: crash-random.2, at: 2.139178209s, for: 48.881112ms, crash: { target: n2 } }
+  - { id: crash-random.3, at: 2.469753797s, for: 13.033481ms, crash: { target: n3 } }
+  - { id: crash-random.4, at: 2.542740538s, for: 46.133281ms, crash: { target: n2 } }
+checks: [linearizable, mirror]
+expect: pass
+recovery: true
+bounds: { events: 500000000, eventsPerInstant: 1000000 }

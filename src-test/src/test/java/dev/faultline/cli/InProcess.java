@@ -1,0 +1,63 @@
+package dev.faultline.cli;
+
+import dev.faultline.cli.terminal.Ink;
+import java.io.ByteArrayInputStream;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Runs the command line in this JVM, which saves starting and warming up another. It is in this
+ * package because {@link Faultline} has no public entry point but {@link Main}, which exits.
+ */
+public final class InProcess {
+  private static final Path LIBRARY =
+      Path.of(System.getProperty("faultline.root", "..")).resolve("scenarios/library");
+
+  private InProcess() {}
+
+  /**
+   * The outcome of a command.
+   *
+   * @param output standard output and standard error, interleaved as on a terminal
+   */
+  public record Done(int exit, String output) {}
+
+  /** Runs a command with the checkout's library and no input. */
+  public static Done run(String... arguments) {
+    return run(LIBRARY, "", List.of(arguments));
+  }
+
+  /** Runs a command with this library and this text on standard input. */
+  public static Done run(Path library, String input, List<String> arguments) {
+    StringWriter output = new StringWriter();
+    Surroundings surroundings =
+        new Surroundings(
+            new ByteArrayInputStream(input.getBytes(StandardCharsets.UTF_8)),
+            new PrintWriter(output),
+            new PrintWriter(output),
+            new Ink(false, true),
+            false,
+            Optional.of(library),
+            Path.of("").toAbsolutePath(),
+            "./faultline",
+            Version.current(),
+            System.getenv(),
+            new Uninterrupted());
+    int exit = new Faultline(surroundings).run(arguments.toArray(String[]::new));
+    return new Done(exit, output.toString());
+  }
+
+  private record Uninterrupted() implements Interruption {
+    @Override
+    public void listen() {}
+
+    @Override
+    public boolean happened() {
+      return false;
+    }
+  }
+}

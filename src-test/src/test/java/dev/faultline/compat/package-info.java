@@ -1,0 +1,5 @@
+/** Checks this build against what the release left in {@code src-test/compat}. */
+@NullMarked
+package dev.faultline.compat;
+
+import org.jspecify.annotations.NullMarked;
