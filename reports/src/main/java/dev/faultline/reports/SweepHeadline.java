@@ -13,7 +13,10 @@ final class SweepHeadline {
   static String of(SweepView view) {
     if (view.isOneLine()) {
       String holding = view.lines().getFirst().holding();
-      return "Where all checks hold" + view.where() + ": " + holding;
+      // A lower limit names its setting itself; the remark after it is left to the tables.
+      return holding.startsWith("with ")
+          ? "All checks hold " + holding.replaceFirst(" \\(.*", "")
+          : "Where all checks hold" + view.where() + ": " + holding;
     }
     List<Entry> sound =
         view.compared().stream().filter(entry -> !entry.point().isBroken()).toList();

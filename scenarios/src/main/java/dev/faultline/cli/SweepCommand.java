@@ -48,6 +48,9 @@ final class SweepCommand implements Callable<Integer> {
   private static final int MOST_JOBS = 1000;
   private static final int MOST_WARNINGS = 5;
 
+  /** Scripts often read both streams as one, so a short sweep prints nothing beside its JSON. */
+  private static final Duration QUIET_FOR_JSON = Duration.ofSeconds(10);
+
   private final Surroundings surroundings;
 
   @Spec private CommandSpec spec;
@@ -89,7 +92,7 @@ final class SweepCommand implements Callable<Integer> {
     warn(sweep, protocols);
     Optional<SweepFolder> folder =
         noFiles ? Optional.empty() : Optional.of(new SweepFolder(out, sweep));
-    SweepWork work = new SweepWork(surroundings, protocols, folder);
+    SweepWork work = new SweepWork(surroundings, protocols, folder, log());
     try {
       SweepResult result = work.run(sweep, jobs, hangAfter);
       tell(result, work, folder);
@@ -98,6 +101,12 @@ final class SweepCommand implements Callable<Integer> {
     } catch (IOException e) {
       throw FileTrouble.cannotWrite(folder.map(SweepFolder::path).orElse(out), e);
     }
+  }
+
+  private SweepLog log() {
+    return new SweepLog(
+        surroundings.interactive() ? line -> {} : surroundings::complain,
+        json ? QUIET_FOR_JSON : Duration.ZERO);
   }
 
   /** Each warning once, with the first point that it is about. */

@@ -33,6 +33,7 @@ final class SweepWork {
   private final Surroundings surroundings;
   private final Protocols protocols;
   private final Optional<SweepFolder> folder;
+  private final SweepLog log;
   private final Map<String, RunSummary> done = new ConcurrentHashMap<>();
   private final List<Unended> unended = new ArrayList<>();
   private final List<Shift.End.Threw<?>> errors = new ArrayList<>();
@@ -42,7 +43,9 @@ final class SweepWork {
   /** A run whose code never returned. */
   record Unended(Sweep.Run run, Hang hang) {}
 
-  SweepWork(Surroundings surroundings, Protocols protocols, Optional<SweepFolder> folder) {
+  SweepWork(
+      Surroundings surroundings, Protocols protocols, Optional<SweepFolder> folder, SweepLog log) {
+    this.log = log;
     this.surroundings = surroundings;
     this.protocols = protocols;
     this.folder = folder;
@@ -71,6 +74,7 @@ final class SweepWork {
   }
 
   private void runAll(Sweep sweep, List<Sweep.Run> left, Pieces pieces) throws IOException {
+    log.expect(left.size());
     try (LateBar bar = surroundings.bar(Figures.count(left.size(), "run"))) {
       for (int i = 0; i < left.size() && goesOn(); i += BATCH) {
         int before = i;
@@ -126,6 +130,10 @@ final class SweepWork {
       // That is up to the machine and the other jobs: kept, it would outlast a larger heap.
       throw new OutOfMemoryError();
     }
+    if (Thread.currentThread().isInterrupted()) {
+      // It was reported as hanging, and came to an end only because of that.
+      throw new CancellationException();
+    }
     RunSummary summary = RunSummary.of(completed);
     done.put(run.key(), summary);
     try {
@@ -135,6 +143,7 @@ final class SweepWork {
     } catch (IOException e) {
       unwritable = e;
     }
+    log.finished(sweep, run, summary);
     return summary;
   }
 

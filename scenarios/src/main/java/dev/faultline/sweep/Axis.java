@@ -67,6 +67,17 @@ public record Axis(String path, List<String> values, boolean isOrdered, Optional
     return isRate() || path.equals("workload.clients") || path.equals("workload.open");
   }
 
+  /** Is it a number of servers? */
+  boolean isSize() {
+    return (path + ".").startsWith("system.nodes.");
+  }
+
+  /** A lower limit in words: {@code at least 11 servers}, {@code timeout at least 2s}. */
+  String atLeast(String value) {
+    boolean counts = isSize() || (unit.equals(Optional.of("")) && key().matches("[a-z]*[^asu]s"));
+    return counts ? "at least " + value + " " + key() : key() + " at least " + value;
+  }
+
   /** Does it say which operations are generated, or when? */
   boolean isOfGenerator() {
     return OF_GENERATOR.stream().anyMatch(key -> (path + ".").startsWith("workload." + key + "."));

@@ -25,7 +25,9 @@ final class Judgement {
   Judgement(CompletedRun run) {
     this.run = run;
     this.neverStarted = run.result().traffic().neverStarted();
-    run.result().violations().forEach(each -> (isOfThreshold(each) ? missed : broken).add(each));
+    run.result()
+        .violations()
+        .forEach(each -> (isOfThreshold(each) || each.isOfOverload() ? missed : broken).add(each));
   }
 
   private boolean isOfThreshold(Violation violation) {

@@ -38,7 +38,23 @@ public record Series(String name, List<PointResult> points) {
     if (isMonotone()) {
       return upTo;
     }
+    if (!along.isLoad()
+        && points.getLast().holds()
+        && (along.isSize() || !points.getFirst().holds())) {
+      return atLeast(along);
+    }
     return stretches() + (along.isLoad() ? " (not monotone)" : "");
+  }
+
+  /** A value that holds below one that does not is no answer: it may have held by luck. */
+  private String atLeast(Axis along) {
+    int holding = (int) points.reversed().stream().takeWhile(PointResult::holds).count();
+    List<PointResult> below = points.subList(0, points.size() - holding);
+    String least = "with " + along.atLeast(value(points.get(below.size())));
+    String others = new Series(name, below).stretches();
+    return others.isEmpty()
+        ? least
+        : least + " (also " + others + ", but not at " + value(below.getLast()) + ")";
   }
 
   private String stretches() {

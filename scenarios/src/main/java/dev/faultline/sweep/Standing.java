@@ -9,7 +9,8 @@ public enum Standing {
   /** None failed, but a bound was hit, a check gave up, or nothing happened. */
   UNDECIDED,
   /**
-   * Only thresholds failed, or clients were too few for the load: what a sweep is there to find.
+   * Only thresholds failed, overload kept the system from recovering, or clients were too few for
+   * the load: what a sweep is there to find.
    */
   MISSED,
   /** A rule failed that no load or setting excuses. */

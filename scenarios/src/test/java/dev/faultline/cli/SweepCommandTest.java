@@ -65,7 +65,7 @@ class SweepCommandTest {
   }
 
   private static JsonNode json(Answer answer) {
-    assertThat(answer.err()).isEmpty();
+    assertThat(answer.err().lines()).allMatch(line -> line.startsWith("faultline: progress: "));
     return JsonMapper.shared().readTree(answer.out());
   }
 

@@ -34,6 +34,11 @@ class SeriesTest {
           workload.clients | ++ + - --   | so far at 1
           workload.clients | + + + +     | not known yet
           system.nodes     | -- ++ ++ -- | from 2 to 3
+          system.nodes     | -- -- ++ ++ | with at least 3 nodes
+          system.nodes.servers | -- ++ +- ++ | with at least 4 servers (also at 2, but not at 3)
+          system.nodes.servers | ++ +? ++ ++ | with at least 3 servers (also at 1, but not at 2)
+          system.config.queue  | -- ++ ++ ++ | with queue at least 2
+          system.config.queue  | ++ ++ -- ++ | up to 2, at 4
           system.nodes     | ++ ++ ++ ++ | at every value tried
           """)
   void tellsWhereChecksHoldOnAllSeeds(String path, String standings, String words) {

@@ -35,6 +35,9 @@ public record Violation(
   /** The check that a run depends on nothing but its scenario and its seed. */
   public static final String DETERMINISM = "determinism";
 
+  /** Stands in the message of a violation that overload caused, before the evidence for that. */
+  public static final String OVERLOADED = "; the system is overloaded: ";
+
   public Violation {
     evidence = List.copyOf(evidence);
     operations = List.copyOf(operations);
@@ -80,6 +83,11 @@ public record Violation(
   public Violation foundInRecovery() {
     return new Violation(
         check, message, time, event, evidence, stack, true, operations, standstill);
+  }
+
+  /** Did the system fail to recover because it has more work than it can do? */
+  public boolean isOfOverload() {
+    return needsRecovery && message.contains(OVERLOADED);
   }
 
   /** The message without the words for what goes on meanwhile. */

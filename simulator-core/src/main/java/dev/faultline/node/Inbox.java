@@ -103,6 +103,14 @@ final class Inbox implements Receiver {
     return (long) ((double) (waiting.size() + arriving) * each);
   }
 
+  int waiting() {
+    return waiting.size();
+  }
+
+  long served() {
+    return served;
+  }
+
   /** How long all that was served took. */
   long servedNanos() {
     return servedNanos;

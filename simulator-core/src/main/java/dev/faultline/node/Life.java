@@ -162,6 +162,14 @@ final class Life<M> implements Context<M>, Prefetchable {
     return workers == null ? 0 : workers.backlogNanos();
   }
 
+  long jobsWaiting() {
+    return workers == null ? 0 : workers.waiting();
+  }
+
+  long jobsBegun() {
+    return workers == null ? 0 : workers.begun();
+  }
+
   void end() {
     timers.forEach(LifeTimer::cancel);
     if (workers != null) {

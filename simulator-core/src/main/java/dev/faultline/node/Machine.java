@@ -457,6 +457,16 @@ public final class Machine<M> implements Endpoint, Prefetchable, DiskHost, WorkH
     return Math.max(messages, life == null ? 0 : life.backlogNanos());
   }
 
+  /** How many messages and jobs are in the node's queues. */
+  public long waiting() {
+    return (inbox == null ? 0 : inbox.waiting()) + (life == null ? 0 : life.jobsWaiting());
+  }
+
+  /** How many messages it has served from its queue, and jobs its present incarnation began. */
+  public long served() {
+    return (inbox == null ? 0 : inbox.served()) + (life == null ? 0 : life.jobsBegun());
+  }
+
   /** Changes the speed of this node's clocks; its timers follow. */
   public void drift(Drift drift) {
     clock.drift(drift);

@@ -6,10 +6,12 @@ import dev.faultline.workload.Cohorts;
 import dev.faultline.workload.Cohorts.Cohort;
 import dev.faultline.workload.Ledger;
 import dev.faultline.workload.Workload;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
@@ -25,8 +27,20 @@ final class Aftermath {
 
   private final long[] busyBefore;
 
-  /** The load of these clients goes on from now. */
-  Aftermath(Simulation simulation, Set<NodeId> clients) {
+  /** The backlog at the end of the fault phase, and after each interval since. */
+  private final List<Backlog> samples = new ArrayList<>();
+
+  private final long interval;
+  private BooleanSupplier ends = () -> false;
+  private boolean ended;
+
+  /**
+   * The load of these clients goes on from now.
+   *
+   * @param interval slots between two samples of the backlog
+   */
+  Aftermath(Simulation simulation, Set<NodeId> clients, long interval) {
+    this.interval = interval;
     this.simulation = simulation;
     this.workload = Objects.requireNonNull(simulation.workload());
 
@@ -34,12 +48,34 @@ final class Aftermath {
     this.cohorts = workload.ledger().follow(healed);
     this.busyBefore =
         simulation.cluster().servers().stream().mapToLong(Machine::busyNanos).toArray();
+    samples.add(Backlog.of(healed / Cohorts.SLOT_NANOS, simulation.cluster().servers()));
     workload.goOn(clients);
+  }
+
+  /** Goes no further once a condition holds; it is tested after each sample of the backlog. */
+  void endWhen(BooleanSupplier condition) {
+    ends = condition;
+  }
+
+  /** How many samples of the backlog there are so far. */
+  int samples() {
+    return samples.size();
+  }
+
+  /** The backlog so many intervals after the fault phase. */
+  Backlog sample(int number) {
+    runUntil(samples.getFirst().slot() + number * interval);
+    return samples.get(Math.min(number, samples.size() - 1));
+  }
+
+  /** The operations that were due from one slot to another, as far as they have come by now. */
+  Cohort soFar(long from, long to) {
+    return cohorts.between(from, to);
   }
 
   /** Was the run stopped, or will nothing ever happen in it? */
   boolean isOver() {
-    return simulation.isStopped() || simulation.engine().isIdle();
+    return ended || simulation.isStopped() || simulation.engine().isIdle();
   }
 
   /** The slot that the run has come to. */
@@ -67,7 +103,15 @@ final class Aftermath {
   }
 
   private void runUntil(long slot) {
-    simulation.runTo(slot * Cohorts.SLOT_NANOS - 1);
+    while (!isOver() && samples.getLast().slot() + interval <= slot) {
+      long next = samples.getLast().slot() + interval;
+      simulation.runTo(next * Cohorts.SLOT_NANOS - 1);
+      samples.add(Backlog.of(next, simulation.cluster().servers()));
+      ended = !simulation.isStopped() && ends.getAsBoolean();
+    }
+    if (!ended) {
+      simulation.runTo(slot * Cohorts.SLOT_NANOS - 1);
+    }
   }
 
   /** A server that has been busy for more than this share of the time since the faults ended. */

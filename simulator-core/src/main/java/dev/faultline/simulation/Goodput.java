@@ -4,6 +4,7 @@ import dev.faultline.check.Verdict;
 import dev.faultline.fault.FaultSpan;
 import dev.faultline.values.Durations;
 import dev.faultline.values.NodeId;
+import dev.faultline.values.Semantics;
 import dev.faultline.workload.Arrivals;
 import dev.faultline.workload.Cohorts;
 import dev.faultline.workload.Cohorts.Cohort;
@@ -15,6 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,6 +48,12 @@ final class Goodput {
    */
   private static final int BACKLOG_FACTOR = 25;
 
+  /** The backlog is sampled so many times in the length of the fault phase. */
+  private static final int SAMPLES = 4;
+
+  /** It is sampled no more often than every so many slots: a shorter trend means nothing. */
+  private static final int LEAST_INTERVAL = 25;
+
   private final Simulation simulation;
   private final WorkloadSettings load;
   private final boolean isStrict;
@@ -64,6 +72,15 @@ final class Goodput {
   /** Where operations are rare, a stretch has those that come in so many slots. */
   private final long longEnough;
 
+  /** The length of the fault phase; slots. */
+  private final long phase;
+
+  /** Between two samples of the backlog: whole bursts; slots. */
+  private final long interval;
+
+  /** The verdict on a run that was ended because its backlog only grows. */
+  private Optional<Liveness> collapse = Optional.empty();
+
   /** The same seed without faults; run only when it is needed. */
   private @Nullable Aftermath twin;
 
@@ -76,12 +93,14 @@ final class Goodput {
     this.load = simulation.settings().workload().orElseThrow();
     this.isStrict = recovery.proof() == Recovery.Proof.GOODPUT;
     this.clients = Objects.requireNonNull(simulation.workload()).clientsUp();
-    this.run = new Aftermath(simulation, clients);
     this.calm = slots(isStrict ? lastFaultEnded(simulation) : simulation.engine().now());
     this.cycle =
         load.arrivals().orElse(null) instanceof Arrivals.Bursts(Duration on, Duration off)
             ? slots(on.plus(off).toNanos())
             : 1;
+    this.phase = simulation.settings().duration().toNanos() / Cohorts.SLOT_NANOS;
+    this.interval = Math.max(Math.ceilDiv(LEAST_INTERVAL, cycle), phase / SAMPLES / cycle) * cycle;
+    this.run = new Aftermath(simulation, clients, interval);
     this.shortest =
         Math.min(
             slots(recovery.bound().toNanos()) / LEAST_STRETCHES, slots(simulation.engine().now()));
@@ -118,11 +137,22 @@ final class Goodput {
       return undecided("no client is up");
     }
     long bound = calm + slots(boundNanos);
+    if (simulation.settings().semantics().isAtLeast(Semantics.V2)) {
+      run.endWhen(() -> {
+        collapse = findCollapse(bound);
+        return collapse.isPresent();
+      });
+    }
+    return awaitGoodput(bound, backlog);
+  }
+
+  private Liveness awaitGoodput(long promised, LongSupplier backlog) {
+    long bound = promised;
     Stretch last = await(bound, stretch -> load.isClosedLoop() || isPlainlyBack(stretch.cohort()));
-    if (!isPlainlyBack(last.cohort())) {
+    if (!hasCollapsed() && !isPlainlyBack(last.cohort())) {
       last = await(bound, this::isBack);
     }
-    if (!isStrict && !isBack(last)) {
+    if (!hasCollapsed() && !isStrict && !isBack(last)) {
       bound = Math.max(bound, run.slot()) + BACKLOG_FACTOR * slots(backlog.getAsLong());
       long seen = last.from();
       last =
@@ -132,7 +162,84 @@ final class Goodput {
                   isBack(stretch)
                       || (stretch.from() >= seen && withoutFaults(stretch).succeeded() == 0));
     }
+    if (collapse.isPresent()) {
+      return collapse.get();
+    }
     return isBack(last) ? passed(last) : notBack(last, bound);
+  }
+
+  /** Was the run ended early because its backlog only grows? */
+  boolean hasCollapsed() {
+    return collapse.isPresent();
+  }
+
+  /**
+   * Waiting for a backlog that only grows costs time and memory without end. The first verdict is
+   * given as late as one fault-phase length allows, so that what the faults left can subside.
+   *
+   * @param promised the slot until which servers may still be ejected or cold
+   */
+  private Optional<Liveness> findCollapse(long promised) {
+    int now = run.samples() - 1;
+    if (now < 2 || (now + 1) * interval <= phase || !onlyGrows(now)) {
+      return Optional.empty();
+    }
+    Backlog first = run.sample(now - 2);
+    Backlog last = run.sample(now);
+    // What was due in the earlier interval has had the later one to succeed.
+    long middle = run.sample(now - 1).slot();
+    Stretch stretch = new Stretch(first.slot(), middle, run.soFar(first.slot(), middle));
+    if (isBack(stretch)) {
+      return Optional.empty();
+    }
+    if (first.slot() < promised && mayGainCapacity(now)) {
+      return Optional.empty();
+    }
+    if (twin().sample(now).hasGrownSince(twin().sample(now - 2))) {
+      return Optional.of(undecided("the system is overloaded without faults too"));
+    }
+    if (mayBeChance(stretch)) {
+      return Optional.empty();
+    }
+    String growth =
+        "its backlog only grows, from "
+            + run.sample(0).waiting()
+            + " to "
+            + last.waiting()
+            + " requests in the "
+            + time(now * interval)
+            + " after the fault phase";
+    return Optional.of(
+        excuse(stretch)
+            .orElseGet(() ->
+                new Liveness(
+                    Verdict.VIOLATION,
+                    "goodput did not come back"
+                        + Overload.remark(simulation, Optional.of(growth))
+                        + "; "
+                        + counts(stretch))));
+  }
+
+  /**
+   * Are servers still warming up? Or does one serve less than it does without faults, and would all
+   * together keep up with what arrives?
+   */
+  private boolean mayGainCapacity(int now) {
+    Backlog first = run.sample(now - 2);
+    Backlog last = run.sample(now);
+    Backlog usualFirst = twin().sample(now - 2);
+    Backlog usualLast = twin().sample(now);
+    return last.hasSpedUp(run.sample(0), run.sample(now / 2))
+        || (last.servedLessThan(first, usualLast, usualFirst)
+            && (double) last.arrivedSince(first) < usualLast.capacitySince(usualFirst));
+  }
+
+  /** Did the backlog grow in each of the last two intervals, to more than at any sample before? */
+  private boolean onlyGrows(int now) {
+    Backlog last = run.sample(now);
+    return last.hasGrownSince(run.sample(now - 2))
+        && run.sample(now - 1).waiting() > run.sample(now - 2).waiting()
+        && IntStream.range(0, now).allMatch(each -> run.sample(each).waiting() < last.waiting());
   }
 
   /** Lets what was due in the fault phase end. */
@@ -191,39 +298,57 @@ final class Goodput {
     if (twin == null) {
       Simulation unharmed = simulation.withoutFaults();
       unharmed.runFaultPhase();
-      twin = new Aftermath(unharmed, clients);
+      twin = new Aftermath(unharmed, clients, interval);
     }
     return twin;
   }
 
   private Liveness notBack(Stretch last, long bound) {
-    long succeeded = last.cohort().succeeded();
-    long usual = withoutFaults(last).succeeded();
-    if (usual == 0) {
-      return undecided("without faults nothing succeeds by then either");
+    Optional<Liveness> excused = excuse(last);
+    if (excused.isPresent()) {
+      return excused.get();
     }
-    Optional<NodeId> saturated = twin().busierThan(SATURATED);
-    if (saturated.isPresent() && !isStrict && !load.isClosedLoop()) {
-      return undecided(
-          saturated.get() + " is so busy without faults that it has no time to catch up");
+    if (mayBeChance(last)) {
+      return undecided("that may be chance: " + counts(last));
     }
-    String counts =
-        "in "
-            + time(last.to() - last.from())
-            + " then, "
-            + succeeded
-            + " operations succeed, and "
-            + usual
-            + " without faults";
-    if (usual - succeeded < DEVIATIONS * deviation(succeeded + usual, last.cohort().due())) {
-      return undecided("that may be chance: " + counts);
-    }
+    Optional<String> overload =
+        Overload.backlog(simulation)
+            .or(() -> run.busierThan(SATURATED).map(server -> server + " is saturated"));
     return new Liveness(
         Verdict.VIOLATION,
         "goodput did not come back within "
             + time(bound - calm)
             + " after the faults ended: "
-            + counts);
+            + counts(last)
+            + Overload.remark(simulation, overload));
+  }
+
+  /** The verdict where the load is too much without faults too. */
+  private Optional<Liveness> excuse(Stretch last) {
+    if (withoutFaults(last).succeeded() == 0) {
+      return Optional.of(undecided("without faults nothing succeeds by then either"));
+    }
+    return twin()
+        .busierThan(SATURATED)
+        .filter(server -> !isStrict && !load.isClosedLoop())
+        .map(server ->
+            undecided(server + " is so busy without faults that it has no time to catch up"));
+  }
+
+  private boolean mayBeChance(Stretch last) {
+    long succeeded = last.cohort().succeeded();
+    long usual = withoutFaults(last).succeeded();
+    return usual - succeeded < DEVIATIONS * deviation(succeeded + usual, last.cohort().due());
+  }
+
+  private String counts(Stretch last) {
+    return "in "
+        + time(last.to() - last.from())
+        + " then, "
+        + last.cohort().succeeded()
+        + " operations succeed, and "
+        + withoutFaults(last).succeeded()
+        + " without faults";
   }
 
   /**

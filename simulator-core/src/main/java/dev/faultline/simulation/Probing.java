@@ -129,6 +129,7 @@ final class Probing {
               + " succeeded within "
               + Durations.format(bound)
               + ended()
+              + Overload.remark(simulation, Overload.backlog(simulation))
               + (words.isEmpty() ? "" : ": " + words),
           Optional.of(standstill));
     }

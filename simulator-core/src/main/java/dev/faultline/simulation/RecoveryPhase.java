@@ -66,6 +66,7 @@ final class RecoveryPhase {
     goodput.drain();
     found.ifPresent(this::note);
     return !simulation.isStopped()
+        && !goodput.hasCollapsed()
         && found.stream().noneMatch(liveness -> liveness.verdict() == Verdict.VIOLATION);
   }
 

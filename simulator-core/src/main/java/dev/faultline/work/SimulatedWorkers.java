@@ -217,6 +217,11 @@ public final class SimulatedWorkers<J> implements Workers<J> {
     return (long) Math.min(waiting + longest, Distribution.MAX_NANOS);
   }
 
+  /** How many jobs its workers have begun. */
+  public long begun() {
+    return begun;
+  }
+
   @Override
   public int waiting() {
     return queue.size();

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.check.CheckResult;
 import dev.faultline.check.Verdict;
+import dev.faultline.check.Violation;
 import dev.faultline.fixtures.Faults;
 import dev.faultline.fixtures.OneQueue;
 import dev.faultline.fixtures.Runs;
@@ -11,6 +12,7 @@ import dev.faultline.fixtures.SingleKv;
 import dev.faultline.random.Distribution;
 import dev.faultline.values.Capacity;
 import dev.faultline.values.Rate;
+import dev.faultline.values.Semantics;
 import dev.faultline.work.QueuePolicy;
 import dev.faultline.work.WorkerSettings;
 import dev.faultline.workload.Arrivals;
@@ -64,6 +66,54 @@ class GoodputTest {
               .startsWith("goodput did not come back")
               .contains(" 0 operations succeed");
         });
+  }
+
+  @Test
+  void aBacklogThatOnlyGrowsIsJudgedWithinOneMoreFaultPhase() {
+    RunResult result = retrying(ENDLESS).run(stalled(70).settings());
+
+    assertThat(result.end()).isLessThanOrEqualTo(2 * result.duration());
+    assertThat(result.violations())
+        .singleElement()
+        .matches(Violation::isOfOverload)
+        .extracting(Violation::message)
+        .asString()
+        .contains("the system is overloaded: its backlog only grows");
+  }
+
+  @Test
+  void theFirstSemanticsWaitForTheBacklogAndNameNoCause() {
+    RunResult result = retrying(ENDLESS).run(stalled(70).settings().with(Semantics.V1));
+
+    assertThat(result.end()).isGreaterThan(10 * result.duration());
+    assertThat(result.violations()).singleElement().matches(each -> !each.isOfOverload());
+  }
+
+  @Test
+  void aBacklogThatShrinksSlowlyIsAwaited() {
+    for (long seed = 1; seed <= 20; seed++) {
+      RunResult result = OneQueue.of(1).run(stalled(88).seed(seed).settings());
+
+      assertThat(result.verdict()).as("seed %d", seed).isEqualTo(Verdict.PASS);
+      assertThat(result.end()).isGreaterThan(2 * result.duration());
+    }
+  }
+
+  @Test
+  void aBacklogThatGrowsWithoutFaultsTooEndsTheRunUndecided() {
+    RunResult result = OneQueue.of(1).run(stalled(200).settings());
+
+    assertThat(result.end()).isLessThanOrEqualTo(2 * result.duration());
+    assertThat(result.checks().getFirst().why())
+        .contains("goodput is not back, but the system is overloaded without faults too");
+  }
+
+  @Test
+  void aStrictBoundThatABacklogBreaksNamesIt() {
+    assertThat(liveness(strict(1), stalled(80)).why())
+        .get()
+        .asString()
+        .contains("the system is overloaded: n1 ");
   }
 
   @Test

@@ -211,6 +211,27 @@ class RecoveryPhaseTest {
   }
 
   @Test
+  @DisplayName("where servers are still busy with a backlog, the violation names the overload")
+  void overload() {
+    stage.recovering(3, Duration.ofMillis(700));
+    stage.opening((id, context) -> {
+      if (id.name().equals("n2")) {
+        again(context, new Stage.Letter(new Stage.Even(2)), 100_000);
+      }
+    });
+    Runs runs =
+        new Runs()
+            .lasting(Duration.ofSeconds(1))
+            .workload(Runs.kv(1, Optional.of(new Rate(50))))
+            .serviceTime(new Distribution.Constant(Duration.ofMillis(200)))
+            .recovering();
+    Violation violation = stage.play(runs).run().violations().getFirst();
+    assertThat(violation.isOfOverload()).isTrue();
+    assertThat(violation.claim())
+        .containsPattern("; the system is overloaded: n\\d has a backlog of \\d+ requests");
+  }
+
+  @Test
   @DisplayName("what servers tell each other to the end, and who leads, shows with what is stuck")
   void standstill() {
     stage.recovering(3, Duration.ofMillis(700));

@@ -113,6 +113,7 @@ final class Desk {
     Process process = builder.start();
     process.getOutputStream().close();
     String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    return new Done(process.waitFor(), output);
+    // Pages show a terminal, which has a bar in place of these lines.
+    return new Done(process.waitFor(), output.replaceAll("(?m)^faultline: progress: .*\\R", ""));
   }
 }

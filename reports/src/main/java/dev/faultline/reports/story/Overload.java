@@ -192,7 +192,10 @@ final class Overload {
     say(over, "All faults are over, and clients go on asking", Weight.SUBJECT);
     say(
         violation.time(),
-        "The run is judged: goodput was still not back when the time for that was up",
+        "The run is judged: goodput was still not back"
+            + (violation.isOfOverload()
+                ? ", and the system is overloaded"
+                : " when the time for that was up"),
         Weight.CULPRIT);
   }
 
