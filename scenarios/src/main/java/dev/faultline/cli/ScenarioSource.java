@@ -14,6 +14,7 @@ import dev.faultline.scenario.budget.Budgets;
 import dev.faultline.scenario.budget.FaultOutlook;
 import dev.faultline.scenario.budget.NetworkOutlook;
 import dev.faultline.values.NodeId;
+import dev.faultline.workload.WorkloadSettings;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -65,12 +66,14 @@ final class ScenarioSource {
             ? FaultOutlook.excuses(run.settings(), protocol, budgets)
             : FaultOutlook.warnings(run.settings(), protocol, budgets);
     List<String> network = NetworkOutlook.warnings(run.settings(), run.deployment());
-    Optional<String> arrivals =
+    Optional<WorkloadSettings> drawn =
         scenario
             .workload()
-            .filter(load -> scenario.drawsOperations() && scenario.found().isEmpty())
-            .flatMap(load -> ArrivalsOutlook.warning(load, scenario.duration()));
-    return Stream.of(network.stream(), arrivals.stream(), faults.stream())
+            .filter(load -> scenario.drawsOperations() && scenario.found().isEmpty());
+    Optional<String> arrivals =
+        drawn.flatMap(load -> ArrivalsOutlook.warning(load, scenario.duration()));
+    Optional<String> resolution = drawn.flatMap(ArrivalsOutlook::resolutionWarning);
+    return Stream.of(network.stream(), arrivals.stream(), resolution.stream(), faults.stream())
         .flatMap(all -> all)
         .toList();
   }

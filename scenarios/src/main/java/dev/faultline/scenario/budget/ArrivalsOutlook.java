@@ -11,7 +11,32 @@ import java.util.Optional;
  * Looks ahead at listed arrivals: do they last about as long as the run? With a rate they repeat.
  */
 public final class ArrivalsOutlook {
+  /** Fewer times were probably written by hand, and are meant as they are. */
+  private static final int FEWEST_MEASURED = 10;
+
   private ArrivalsOutlook() {}
+
+  /** A sentence when the times look rounded to seconds, which turns a steady load into bursts. */
+  public static Optional<String> resolutionWarning(WorkloadSettings load) {
+    if (!(load.arrivals().orElse(null) instanceof Arrivals.Times(List<Duration> times))
+        || times.size() < FEWEST_MEASURED
+        || times.getFirst().equals(times.getLast())
+        || times.stream().anyMatch(time -> time.getNano() != 0)) {
+      return Optional.empty();
+    }
+    int largest = 1;
+    int burst = 1;
+    for (int i = 1; i < times.size(); i++) {
+      burst = times.get(i).equals(times.get(i - 1)) ? burst + 1 : 1;
+      largest = Math.max(largest, burst);
+    }
+    return largest == 1
+        ? Optional.empty()
+        : Optional.of(
+            "all arrivals are at whole seconds, so they come in bursts of up to "
+                + largest
+                + "; export finer timestamps, or give the rate as arrivals.curve");
+  }
 
   /** A sentence when some come after the end, or all in the first half. */
   public static Optional<String> warning(WorkloadSettings load, Duration duration) {

@@ -17,6 +17,9 @@ import java.util.stream.Stream;
  * is enough that they reach the best-placed node in time, and that they do so now and then.
  */
 public final class NetworkOutlook {
+  /** Light in fibre takes so long for 100 km and back. */
+  private static final Duration NEAREST_REGIONS = Duration.ofMillis(1);
+
   private final RunSettings settings;
   private final RoundTrips network;
 
@@ -32,10 +35,28 @@ public final class NetworkOutlook {
    */
   public static List<String> warnings(RunSettings settings, Deployment<?> deployment) {
     NetworkOutlook outlook = new NetworkOutlook(settings);
-    return Stream.concat(
+    return Stream.of(
+            outlook.implausibleDistance().stream(),
             deployment.timeouts().stream().flatMap(timeout -> outlook.warning(timeout).stream()),
             deployment.misfits(settings).stream().map(Misfit::sentence))
+        .flatMap(all -> all)
         .toList();
+  }
+
+  /** Such a figure is usually a placeholder, or seconds that were read as milliseconds. */
+  private Optional<String> implausibleDistance() {
+    return settings.network().geography().matrix().stream()
+        .filter(cell -> !cell.from().equals(cell.to()))
+        .filter(cell -> cell.time().compareTo(NEAREST_REGIONS) < 0)
+        .findFirst()
+        .map(cell ->
+            "network.matrix: the round trip between "
+                + cell.from()
+                + " and "
+                + cell.to()
+                + " is "
+                + Durations.format(cell.time())
+                + ", less than between any real regions; check the figure and its unit");
   }
 
   private Optional<String> warning(Timeout timeout) {

@@ -152,9 +152,25 @@ final class MatrixFile {
   /** The round trips that it has between some regions. */
   List<RoundTrip> between(List<String> regions) {
     regions.forEach(this::requireKnown);
-    return regions.stream()
-        .flatMap(from -> regions.stream().flatMap(to -> cell(from, to).stream()))
-        .toList();
+    List<RoundTrip> cells =
+        regions.stream()
+            .flatMap(from -> regions.stream().flatMap(to -> cell(from, to).stream()))
+            .toList();
+    cells.stream().filter(cell -> cell.time().isZero()).forEach(this::requireMeasuredReverse);
+    return cells.stream().filter(cell -> cell.time().isPositive()).toList();
+  }
+
+  /** Published tables have a zero where nothing was measured; the other direction then holds. */
+  private void requireMeasuredReverse(RoundTrip zero) {
+    if (cell(zero.to(), zero.from()).filter(back -> back.time().isPositive()).isEmpty()) {
+      throw error(
+          Objects.requireNonNull(rows.get(key(zero.from()))),
+          "expected a round trip between "
+              + zero.from()
+              + " and "
+              + zero.to()
+              + ", got 0, which means that it was not measured");
+    }
   }
 
   private void requireKnown(String region) {

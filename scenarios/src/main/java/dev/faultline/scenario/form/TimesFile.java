@@ -32,6 +32,7 @@ record TimesFile(Path folder, int mebibytes, List<String> topics) {
   void read(Value file, BiConsumer<String, String> each) {
     List<String> lines = CsvFile.lines(folder, file, mebibytes);
     Layout layout = null;
+    RowShape shape = new RowShape(List.of());
     for (int i = 0; i < lines.size(); i++) {
       List<String> cells = CsvFile.cells(lines.get(i).strip());
       if (cells.isEmpty() || cells.getFirst().startsWith("#")) {
@@ -40,9 +41,12 @@ record TimesFile(Path folder, int mebibytes, List<String> topics) {
       try {
         if (layout == null && HEADING.matcher(lines.get(i)).lookingAt()) {
           layout = layout(cells);
+          shape = new RowShape(cells);
         } else {
           layout = layout == null ? new Layout(0, 1, "") : layout;
-          each.accept(cell(cells, layout), layout.unit());
+          String time = cell(cells, layout);
+          shape.requireOneRequest(cells);
+          each.accept(time, layout.unit());
         }
       } catch (IllegalArgumentException e) {
         throw file.error("line " + (i + 1) + ": " + e.getMessage());

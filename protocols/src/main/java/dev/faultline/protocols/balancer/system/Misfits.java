@@ -3,6 +3,8 @@ package dev.faultline.protocols.balancer.system;
 import dev.faultline.fault.Effect;
 import dev.faultline.fault.FaultAction;
 import dev.faultline.fault.FaultRule;
+import dev.faultline.network.Locality;
+import dev.faultline.network.Placement;
 import dev.faultline.network.RoundTrips;
 import dev.faultline.protocols.balancer.Route;
 import dev.faultline.protocols.balancer.calls.CallSettings;
@@ -14,12 +16,21 @@ import dev.faultline.values.Durations;
 import dev.faultline.values.NodeId;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Finds probes that are not answered in time, and retries that never happen. */
+/**
+ * Finds probes that are not answered in time, retries that never happen, and clients that are not
+ * spread as zone-aware routing assumes.
+ */
 final class Misfits {
   private static final String PROBE_TIMEOUT = "health.check.timeout";
+
+  /** A zone may have so much more than an even share of the clients: 7 of 20 in three zones. */
+  private static final double TOLERATED_SKEW = 1.1;
 
   private final Route route;
   private final RunSettings run;
@@ -39,9 +50,51 @@ final class Misfits {
             // A balancer that gives up early tells its client in time for a retry.
             ofRetries("clients", route.config().clientCalls())
                 .filter(any -> balancers.attemptTimeout().isEmpty()),
-            ofRetries("balancers", balancers))
+            ofRetries("balancers", balancers),
+            ofZones())
         .flatMap(Optional::stream)
         .toList();
+  }
+
+  /** Clients know nothing of each other, so each assumes that all zones have equally many. */
+  private Optional<Misfit> ofZones() {
+    Route first = route.ofClients();
+    if (!first.routing().zoneAware()) {
+      return Optional.empty();
+    }
+    Placement placement = run.placement();
+    // With nearestRegion, each region divides its requests by itself.
+    SortedMap<String, SortedMap<String, Integer>> regions = new TreeMap<>();
+    for (NodeId host : first.hosts()) {
+      Locality place = placement.locality(host);
+      String region = first.routing().nearestRegion() ? place.region() : "";
+      regions.computeIfAbsent(region, any -> new TreeMap<>()).put(place.zone(), 0);
+    }
+    for (NodeId client : run.clients()) {
+      String zone = placement.locality(client).zone();
+      regions.values().forEach(zones -> zones.computeIfPresent(zone, (any, count) -> count + 1));
+    }
+    return regions.values().stream().flatMap(zones -> ofSkew(zones).stream()).findFirst();
+  }
+
+  private static Optional<Misfit> ofSkew(SortedMap<String, Integer> clientsByZone) {
+    int all = clientsByZone.values().stream().mapToInt(count -> count).sum();
+    return clientsByZone.entrySet().stream()
+        .max(Map.Entry.comparingByValue())
+        .filter(most -> most.getValue() > TOLERATED_SKEW * all / clientsByZone.size())
+        .map(most ->
+            new Misfit(
+                "routing.zoneAware",
+                "assumes that clients are spread evenly over "
+                    + clientsByZone.size()
+                    + " zones, but "
+                    + (most.getKey().isEmpty() ? "the nodes without a zone" : most.getKey())
+                    + " has "
+                    + most.getValue()
+                    + " of "
+                    + all
+                    + ", so its servers get more than their share; spread the clients evenly, or turn it off",
+                /* refused= */ false));
   }
 
   private Optional<Misfit> ofProbes(Duration timeout) {
