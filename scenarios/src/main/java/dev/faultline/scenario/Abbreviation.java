@@ -7,6 +7,7 @@ import dev.faultline.scenario.tree.Tree.Mapping;
 import dev.faultline.scenario.tree.Tree.Sequence;
 import dev.faultline.simulation.Protocol;
 import dev.faultline.values.RecordShape;
+import dev.faultline.values.Semantics;
 import dev.faultline.workload.PlannedOperation;
 import dev.faultline.workload.WorkloadSettings;
 import java.nio.file.Path;
@@ -49,8 +50,12 @@ final class Abbreviation {
     scenario
         .workload()
         .ifPresent(workload -> entries.add(Tree.entry("workload", served(workload))));
+    // Defaults depend on the semantics, which themselves are only left out when they are current.
+    entries.add(Tree.entry("semantics", Tree.number(scenario.semantics().number())));
     Value least = new Value(Tree.mapping(entries), "");
-    return new ScenarioReader(protocols, Path.of("")).read(least, scenario.name());
+    return new ScenarioReader(protocols, Path.of(""))
+        .read(least, scenario.name())
+        .edited(draft -> draft.semantics = Semantics.CURRENT);
   }
 
   private static Tree served(WorkloadSettings workload) {

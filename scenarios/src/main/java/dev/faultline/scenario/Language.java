@@ -42,7 +42,7 @@ final class Language {
   private static final Form<Drift> GREATEST_DRIFT =
       Forms.DRIFT.as(Language::notNegative, drift -> drift);
 
-  private static final Form<Semantics> SEMANTICS =
+  static final Form<Semantics> SEMANTICS =
       Forms.whole(1, Semantics.CURRENT.number())
           .as(Semantics::of, version -> (long) version.number());
 
@@ -94,6 +94,7 @@ final class Language {
       Path folder,
       SystemSection system,
       Optional<WorkloadSettings> workload,
+      Semantics semantics,
       Optional<Duration> end,
       Function<Roster, Domains> domains) {
     Protocol<?> protocol = protocols.guarded(system.protocol());
@@ -113,7 +114,7 @@ final class Language {
         forms,
         geography,
         systems,
-        new WorkloadForm(offered, protocol.multiplexes(), forms),
+        new WorkloadForm(offered, protocol.multiplexes(), forms, semantics),
         service.stream().toList(),
         Judged.of(protocol.name(), deployment, service),
         Vocabulary.of(deployment),
@@ -132,7 +133,7 @@ final class Language {
         forms,
         new GeographyForms(Path.of(""), forms.roster(), Domains.NONE),
         new SystemForm(protocols, forms),
-        new WorkloadForm(services, true, forms),
+        new WorkloadForm(services, true, forms, Semantics.CURRENT),
         services,
         new Judged("", List.of(), List.of(), true, true),
         Vocabulary.ANY,

@@ -13,6 +13,7 @@ import dev.faultline.scenario.tree.Tree.Mapping;
 import dev.faultline.service.Service;
 import dev.faultline.simulation.Protocol;
 import dev.faultline.values.Durations;
+import dev.faultline.values.Semantics;
 import dev.faultline.workload.Arrivals;
 import dev.faultline.workload.WorkloadSettings;
 import java.nio.file.Path;
@@ -56,18 +57,26 @@ final class ScenarioReader {
     MisplacedKeys.refuse(root, protocols, forms);
     Keys keys = forms.record(Scenario.class).keys(root);
     SystemSection system = keys.require("system", new SystemForm(protocols, forms));
-    Optional<WorkloadSettings> workload = workload(keys, system, forms);
+    boolean stored = keys.get("recorded").isPresent() || keys.get("found").isPresent();
+    Semantics semantics =
+        keys.read("semantics", Language.SEMANTICS).orElse(Scenario.unstated(stored));
+    Optional<WorkloadSettings> workload = workload(keys, system, forms, semantics);
     workload.ifPresent(load -> refuseTooManyClients(load.clients(), system, keys));
     Language language =
         Language.of(
-            protocols, folder, system, workload, end(keys), roster -> domains(keys, roster, forms));
+            protocols,
+            folder,
+            system,
+            workload,
+            semantics,
+            end(keys),
+            roster -> domains(keys, roster, forms));
     List<Check> checks = keys.read("checks", language.checks()).orElseGet(language.judged()::usual);
-    boolean stored = keys.get("recorded").isPresent() || keys.get("found").isPresent();
     RecordForm<Scenario> scenario =
         language
             .scenario(EnumForm.of(language.judged().violable(checks)))
             .orElse("name", name)
-            .orElse("semantics", Scenario.unstated(stored))
+            .orElse("semantics", semantics)
             .orElse("checks", checks);
     workload.ifPresent(usual -> scenario.orElse("workload", Optional.of(usual)));
     Scenario read = scenario.read(root);
@@ -169,14 +178,15 @@ final class ScenarioReader {
         });
   }
 
-  private Optional<WorkloadSettings> workload(Keys keys, SystemSection system, Forms forms) {
+  private Optional<WorkloadSettings> workload(
+      Keys keys, SystemSection system, Forms forms, Semantics semantics) {
     Protocol<?> protocol = protocols.guarded(system.protocol());
     List<Service> services = protocols.offeredBy(protocol);
     Optional<Value> clients = keys.get("workload").or(() -> keys.get("operations"));
     if (services.isEmpty() && clients.isPresent()) {
       throw clients.get().error(system.protocol() + " offers nothing to clients");
     }
-    WorkloadForm form = new WorkloadForm(services, protocol.multiplexes(), forms);
+    WorkloadForm form = new WorkloadForm(services, protocol.multiplexes(), forms, semantics);
     return keys.read("workload", form)
         .or(() -> keys.get("operations").map(operations -> form.usual(clients(operations))));
   }

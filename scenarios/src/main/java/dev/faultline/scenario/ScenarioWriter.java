@@ -63,6 +63,7 @@ public final class ScenarioWriter {
         Path.of(""),
         scenario.system(),
         scenario.workload(),
+        scenario.semantics(),
         Optional.empty(),
         roster -> scenario.network().geography().domains());
   }

@@ -8,6 +8,7 @@ import dev.faultline.scenario.form.Schemas;
 import dev.faultline.scenario.form.Value;
 import dev.faultline.scenario.tree.Tree;
 import dev.faultline.service.Service;
+import dev.faultline.values.Semantics;
 import dev.faultline.workload.WorkloadSettings;
 import dev.faultline.workload.WorkloadSettings.Popularity;
 import java.time.Duration;
@@ -25,9 +26,11 @@ final class WorkloadForm implements Form<WorkloadSettings> {
   private final List<Service> services;
   private final boolean multiplexes;
   private final Forms forms;
+  private final Semantics semantics;
 
   /** For a protocol that offers these services, the usual one first. */
-  WorkloadForm(List<Service> services, boolean multiplexes, Forms forms) {
+  WorkloadForm(List<Service> services, boolean multiplexes, Forms forms, Semantics semantics) {
+    this.semantics = semantics;
     this.multiplexes = multiplexes;
     this.services = services;
     this.forms = forms;
@@ -50,7 +53,7 @@ final class WorkloadForm implements Form<WorkloadSettings> {
         value.get("service").map(names()::read).map(this::named).orElseGet(services::getFirst);
     return record(new MixForm(List.of(service)))
         .orElse("service", service.name())
-        .orElse("mix", service.defaultMix())
+        .orElse("mix", service.defaultMix(semantics))
         .as(section -> section.settings(multiplexes, service), this::section)
         .read(value);
   }

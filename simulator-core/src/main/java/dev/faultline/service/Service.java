@@ -7,6 +7,7 @@ import dev.faultline.history.Counted;
 import dev.faultline.random.Distribution;
 import dev.faultline.values.About;
 import dev.faultline.values.RecordShape;
+import dev.faultline.values.Semantics;
 import dev.faultline.values.Share;
 import java.lang.reflect.RecordComponent;
 import java.util.Arrays;
@@ -79,6 +80,11 @@ public interface Service {
     SortedMap<String, Share> mix = new TreeMap<>();
     kinds().forEach(kind -> mix.put(kind.name(), kind.share()));
     return Collections.unmodifiableSortedMap(mix);
+  }
+
+  /** The default mix of a version of simulated behaviour: stored runs may leave theirs out. */
+  default SortedMap<String, Share> defaultMix(Semantics semantics) {
+    return defaultMix();
   }
 
   /**

@@ -7,6 +7,7 @@ import dev.faultline.protocols.business.BusinessFact.SetAside;
 import dev.faultline.protocols.business.Plan;
 import dev.faultline.protocols.business.Progress;
 import dev.faultline.protocols.business.Step;
+import dev.faultline.protocols.business.Timeouts;
 import dev.faultline.protocols.choreography.Change.Wish;
 import dev.faultline.protocols.choreography.ChoreographyMessage.Answer;
 import dev.faultline.protocols.choreography.ChoreographyMessage.Submit;
@@ -129,7 +130,7 @@ final class Home {
           .findFirst()
           .ifPresent(step -> answer(id, new OrdersResult.SetAside(step)));
       if (left.isEmpty()) {
-        end(id, false, new OrdersResult.Refused(refusedBy.get()));
+        end(id, false, failure(course, refusedBy.get()));
       }
     } else {
       progress.forward(id, course.done());
@@ -138,6 +139,16 @@ final class Home {
       }
     }
     watch(course);
+  }
+
+  /**
+   * A step is only declared late while no refusal is known. A refusal that follows is that of the
+   * pivot, which gives the order up, or came after the time limit.
+   */
+  private OrdersResult failure(Course course, String step) {
+    return course.late().isPresent() && Timeouts.areReported(context)
+        ? new OrdersResult.TimedOut(step)
+        : new OrdersResult.Refused(step);
   }
 
   private void end(Txid id, boolean completed, OrdersResult result) {

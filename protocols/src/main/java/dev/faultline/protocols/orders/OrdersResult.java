@@ -1,6 +1,8 @@
 package dev.faultline.protocols.orders;
 
+import dev.faultline.history.BusinessOutcome;
 import dev.faultline.history.Counted;
+import java.util.Optional;
 
 /** What a shop answers. */
 public sealed interface OrdersResult extends Counted {
@@ -10,17 +12,44 @@ public sealed interface OrdersResult extends Counted {
     public String countedAs() {
       return "completed";
     }
+
+    @Override
+    public Optional<BusinessOutcome> businessOutcome() {
+      return Optional.of(BusinessOutcome.COMPLETED);
+    }
   }
 
   /**
-   * To an order: it could not be done, and nothing is left of it.
+   * To an order: a step refused it, and nothing is left of it.
    *
-   * @param by what refused, or gave no answer in time
+   * @param by the step that refused
    */
   record Refused(String by) implements OrdersResult {
     @Override
     public String countedAs() {
       return "refused by " + by;
+    }
+
+    @Override
+    public Optional<BusinessOutcome> businessOutcome() {
+      return Optional.of(BusinessOutcome.REFUSED);
+    }
+  }
+
+  /**
+   * To an order: it was given up because a step did not finish in time, and is compensated.
+   *
+   * @param at the step that timed out
+   */
+  record TimedOut(String at) implements OrdersResult {
+    @Override
+    public String countedAs() {
+      return "timed out at " + at;
+    }
+
+    @Override
+    public Optional<BusinessOutcome> businessOutcome() {
+      return Optional.of(BusinessOutcome.COMPENSATED);
     }
   }
 
@@ -33,6 +62,11 @@ public sealed interface OrdersResult extends Counted {
     @Override
     public String countedAs() {
       return "set aside at " + at;
+    }
+
+    @Override
+    public Optional<BusinessOutcome> businessOutcome() {
+      return Optional.of(BusinessOutcome.SET_ASIDE);
     }
   }
 

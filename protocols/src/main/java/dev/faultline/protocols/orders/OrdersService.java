@@ -1,26 +1,36 @@
 package dev.faultline.protocols.orders;
 
 import dev.faultline.check.Model;
+import dev.faultline.history.BusinessOutcome;
 import dev.faultline.protocols.orders.OrdersOperation.Order;
 import dev.faultline.protocols.orders.OrdersOperation.Resume;
 import dev.faultline.service.Service;
+import dev.faultline.values.Semantics;
 import dev.faultline.values.Share;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /** A shop {@code orders}: each order takes steps at several services. */
 public final class OrdersService implements Service {
   public static final String NAME = "orders";
 
+  /** Resuming is an operator's action, so a workload has it only where its mix asks for it. */
   private static final List<Kind> KINDS =
       List.of(
           Kind.writing(
               "order",
               Order.class,
-              new Share(0.98),
+              Share.ALL,
               choose -> new Order(choose.key(), choose.otherKey())),
-          Kind.writing(
-              "resume", Resume.class, new Share(0.02), choose -> new Resume(choose.key())));
+          Kind.writing("resume", Resume.class, Share.NONE, choose -> new Resume(choose.key())));
+
+  private static final SortedMap<String, Share> MIX_OF_V1 =
+      Collections.unmodifiableSortedMap(
+          new TreeMap<>(Map.of("order", new Share(0.98), "resume", new Share(0.02))));
 
   @Override
   public String name() {
@@ -35,6 +45,16 @@ public final class OrdersService implements Service {
   @Override
   public List<Kind> kinds() {
     return KINDS;
+  }
+
+  @Override
+  public SortedMap<String, Share> defaultMix(Semantics semantics) {
+    return semantics.isAtLeast(Semantics.V2) ? defaultMix() : MIX_OF_V1;
+  }
+
+  @Override
+  public List<BusinessOutcome> businessOutcomes() {
+    return List.of(BusinessOutcome.values());
   }
 
   /**

@@ -11,6 +11,7 @@ import dev.faultline.protocols.business.Places;
 import dev.faultline.protocols.business.Plan;
 import dev.faultline.protocols.business.Progress;
 import dev.faultline.protocols.business.Step;
+import dev.faultline.protocols.business.Timeouts;
 import dev.faultline.protocols.client.Alarms;
 import dev.faultline.protocols.client.Retries;
 import dev.faultline.protocols.durable.LostWriteException;
@@ -227,12 +228,34 @@ final class Orchestrator implements Role<SagaMessage> {
     if (errand instanceof Errand.ToDo(Txid id, String step)) {
       Optional<Saga> saga = log.find(id).filter(Saga::isForward);
       if (plan.isPivot(plan.step(step))) {
-        saga.ifPresent(
-            it -> context.send(serverOf(step), new Refuse(id, log.oldest(), it.order(), step)));
+        saga.ifPresent(it -> askToRefuse(it, step));
         limits.set(errand, config.patience());
-      } else {
-        saga.ifPresent(it -> turnBack(it, step));
+      } else if (saga.isPresent()) {
+        recordTimeout(saga.get(), step);
+        turnBack(saga.get(), step);
       }
+    }
+  }
+
+  private void recordTimeout(Saga saga, String step) {
+    if (Timeouts.areReported(context) && !saga.isOverdue(step)) {
+      log.timeOut(saga, step);
+    }
+  }
+
+  /**
+   * The timeout is durable first: after a crash, the refusal that was asked for would otherwise be
+   * taken for the service's own.
+   */
+  private void askToRefuse(Saga saga, String pivot) {
+    Runnable ask =
+        () ->
+            context.send(serverOf(pivot), new Refuse(saga.id(), log.oldest(), saga.order(), pivot));
+    if (Timeouts.areReported(context)) {
+      recordTimeout(saga, pivot);
+      log.wal().whenDurable(ask);
+    } else {
+      ask.run();
     }
   }
 
@@ -261,7 +284,7 @@ final class Orchestrator implements Role<SagaMessage> {
   private void goBack(Saga saga) {
     progress.backward(saga.id(), saga.left());
     if (saga.left().isEmpty()) {
-      end(saga, new OrdersResult.Refused(saga.refusedBy().orElseThrow()));
+      end(saga, saga.failure());
       return;
     }
     for (Step step : plan.undoable(saga.left())) {

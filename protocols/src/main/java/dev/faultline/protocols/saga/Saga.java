@@ -19,6 +19,7 @@ final class Saga {
   private final SequencedSet<String> done = new LinkedHashSet<>();
   private final SequencedSet<String> left = new LinkedHashSet<>();
   private final SequencedSet<String> aside = new LinkedHashSet<>();
+  private final SequencedSet<String> overdue = new LinkedHashSet<>();
   private Optional<String> refusedBy = Optional.empty();
   private boolean mended;
   private Optional<OrdersResult> result = Optional.empty();
@@ -32,6 +33,10 @@ final class Saga {
 
   void advance(String step) {
     done.add(step);
+  }
+
+  void timeOut(String step) {
+    overdue.add(step);
   }
 
   void turnBack(String by, List<String> toUndo) {
@@ -94,9 +99,15 @@ final class Saga {
     return mended;
   }
 
-  /** The step that turned it back; empty while it goes forward. */
-  Optional<String> refusedBy() {
-    return refusedBy;
+  /** Did this step exceed its time limit? */
+  boolean isOverdue(String step) {
+    return overdue.contains(step);
+  }
+
+  /** Why it turned back, for the client. Only for one that did. */
+  OrdersResult failure() {
+    String step = refusedBy.orElseThrow();
+    return isOverdue(step) ? new OrdersResult.TimedOut(step) : new OrdersResult.Refused(step);
   }
 
   boolean isForward() {

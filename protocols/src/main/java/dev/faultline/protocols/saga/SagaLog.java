@@ -42,6 +42,8 @@ final class SagaLog {
 
     record StepDone(Txid id, String step) implements Change {}
 
+    record TimedOut(Txid id, String step) implements Change {}
+
     record TurnedBack(Txid id, String by, List<String> toUndo) implements Change {
       public TurnedBack {
         toUndo = List.copyOf(toUndo);
@@ -87,6 +89,7 @@ final class SagaLog {
         latest.put(session, new Request(number, Optional.empty()));
       }
       case Change.StepDone(Txid id, String step) -> saga(id).advance(step);
+      case Change.TimedOut(Txid id, String step) -> saga(id).timeOut(step);
       case Change.TurnedBack(Txid id, String by, List<String> toUndo) ->
           saga(id).turnBack(by, toUndo);
       case Change.StepUndone(Txid id, String step) -> saga(id).undo(step);
@@ -139,6 +142,10 @@ final class SagaLog {
 
   void advance(Saga saga, String step) {
     write(new Change.StepDone(saga.id(), step));
+  }
+
+  void timeOut(Saga saga, String step) {
+    write(new Change.TimedOut(saga.id(), step));
   }
 
   void turnBack(Saga saga, String by, List<String> toUndo) {

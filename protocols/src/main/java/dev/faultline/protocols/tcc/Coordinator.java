@@ -10,6 +10,7 @@ import dev.faultline.protocols.business.OrderGauges;
 import dev.faultline.protocols.business.Places;
 import dev.faultline.protocols.business.Plan;
 import dev.faultline.protocols.business.Step;
+import dev.faultline.protocols.business.Timeouts;
 import dev.faultline.protocols.client.Alarms;
 import dev.faultline.protocols.client.Retries;
 import dev.faultline.protocols.durable.LostWriteException;
@@ -73,18 +74,14 @@ final class Coordinator implements Role<TccMessage> {
   /**
    * An order that is not decided, or cancelled.
    *
-   * @param refusedBy the step that failed; empty while nothing has
+   * @param result what the client is told: that it is completed, unless a step has failed
    */
-  private record Attempt(Session session, long number, Order order, Optional<String> refusedBy) {
-    Attempt refused(String by) {
-      return new Attempt(session, number, order, Optional.of(by));
+  private record Attempt(Session session, long number, Order order, OrdersResult result) {
+    Attempt failed(OrdersResult failure) {
+      return new Attempt(session, number, order, failure);
     }
 
     Answer answer() {
-      OrdersResult result =
-          refusedBy
-              .<OrdersResult>map(OrdersResult.Refused::new)
-              .orElseGet(OrdersResult.Completed::new);
       return new Answer(session.life(), number, result);
     }
   }
@@ -97,7 +94,8 @@ final class Coordinator implements Role<TccMessage> {
     this.log = new TccLog(context.disk());
     this.gauges = new OrderGauges(context);
     this.errands = new Retries<>(context, "retry", config.retry(), this::ask);
-    this.limits = new Alarms<>(context, "time limit", errand -> cancel(errand.id(), errand.step()));
+    this.limits =
+        new Alarms<>(context, "time limit", errand -> cancel(errand.id(), timedOut(errand.step())));
   }
 
   /** What was decided before a crash is confirmed; nobody else knows it. */
@@ -122,9 +120,10 @@ final class Coordinator implements Role<TccMessage> {
           reserved(id, step);
           tell(from, id); // an earlier life may have asked for it
         }
-        case Refused(Txid id, String step) -> notReserved(id, step);
+        case Refused(Txid id, String step) -> notReserved(id, step, new OrdersResult.Refused(step));
         case Confirmed(Txid id, String step) -> confirmed(id, step);
-        case Cancelled(Txid id, String step) -> notReserved(id, step);
+        // In answer to a try, it means that the reservation has expired.
+        case Cancelled(Txid id, String step) -> notReserved(id, step, timedOut(step));
         case Inquiry(Txid id) -> tell(from, id);
         case Request request -> {} // for services
         case Answer answer -> {} // for clients
@@ -148,7 +147,7 @@ final class Coordinator implements Role<TccMessage> {
       last.ifPresent(answer -> send(session, answer));
     } else if (number > Math.max(answered, latest.getOrDefault(session, 0L))) {
       latest.put(session, number);
-      begin(new Attempt(session, number, order, Optional.empty()));
+      begin(new Attempt(session, number, order, new OrdersResult.Completed()));
     }
   }
 
@@ -215,16 +214,22 @@ final class Coordinator implements Role<TccMessage> {
   // Cancel.
 
   /** A service has nothing for an order: because it refused, or because it was asked to cancel. */
-  private void notReserved(Txid id, String step) {
+  private void notReserved(Txid id, String step, OrdersResult failure) {
     if (stop(Phase.TRY, id, step)) {
-      cancel(id, step);
+      cancel(id, failure);
     } else if (stop(Phase.CANCEL, id, step) && !isAsking(Phase.CANCEL, id)) {
       cancelled(id);
     }
   }
 
-  private void cancel(Txid id, String by) {
-    open.put(id, attempt(id).refused(by));
+  private OrdersResult timedOut(String step) {
+    return Timeouts.areReported(context)
+        ? new OrdersResult.TimedOut(step)
+        : new OrdersResult.Refused(step);
+  }
+
+  private void cancel(Txid id, OrdersResult failure) {
+    open.put(id, attempt(id).failed(failure));
     gauges.put(id, Set.of(Gauge.COMPENSATING));
     for (Step step : plan.steps()) {
       Errand tried = new Errand(Phase.TRY, id, step.name());

@@ -6,7 +6,7 @@ import dev.faultline.protocols.business.BusinessFact.CarriedOut;
 import dev.faultline.protocols.business.BusinessFact.Declined;
 import dev.faultline.protocols.business.BusinessFact.Undone;
 import dev.faultline.protocols.orders.OrdersResult.Completed;
-import dev.faultline.protocols.orders.OrdersResult.Refused;
+import dev.faultline.protocols.orders.OrdersResult.TimedOut;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -26,7 +26,7 @@ class TimeLimitTest {
     assertThat(story.steps(Declined.class)).containsExactly("ship");
     assertThat(story.steps(Undone.class)).containsExactly("reserve", "charge", "open");
     assertThat(story.violated()).isEmpty();
-    assertThat(story.answers()).containsExactly(new Refused("reserve"));
+    assertThat(story.answers()).containsExactly(new TimedOut("reserve"));
   }
 
   @Test
@@ -47,6 +47,6 @@ class TimeLimitTest {
     assertThat(story.steps(Declined.class)).isEmpty();
     assertThat(story.steps(Undone.class)).containsExactly("ship", "reserve", "charge", "open");
     assertThat(story.violated()).isEmpty();
-    assertThat(story.answers()).containsExactly(new Refused("ship"));
+    assertThat(story.answers()).containsExactly(new TimedOut("ship"));
   }
 }

@@ -63,7 +63,7 @@ class BranchesTest {
     assertThat(story.facts("n4", CarriedOut.class)).isEmpty();
     assertThat(story.facts(Undone.class).stream().map(Undone::step))
         .containsExactlyInAnyOrder("s2", "s3", "s1");
-    assertThat(story.answers()).containsExactly(new OrdersResult.Refused("s3"));
+    assertThat(story.answers()).containsExactly(new OrdersResult.TimedOut("s3"));
   }
 
   @Test

@@ -6,6 +6,7 @@ import dev.faultline.disk.DiskSettings;
 import dev.faultline.protocols.Settings;
 import dev.faultline.protocols.business.Business;
 import dev.faultline.protocols.business.BusinessFact.CarriedOut;
+import dev.faultline.protocols.business.BusinessFact.Declined;
 import dev.faultline.protocols.business.BusinessFact.Ended;
 import dev.faultline.protocols.business.BusinessFact.SetAside;
 import dev.faultline.protocols.business.BusinessFact.Undone;
@@ -77,6 +78,29 @@ class CrashTest {
           .as("n1 died at %s", time)
           .containsExactly(new OrdersResult.SetAside("reserve"));
     }
+  }
+
+  @Test
+  @DisplayName("a pivot that was told to refuse has timed out, whenever the orchestrator crashes")
+  void pivotTimesOut() {
+    // Both orders take one of three things; then each pivot waits for what the other has taken.
+    SagaConfig chain = SagaStory.chain(2, 3);
+    Step pivot = Settings.with(chain.steps().getLast(), "undo", Optional.empty());
+    List<Step> steps = List.of(chain.steps().getFirst(), Settings.with(pivot, "at", "service1"));
+    SagaConfig config = Settings.with(Settings.with(chain, "steps", steps), "opening", 3L);
+    double refusal = twoOrders(config).runFor(5000).times(Declined.class).getFirst() / 1e6;
+    for (double time = refusal - 4; time < refusal + 4; time += STEP / 2) {
+      SagaStory story = twoOrders(config).runUntil(time).crash("n1");
+      story.runFor(100).restart("n1").runFor(5000);
+      assertThat(story.answers())
+          .as("n1 died at %s", time)
+          .contains(new OrdersResult.TimedOut("s2"))
+          .doesNotContain(new Refused("s2"));
+    }
+  }
+
+  private static SagaStory twoOrders(SagaConfig config) {
+    return SagaStory.ofOne(config).at(9, "c2", new Order("k1", "k2")).begin();
   }
 
   private static List<Step> refusing(String name) {

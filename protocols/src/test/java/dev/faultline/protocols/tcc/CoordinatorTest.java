@@ -131,6 +131,20 @@ class CoordinatorTest {
     context.timer("time limit").fire();
     assertThat(sent()).containsExactly(new Cancel(id, id, ORDER, STEP));
     assertThat(said(SERVICE, new Reserved(id, STEP))).isEmpty();
+    said(SERVICE, new Cancelled(id, STEP));
+    context.fakeDisk().completeSyncs();
+    assertThat(sent()).containsExactly(new Answer(7, 1, new OrdersResult.TimedOut(STEP)));
+  }
+
+  @Test
+  @DisplayName("a reservation that expired before it was known is a timeout, not a refusal")
+  void expired() {
+    Txid id = order(1);
+    assertThat(said(SERVICE, new Cancelled(id, STEP)))
+        .containsExactly(new Cancel(id, id, ORDER, STEP));
+    said(SERVICE, new Cancelled(id, STEP));
+    context.fakeDisk().completeSyncs();
+    assertThat(sent()).containsExactly(new Answer(7, 1, new OrdersResult.TimedOut(STEP)));
   }
 
   @Test
