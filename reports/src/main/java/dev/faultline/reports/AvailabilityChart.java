@@ -3,10 +3,10 @@ package dev.faultline.reports;
 import dev.faultline.metrics.Availability.Counts;
 import dev.faultline.metrics.Availability.Outage;
 import dev.faultline.simulation.RunResult;
+import dev.faultline.values.NodeNames;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
-import org.jfree.chart.JFreeChart;
 import org.jfree.chart.LegendItem;
 import org.jfree.chart.axis.NumberAxis;
 import org.jfree.chart.plot.SeriesRenderingOrder;
@@ -37,35 +37,37 @@ final class AvailabilityChart {
     this.outages = result.availability().outages();
   }
 
-  static JFreeChart of(RunResult result, String scenario) {
+  static SizedChart of(RunResult result, String scenario, Thresholds limits, NodeNames names) {
     AvailabilityChart chart = new AvailabilityChart(result);
-    Backdrop backdrop = new Backdrop(result, chart.scale, chart.outages);
-    return new Frame(result, scenario, backdrop)
+    Backdrop backdrop = new Backdrop(result, chart.scale, chart.outages, names);
+    return new Frame(result, scenario, chart.answer(limits), backdrop)
         .chart(
             chart.numbers(),
-            List.of(chart.share(), chart.isUnderLoad() ? chart.flow() : chart.throughput()),
+            List.of(
+                chart.share(limits.availability()),
+                chart.isUnderLoad() ? chart.flow() : chart.throughput()),
             chart.legend());
   }
 
-  private XYPlot share() {
-    return plot(
-        shareAxis(),
-        new Steps(timeline, scale).add("success share", window -> percent(counts.get(window))),
-        SHARE);
+  private XYPlot share(List<Thresholds.Line> limits) {
+    ShareAxis axis = ShareAxis.of(counts, limits);
+    XYPlot plot =
+        plot(
+            axis.axis(),
+            new Steps(timeline, scale).add("success share", window -> axis.at(counts.get(window))),
+            SHARE);
+    LimitLines.add(plot, limits, axis::at);
+    return plot;
   }
 
-  /** From nothing to everything, with a little room above, so that no line is cut in half. */
-  static NumberAxis shareAxis() {
-    List<Ticks.Tick> ticks = new ArrayList<>();
-    for (int percent = 0; percent <= 100; percent += 25) {
-      ticks.add(new Ticks.Tick(percent, percent + " %"));
+  private String answer(Thresholds limits) {
+    if (result.endedInWarmUp() || !result.hasOperations()) {
+      return numbers();
     }
-    return Ticks.linear("success share", 0, 103, ticks);
-  }
-
-  /** {@code NaN} where nothing was due. */
-  static double percent(Counts counts) {
-    return 100.0 * counts.succeeded() / counts.due();
+    return "availability "
+        + Units.percent(result.availability().share())
+        + ", "
+        + Thresholds.verdict(limits.availability(), result).orElseGet(this::outagesInWords);
   }
 
   private XYPlot throughput() {
@@ -126,16 +128,19 @@ final class AvailabilityChart {
     if (!result.hasOperations()) {
       return "no operations";
     }
-    double share = result.availability().share();
-    long longest = outages.stream().mapToLong(o -> o.to() - o.from()).max().orElse(0);
     return "availability "
-        + Units.percent(share)
+        + Units.percent(result.availability().share())
         + Units.DOT
-        + switch (outages.size()) {
-          case 0 -> "no outage";
-          case 1 -> "one outage, " + Units.duration(longest);
-          default -> outages.size() + " outages, the longest " + Units.duration(longest);
-        };
+        + outagesInWords();
+  }
+
+  private String outagesInWords() {
+    long longest = outages.stream().mapToLong(o -> o.to() - o.from()).max().orElse(0);
+    return switch (outages.size()) {
+      case 0 -> "no outage";
+      case 1 -> "one outage, " + Units.duration(longest);
+      default -> outages.size() + " outages, the longest " + Units.duration(longest);
+    };
   }
 
   private List<LegendItem> legend() {

@@ -6,6 +6,7 @@ import dev.faultline.history.LeaderSpan;
 import dev.faultline.metrics.Availability.Outage;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.values.NodeId;
+import dev.faultline.values.NodeNames;
 import java.awt.BasicStroke;
 import java.awt.Color;
 import java.util.ArrayList;
@@ -40,15 +41,17 @@ final class Backdrop {
   private final List<Outage> outages;
   private final List<LevelLane> levels;
   private final int mostLevels;
+  private final NodeNames names;
 
   /**
    * Of a run.
    *
    * @param outages the ones to show
    */
-  Backdrop(RunResult result, TimeScale scale, List<Outage> outages) {
+  Backdrop(RunResult result, TimeScale scale, List<Outage> outages, NodeNames names) {
     this(
         result,
+        names,
         result.violations(),
         result.end(),
         scale,
@@ -57,13 +60,18 @@ final class Backdrop {
         Stream.concat(
                 result.levels().stream()
                     .map(level -> LevelLane.of(level, result.summary(level).greatest(), scale)),
-                LoadCurve.ofAll(result).stream().map(load -> LevelLane.of(load, result, scale)))
+                // The chart of the servers has their requests.
+                LoadCurve.ofAll(result).stream()
+                    .filter(load -> !load.isBlank() && load.measure() != LoadMeasure.REQUESTS)
+                    .map(load -> LevelLane.of(load, result, scale)))
+            .filter(lane -> !lane.steps().isEmpty())
             .toList(),
         Lanes.MOST_LEVELS);
   }
 
   private Backdrop(
       RunResult result,
+      NodeNames names,
       List<Violation> violations,
       long end,
       TimeScale scale,
@@ -82,19 +90,32 @@ final class Backdrop {
     this.outages = List.copyOf(outages);
     this.levels = List.copyOf(levels);
     this.mostLevels = mostLevels;
+    this.names = names;
   }
 
   /** What several runs had in common, of which this is one: its faults, until the last one ends. */
-  static Backdrop common(RunResult one, TimeScale scale) {
-    return new Backdrop(one, List.of(), scale.end(), scale, List.of(), List.of(), List.of(), 0);
+  static Backdrop common(RunResult one, TimeScale scale, NodeNames names) {
+    return new Backdrop(
+        one, names, List.of(), scale.end(), scale, List.of(), List.of(), List.of(), 0);
   }
 
   /** The faults of a run and the load of its groups, for a chart that grows with its lanes. */
-  static Backdrop ofGroups(RunResult result, TimeScale scale) {
+  static Backdrop ofGroups(RunResult result, TimeScale scale, NodeNames names) {
     List<LevelLane> loads =
-        LoadCurve.ofGroups(result).stream().map(load -> LevelLane.of(load, result, scale)).toList();
+        LoadCurve.ofGroups(result).stream()
+            .filter(load -> !load.isBlank())
+            .map(load -> LevelLane.of(load, result, scale))
+            .toList();
     return new Backdrop(
-        result, List.of(), scale.end(), scale, result.leaders(), List.of(), loads, loads.size());
+        result,
+        names,
+        List.of(),
+        scale.end(),
+        scale,
+        result.leaders(),
+        List.of(),
+        loads,
+        loads.size());
   }
 
   TimeScale scale() {
@@ -181,8 +202,8 @@ final class Backdrop {
 
   private Lanes.Span span(FaultSpan fault) {
     // A crash is labelled "crash n4", a partition only "n1 | n2 n3".
-    String name =
-        fault.label().startsWith(fault.kind()) ? fault.label() : fault.kind() + " " + fault.label();
+    String label = names.in(fault.label());
+    String name = label.startsWith(fault.kind()) ? label : fault.kind() + " " + label;
     return fault.skipped().isEmpty()
         ? span(Lanes.Meaning.FAULT, fault.kind(), name, fault.from(), fault.to())
         : span(

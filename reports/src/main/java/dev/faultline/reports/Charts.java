@@ -1,6 +1,7 @@
 package dev.faultline.reports;
 
 import dev.faultline.simulation.RunResult;
+import dev.faultline.values.NodeNames;
 import java.awt.AWTError;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -30,13 +31,24 @@ public final class Charts {
    *     unless writing itself failed
    */
   public static List<Path> write(RunResult result, String scenario, Path directory) {
+    return write(result, scenario, Thresholds.NONE, NodeNames.NONE, directory);
+  }
+
+  /**
+   * As {@link #write(RunResult, String, Path)}, with limits as lines and nodes under their names.
+   */
+  public static List<Path> write(
+      RunResult result, String scenario, Thresholds limits, NodeNames names, Path directory) {
     return write(
         files -> {
-          draw("latency", LatencyChart.of(result, scenario), scenario, files);
-          draw("availability", AvailabilityChart.of(result, scenario), scenario, files);
+          draw("latency", LatencyChart.of(result, scenario, limits, names), scenario, files);
+          draw(
+              "availability",
+              AvailabilityChart.of(result, scenario, limits, names),
+              scenario,
+              files);
           if (!result.readings().servers().isEmpty()) {
-            ServersChart servers = new ServersChart(result, scenario);
-            draw("servers", servers.chart(), servers.height(), scenario, files);
+            draw("servers", new ServersChart(result, scenario, names).chart(), scenario, files);
           }
         },
         directory);
@@ -53,8 +65,16 @@ public final class Charts {
    * @throws ReportException as for {@link #write(RunResult, String, Path)}
    */
   public static List<Path> compare(String title, List<Subject> subjects, Path directory) {
+    return compare(title, subjects, Thresholds.NONE, NodeNames.NONE, directory);
+  }
+
+  /** As {@link #compare(String, List, Path)}, with limits as lines and nodes under their names. */
+  public static List<Path> compare(
+      String title, List<Subject> subjects, Thresholds limits, NodeNames names, Path directory) {
     return write(
-        files -> draw("comparison", ComparisonChart.of(title, subjects), title, files), directory);
+        files ->
+            draw("comparison", ComparisonChart.of(title, subjects, limits, names), title, files),
+        directory);
   }
 
   /** Draws some charts. */
@@ -114,9 +134,9 @@ public final class Charts {
   }
 
   private static void draw(
-      String name, JFreeChart chart, String scenario, Map<String, byte[]> files)
+      String name, SizedChart chart, String scenario, Map<String, byte[]> files)
       throws IOException {
-    draw(name, chart, Style.HEIGHT, scenario, files);
+    draw(name, chart, chart.height(), scenario, files);
   }
 
   static void draw(

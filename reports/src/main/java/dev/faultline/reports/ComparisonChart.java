@@ -2,6 +2,7 @@ package dev.faultline.reports;
 
 import dev.faultline.metrics.Availability;
 import dev.faultline.metrics.Latency;
+import dev.faultline.values.NodeNames;
 import java.awt.Color;
 import java.util.ArrayList;
 import java.util.List;
@@ -9,8 +10,8 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.IntToDoubleFunction;
+import java.util.function.ToDoubleFunction;
 import java.util.function.ToLongFunction;
-import org.jfree.chart.JFreeChart;
 import org.jfree.chart.LegendItem;
 import org.jfree.chart.axis.ValueAxis;
 import org.jfree.chart.plot.SeriesRenderingOrder;
@@ -52,32 +53,72 @@ final class ComparisonChart {
    *
    * @throws IllegalArgumentException when there are no subjects, or more than {@link #MOST}
    */
-  static JFreeChart of(String title, List<Subject> subjects) {
+  static SizedChart of(String title, List<Subject> subjects, Thresholds limits, NodeNames names) {
     if (subjects.isEmpty() || subjects.size() > MOST) {
       throw new IllegalArgumentException(subjects.size() + " runs in one chart");
     }
     ComparisonChart chart = new ComparisonChart(subjects);
-    Backdrop backdrop = Backdrop.common(subjects.getFirst().result(), chart.scale);
-    String beginning = "seed " + subjects.getFirst().result().seed();
+    Backdrop backdrop = Backdrop.common(subjects.getFirst().result(), chart.scale, names);
+    String beginning =
+        Labels.shorten(Labels.printable(title), 2 * LONGEST_NAME, String::length)
+            + Units.DOT
+            + "seed "
+            + subjects.getFirst().result().seed();
     List<XYPlot> plots = new ArrayList<>();
-    plots.add(chart.latency("p99", Latency::p99));
-    plots.add(chart.latency("p50", Latency::p50));
-    plots.add(chart.availability());
+    plots.add(chart.latency("p99", Latency::p99, limits));
+    plots.add(chart.latency("p50", Latency::p50, limits));
+    plots.add(chart.availability(limits.availability()));
     for (ComparedLevel level : ComparedLevel.of(subjects, chart.timeline.windows())) {
       plots.add(chart.plot(level.axis(subjects), level::averages));
     }
-    return new Frame(title, beginning, backdrop)
+    return new Frame(answer(subjects), beginning, backdrop)
         .chart(
             "values of " + Units.duration(chart.timeline.windows().length()) + " windows",
             plots,
             chart.legend());
   }
 
-  private XYPlot latency(String quantile, ToLongFunction<Latency> nanos) {
-    LatencyScale range = range(nanos);
-    return plot(
-        Ticks.logarithmic("latency " + quantile, range.from(), range.to(), range.ticks()),
-        subject -> latency(subject, nanos));
+  /** By availability; by p99 where that is the same in all digits that are printed. */
+  static String answer(List<Subject> subjects) {
+    ToDoubleFunction<Subject> share = subject -> subject.result().availability().share();
+    List<Subject> served =
+        subjects.stream().filter(subject -> subject.result().latency().isPresent()).toList();
+    if (served.isEmpty()) {
+      return "No operation succeeded";
+    }
+    String highest = Units.percent(served.stream().mapToDouble(share).max().orElseThrow());
+    List<Subject> best =
+        served.stream()
+            .filter(subject -> Units.percent(share.applyAsDouble(subject)).equals(highest))
+            .toList();
+    if (best.size() < subjects.size()) {
+      return "Highest availability, " + highest + ": " + names(best);
+    }
+    ToLongFunction<Subject> p99 = subject -> subject.result().latency().orElseThrow().p99();
+    String lowest = Units.duration(best.stream().mapToLong(p99).min().orElseThrow());
+    List<Subject> fastest =
+        best.stream()
+            .filter(subject -> Units.duration(p99.applyAsLong(subject)).equals(lowest))
+            .toList();
+    return fastest.size() == subjects.size()
+        ? "Availability " + highest + " and p99 " + lowest + " in all runs"
+        : "Availability " + highest + " in all runs; lowest p99, " + lowest + ": " + names(fastest);
+  }
+
+  private static String names(List<Subject> subjects) {
+    return String.join(", ", subjects.stream().map(Subject::name).toList());
+  }
+
+  private XYPlot latency(String quantile, ToLongFunction<Latency> nanos, Thresholds all) {
+    List<Thresholds.Line> limits =
+        all.latency().stream().filter(line -> line.label().startsWith(quantile + " ")).toList();
+    LatencyScale range = range(nanos).including(limits);
+    XYPlot plot =
+        plot(
+            Ticks.logarithmic("latency " + quantile, range.from(), range.to(), range.ticks()),
+            subject -> latency(subject, nanos));
+    LimitLines.add(plot, limits, limit -> Math.max(range.from(), limit));
+    return plot;
   }
 
   private IntToDoubleFunction latency(Subject subject, ToLongFunction<Latency> nanos) {
@@ -103,13 +144,22 @@ final class ComparisonChart {
     return most == 0 ? LatencyScale.empty() : LatencyScale.of(least, most);
   }
 
-  private XYPlot availability() {
-    return plot(
-        AvailabilityChart.shareAxis(),
-        subject -> {
-          List<Availability.Counts> counts = timeline.counts(subject.result());
-          return window -> AvailabilityChart.percent(counts.get(window));
-        });
+  private XYPlot availability(List<Thresholds.Line> limits) {
+    ShareAxis axis =
+        ShareAxis.of(
+            subjects.stream()
+                .flatMap(subject -> timeline.counts(subject.result()).stream())
+                .toList(),
+            limits);
+    XYPlot plot =
+        plot(
+            axis.axis(),
+            subject -> {
+              List<Availability.Counts> counts = timeline.counts(subject.result());
+              return window -> axis.at(counts.get(window));
+            });
+    LimitLines.add(plot, limits, axis::at);
+    return plot;
   }
 
   /** The first run at the back, with the widest line. */

@@ -8,7 +8,7 @@ import java.awt.geom.Path2D;
 import java.awt.geom.Rectangle2D;
 import java.util.List;
 import java.util.Locale;
-import org.jfree.chart.JFreeChart;
+import java.util.function.ToDoubleFunction;
 import org.jfree.chart.LegendItem;
 import org.jfree.chart.LegendItemCollection;
 import org.jfree.chart.LegendItemSource;
@@ -43,9 +43,13 @@ final class Frame {
   private final Backdrop backdrop;
   private final Lanes lanes;
 
-  /** Of one run of a scenario. */
-  Frame(RunResult result, String scenario, Backdrop backdrop) {
-    this(scenario, subtitle(result), backdrop);
+  /**
+   * Of one run of a scenario.
+   *
+   * @param answer what the chart shows, for the title
+   */
+  Frame(RunResult result, String scenario, String answer, Backdrop backdrop) {
+    this(titled(scenario, answer), subtitle(result), backdrop);
   }
 
   /**
@@ -66,19 +70,32 @@ final class Frame {
    * @param numbers the measured numbers of the subtitle
    * @param legend of the data; the rest is added
    */
-  JFreeChart chart(String numbers, List<XYPlot> plots, List<LegendItem> legend) {
-    int height = (PLOTS_HEIGHT - lanesHeight()) / plots.size();
+  SizedChart chart(String numbers, List<XYPlot> plots, List<LegendItem> legend) {
+    int whole = Math.max(Style.HEIGHT, leastHeight());
+    int height = (PLOTS_HEIGHT + whole - Style.HEIGHT - lanesHeight()) / plots.size();
     plots.forEach(backdrop::mark);
     List<Panel> panels = plots.stream().map(plot -> new Panel(plot, height)).toList();
-    return chart(numbers, panels, plots.size() > 2 ? WIDE_GAP : GAP, items(legend));
+    return chart(numbers, panels, plots.size() > 2 ? WIDE_GAP : GAP, items(legend), whole);
   }
 
   /** A plot, and its height in pixels. */
   record Panel(XYPlot plot, int height) {}
 
   /** A chart of plots that explain themselves and have nothing behind them. */
-  JFreeChart stack(String numbers, List<Panel> panels) {
-    return chart(numbers, panels, GAP, new LegendItemCollection());
+  SizedChart stack(String numbers, List<Panel> panels) {
+    return chart(numbers, panels, GAP, new LegendItemCollection(), heightOfStack(panels));
+  }
+
+  /** The height of a picture of which the lanes take a quarter, pixels. */
+  int leastHeight() {
+    return 4 * (lanesHeight() + GAP);
+  }
+
+  /** A long name gives way to the answer. */
+  static String titled(String name, String answer) {
+    ToDoubleFunction<String> width = text -> Labels.width(text, Style.TITLE_FONT);
+    double room = Style.PLOT_WIDTH - width.applyAsDouble(": " + answer);
+    return Labels.shorten(name, Math.max(room, Style.PLOT_WIDTH / 4.0), width) + ": " + answer;
   }
 
   /** How high the picture of a {@link #stack} has to be, pixels. */
@@ -92,8 +109,8 @@ final class Frame {
     return lanes.count() * LanesPlot.LANE_HEIGHT;
   }
 
-  private JFreeChart chart(
-      String numbers, List<Panel> panels, int gap, LegendItemCollection legend) {
+  private SizedChart chart(
+      String numbers, List<Panel> panels, int gap, LegendItemCollection legend, int height) {
     TimeScale scale = backdrop.scale();
     NumberAxis time =
         Ticks.linear("virtual time (" + scale.unit() + ")", 0, scale.max(), scale.ticks());
@@ -105,7 +122,7 @@ final class Frame {
     }
     panels.forEach(panel -> add(combined, panel.plot(), panel.height()));
     combined.setFixedLegendItems(legend);
-    JFreeChart chart = new JFreeChart(null, null, combined, false);
+    SizedChart chart = new SizedChart(combined, height);
     chart.setBackgroundPaint(Style.PAPER);
     chart.setPadding(new RectangleInsets(8, 0, 6, 0));
     chart.addSubtitle(text(title(), Style.TITLE_FONT, Style.BLACK));

@@ -63,6 +63,19 @@ public record HeatGrid(
     return new Row(servers.getFirst().name(), Arrays.stream(row).boxed().toList(), down);
   }
 
+  /** The maps of a run, without that of queues if it would have one shade only. */
+  public static List<HeatGrid> worthShowing(RunResult result, int mostRows) {
+    return Arrays.stream(LoadMeasure.values())
+        .map(measure -> of(result, measure, mostRows))
+        .filter(grid -> !grid.isBlank())
+        .toList();
+  }
+
+  private boolean isBlank() {
+    HeatScale scale = HeatScale.of(List.of(this));
+    return measure == LoadMeasure.QUEUE && values().allMatch(value -> scale.shade(value) == 0);
+  }
+
   /** What a row shows. */
   public String caption() {
     if (serversPerRow == 1) {

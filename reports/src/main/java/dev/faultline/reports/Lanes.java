@@ -34,6 +34,9 @@ record Lanes(List<String> names, List<Bar> bars, List<Level> levels) {
   /** So many leave room for the plots in a chart of the usual height. */
   static final int MOST_LEVELS = 5;
 
+  /** So many lanes take a quarter of a chart of the usual height. */
+  static final int QUARTER = 8;
+
   /** Within the label of a level, in lanes. */
   private static final double LINE_SPACING = 0.72;
 
@@ -77,8 +80,13 @@ record Lanes(List<String> names, List<Bar> bars, List<Level> levels) {
    */
   record Bar(int lane, Span span, String text, double textX) {}
 
-  /** A level in as many lanes as {@link #LEVEL_LANES}, from this one on. */
-  record Level(int lane, LevelLane curve) {}
+  /**
+   * A level, from this lane on.
+   *
+   * @param isCompact has it one lane with its greatest value inside, rather than {@link
+   *     #LEVEL_LANES}?
+   */
+  record Level(int lane, LevelLane curve, boolean isCompact) {}
 
   /**
    * Finds a place for everything: faults at the top, violations next to the plots.
@@ -90,9 +98,22 @@ record Lanes(List<String> names, List<Bar> bars, List<Level> levels) {
     return of(spans, List.of(), 0, widthOf);
   }
 
-  /** Finds a place for levels too: between who led and what came of it. */
+  /**
+   * Finds a place for levels too: between who led and what came of it. They are compact where the
+   * lanes would otherwise be more than a {@link #QUARTER}.
+   */
   static Lanes of(
       List<Span> spans, List<LevelLane> curves, int mostLevels, ToDoubleFunction<String> widthOf) {
+    Lanes roomy = of(spans, curves, mostLevels, false, widthOf);
+    return roomy.count() <= QUARTER ? roomy : of(spans, curves, mostLevels, true, widthOf);
+  }
+
+  private static Lanes of(
+      List<Span> spans,
+      List<LevelLane> curves,
+      int mostLevels,
+      boolean compact,
+      ToDoubleFunction<String> widthOf) {
     List<Span> faults = only(spans, Meaning.FAULT, Meaning.SKIPPED_FAULT);
     List<Span> phases = only(spans, Meaning.WARM_UP, Meaning.RECOVERY);
     List<String> names = new ArrayList<>();
@@ -108,7 +129,7 @@ record Lanes(List<String> names, List<Bar> bars, List<Level> levels) {
     }
     addLeaders(only(spans, Meaning.LEADER), "leader (term)", names, bars, widthOf);
     addLeaders(only(spans, Meaning.SECOND_LEADER), "second leader", names, bars, widthOf);
-    List<Level> levels = addLevels(curves, mostLevels, names, widthOf);
+    List<Level> levels = addLevels(curves, mostLevels, compact, names, widthOf);
     addAll(
         Placement.crowded(only(spans, Meaning.OUTAGE), 1, names.size(), widthOf),
         "outages",
@@ -133,7 +154,7 @@ record Lanes(List<String> names, List<Bar> bars, List<Level> levels) {
    */
   double namePlace(int lane) {
     for (Level level : levels) {
-      if (lane == level.lane() || lane == level.lane() + 1) {
+      if (!level.isCompact() && (lane == level.lane() || lane == level.lane() + 1)) {
         return level.lane() + 1 + (lane - level.lane() - 0.5) * LINE_SPACING;
       }
     }
@@ -165,16 +186,25 @@ record Lanes(List<String> names, List<Bar> bars, List<Level> levels) {
 
   /** The greatest value stands below the name, where it covers nothing. */
   private static List<Level> addLevels(
-      List<LevelLane> curves, int most, List<String> names, ToDoubleFunction<String> widthOf) {
+      List<LevelLane> curves,
+      int most,
+      boolean compact,
+      List<String> names,
+      ToDoubleFunction<String> widthOf) {
     List<Level> levels = new ArrayList<>();
     for (LevelLane curve : curves.subList(0, Math.min(curves.size(), most))) {
       String name = Labels.shorten(curve.name(), MOST_NAME_WIDTH, widthOf);
+      if (compact) {
+        levels.add(new Level(names.size(), curve, true));
+        names.add(name);
+        continue;
+      }
       // A note has a lane of its own, above the curve.
       names.addAll(
           curve.note().isEmpty()
               ? List.of(name, "(most " + curve.greatest() + ")")
               : List.of("", name, "(0 to " + curve.greatest() + ")"));
-      levels.add(new Level(names.size() - LEVEL_LANES, curve));
+      levels.add(new Level(names.size() - LEVEL_LANES, curve, false));
     }
     if (curves.size() > most) {
       names.add("+ " + Units.count(curves.size() - most, "level"));

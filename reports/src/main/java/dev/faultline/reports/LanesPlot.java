@@ -16,8 +16,8 @@ final class LanesPlot {
 
   private static final double BAR_HEIGHT = 13;
 
-  /** From the baseline of a note down to its curve. */
-  private static final double NOTE_ABOVE = 6;
+  /** From the middle of a note down to its curve. */
+  private static final double NOTE_ABOVE = 10;
 
   /** A level above zero is seen, however low it is. */
   private static final double LEAST_HEIGHT = 2;
@@ -43,8 +43,17 @@ final class LanesPlot {
       draw(g2, bar, area.getX(), top + bar.lane() * height);
     }
     for (Lanes.Level level : lanes.levels()) {
-      double rest = (Lanes.LEVEL_LANES - 1) * height;
-      draw(g2, level.curve(), area.getX(), top + level.lane() * height, BAR_HEIGHT + rest);
+      double rest = level.isCompact() ? 0 : (Lanes.LEVEL_LANES - 1) * height;
+      double y = top + level.lane() * height;
+      draw(g2, level.curve(), area.getX(), y, BAR_HEIGHT + rest);
+      Pen pen = new Pen(g2, Style.LANE_FONT, Style.QUIET_TEXT);
+      String note = level.curve().note();
+      if (level.isCompact()) {
+        String text = (note.isEmpty() ? "" : note + Units.DOT) + "max " + level.curve().greatest();
+        pen.in(Style.TEXT).text(text, area.getX() + Lanes.GAP, y + BAR_HEIGHT / 2 - 1);
+      } else {
+        pen.text(note, area.getX() + Lanes.GAP, y - NOTE_ABOVE);
+      }
     }
   }
 
@@ -64,10 +73,6 @@ final class LanesPlot {
     g2.fill(new Rectangle2D.Double(left, top + height, Style.PLOT_WIDTH, 1));
     if (!curve.line().isEmpty()) {
       drawLine(g2, curve.line(), left, top + height, height);
-    }
-    if (!curve.note().isEmpty()) {
-      g2.setPaint(Style.QUIET_TEXT);
-      g2.drawString(curve.note(), (float) (left + Lanes.GAP), (float) (top - NOTE_ABOVE));
     }
   }
 

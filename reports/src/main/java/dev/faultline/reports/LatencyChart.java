@@ -6,6 +6,7 @@ import dev.faultline.metrics.Availability;
 import dev.faultline.metrics.Latency;
 import dev.faultline.metrics.Windows;
 import dev.faultline.simulation.RunResult;
+import dev.faultline.values.NodeNames;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -15,7 +16,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.ToLongFunction;
 import java.util.stream.LongStream;
-import org.jfree.chart.JFreeChart;
 import org.jfree.chart.LegendItem;
 import org.jfree.chart.plot.DatasetRenderingOrder;
 import org.jfree.chart.plot.XYPlot;
@@ -95,12 +95,13 @@ final class LatencyChart {
 
   private LatencyChart() {}
 
-  static JFreeChart of(RunResult result, String scenario) {
+  static SizedChart of(RunResult result, String scenario, Thresholds limits, NodeNames names) {
     TimeScale scale = TimeScale.of(result);
     Timeline timeline = Timeline.of(List.of(result), scale);
     List<Optional<Latency>> perWindow = timeline.latencies(result);
     LatencyScale latencies =
-        result.hasHistory() ? range(result.history()) : rangeOfWindows(perWindow);
+        (result.hasHistory() ? range(result.history()) : rangeOfWindows(perWindow))
+            .including(limits.latency());
     List<Point> points =
         result.hasHistory() ? operations(result, scale) : windows(result, timeline, latencies);
     XYPlot plot = new XYPlot();
@@ -114,8 +115,10 @@ final class LatencyChart {
     plot.setRenderer(QUANTILES, new StepRenderer(SHOWN.stream().map(Quantile::look).toList()));
     plot.setDataset(FAILURES, marks(points, scale, UNSUCCESSFUL));
     plot.setRenderer(FAILURES, new MarkRenderer(UNSUCCESSFUL.stream().map(Ending::look).toList()));
-    Backdrop backdrop = new Backdrop(result, scale, List.of());
-    return new Frame(result, scenario, backdrop)
+    LimitLines.add(plot, limits.latency(), nanos -> Math.max(latencies.from(), nanos));
+
+    Backdrop backdrop = new Backdrop(result, scale, List.of(), names);
+    return new Frame(result, scenario, answer(result, limits), backdrop)
         .chart(
             numbers(result),
             List.of(plot),
@@ -199,6 +202,19 @@ final class LatencyChart {
           quantile.label(), window -> latencies.get(window).map(quantile::of).orElse(Double.NaN));
     }
     return steps.dataset();
+  }
+
+  private static String answer(RunResult result, Thresholds limits) {
+    Optional<Latency> latency = result.latency();
+    if (result.endedInWarmUp() || latency.isEmpty()) {
+      return numbers(result);
+    }
+    // Latency is that of the successes, so it says little without their share.
+    double share = result.availability().share();
+    return "p99 latency "
+        + Units.duration(latency.get().p99())
+        + (share < 0.99 ? " of the " + Units.percent(share) + " that succeeded" : "")
+        + Thresholds.verdict(limits.latency(), result).map(words -> ", " + words).orElse("");
   }
 
   private static String numbers(RunResult result) {

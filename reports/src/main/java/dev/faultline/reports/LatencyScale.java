@@ -27,6 +27,17 @@ record LatencyScale(double from, double to) {
     return EMPTY;
   }
 
+  /** Widened until these limits are on it. */
+  LatencyScale including(List<Thresholds.Line> limits) {
+    double least = from;
+    double most = to;
+    for (Thresholds.Line limit : limits) {
+      least = Math.min(least, roundDown(Math.max(LEAST_NANOS, limit.value() * 0.9)));
+      most = Math.max(most, roundUp(limit.value() * 1.1));
+    }
+    return new LatencyScale(least, most);
+  }
+
   /** Labels at powers of ten; on a short axis also at 2 and 5 times these. */
   List<Ticks.Tick> ticks() {
     boolean fine = to <= 100 * from;

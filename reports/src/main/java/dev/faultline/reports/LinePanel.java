@@ -70,7 +70,7 @@ final class LinePanel {
   }
 
   /** The first curve lies on top. */
-  void draw(String heading, List<Curve> curves, Optional<Double> limit) {
+  void draw(String heading, List<Curve> curves, Optional<Ticks.Tick> limit) {
     pen.bold().text(heading, area.getX(), headingY(), area.getWidth());
     drawScale();
     drawStops();
@@ -145,11 +145,11 @@ final class LinePanel {
             bottom + (hasRemarks ? 44 : 32));
   }
 
-  private void drawLimit(double nanos) {
-    pen.dashes(area.getX(), y(nanos), area.getMaxX(), y(nanos));
+  private void drawLimit(Ticks.Tick limit) {
+    pen.dashes(area.getX(), y(limit.value()), area.getMaxX(), y(limit.value()));
     // Its name stands above the plot, where no line crosses it.
     Pen small = pen.in(Style.LABEL_FONT);
-    String name = "limit " + MeasureScale.time(nanos);
+    String name = "limit " + limit.label();
     double left = area.getMaxX() - small.width(name);
     small.text(name, left, headingY());
     small.dashes(left - 29, headingY(), left - 6, headingY());

@@ -74,6 +74,11 @@ public record LoadCurve(
     return values.stream().reduce(worst.map(LoadCurve::greatest).orElse(0.0), Math::max);
   }
 
+  /** Is there nothing to see: a queue in which hardly anything ever waited? */
+  public boolean isBlank() {
+    return measure == LoadMeasure.QUEUE && greatest() <= NOTABLE;
+  }
+
   /** Whose it is. */
   public String whose() {
     return measure == LoadMeasure.REQUESTS ? name + " together" : "mean of " + name + " while up";

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.DoubleFunction;
 import java.util.function.DoubleUnaryOperator;
 import java.util.stream.LongStream;
@@ -69,6 +70,25 @@ record MeasureScale(DoubleUnaryOperator place, List<Ticks.Tick> ticks, boolean h
   /** Linear from 0, for so many a second. */
   static MeasureScale rate(double greatest) {
     return linear(0, Math.max(1, greatest), value -> Units.plain(value) + "/s");
+  }
+
+  /**
+   * For shares: in nines where a linear scale would hide what matters.
+   *
+   * @param from where a linear scale begins at the latest
+   */
+  static MeasureScale availability(List<SeedSpread> shares, Optional<Double> limit, double from) {
+    double least = shares.stream().mapToDouble(SeedSpread::low).min().orElse(0);
+    if (!Nines.suits(least, limit.stream().toList())) {
+      return share(Math.min(from, Math.min(least, limit.orElse(1.0))));
+    }
+    Nines nines =
+        Nines.around(
+            Stream.concat(
+                    shares.stream().flatMap(it -> Stream.of(it.low(), it.middle(), it.high())),
+                    limit.stream())
+                .mapToDouble(Double::doubleValue));
+    return new MeasureScale(nines::at, nines.ticks(), false);
   }
 
   /** Linear up to 100 %. */

@@ -16,7 +16,7 @@ final class Overlay extends AbstractXYAnnotation {
 
   private final transient BiConsumer<Graphics2D, Rectangle2D> drawing;
 
-  private Overlay(BiConsumer<Graphics2D, Rectangle2D> drawing) {
+  Overlay(BiConsumer<Graphics2D, Rectangle2D> drawing) {
     this.drawing = drawing;
   }
 

@@ -1,12 +1,12 @@
 package dev.faultline.reports;
 
 import dev.faultline.simulation.RunResult;
+import dev.faultline.values.NodeNames;
 import dev.faultline.work.ServerLoad;
 import java.awt.Graphics2D;
 import java.awt.geom.Rectangle2D;
 import java.util.ArrayList;
 import java.util.List;
-import org.jfree.chart.JFreeChart;
 import org.jfree.chart.plot.XYPlot;
 
 /** What servers had to do: lanes for their groups, and a heat map for each measure. */
@@ -23,27 +23,40 @@ final class ServersChart {
   private final List<Frame.Panel> panels = new ArrayList<>();
 
   /** Of a run that has servers with workers. */
-  ServersChart(RunResult result, String scenario) {
+  ServersChart(RunResult result, String scenario, NodeNames names) {
     TimeScale scale = TimeScale.until(result.measured());
     this.result = result;
-    this.frame = new Frame(result, scenario, Backdrop.ofGroups(result, scale));
-    for (LoadMeasure measure : LoadMeasure.values()) {
-      HeatGrid grid = HeatGrid.of(result, measure, MOST_ROWS);
+    this.frame =
+        new Frame(result, scenario, answer(result), Backdrop.ofGroups(result, scale, names));
+    List<HeatGrid> grids = HeatGrid.worthShowing(result, MOST_ROWS);
+    int leastMap =
+        (frame.leastHeight() - frame.heightOfStack(List.of())) / grids.size() - HeatMap.KEY_HEIGHT;
+    for (HeatGrid grid : grids) {
       HeatMap map = new HeatMap(grid, HeatScale.of(List.of(grid)));
-      int height = grid.rows().size() * Math.min(ROW_HEIGHT, MAP_HEIGHT / grid.rows().size());
+      int rows = grid.rows().size();
+      int height =
+          rows * Math.max(Math.ceilDiv(leastMap, rows), Math.min(ROW_HEIGHT, MAP_HEIGHT / rows));
       XYPlot heading = Overlay.plot(1, List.of(), (g2, area) -> drawHeading(map, g2, area));
       panels.add(new Frame.Panel(heading, HeatMap.KEY_HEIGHT + 2));
       panels.add(new Frame.Panel(map.plot(height, scale.end()), height));
     }
   }
 
-  JFreeChart chart() {
+  SizedChart chart() {
     return frame.stack(numbers(), panels);
   }
 
-  /** In pixels. */
-  int height() {
-    return frame.heightOfStack(panels);
+  private static String answer(RunResult result) {
+    if (result.endedInWarmUp()) {
+      return Frame.UNMEASURED;
+    }
+    ServerLoad all = ServerLoad.together("", result.readings().servers());
+    return "servers are "
+        + LoadMeasure.UTILISATION.print(all.utilisation())
+        + " busy, "
+        + (all.longestQueue() == 0
+            ? "no request waits"
+            : "the longest queue is " + Units.count(all.longestQueue()));
   }
 
   private static void drawHeading(HeatMap map, Graphics2D g2, Rectangle2D area) {

@@ -80,11 +80,17 @@ record SweepBars(SweepView view) {
   SweepSheet availability() {
     return new SweepSheet(
         view,
-        "Availability" + view.where(),
+        "Availability"
+            + view.where()
+            + ": "
+            + SweepView.range(
+                view.compared().stream().map(Entry::point), Measured::availability, Units::percent),
         SweepSheet.aboutSeeds(view, "Mean", "whiskers")
-            + " Orange: some operations failed."
+            + (view.availabilityLimit().isPresent()
+                ? " Orange: a seed is below the limit."
+                : " Orange: some operations failed.")
             + (longestOutage() == 0 ? " No run had an outage." : ""),
-        EntryTable.bottom(view.compared()) + 24,
+        EntryTable.bottom(view.compared()) + (view.availabilityLimit().isPresent() ? 36 : 24),
         this::drawAvailability);
   }
 
@@ -94,13 +100,15 @@ record SweepBars(SweepView view) {
     double longest = longestOutage();
     double room = SweepSheet.RIGHT - left;
     double width = (longest == 0 ? room : room / 2 - GAP) - NUMBER;
-    table.bars(
-        SweepLines.SUCCEEDED,
-        left,
-        width,
-        MeasureScale.share(0),
-        Measured::availability,
-        SweepBars::allSucceeded);
+    MeasureScale scale =
+        MeasureScale.availability(
+            view.compared().stream().map(entry -> entry.point().availability()).toList(),
+            view.availabilityLimit(),
+            0);
+    table.bars(SweepLines.SUCCEEDED, left, width, scale, Measured::availability, this::isAvailable);
+    view.availabilityLimit()
+        .ifPresent(
+            limit -> table.mark("limit " + Nines.label(limit), left + width * scale.at(limit)));
     table.availability(left + width + NUMBER);
     if (longest == 0) {
       return;
@@ -111,7 +119,7 @@ record SweepBars(SweepView view) {
         width,
         MeasureScale.duration(longest),
         Measured::outage,
-        SweepBars::allSucceeded);
+        this::isAvailable);
     table.numbers(
         "outages", SweepSheet.RIGHT, pen, point -> MeasureScale.time(point.outage().middle()));
   }
@@ -123,8 +131,8 @@ record SweepBars(SweepView view) {
         .orElse(0);
   }
 
-  private static boolean allSucceeded(Measured point) {
-    return point.availability().low() == 1;
+  private boolean isAvailable(Measured point) {
+    return point.availability().low() >= view.availabilityLimit().orElse(1.0);
   }
 
   /** Tells where the next column begins. */

@@ -44,7 +44,13 @@ final class SweepGoodput {
   SweepSheet sheet() {
     return new SweepSheet(
         view,
-        "Goodput over time" + view.where(),
+        "Goodput over time"
+            + view.where()
+            + ": availability "
+            + SweepView.range(
+                view.compared().stream().map(Entry::point),
+                SweepView.Measured::availability,
+                Units::percent),
         "The first seed, with its warm-up; faults are grey. Brief peaks of attempts are cut off at the top.",
         TOP + Math.ceilDiv(entries.size(), columns) * (ABOVE + HEIGHT + BELOW),
         this::draw);

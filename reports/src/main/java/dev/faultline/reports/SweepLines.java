@@ -69,7 +69,11 @@ record SweepLines(SweepView view, Along along) {
   /** Three percentiles on one scale. */
   SweepSheet latency() {
     return withLegend(
-        "Latency against ",
+        "Latency against "
+            + along.name()
+            + ": p99 "
+            + SweepView.range(
+                view.pointsOfLines(), point -> point.percentile(99), MeasureScale::time),
         SweepSheet.aboutLatency(view, "bands"),
         pen -> {
           for (int i = 0; i < PERCENTILES.size(); i++) {
@@ -87,11 +91,16 @@ record SweepLines(SweepView view, Along along) {
 
   SweepSheet availability() {
     return withLegend(
-        "Availability against ",
+        "Availability against "
+            + along.name()
+            + ": "
+            + SweepView.range(view.pointsOfLines(), Measured::availability, Units::percent),
         SweepSheet.aboutSeeds(view, "Mean", "bands"),
         pen -> {
-          drawAvailability(pen, room(0, 2));
-          drawOutages(pen, room(1, 2));
+          drawAvailability(pen, room(0, longestOutage() > 0 ? 2 : 1));
+          if (longestOutage() > 0) {
+            drawOutages(pen, room(1, 2));
+          }
         });
   }
 
@@ -105,13 +114,18 @@ record SweepLines(SweepView view, Along along) {
     panel.draw(
         "p" + Units.plain(percent) + " latency",
         Curve.of(view, point -> point.percentile(percent)),
-        view.limit(percent));
+        view.limit(percent).map(nanos -> new Ticks.Tick(nanos, MeasureScale.time(nanos))));
   }
 
   private void drawAvailability(Pen pen, Rectangle2D room) {
 
-    new LinePanel(pen, room, along, MeasureScale.share(leastAvailability()))
-        .draw(SUCCEEDED, Curve.of(view, Measured::availability), Optional.empty());
+    Optional<Double> limit = view.availabilityLimit();
+    List<SeedSpread> shares = view.pointsOfLines().map(Measured::availability).toList();
+    new LinePanel(pen, room, along, MeasureScale.availability(shares, limit, 1))
+        .draw(
+            limit.isPresent() ? "availability" : SUCCEEDED,
+            Curve.of(view, Measured::availability),
+            limit.map(share -> new Ticks.Tick(share, Nines.label(share))));
   }
 
   private void drawOutages(Pen pen, Rectangle2D room) {
@@ -153,7 +167,7 @@ record SweepLines(SweepView view, Along along) {
         };
     return new SweepSheet(
         view,
-        title + along.name(),
+        title,
         footnote + HOLLOW,
         top + LEGEND_ROW * Math.ceilDiv(named.size(), columns),
         panels.andThen(legend));

@@ -38,7 +38,14 @@ final class SweepServers {
   SweepSheet sheet() {
     return new SweepSheet(
         view,
-        "Load per server over time" + view.where(),
+        "Load per server over time"
+            + view.where()
+            + ": "
+            + scale.measure().label()
+            + " up to "
+            + scale
+                .measure()
+                .print(grids.stream().flatMapToDouble(HeatGrid::values).max().orElse(0)),
         "The first seed, with its warm-up; servers from top to bottom, virtual time from left to right.",
         MAPS_TOP + Math.ceilDiv(entries.size(), columns) * (ABOVE + height + BELOW),
         this::draw);

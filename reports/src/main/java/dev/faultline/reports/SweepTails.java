@@ -42,7 +42,13 @@ final class SweepTails {
   SweepSheet sheet() {
     return new SweepSheet(
         view,
-        "Latency distribution" + view.where(),
+        "Latency distribution"
+            + view.where()
+            + ": p99.9 "
+            + SweepView.range(
+                view.compared().stream().map(Entry::point),
+                point -> point.percentile(99.9),
+                MeasureScale::time),
         SweepSheet.aboutLatency(view, "bands"),
         SweepSheet.TOP + HEIGHT,
         this::draw);

@@ -1,10 +1,13 @@
 package dev.faultline.reports;
 
+import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.function.DoubleFunction;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -16,6 +19,7 @@ import java.util.stream.Stream;
  * @param compared each line's point at one value, the best first; or the points of the only line
  * @param at that value with its setting, or how busy servers are at all points
  * @param limits what checks allow, by percentile
+ * @param availabilityLimit the least share of all operations that checks allow
  */
 public record SweepView(
     String scenario,
@@ -25,7 +29,21 @@ public record SweepView(
     List<Line> lines,
     List<Entry> compared,
     Optional<String> at,
-    Map<Double, Double> limits) {
+    Map<Double, Double> limits,
+    Optional<Double> availabilityLimit) {
+
+  /** One without a limit of availability. */
+  public SweepView(
+      String scenario,
+      List<String> facts,
+      long seeds,
+      Optional<Along> along,
+      List<Line> lines,
+      List<Entry> compared,
+      Optional<String> at,
+      Map<Double, Double> limits) {
+    this(scenario, facts, seeds, along, lines, compared, at, limits, Optional.empty());
+  }
 
   /** A setting with at least two values, ascending. */
   public record Along(String name, List<Stop> stops) {}
@@ -105,5 +123,23 @@ public record SweepView(
 
   Stream<Measured> pointsOfLines() {
     return lines.stream().flatMap(line -> line.points().stream());
+  }
+
+  /**
+   * For a title: {@code from 12 ms to 3 s}, or the one value that all points have. A percentile is
+   * infinite where too few operations succeeded to reach it.
+   */
+  static String range(
+      Stream<Measured> points,
+      Function<Measured, SeedSpread> measure,
+      DoubleFunction<String> print) {
+    DoubleSummaryStatistics all =
+        points.map(measure).mapToDouble(SeedSpread::middle).summaryStatistics();
+    String least = print.apply(all.getMin());
+    String most = print.apply(all.getMax());
+    if (Double.isInfinite(all.getMax())) {
+      return least.equals(most) ? "is reached by none" : "from " + least + ", not reached by all";
+    }
+    return least.equals(most) ? least + " throughout" : "from " + least + " to " + most;
   }
 }

@@ -33,7 +33,7 @@ class AvailabilityChartTest {
 
   @Test
   void throughputIsOperationsPerSecond() {
-    XYPlot throughput = plots(AvailabilityChart.of(halfFails(), "x"), 2).get(1);
+    XYPlot throughput = plots(Drawn.availability(halfFails(), "x"), 2).get(1);
     assertThat(valueAt(throughput.getDataset(), 0, 1.5)).isEqualTo(100.0);
     assertThat(valueAt(throughput.getDataset(), 0, 6.5)).isEqualTo(50.0);
     assertThat(throughput.getRangeAxis().getLowerBound()).isZero();
@@ -53,7 +53,7 @@ class AvailabilityChartTest {
             .stall(20 * SECONDS, 3 * SECONDS)
             .load(100)
             .result();
-    for (XYPlot plot : plots(AvailabilityChart.of(result, "x"), 2)) {
+    for (XYPlot plot : plots(Drawn.availability(result, "x"), 2)) {
       IntervalMarker outage = backMarkers(plot, IntervalMarker.class).getFirst();
       assertThat(outage.getStartValue()).isCloseTo(20, within(0.1));
       assertThat(outage.getEndValue()).isCloseTo(23, within(0.1));
@@ -72,7 +72,7 @@ class AvailabilityChartTest {
     assertThat(backMarkers(share(result), IntervalMarker.class))
         .filteredOn(marker -> marker.getPaint().equals(Style.OUTAGE_BAND))
         .hasSize(1);
-    assertThat(texts(AvailabilityChart.of(result, "x")).getLast()).contains("one outage, 1.5");
+    assertThat(texts(Drawn.availability(result, "x")).getLast()).contains("one outage, 1.5");
   }
 
   @Test
@@ -93,7 +93,7 @@ class AvailabilityChartTest {
       run.operation(i * MILLIS, MILLIS, ok());
       run.operation(9 * SECONDS + i * MILLIS, MILLIS, ok());
     }
-    String svg = new String(Picture.svg(AvailabilityChart.of(run.result(), "x"), "x"), UTF_8);
+    String svg = new String(Picture.svg(Drawn.availability(run.result(), "x"), "x"), UTF_8);
     Matcher line =
         Pattern.compile("stroke=\"rgb\\(0,114,178\\)\"[^>]*><path[^>]* d=\"([^\"]*)\"")
             .matcher(svg);
@@ -110,28 +110,29 @@ class AvailabilityChartTest {
 
   @Test
   void titleAndNumbers() {
-    assertThat(texts(AvailabilityChart.of(halfFails(), "raft-calm")))
-        .containsExactly("raft-calm", "seed 1 · verdict: pass · availability 75 % · no outage");
+    assertThat(texts(Drawn.availability(halfFails(), "raft-calm")))
+        .containsExactly(
+            "raft-calm: availability 75 %, no outage",
+            "seed 1 · verdict: pass · availability 75 % · no outage");
   }
 
   @Test
   void anEmptyHistory() {
-    JFreeChart chart =
-        AvailabilityChart.of(new SampleRun(60 * SECONDS, 60 * SECONDS).result(), "x");
+    JFreeChart chart = Drawn.availability(new SampleRun(60 * SECONDS, 60 * SECONDS).result(), "x");
     assertThat(texts(chart).getLast()).isEqualTo("seed 1 · verdict: pass · no operations");
     assertThat(plots(chart, 2).getFirst().getDataset().getItemCount(0)).isPositive();
   }
 
   @Test
   void theLegendNamesWhatThereIs() {
-    assertThat(legend(AvailabilityChart.of(SampleRun.typical(), "x")))
+    assertThat(legend(Drawn.availability(SampleRun.typical(), "x")))
         .containsExactly(
             "success share (1 s windows)",
             "throughput (1 s windows)",
             "outage",
             "fault active",
             "recovery");
-    assertThat(legend(AvailabilityChart.of(halfFails(), "x"))).hasSize(2);
+    assertThat(legend(Drawn.availability(halfFails(), "x"))).hasSize(2);
   }
 
   /** 100 operations per second for 10 s; from 5 s on, every second one fails. */
@@ -149,7 +150,7 @@ class AvailabilityChartTest {
   }
 
   private static XYPlot share(RunResult result) {
-    List<XYPlot> plots = plots(AvailabilityChart.of(result, "x"), 2);
+    List<XYPlot> plots = plots(Drawn.availability(result, "x"), 2);
     return plots.getFirst();
   }
 }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import dev.faultline.reports.Lanes.Meaning;
 import dev.faultline.simulation.RunResult;
+import dev.faultline.values.NodeNames;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -18,7 +19,7 @@ class BackdropTest {
             .leader("n2", 4, 20 * SECONDS, 50 * SECONDS)
             .leader("n3", 4, 55 * SECONDS, 60 * SECONDS)
             .result();
-    Lanes lanes = new Backdrop(result, TimeScale.of(result), List.of()).lanes();
+    Lanes lanes = new Backdrop(result, TimeScale.of(result), List.of(), NodeNames.NONE).lanes();
     assertThat(lanes.bars())
         .extracting(bar -> bar.span().meaning(), Lanes.Bar::text)
         .containsExactly(
@@ -46,7 +47,7 @@ class BackdropTest {
                 8)
             .violation("no-doubt", 50 * SECONDS)
             .result();
-    Lanes lanes = new Backdrop(result, TimeScale.of(result), List.of()).lanes();
+    Lanes lanes = new Backdrop(result, TimeScale.of(result), List.of(), NodeNames.NONE).lanes();
 
     assertThat(lanes.names())
         .containsExactly("", "leader (term)", "inDoubt", "(most 4)", "violations");
@@ -65,10 +66,22 @@ class BackdropTest {
     for (int i = 1; i <= 7; i++) {
       run.level("level" + i, 0, i);
     }
-    Lanes lanes = new Backdrop(run.result(), TimeScale.until(60 * SECONDS), List.of()).lanes();
+    Lanes lanes =
+        new Backdrop(run.result(), TimeScale.until(60 * SECONDS), List.of(), NodeNames.NONE)
+            .lanes();
 
     assertThat(lanes.levels()).hasSize(5);
-    assertThat(lanes.names()).endsWith("level5", "(most 5)", "+ 2 levels");
+    assertThat(lanes.names()).endsWith("level4", "level5", "+ 2 levels");
+    assertThat(lanes.levels()).allMatch(Lanes.Level::isCompact);
+  }
+
+  @Test
+  void theTwoLinesOfALevelsLabelStandTogether() {
+    SampleRun run = new SampleRun(60 * SECONDS, 60 * SECONDS).level("a", 0, 1).level("b", 0, 2);
+    Lanes lanes =
+        new Backdrop(run.result(), TimeScale.until(60 * SECONDS), List.of(), NodeNames.NONE)
+            .lanes();
+
     int first = lanes.levels().getFirst().lane();
     assertThat(lanes.namePlace(first + 1) - lanes.namePlace(first))
         .isLessThan(lanes.namePlace(first + 2) - lanes.namePlace(first + 1));

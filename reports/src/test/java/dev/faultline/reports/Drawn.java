@@ -1,5 +1,7 @@
 package dev.faultline.reports;
 
+import dev.faultline.simulation.RunResult;
+import dev.faultline.values.NodeNames;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -60,5 +62,13 @@ final class Drawn {
       labels.add(items.get(i).getLabel());
     }
     return labels;
+  }
+
+  static SizedChart availability(RunResult result, String scenario) {
+    return AvailabilityChart.of(result, scenario, Thresholds.NONE, NodeNames.NONE);
+  }
+
+  static SizedChart latency(RunResult result, String scenario) {
+    return LatencyChart.of(result, scenario, Thresholds.NONE, NodeNames.NONE);
   }
 }

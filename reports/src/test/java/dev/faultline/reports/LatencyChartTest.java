@@ -55,7 +55,7 @@ class LatencyChartTest {
     assertThat(failures.getSeriesKey(0).toString()).isEqualTo("client busy");
     assertThat(failures.getItemCount(0)).isEqualTo(1);
     assertThat(failures.getItemCount(1)).isZero();
-    assertThat(legend(LatencyChart.of(result, "x"))).containsExactly("client busy");
+    assertThat(legend(Drawn.latency(result, "x"))).containsExactly("client busy");
   }
 
   @Test
@@ -83,7 +83,7 @@ class LatencyChartTest {
 
   @Test
   void noHaloOfALineHidesAnotherLine() {
-    String svg = new String(Picture.svg(LatencyChart.of(SampleRun.typical(), "x"), "x"), UTF_8);
+    String svg = new String(Picture.svg(Drawn.latency(SampleRun.typical(), "x"), "x"), UTF_8);
     assertThat(svg.lastIndexOf("stroke-opacity=\"0.75\""))
         .isPositive()
         .isLessThan(svg.indexOf("stroke=\"rgb(204,121,167)\""));
@@ -151,21 +151,22 @@ class LatencyChartTest {
 
   @Test
   void titleAndNumbers() {
-    assertThat(texts(LatencyChart.of(fourOperations(), "raft-calm")))
+    assertThat(texts(Drawn.latency(fourOperations(), "raft-calm")))
         .containsExactly(
-            "raft-calm", "seed 1 · verdict: pass · p50 3 ms · p99 5 ms · max 5 ms · 4 operations");
+            "raft-calm: p99 latency 5 ms of the 50 % that succeeded",
+            "seed 1 · verdict: pass · p50 3 ms · p99 5 ms · max 5 ms · 4 operations");
   }
 
   @Test
   void anEmptyHistory() {
-    JFreeChart chart = LatencyChart.of(new SampleRun(SECONDS, SECONDS).result(), "x");
+    JFreeChart chart = Drawn.latency(new SampleRun(SECONDS, SECONDS).result(), "x");
     assertThat(texts(chart).getLast()).isEqualTo("seed 1 · verdict: pass · no operations");
     assertThat(legend(chart)).isEmpty();
   }
 
   @Test
   void theLegendNamesWhatThereIs() {
-    JFreeChart chart = LatencyChart.of(SampleRun.typical(), "x");
+    JFreeChart chart = Drawn.latency(SampleRun.typical(), "x");
     assertThat(legend(chart))
         .containsExactly(
             "ok",
@@ -192,6 +193,6 @@ class LatencyChartTest {
   }
 
   private static XYPlot plot(RunResult result) {
-    return plots(LatencyChart.of(result, "scenario"), 1).getFirst();
+    return plots(Drawn.latency(result, "scenario"), 1).getFirst();
   }
 }

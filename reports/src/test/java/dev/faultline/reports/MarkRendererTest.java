@@ -40,7 +40,7 @@ class MarkRendererTest {
   }
 
   private static long marks(RunResult result) {
-    byte[] svg = Picture.svg(LatencyChart.of(result, "x"), "x");
+    byte[] svg = Picture.svg(Drawn.latency(result, "x"), "x");
     return MARK.matcher(new String(svg, StandardCharsets.UTF_8)).results().count();
   }
 

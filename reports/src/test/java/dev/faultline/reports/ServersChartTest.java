@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.history.Readings;
 import dev.faultline.simulation.RunResult;
+import dev.faultline.values.NodeNames;
 import dev.faultline.work.Period;
 import dev.faultline.work.ServerLoad;
 import java.nio.charset.StandardCharsets;
@@ -12,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
+import org.jfree.chart.ChartRenderingInfo;
 import org.junit.jupiter.api.Test;
 
 class ServersChartTest {
@@ -117,10 +119,61 @@ class ServersChartTest {
   }
 
   @Test
+  void aMapOfQueuesThatStayEmptyIsLeftOut() {
+    ServerLoad idle =
+        new ServerLoad(
+            "s1",
+            1,
+            new ServerLoad.Requests(0, 0, 0, 0, 0, 0, 0),
+            0,
+            0,
+            0,
+            List.of(),
+            List.of(new ServerLoad.Slice(9, 0.2, 0.1)));
+    RunResult result =
+        new SampleRun(SECOND, SECOND)
+            .result(
+                new Readings(
+                    new Period(0, SECOND, SECOND),
+                    Optional.empty(),
+                    List.of(idle),
+                    List.of(),
+                    true));
+
+    assertThat(HeatGrid.worthShowing(result, 10))
+        .extracting(HeatGrid::measure)
+        .containsExactly(LoadMeasure.UTILISATION, LoadMeasure.REQUESTS);
+    assertThat(HeatGrid.worthShowing(run(3, 5, SECOND), 10)).hasSize(3);
+  }
+
+  @Test
+  void lanesTakeAQuarterAtMost() {
+    SampleRun crowded = new SampleRun(60 * SECOND, 60 * SECOND).load(100);
+    for (int i = 1; i <= 7; i++) {
+      crowded
+          .level("level" + i, 0, i)
+          .violation("rule" + i, 50 * SECOND)
+          .leader("n" + i, 1, i * SECOND, (i + 1) * SECOND);
+    }
+    for (SizedChart chart :
+        List.of(
+            new ServersChart(run(3, 5, 10 * SECOND), "x", NodeNames.NONE).chart(),
+            Drawn.latency(crowded.result(), "x"),
+            Drawn.availability(crowded.result(), "x"))) {
+      ChartRenderingInfo drawn = new ChartRenderingInfo();
+      chart.createBufferedImage(Style.WIDTH, chart.height(), drawn);
+
+      assertThat(drawn.getPlotInfo().getSubplotInfo(0).getDataArea().getHeight())
+          .isBetween(100.0, chart.height() / 4.0);
+    }
+  }
+
+  @Test
   void aHundredNoisyServersWithTheirGroupsAreASmallPicture() {
-    ServersChart chart = new ServersChart(run(100, 1, 120 * SECOND), "noise");
+    ServersChart chart = new ServersChart(run(100, 1, 120 * SECOND), "noise", NodeNames.NONE);
     String svg =
-        new String(Picture.svg(chart.chart(), "noise", chart.height()), StandardCharsets.UTF_8);
+        new String(
+            Picture.svg(chart.chart(), "noise", chart.chart().height()), StandardCharsets.UTF_8);
     assertThat(svg)
         .hasSizeLessThan(1_000_000)
         .contains(">s91<", "mean of east")

@@ -10,6 +10,7 @@ import dev.faultline.execution.Execution;
 import dev.faultline.reports.Charts;
 import dev.faultline.reports.ReportException;
 import dev.faultline.reports.Subject;
+import dev.faultline.reports.Thresholds;
 import dev.faultline.reports.page.PackedRun;
 import dev.faultline.reports.page.ReportPage;
 import dev.faultline.scenario.Protocols;
@@ -89,7 +90,13 @@ final class ComparisonFiles {
     try {
       List<Subject> subjects =
           sides.stream().map(side -> new Subject(side.name(), side.run().result())).toList();
-      Charts.compare(title, subjects, fresh);
+      CompletedRun first = sides.getFirst().run();
+      Charts.compare(
+          title,
+          subjects,
+          Thresholds.of(first.scenario().thresholds()),
+          Side.commonNames(sides),
+          fresh);
     } catch (ReportException e) {
       if (e.getCause() instanceof IOException full) {
         throw full;

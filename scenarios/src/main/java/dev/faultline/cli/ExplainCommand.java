@@ -51,7 +51,7 @@ final class ExplainCommand implements Callable<Integer> {
       CompletedRun run =
           Watched.call(
               patience.duration(), vigil -> execution.watchedBy(vigil).recordTo(recording, bar));
-      told = told(source, run.result(), recording);
+      told = told(source, run, recording);
     } catch (NeverReturned stuck) {
       PageRun upTo =
           HangPage.of(stuck.hang(), source.protocols(), surroundings.version().toString(), replay)
@@ -64,8 +64,9 @@ final class ExplainCommand implements Callable<Integer> {
     return ExitCode.AS_EXPECTED;
   }
 
-  private String told(ScenarioSource source, RunResult result, Recording recording) {
+  private String told(ScenarioSource source, CompletedRun run, Recording recording) {
+    RunResult result = run.result();
     Account account = PageRuns.account(source.scenario(), source.protocols(), result, recording);
-    return StoryText.of(Storyteller.of(account), result, surroundings.ink());
+    return StoryText.of(Storyteller.of(account), result, run.names(), surroundings.ink());
   }
 }

@@ -8,6 +8,7 @@ import dev.faultline.execution.Execution;
 import dev.faultline.execution.Reserve;
 import dev.faultline.reports.Charts;
 import dev.faultline.reports.ReportException;
+import dev.faultline.reports.Thresholds;
 import dev.faultline.reports.page.ReportPage;
 import dev.faultline.scenario.Scenario;
 import java.io.IOException;
@@ -102,7 +103,12 @@ final class RunFiles {
       return;
     }
     try {
-      Charts.write(run.result(), run.scenario().name(), place);
+      Charts.write(
+          run.result(),
+          run.scenario().name(),
+          Thresholds.of(run.scenario().thresholds()),
+          run.names(),
+          place);
     } catch (ReportException e) {
       if (e.getCause() instanceof IOException full) {
         throw full;

@@ -2,6 +2,7 @@ package dev.faultline.execution;
 
 import dev.faultline.scenario.Scenario;
 import dev.faultline.simulation.RunResult;
+import dev.faultline.values.NodeNames;
 import java.util.List;
 
 /**
@@ -10,15 +11,27 @@ import java.util.List;
  * @param checkpoints fingerprints on the way, in order; the last is of the end
  * @param keepGoing did it go on after violations?
  * @param wallNanos how long it took on this machine
+ * @param names what its nodes are shown as
  */
 public record CompletedRun(
     Scenario scenario,
     RunResult result,
     List<Checkpoint> checkpoints,
     boolean keepGoing,
-    long wallNanos) {
+    long wallNanos,
+    NodeNames names) {
   public CompletedRun {
     checkpoints = List.copyOf(checkpoints);
+  }
+
+  /** One whose nodes are shown under their ids. */
+  public CompletedRun(
+      Scenario scenario,
+      RunResult result,
+      List<Checkpoint> checkpoints,
+      boolean keepGoing,
+      long wallNanos) {
+    this(scenario, result, checkpoints, keepGoing, wallNanos, NodeNames.NONE);
   }
 
   /** Did it end as the scenario expects? */

@@ -162,7 +162,13 @@ public final class Execution {
     List<Checkpoint> checkpoints = runFaultPhase(simulation, progress);
     RunResult result = simulation.run();
     checkpoints.add(new Checkpoint(result.end(), result.events(), result.fingerprint()));
-    return new CompletedRun(scenario, result, checkpoints, keepGoing, System.nanoTime() - began);
+    return new CompletedRun(
+        scenario,
+        result,
+        checkpoints,
+        keepGoing,
+        System.nanoTime() - began,
+        prepared.deployment().names());
   }
 
   /** Goes in steps of virtual time: a stop on the way changes nothing of a run. */

@@ -1,5 +1,6 @@
 package dev.faultline.scenario;
 
+import dev.faultline.check.Validation;
 import dev.faultline.clock.ClockSettings;
 import dev.faultline.disk.DiskSettings;
 import dev.faultline.network.Placement;
@@ -17,6 +18,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * A scenario, valid and complete: every default is filled in. Two scenarios with equal parts run
@@ -235,5 +237,13 @@ public record Scenario(
   /** Does a setting of its system go so ill with the rest that a file of it would be refused? */
   public boolean isMisfit(Protocols protocols) {
     return Preparation.refusal(this, protocols).isPresent();
+  }
+
+  /** Those of its checks that hold a measured value to a limit. */
+  public List<Validation> thresholds() {
+    return checks.stream()
+        .flatMap(check ->
+            check instanceof Check.Limit limit ? Stream.of(limit.threshold()) : Stream.empty())
+        .toList();
   }
 }

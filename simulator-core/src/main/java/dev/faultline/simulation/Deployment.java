@@ -8,6 +8,7 @@ import dev.faultline.node.Context;
 import dev.faultline.node.Node;
 import dev.faultline.order.Administrator;
 import dev.faultline.values.NodeId;
+import dev.faultline.values.NodeNames;
 import dev.faultline.workload.Client;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -103,6 +104,11 @@ public interface Deployment<M> {
    */
   default SequencedMap<String, List<NodeId>> groups() {
     return new LinkedHashMap<>();
+  }
+
+  /** What reports call the servers that have a name in the scenario, such as that of a service. */
+  default NodeNames names() {
+    return NodeNames.NONE;
   }
 
   /**

@@ -12,6 +12,7 @@ import dev.faultline.order.Administrator;
 import dev.faultline.random.Distribution;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
+import dev.faultline.values.NodeNames;
 import dev.faultline.workload.Client;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -258,6 +259,11 @@ public final class GuardedDeployment<M> implements Deployment<M> {
   public SequencedMap<String, List<NodeId>> groups() {
     return breaches.ask(
         system, "groups", () -> Groups.checked(system.groups(), servers), new LinkedHashMap<>());
+  }
+
+  @Override
+  public NodeNames names() {
+    return breaches.ask(system, "names", system::names, NodeNames.NONE);
   }
 
   @Override

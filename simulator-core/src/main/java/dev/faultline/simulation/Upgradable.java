@@ -8,6 +8,7 @@ import dev.faultline.node.Context;
 import dev.faultline.node.Node;
 import dev.faultline.order.Administrator;
 import dev.faultline.values.NodeId;
+import dev.faultline.values.NodeNames;
 import dev.faultline.workload.Client;
 import java.util.List;
 import java.util.Optional;
@@ -110,6 +111,11 @@ public record Upgradable<M>(Deployment<M> before, Deployment<M> after) implement
   @Override
   public SequencedMap<String, List<NodeId>> groups() {
     return before.groups();
+  }
+
+  @Override
+  public NodeNames names() {
+    return before.names();
   }
 
   @Override

@@ -10,9 +10,11 @@ import dev.faultline.simulation.Recovery;
 import dev.faultline.simulation.Timeout;
 import dev.faultline.values.DurationRange;
 import dev.faultline.values.NodeId;
+import dev.faultline.values.NodeNames;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 
@@ -64,6 +66,16 @@ public abstract class ShopDeployment<M> implements Deployment<M> {
     groups.put(name, List.of(first));
     groups.putAll(places.groups());
     return groups;
+  }
+
+  /** A server that runs several services has all their names: {@code stock+payment}. */
+  @Override
+  public NodeNames names() {
+    Map<NodeId, String> names = new LinkedHashMap<>();
+    groups()
+        .forEach((group, servers) ->
+            names.merge(servers.getFirst(), group, (one, next) -> one + "+" + next));
+    return new NodeNames(names);
   }
 
   /** The first server is always the same, and nobody else takes its place. */

@@ -387,7 +387,7 @@ final class Orchestrator implements Role<SagaMessage> {
   }
 
   /** How many orders are not over, and for how many things services are asked. */
-  private record View(long open, long errands) {}
+  private record View(long open, long unanswered) {}
 
   @Override
   public Record view() {

@@ -7,9 +7,9 @@ import dev.faultline.reports.Flow;
 import dev.faultline.reports.HeatGrid;
 import dev.faultline.reports.HeatScale;
 import dev.faultline.reports.LoadCurve;
-import dev.faultline.reports.LoadMeasure;
+import dev.faultline.reports.SuccessCurve;
+import dev.faultline.reports.Thresholds;
 import dev.faultline.simulation.RunResult;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -18,7 +18,13 @@ import java.util.stream.IntStream;
  * What a run measured window by window; {@code reports/page/src/data.ts} says what each part means.
  */
 record LoadData(
-    double window, List<Window> traffic, List<Curve> curves, List<Heat> maps, Attempts attempts) {
+    double window,
+    List<Window> traffic,
+    List<Curve> curves,
+    List<Heat> maps,
+    Attempts attempts,
+    Success success,
+    List<Label> latencyLimits) {
   private static final int MOST_ROWS = 100;
 
   record Window(long due, long succeeded, long median, long p99, long slowest) {}
@@ -29,19 +35,51 @@ record LoadData(
 
   record Heat(String measure, String caption, List<Double> bounds, List<Row> rows) {}
 
-  record Row(String name, List<Double> values) {}
+  record Row(String name, List<Double> values, List<Integer> down) {}
 
-  static LoadData of(RunResult result) {
+  record Label(double at, String text) {}
+
+  record Success(
+      double window,
+      List<Long> due,
+      List<Long> succeeded,
+      List<Double> heights,
+      boolean nines,
+      List<Label> ticks,
+      List<Label> limits) {}
+
+  static LoadData of(RunResult result, Thresholds limits) {
     return new LoadData(
         result.readings().period().window() / 1e3,
         result.hasHistory() ? List.of() : traffic(result.traffic()),
-        LoadCurve.ofGroups(result).stream().map(LoadData::curve).toList(),
+        LoadCurve.ofGroups(result).stream()
+            .filter(curve -> !curve.isBlank())
+            .map(LoadData::curve)
+            .toList(),
         result.readings().servers().isEmpty()
             ? List.of()
-            : Arrays.stream(LoadMeasure.values())
-                .map(measure -> heat(HeatGrid.of(result, measure, MOST_ROWS)))
-                .toList(),
-        attempts(result));
+            : HeatGrid.worthShowing(result, MOST_ROWS).stream().map(LoadData::heat).toList(),
+        attempts(result),
+        success(result.availability(), limits),
+        limits.latency().stream()
+            .map(limit -> new Label(limit.value() / 1e3, limit.label()))
+            .toList());
+  }
+
+  private static Success success(Availability availability, Thresholds limits) {
+    SuccessCurve curve = SuccessCurve.of(availability, limits);
+    return new Success(
+        availability.windows().length() / 1e3,
+        availability.perWindow().stream().map(Availability.Counts::due).toList(),
+        availability.perWindow().stream().map(Availability.Counts::succeeded).toList(),
+        rounded(curve.heights()),
+        curve.isNines(),
+        labels(curve.ticks()),
+        labels(curve.limits()));
+  }
+
+  private static List<Label> labels(List<SuccessCurve.Label> labels) {
+    return labels.stream().map(label -> new Label(label.at(), label.text())).toList();
   }
 
   private static Attempts attempts(RunResult result) {
@@ -78,7 +116,7 @@ record LoadData(
         curve.whose(),
         rounded(curve.values()),
         curve.worst().stream()
-            .map(worst -> new Row(worst.name(), rounded(worst.values())))
+            .map(worst -> new Row(worst.name(), rounded(worst.values()), List.of()))
             .toList());
   }
 
@@ -87,7 +125,9 @@ record LoadData(
         grid.measure().label(),
         grid.caption(),
         rounded(HeatScale.of(List.of(grid)).bounds()),
-        grid.rows().stream().map(row -> new Row(row.name(), rounded(row.values()))).toList());
+        grid.rows().stream()
+            .map(row -> new Row(row.name(), rounded(row.values()), row.down()))
+            .toList());
   }
 
   private static List<Double> rounded(List<Double> values) {

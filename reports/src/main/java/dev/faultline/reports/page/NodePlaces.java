@@ -15,7 +15,8 @@ final class NodePlaces {
   private final List<PageData.Node> nodes;
   private final Map<NodeId, Integer> places = new HashMap<>();
 
-  NodePlaces(Account account) {
+  NodePlaces(PageRun run) {
+    Account account = run.account();
     Set<NodeId> clients = account.clients();
     Set<NodeId> all = new HashSet<>(clients);
     all.addAll(account.servers());
@@ -29,7 +30,17 @@ final class NodePlaces {
             .toList();
     ordered.forEach(node -> places.put(node, places.size()));
     this.nodes =
-        ordered.stream().map(node -> new PageData.Node(node.name(), kind(node, clients))).toList();
+        ordered.stream()
+            .map(node ->
+                new PageData.Node(run.names().of(node), kind(node, clients), note(node, run)))
+            .toList();
+  }
+
+  /** Beside a name stands the id, which messages and commands use; beside an id its tier. */
+  private static String note(NodeId node, PageRun run) {
+    return run.names().byNode().containsKey(node)
+        ? node.name()
+        : run.tiers().getOrDefault(node, "");
   }
 
   private static String kind(NodeId node, Set<NodeId> clients) {

@@ -54,7 +54,7 @@ record PageData(int format, String program, String title) {
       long twice,
       long writesLost) {}
 
-  record Node(String name, String kind) {}
+  record Node(String name, String kind, String note) {}
 
   record Tale(
       List<Step> steps,

@@ -49,8 +49,8 @@ final class RunData {
     this.account = run.account();
     this.recording = account.recording();
     this.result = account.result();
-    this.story = run.story();
-    this.nodes = new NodePlaces(account);
+    this.story = run.story().named(run.names());
+    this.nodes = new NodePlaces(run);
     this.recorded = goesOn() ? recording.timeOf(recording.events()) : result.end();
   }
 
@@ -102,7 +102,7 @@ final class RunData {
                     Micros.of(span.to())))
             .toList(),
         result.levels().stream().map(RunData::level).toList(),
-        LoadData.of(result),
+        LoadData.of(result, run.limits()),
         result.checks().stream().map(this::check).toList(),
         coverage(),
         Micros.of(result.measured()),
@@ -185,7 +185,7 @@ final class RunData {
         mark.value(),
         story.picture().values().indexOf(mark.value()),
         mark.culprit(),
-        mark.words());
+        run.names().in(mark.words()));
   }
 
   private PageData.Bar bar(Story.Bar bar) {
@@ -230,7 +230,7 @@ final class RunData {
   private PageData.Fault fault(FaultSpan fault, List<PageData.Impact> impact) {
     return new PageData.Fault(
         fault.kind(),
-        fault.label(),
+        run.names().in(fault.label()),
         nodes.of(fault.nodes()),
         Sides.of(account, fault).stream().map(nodes::of).toList(),
         Micros.of(fault.from()),
@@ -253,6 +253,7 @@ final class RunData {
     return Restarts.before(recording, fault).stream()
         .filter(stop -> stop.unhandled() + stop.writes() > 0)
         .map(RunData::words)
+        .map(run.names()::in)
         .toList();
   }
 
@@ -277,7 +278,7 @@ final class RunData {
         check.name(),
         word(check.verdict()),
         check.evaluations(),
-        why(check),
+        run.names().in(why(check)),
         account.rule(check.name()).map(Invariant::reason).orElse(""));
   }
 

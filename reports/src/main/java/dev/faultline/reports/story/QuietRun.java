@@ -3,6 +3,8 @@ package dev.faultline.reports.story;
 import dev.faultline.check.CheckResult;
 import dev.faultline.check.Verdict;
 import dev.faultline.fault.FaultSpan;
+import dev.faultline.metrics.Availability;
+import dev.faultline.reports.Units;
 import dev.faultline.reports.story.Story.Picture;
 import dev.faultline.simulation.RunResult;
 import java.util.List;
@@ -41,7 +43,11 @@ final class QuietRun {
                       .findFirst())
               .orElse("nothing was judged");
     }
-    return faults == 0 ? "No rule was broken" : "No rule was broken, whatever went wrong";
+    Availability availability = result.availability();
+    if (availability.due() == 0 || (faults == 0 && availability.share() == 1)) {
+      return "No rule was broken";
+    }
+    return "No rule was broken; availability was " + Units.percent(availability.share());
   }
 
   private static String words(CheckResult check) {

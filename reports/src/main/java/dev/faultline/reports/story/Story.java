@@ -3,6 +3,7 @@ package dev.faultline.reports.story;
 import dev.faultline.fault.FaultSpan;
 import dev.faultline.history.Operation;
 import dev.faultline.values.NodeId;
+import dev.faultline.values.NodeNames;
 import java.util.List;
 import java.util.SortedSet;
 
@@ -27,6 +28,20 @@ public record Story(
 
   public Story {
     steps = List.copyOf(steps);
+  }
+
+  /** The same story, with nodes under their names in its sentences. */
+  public Story named(NodeNames names) {
+    return new Story(
+        opening,
+        names.in(headline),
+        reason,
+        stack,
+        steps.stream()
+            .map(
+                step -> new Step(step.time(), step.events(), names.in(step.text()), step.culprit()))
+            .toList(),
+        picture);
   }
 
   /** What kind of story it is, which decides what a reader has to see first. */

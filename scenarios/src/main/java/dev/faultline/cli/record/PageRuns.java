@@ -2,6 +2,7 @@ package dev.faultline.cli.record;
 
 import dev.faultline.execution.CompletedRun;
 import dev.faultline.recording.Recording;
+import dev.faultline.reports.Thresholds;
 import dev.faultline.reports.page.PackedRun;
 import dev.faultline.reports.page.PageRun;
 import dev.faultline.reports.page.ReportPage;
@@ -13,9 +14,12 @@ import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioWriter;
 import dev.faultline.simulation.RunResult;
+import dev.faultline.values.NodeId;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** Puts together what the page {@code report.html} shows of runs. */
@@ -41,7 +45,19 @@ public final class PageRuns {
         replay,
         LongLists.abbreviated(new ScenarioWriter(protocols).print(scenario, Optional.empty())),
         account,
-        Storyteller.of(account));
+        Storyteller.of(account),
+        Thresholds.of(scenario.thresholds()),
+        run.names(),
+        tiers(scenario.prepare(protocols).deployment().groups()));
+  }
+
+  /** The first group of each server; a single group would tell nothing apart. */
+  private static Map<NodeId, String> tiers(Map<String, List<NodeId>> groups) {
+    Map<NodeId, String> tiers = new HashMap<>();
+    if (groups.size() > 1) {
+      groups.forEach((name, servers) -> servers.forEach(server -> tiers.putIfAbsent(server, name)));
+    }
+    return tiers;
   }
 
   /** What stories need to know of a run. */

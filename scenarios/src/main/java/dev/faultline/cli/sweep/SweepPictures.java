@@ -12,6 +12,7 @@ import dev.faultline.reports.SweepView.Entry;
 import dev.faultline.reports.SweepView.Line;
 import dev.faultline.reports.SweepView.Measured;
 import dev.faultline.reports.SweepView.Stop;
+import dev.faultline.reports.Thresholds;
 import dev.faultline.scenario.Check;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.sweep.Axis;
@@ -95,7 +96,8 @@ final class SweepPictures {
         along.stream().flatMap(axis -> shown.stream().map(line -> line(line, axis))).toList(),
         entries(journal.read(firstRuns, LoadMaps.class), flows.read(firstRuns, Flow.class)),
         at(),
-        limits());
+        limits(),
+        common(scenarios().map(SweepPictures::availabilityLimit)).flatMap(limit -> limit));
   }
 
   private Optional<String> at() {
@@ -251,6 +253,15 @@ final class SweepPictures {
       }
     }
     return limits;
+  }
+
+  /** Of all operations in the whole run, which is what the charts show. */
+  private static Optional<Double> availabilityLimit(Scenario scenario) {
+    return scenario.thresholds().stream()
+        .filter(check -> check.name().equals("availability"))
+        .flatMap(check -> Thresholds.of(List.of(check)).availability().stream())
+        .map(Thresholds.Line::value)
+        .max(Double::compare);
   }
 
   private Stream<Scenario> scenarios() {

@@ -36,7 +36,7 @@ public final class ComparisonSummary {
     if (!notes.isEmpty()) {
       rows.row("not the same", notes);
     }
-    new Faults(rows, first).write();
+    new Faults(rows, first, Side.commonNames(sides)).write();
     rows.row("clients", sides.stream().flatMap(side -> clients(side).stream()).toList());
     rows.row("broken", sides.stream().flatMap(side -> broken(side).stream()).toList());
     return ComparisonTable.of(sides, ink) + rows;

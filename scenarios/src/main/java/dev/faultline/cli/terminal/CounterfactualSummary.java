@@ -66,7 +66,7 @@ public final class CounterfactualSummary {
     verdicts();
     fingerprints();
     parting.ifPresent(this::parting);
-    new Faults(rows, was.result()).write();
+    new Faults(rows, was.result(), was.names()).write();
   }
 
   private void measures() {

@@ -3,6 +3,7 @@ package dev.faultline.cli.terminal;
 import dev.faultline.fault.FaultSpan;
 import dev.faultline.fault.IdleFault;
 import dev.faultline.simulation.RunResult;
+import dev.faultline.values.NodeNames;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -12,8 +13,10 @@ final class Faults {
 
   private final Rows rows;
   private final RunResult result;
+  private final NodeNames names;
 
-  Faults(Rows rows, RunResult result) {
+  Faults(Rows rows, RunResult result, NodeNames names) {
+    this.names = names;
     this.rows = rows;
     this.result = result;
   }
@@ -37,7 +40,9 @@ final class Faults {
 
   private void idle(List<IdleFault> faults) {
     List<String> lines = new ArrayList<>();
-    faults.stream().limit(SHOWN).forEach(fault -> lines.add(fault.label() + ": " + fault.why()));
+    faults.stream()
+        .limit(SHOWN)
+        .forEach(fault -> lines.add(names.in(fault.label() + ": " + fault.why())));
     if (faults.size() > SHOWN) {
       lines.add("and " + Figures.count(faults.size() - SHOWN) + " more");
     }
@@ -52,7 +57,7 @@ final class Faults {
     }
     List<FaultSpan> shown = faults.subList(left, faults.size());
     int width = shown.stream().mapToInt(fault -> when(fault).length()).max().orElse(0) + 2;
-    shown.forEach(fault -> lines.add(Rows.pad(when(fault), width) + what(fault)));
+    shown.forEach(fault -> lines.add(Rows.pad(when(fault), width) + names.in(what(fault))));
     rows.row("faults", lines);
   }
 

@@ -1,6 +1,7 @@
 package dev.faultline.cli.terminal;
 
 import dev.faultline.metrics.FaultImpact;
+import dev.faultline.values.NodeNames;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -34,12 +35,12 @@ final class ImpactTable {
   }
 
   /** Nothing where no fault met an operation. */
-  static void write(Rows rows, List<FaultImpact> impacts, Ink ink) {
+  static void write(Rows rows, List<FaultImpact> impacts, NodeNames nodes, Ink ink) {
     if (impacts.stream().allMatch(impact -> impact.share().isEmpty())) {
       return;
     }
     List<FaultImpact> shown = worst(impacts);
-    List<String> lines = new ImpactTable(shown).lines(ink);
+    List<String> lines = new ImpactTable(shown).lines(nodes, ink);
     rows.line(GAP.length(), ink.faint(lines.getFirst()));
     lines.stream().skip(1).forEach(line -> rows.line(GAP.length(), line));
     List<String> notes = new ArrayList<>();
@@ -78,9 +79,11 @@ final class ImpactTable {
   }
 
   /** The names of the faults get the room that the figures leave. */
-  private List<String> lines(Ink ink) {
+  private List<String> lines(NodeNames nodes, Ink ink) {
     List<String> names =
-        Stream.concat(Stream.of("impact"), shown.stream().map(ImpactTable::name).map(ink::legible))
+        Stream.concat(
+                Stream.of("impact"),
+                shown.stream().map(ImpactTable::name).map(nodes::in).map(ink::legible))
             .toList();
     int width = Math.min(widthOf(names), Rows.WIDTH - GAP.length() - figures(0).length());
     return IntStream.range(0, names.size())

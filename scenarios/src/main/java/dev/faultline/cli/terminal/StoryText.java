@@ -2,6 +2,7 @@ package dev.faultline.cli.terminal;
 
 import dev.faultline.reports.story.Story;
 import dev.faultline.simulation.RunResult;
+import dev.faultline.values.NodeNames;
 import java.util.List;
 
 /** A story as text on one screen. */
@@ -21,10 +22,15 @@ public final class StoryText {
 
   /** The story of a run, several lines; where nothing went wrong, its faults. */
   public static String of(Story story, RunResult result, Ink ink) {
-    StoryText text = new StoryText(story, ink);
+    return of(story, result, NodeNames.NONE, ink);
+  }
+
+  /** The same, with nodes under their names. */
+  public static String of(Story story, RunResult result, NodeNames names, Ink ink) {
+    StoryText text = new StoryText(story.named(names), ink);
     text.write();
     if (story.opening() == Story.Opening.FAULTS) {
-      new Faults(text.rows, result).write();
+      new Faults(text.rows, result, names).write();
     }
     return text.rows.toString();
   }

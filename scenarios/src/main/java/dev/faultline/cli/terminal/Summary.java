@@ -63,8 +63,8 @@ public final class Summary {
       rows.row("bandwidth", "had no effect: no message with a size took a link that has one");
     }
     rows.row("places", Places.of(run));
-    new Faults(rows, result).write();
-    ImpactTable.write(rows, result.impacts(), ink);
+    new Faults(rows, result, run.names()).write();
+    ImpactTable.write(rows, result.impacts(), run.names(), ink);
     rows.row("fingerprint", Fingerprints.text(result.fingerprint()));
   }
 

@@ -1,0 +1,59 @@
+package dev.faultline.reports;
+
+import java.awt.BasicStroke;
+import java.awt.Graphics2D;
+import java.awt.geom.Line2D;
+import java.awt.geom.Rectangle2D;
+import java.util.List;
+import java.util.function.DoubleUnaryOperator;
+import org.jfree.chart.plot.XYPlot;
+import org.jfree.chart.ui.RectangleEdge;
+
+/** Draws thresholds across a plot as dashed lines with their labels. */
+final class LimitLines {
+  private static final BasicStroke DASHED =
+      new BasicStroke(1.4f, BasicStroke.CAP_BUTT, BasicStroke.JOIN_ROUND, 1, new float[] {7, 4}, 0);
+  private static final int LABEL_HEIGHT = 14;
+  private static final int PADDING = 4;
+
+  private LimitLines() {}
+
+  /**
+   * Adds them above the data.
+   *
+   * @param onAxis the value on the plot's axis for that of a limit
+   */
+  static void add(XYPlot plot, List<Thresholds.Line> lines, DoubleUnaryOperator onAxis) {
+    if (!lines.isEmpty()) {
+      plot.addAnnotation(new Overlay((g2, area) -> draw(g2, area, plot, lines, onAxis)), false);
+    }
+  }
+
+  private static void draw(
+      Graphics2D g2,
+      Rectangle2D area,
+      XYPlot plot,
+      List<Thresholds.Line> lines,
+      DoubleUnaryOperator onAxis) {
+    Pen pen = new Pen(g2, Style.LABEL_FONT, Style.VERMILION_TEXT);
+    double[] heights =
+        lines.stream()
+            .mapToDouble(line -> onAxis.applyAsDouble(line.value()))
+            .map(value -> plot.getRangeAxis().valueToJava2D(value, area, RectangleEdge.LEFT))
+            .toArray();
+    for (double y : heights) {
+      pen.draw(new Line2D.Double(area.getX(), y, area.getMaxX(), y), DASHED);
+    }
+    // Side by side, so that the labels of close limits do not cover each other.
+    double left = area.getX() + PADDING;
+    for (int i = 0; i < heights.length; i++) {
+      String label = lines.get(i).label();
+      double above = heights[i] - LABEL_HEIGHT - 1;
+      double top = above >= area.getY() ? above : heights[i] + 2;
+      double width = pen.width(label) + 2 * PADDING;
+      pen.in(Style.translucent(Style.PAPER, 220)).box(left, top, width, LABEL_HEIGHT);
+      pen.text(label, left + PADDING, top + LABEL_HEIGHT / 2.0);
+      left += width + PADDING;
+    }
+  }
+}

@@ -1,0 +1,116 @@
+package dev.faultline.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.faultline.cli.record.WrittenPage;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+
+/** Charts and page show the scenario's limits and names. */
+class PicturesTest {
+  private static final String API =
+      """
+      name: api
+      duration: 6s
+      recovery: false
+      system: { protocol: balancer, nodes: { servers: 3, balancers: 1 }, config: { policy: round-robin, balancers: { attemptTimeout: 50ms, retries: { attempts: 1 } } } }
+      workload: { clients: 1, rate: 100/s, arrivals: constant, work: 5ms, timeout: 200ms }
+      faults: [{ at: 2s, for: 1s, crash: { target: s2 } }]
+      checks: [{ availability: { atLeast: 99.9% } }, { latency: { p99: "< 3s" } }]
+      """;
+
+  private static final String SHOP =
+      """
+      name: shop
+      duration: 8s
+      system:
+        protocol: saga
+        nodes: 3
+        config:
+          services: [stock, payment]
+          steps:
+            - { do: reserve, undo: release, at: stock, refuses: 20% }
+            - { do: charge, undo: refund, at: payment }
+      workload: { service: orders, clients: 20, rate: 10/s, timeout: 3s }
+      faults: [{ at: 2s, for: 4s, crash: { target: n3 } }]
+      """;
+
+  @TempDir private Path folder;
+
+  private String out(String command, String scenario, String... more) {
+    Shell shell = Shell.in(folder);
+    Stream<String> first = Stream.of(command, shell.write("s.yaml", scenario).toString());
+    return shell.run(Stream.concat(first, Stream.of(more)).toArray(String[]::new)).out();
+  }
+
+  private Path find(String file) throws IOException {
+    try (Stream<Path> files = Files.walk(folder)) {
+      return files.filter(path -> path.endsWith(file)).findFirst().orElseThrow();
+    }
+  }
+
+  @Test
+  void limitsAreDrawnAndTitlesHaveTheirVerdicts() throws IOException {
+    out("run", API, "--out=" + folder);
+
+    assertThat(find("availability.svg"))
+        .content()
+        .contains(">limit 99.9 %<", ">99 %<", "limit 99.9 % missed<");
+    assertThat(find("latency.svg"))
+        .as("the axis reaches a limit far above all latencies")
+        .content()
+        .contains(">p99 limit 3 s<", "p99 limit 3 s met<", ">1 s<");
+    assertThat(find("servers.svg")).content().doesNotContain("queue length");
+
+    JsonNode page = WrittenPage.read(find("report.html")).run();
+    assertThat(page.at("/load/latencyLimits/0/at").asDouble()).isEqualTo(3e6);
+    assertThat(page.at("/load/success/limits/0/at")).isEqualTo(page.at("/load/success/ticks/3/at"));
+    assertThat(page.at("/load/success/ticks/3/text").asString()).isEqualTo("99.9 %");
+    assertThat(page.at("/load/maps/0/measure").asString()).isEqualTo("utilisation");
+    assertThat(page.at("/load/maps/0/rows/0/down")).isEmpty();
+    assertThat(page.at("/load/maps/0/rows/1/down")).isNotEmpty();
+    assertThat(page.get("nodes").findValuesAsString("note")).contains("balancers", "servers");
+  }
+
+  @Test
+  void sweepsAndComparisonsDrawTheLimits() throws IOException {
+    out(
+        "sweep",
+        API,
+        "--vary=system.nodes.servers=3,4",
+        "--seeds=1",
+        "--jobs=1",
+        "--out=" + folder);
+
+    assertThat(find("sweep.svg")).content().contains(">limit 99.9 %<", ">99 %<", ">limit 3 s<");
+    assertThat(find("availability.svg")).content().contains(">limit 99.9 %<");
+
+    out("compare", API, "--with=system.config.balancers.retries.attempts=3", "--out=" + folder);
+
+    assertThat(find("comparison.svg"))
+        .content()
+        .contains(">limit 99.9 %<", ">p99 limit 3 s<")
+        .containsPattern("Highest availability, 100 %: [^<]*attempts=3<");
+  }
+
+  @Test
+  void peopleReadTheNamesOfServicesAndProgramsTheIds() throws IOException {
+    assertThat(out("run", SHOP, "--out=" + folder))
+        .contains("crash payment")
+        .doesNotContain("crash n3");
+    assertThat(out("explain", SHOP)).contains("crash payment");
+    assertThat(find("latency.svg")).content().contains(">crash payment<");
+    assertThat(find("result.json")).content().contains("crash n3").doesNotContain("crash payment");
+
+    JsonNode page = WrittenPage.read(find("report.html")).run();
+    assertThat(page.get("nodes").findValuesAsString("name"))
+        .startsWith("orchestrator", "stock", "payment");
+    assertThat(page.at("/nodes/2/note").asString()).isEqualTo("n3");
+    assertThat(page.at("/faults/0/label").asString()).isEqualTo("crash payment");
+  }
+}
