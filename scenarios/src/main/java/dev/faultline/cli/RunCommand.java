@@ -4,6 +4,7 @@ import dev.faultline.cli.record.ResultJson;
 import dev.faultline.cli.terminal.Clients;
 import dev.faultline.cli.terminal.LateBar;
 import dev.faultline.cli.terminal.Rows;
+import dev.faultline.cli.terminal.SessionPools;
 import dev.faultline.cli.terminal.Summary;
 import dev.faultline.execution.CompletedRun;
 import dev.faultline.execution.Execution;
@@ -99,6 +100,8 @@ final class RunCommand implements Callable<Integer> {
             ? ResultJson.of(run, surroundings.version().toString(), replay)
             : Summary.of(run, surroundings.ink()));
     if (json) {
+      SessionPools.warning(run.result())
+          .ifPresent(warning -> surroundings.complain("faultline: warning: " + warning));
       Clients.warning(run.result().clientLoad())
           .ifPresent(warning -> surroundings.complain("faultline: warning: " + warning));
     }

@@ -7,6 +7,7 @@ import dev.faultline.values.Capacity;
 import dev.faultline.values.Rate;
 import dev.faultline.values.Share;
 import dev.faultline.workload.Arrivals;
+import dev.faultline.workload.SessionPool;
 import dev.faultline.workload.WorkloadSettings;
 import dev.faultline.workload.WorkloadSettings.Popularity;
 import java.time.Duration;
@@ -37,12 +38,14 @@ record WorkloadSection(
       @About("How often each is used: equally often, or the k-th in proportion to 1/k.")
           Popularity distribution) {}
 
-  /** It says how many are open only where clients have a choice. */
+  /** It leaves {@code open} out where clients do not multiplex and have one operation open. */
   static WorkloadSection of(WorkloadSettings settings, boolean multiplexes) {
     return new WorkloadSection(
         settings.service(),
         settings.clients(),
-        multiplexes ? Optional.of(settings.open()) : Optional.empty(),
+        multiplexes || settings.allowsSeveralOpen()
+            ? Optional.of(settings.open())
+            : Optional.empty(),
         settings.rate(),
         settings.arrivals(),
         settings.think(),
@@ -54,9 +57,13 @@ record WorkloadSection(
 
   /** With what is usual for the protocol and the service where nothing is said. */
   WorkloadSettings settings(boolean multiplexes, Service used) {
-    if (!multiplexes && open.filter(most -> !most.equals(Capacity.ONE)).isPresent()) {
+    if (!multiplexes
+        && open.filter(most -> !most.isUnlimited() && most.most() > SessionPool.LIMIT)
+            .isPresent()) {
       throw new IllegalArgumentException(
-          "open: a client of this protocol has one operation open at a time; use more clients");
+          "open: a client of this protocol needs a session for each open operation and has at most "
+              + SessionPool.LIMIT
+              + "; use more clients");
     }
     if (work.isPresent() && used.usualWork().isEmpty()) {
       throw new IllegalArgumentException(

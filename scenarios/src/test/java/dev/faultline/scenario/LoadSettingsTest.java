@@ -167,7 +167,7 @@ class LoadSettingsTest {
           workload.arrivals={ times: [2s, 1s] } | times[1]: expected times in ascending order
           workload.think=1s & workload.rate=1/s | only clients of a closed loop think
           system.protocol=raft | operations of kv carry no work
-          system.protocol=raft & workload.open=2 | use more clients
+          system.protocol=raft & workload.open=1001 | has at most 1000; use more clients
           system.nodes={ balancer: 2 } | did you mean 'balancers'?
           faults[0].crash.target=n1 | s1 to s4
           workload.open=1000000 | a closed loop keeps at most a million going

@@ -100,6 +100,11 @@ public final class Judges implements Verdicts {
     }
   }
 
+  /** Invariants tell the sessions of a client apart; traces, where evidence is shown, do not. */
+  private static Sighting onItsMachine(Sighting seen) {
+    return new Sighting(seen.fact(), seen.node().machine(), seen.time(), seen.event());
+  }
+
   private Seat[] findObservers(Class<?> type) {
     return seats.stream()
         .filter(seat ->
@@ -129,7 +134,7 @@ public final class Judges implements Verdicts {
               String.format(Locale.ROOT, format, args),
               time,
               event,
-              evidence,
+              evidence.stream().map(Judges::onItsMachine).toList(),
               Optional.empty(),
               resting));
     }

@@ -50,6 +50,9 @@ public final class Network implements Receiver {
   private long sent;
   private long lastQueuedArrival;
 
+  /** Of the message that is being sent, where they are not those of the machines. */
+  private @Nullable Addresses addresses;
+
   /** What {@link Routes} knows each endpoint as, by its index. */
   private int[] kinds = {};
 
@@ -128,18 +131,32 @@ public final class Network implements Receiver {
 
   /** Sends a message; the sender's handler is running. */
   public void send(Endpoint from, NodeId to, Object message) {
+    Endpoint receiver = directory.find(to);
+    if (receiver == null && !to.machine().equals(to)) {
+      sendAs(from, from.id(), to, message);
+      return;
+    }
     sent++;
     Tape tape = recorder.tape();
     if (tape != null) {
       tape.sent(recorder.current(), engine.now(), from.id(), to, type(message), message, sent);
     }
-    Endpoint receiver = directory.find(to);
     if (receiver == null) {
       lost(from.id(), to, message, "unknown", sent);
     } else if (receiver == from) {
       dispatch(from, receiver, message, engine.now(), INTACT, 0);
     } else {
       transmit(from, to, receiver, message);
+    }
+  }
+
+  /** The same where the sender or the receiver is an additional session of a client. */
+  public void sendAs(Endpoint from, NodeId sender, NodeId to, Object message) {
+    addresses = new Addresses(from.id(), sender, to);
+    try {
+      send(from, to.machine(), message);
+    } finally {
+      addresses = null;
     }
   }
 
@@ -280,7 +297,7 @@ public final class Network implements Receiver {
       Endpoint from, Endpoint to, Object message, long time, byte state, int lives) {
     Event event = engine.schedule(time, this);
     event.subject = message;
-    event.origin = from.id();
+    event.origin = addresses == null ? from.id() : addresses;
     event.originKey = from.key();
     event.destination = to;
     event.life = lives;
@@ -505,6 +522,9 @@ public final class Network implements Receiver {
   public static NodeId origin(Event event) {
     if (event.origin instanceof NodeId node) {
       return node;
+    }
+    if (event.origin instanceof Addresses ends) {
+      return ends.machine();
     }
     throw new IllegalStateException("not a message");
   }

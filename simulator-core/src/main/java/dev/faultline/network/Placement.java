@@ -84,9 +84,10 @@ public final class Placement {
     return path.stream().filter(name -> domains.extent(name) == extent).findFirst().orElse("");
   }
 
-  /** Where a node stands; the administrator does so beside the first server. */
+  /** Where a node stands: a session with its client, the administrator beside the first server. */
   public Locality locality(NodeId node) {
-    return localities.getOrDefault(node, ofFirstServer);
+    Locality own = localities.get(node);
+    return own != null ? own : localities.getOrDefault(node.machine(), ofFirstServer);
   }
 
   /** All regions, then zones, then racks. */

@@ -64,10 +64,20 @@ final class Life<M> implements Context<M>, Prefetchable {
 
   @Override
   public void send(NodeId to, M message) {
+    requireSendable(to, message);
+    world.network().send(machine, to, message);
+  }
+
+  /** Sends for an additional session. */
+  void sendAs(NodeId session, NodeId to, M message) {
+    requireSendable(to, message);
+    world.network().sendAs(machine, session, to, message);
+  }
+
+  private void requireSendable(NodeId to, M message) {
     requireAlive();
     Objects.requireNonNull(to, "a message needs a receiver");
     Objects.requireNonNull(message, "there is no message to send");
-    world.network().send(machine, to, message);
   }
 
   @Override
@@ -129,13 +139,18 @@ final class Life<M> implements Context<M>, Prefetchable {
 
   @Override
   public void report(Fact fact) {
+    reportAs(machine.id(), fact);
+  }
+
+  /** Reports for the node or for one of its additional sessions. */
+  void reportAs(NodeId reporter, Fact fact) {
     requireAlive();
     Objects.requireNonNull(fact, "there is no fact to report");
     if (fact instanceof Level level) {
       Objects.requireNonNull(level.level(), "a level without a name");
       Objects.requireNonNull(level.comparedAs(), "a level that is compared as null");
     }
-    world.recorder().report(machine.id(), fact);
+    world.recorder().report(reporter, fact);
   }
 
   @Override

@@ -9,6 +9,7 @@ import dev.faultline.engine.Prefetchable;
 import dev.faultline.engine.QueueFull;
 import dev.faultline.engine.Receiver;
 import dev.faultline.engine.Slowdown;
+import dev.faultline.network.Addresses;
 import dev.faultline.network.Endpoint;
 import dev.faultline.network.Envelope;
 import dev.faultline.network.Network;
@@ -328,7 +329,13 @@ public final class Machine<M> implements Endpoint, Prefetchable, DiskHost, WorkH
     TypeName type = world.names().of(Envelope.typeOf(message));
     begin(EventKind.MESSAGE, from, event.originKey, type, message, event.cause, event.number);
     try {
-      running.receive(from, (M) message);
+      if (!(event.origin instanceof Addresses ends)) {
+        running.receive(from, (M) message);
+      } else if (ends.receiver().equals(id)) {
+        running.receive(ends.sender(), (M) message);
+      } else if (running instanceof SessionHost<M> host) {
+        host.receive(ends.receiver(), ends.sender(), (M) message);
+      }
       runDeferred();
     } catch (Throwable thrown) { // whatever it is, the protocol threw it
       fail(type.name(), thrown);

@@ -40,6 +40,7 @@ public final class GuardedDeployment<M> implements Deployment<M> {
   private final List<NodeId> servers;
   private final Function<Class<?>, OwnThread> threads;
   private final Breaches breaches;
+  private final boolean multiplexes;
 
   /**
    * @param protocol the class that set the system up
@@ -53,12 +54,14 @@ public final class GuardedDeployment<M> implements Deployment<M> {
       Class<?> protocol,
       List<NodeId> servers,
       Function<Class<?>, OwnThread> threads,
-      Breaches breaches) {
+      Breaches breaches,
+      boolean multiplexes) {
     this.system = system;
     this.protocol = protocol;
     this.servers = servers;
     this.threads = threads;
     this.breaches = breaches;
+    this.multiplexes = multiplexes;
   }
 
   /** Asks for everything once, for a run may end before it does. */
@@ -120,6 +123,18 @@ public final class GuardedDeployment<M> implements Deployment<M> {
       case GuardedDeployment<?> guarded -> guarded.protocol;
       case Upgradable<?> both -> originOf(both.before());
       default -> deployment.getClass();
+    };
+  }
+
+  /**
+   * Does its protocol say that clients multiplex? A deployment that is not guarded has no protocol
+   * to ask, and its clients get as many operations as the workload says.
+   */
+  static boolean multiplexes(Deployment<?> deployment) {
+    return switch (deployment) {
+      case GuardedDeployment<?> guarded -> guarded.multiplexes;
+      case Upgradable<?> both -> multiplexes(both.before());
+      default -> true;
     };
   }
 

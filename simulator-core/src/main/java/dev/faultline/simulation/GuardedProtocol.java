@@ -181,7 +181,7 @@ public final class GuardedProtocol<C extends Record> implements Protocol<C> {
     about(breaches);
     services(breaches);
     flaws(breaches);
-    multiplexes(breaches);
+    boolean multiplexes = multiplexes(breaches);
     tiers(breaches);
     defaults(Duration.ZERO, breaches);
     try {
@@ -190,7 +190,8 @@ public final class GuardedProtocol<C extends Record> implements Protocol<C> {
     } catch (IllegalArgumentException refused) {
       // Whoever deploys a system that its check refuses wants to see what becomes of it.
     }
-    return new GuardedDeployment<>(system, protocol.getClass(), nodes, threads, breaches);
+    return new GuardedDeployment<>(
+        system, protocol.getClass(), nodes, threads, breaches, multiplexes);
   }
 
   /** Stands for a system that could not be set up. Its runs end before they begin. */

@@ -7,17 +7,22 @@ import dev.faultline.values.NodeId;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.Set;
 import java.util.TreeMap;
 
 /** Adds up the levels that nodes report. */
 final class Levels {
   /** In the order in which they were first reported, which is that of charts. */
   private final SequencedMap<String, Sum> sums = new LinkedHashMap<>();
+
+  /** The additional sessions that have reported a level, by their machine. */
+  private final Map<NodeId, Set<NodeId>> sessions = new HashMap<>();
 
   private static final class Sum {
     /** What each node reported last; looked up, never iterated. */
@@ -72,9 +77,21 @@ final class Levels {
     sums.computeIfAbsent(level.level(), name -> new Sum(level)).set(node, level.value(), now);
   }
 
+  /** A session of a client that is up reported a level; it ends with the client's machine. */
+  void on(Level level, NodeId session, NodeId machine, long now) {
+    if (!session.equals(machine)) {
+      sessions.computeIfAbsent(machine, first -> new LinkedHashSet<>()).add(session);
+    }
+    on(level, session, now);
+  }
+
   /** A node stopped: it has nothing any more, but for what outlives crashes. */
   void stopped(NodeId node, long now) {
     sums.values().forEach(sum -> sum.stopped(node, now));
+    Set<NodeId> ended = sessions.remove(node);
+    if (ended != null) {
+      ended.forEach(session -> stopped(session, now));
+    }
   }
 
   /** All of them. */

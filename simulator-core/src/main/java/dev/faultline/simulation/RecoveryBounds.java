@@ -28,7 +28,7 @@ record RecoveryBounds(Simulation simulation) {
    */
   long forProbes(Recovery recovery, long operations) {
     Optional<WorkloadSettings> load = simulation.settings().workload();
-    Duration turns = recovery.turn().multipliedBy(load.map(WorkloadSettings::clients).orElse(0));
+    Duration turns = recovery.turn().multipliedBy(simulation.sessions());
     long nanos =
         recovery.bound().plus(recovery.catchUp().multipliedBy(operations)).plus(turns).toNanos();
     long open = load.map(settings -> settings.timeout().toNanos()).orElse(0L);

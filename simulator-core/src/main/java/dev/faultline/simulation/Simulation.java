@@ -24,6 +24,7 @@ import dev.faultline.trace.Recorder;
 import dev.faultline.values.Durations;
 import dev.faultline.values.NodeId;
 import dev.faultline.workload.PlannedOperation;
+import dev.faultline.workload.SessionPool;
 import dev.faultline.workload.Workload;
 import dev.faultline.workload.WorkloadSettings;
 import java.time.Duration;
@@ -65,6 +66,10 @@ public final class Simulation {
   private final @Nullable Workload workload;
   private final List<FactWatch> watches = new ArrayList<>();
   private final long end;
+
+  /** Do clients open additional sessions, to have several operations open? */
+  private final boolean pooled;
+
   private @Nullable LongConsumer gate;
 
   /** Somebody waits for a fact. */
@@ -89,6 +94,9 @@ public final class Simulation {
 
     this.end = settings.duration().toNanos();
     this.judges = new Judges(options.invariants().orElseGet(deployment::invariants));
+    this.pooled =
+        settings.workload().filter(WorkloadSettings::allowsSeveralOpen).isPresent()
+            && !GuardedDeployment.multiplexes(deployment);
     this.conduct = new Conduct(deployment);
     this.recorder =
         new Recorder(
@@ -217,7 +225,7 @@ public final class Simulation {
         recorder,
         world.choices(),
         service,
-        load,
+        pooled ? SessionPool.limit(load) : load,
         machines,
         operations,
         instruments.newLedger());
@@ -229,7 +237,10 @@ public final class Simulation {
             world,
             id,
             network.size(),
-            context -> system.client(service, context),
+            context ->
+                pooled
+                    ? new SessionPool<>(context, own -> system.client(service, own), engine::now)
+                    : system.client(service, context),
             Optional.empty());
     network.connect(machine);
     cluster.addClient(machine);
@@ -243,14 +254,15 @@ public final class Simulation {
     }
   }
 
-  private void judge(Fact fact, NodeId node, long time, long event) {
-    judges.on(fact, node, time, event);
+  private void judge(Fact fact, NodeId reporter, long time, long event) {
+    judges.on(fact, reporter, time, event);
+    NodeId node = pooled ? reporter.machine() : reporter;
     for (FactObserver observer : observers) {
       observer.on(fact, node, time, event);
     }
     faults.on(fact, node, time);
     if (fact instanceof Level level && cluster.get(node).isUp()) {
-      levels.on(level, node, time);
+      levels.on(level, reporter, node, time);
     }
     for (int i = 0; i < watches.size(); i++) {
       FactWatch watch = watches.get(i);
@@ -510,6 +522,13 @@ public final class Simulation {
         deployment,
         settings.withFaults(List.of(), List.of()).with(Retention.SUMMARY).withWarmUp(Duration.ZERO),
         options.choices().map(unwatched::choosing).orElse(unwatched));
+  }
+
+  /** How many sessions all clients have together; a client without a pool has one. */
+  long sessions() {
+    return settings.clients().stream()
+        .mapToLong(id -> cluster.get(id).program() instanceof SessionPool<?> pool ? pool.size() : 1)
+        .sum();
   }
 
   Deployment<?> deployment() {

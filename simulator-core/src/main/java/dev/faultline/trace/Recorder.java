@@ -165,7 +165,7 @@ public final class Recorder {
       NodeId node = reporters[i];
       fingerprint = Hash.combine(fingerprint ^ node.key(), hashes[i]);
       if (tape != null) {
-        tape.reported(new TraceEntry.Reported(event, time, node, fact));
+        tape.reported(new TraceEntry.Reported(event, time, node.machine(), fact));
       }
       listener.on(fact, node, time, event);
     }

@@ -12,6 +12,8 @@ import org.jspecify.annotations.Nullable;
 public final class NodeId implements Comparable<NodeId> {
   private static final Pattern NAME = Pattern.compile("[A-Za-z][A-Za-z0-9_-]{0,62}");
 
+  private static final String SESSION = "-s";
+
   private final String name;
   private final long key;
 
@@ -46,6 +48,30 @@ public final class NodeId implements Comparable<NodeId> {
   /** A 64-bit hash of the name: the part this node plays in the keys of random decisions. */
   public long key() {
     return key;
+  }
+
+  /**
+   * The address of an additional session of this client: {@code c1-s2} is the second of {@code c1}.
+   */
+  public NodeId session(int number) {
+    return parse(name + SESSION + number);
+  }
+
+  /** The client on whose machine this {@link #session} runs; any other node is its own machine. */
+  public NodeId machine() {
+    int mark = name.charAt(0) == 'c' ? name.indexOf(SESSION) : -1;
+    return mark > 0 && isNumber(1, mark) && isNumber(mark + SESSION.length(), name.length())
+        ? new NodeId(name.substring(0, mark))
+        : this;
+  }
+
+  private boolean isNumber(int from, int to) {
+    for (int i = from; i < to; i++) {
+      if (!Character.isDigit(name.charAt(i))) {
+        return false;
+      }
+    }
+    return from < to;
   }
 
   @Override

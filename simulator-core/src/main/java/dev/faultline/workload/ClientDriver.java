@@ -177,6 +177,10 @@ final class ClientDriver {
   }
 
   private boolean hasRoom() {
+    if (probe != null && machine.program() instanceof SessionPool<?>) {
+      // As with one client per session, the run goes on until open operations have ended.
+      return open == 0;
+    }
     return open < capacity.most();
   }
 

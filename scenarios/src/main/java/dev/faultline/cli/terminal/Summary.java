@@ -147,6 +147,7 @@ public final class Summary {
     total("duplicates", symptoms.executedTwice(), "request", " executed twice");
     total("data loss", symptoms.writesLost(), "acknowledged write", " lost");
     Clients.warning(result.clientLoad()).ifPresent(warning -> rows.row("clients", warning));
+    SessionPools.of(result).ifPresent(words -> rows.row("sessions", words));
     WarmUp.of(result).ifPresent(words -> rows.row("warm-up", words));
     result.latency().ifPresent(latency -> rows.row("latency", mean() + latency(latency)));
     if (!result.endedInWarmUp()) {

@@ -1,0 +1,166 @@
+package dev.faultline.workload;
+
+import dev.faultline.history.Outcome;
+import dev.faultline.node.Context;
+import dev.faultline.node.SessionHost;
+import dev.faultline.trace.Level;
+import dev.faultline.values.Capacity;
+import dev.faultline.values.NodeId;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+
+/**
+ * Makes a client that multiplexes out of clients that do not, as a connection pool does. Each
+ * session is an instance of the protocol's client with an address of its own, because servers
+ * deduplicate by address. The first has the name of the machine; another is opened when all are
+ * busy, and lasts until the machine crashes.
+ *
+ * @param <M> the protocol's messages
+ */
+public final class SessionPool<M> implements Client<M, Object, Object>, SessionHost<M> {
+  /** The most sessions of one client. Further operations wait. */
+  public static final int LIMIT = 1_000;
+
+  /** The name of the level that {@link PoolSize} reports. */
+  public static final String LEVEL = "sessionsPerClient";
+
+  private final Context<M> context;
+  private final Function<Context<M>, Client<M, ?, ?>> programs;
+  private final LongSupplier now;
+  private final List<Session<M>> sessions = new ArrayList<>();
+
+  /** Looked up, never iterated. */
+  private final Map<NodeId, Session<M>> byName = new HashMap<>();
+
+  /** A client has opened another session. The run's level is the size of the largest pool. */
+  public record PoolSize(long value) implements Level {
+    @Override
+    public String level() {
+      return LEVEL;
+    }
+
+    @Override
+    public boolean isOpinion() {
+      return true;
+    }
+
+    @Override
+    public String inWords() {
+      return "opened session " + value;
+    }
+  }
+
+  private static final class Session<M> {
+    private final Client<M, Object, Object> client;
+
+    /** The deadline of its open operation, virtual nanoseconds; in the past when it is idle. */
+    private long busyUntil;
+
+    private long invocations;
+
+    Session(Client<M, Object, Object> client) {
+      this.client = client;
+    }
+
+    void invoke(Object operation, long patienceNanos, Consumer<Outcome<Object>> done) {
+      long invocation = ++invocations;
+      client.invoke(
+          operation,
+          patienceNanos,
+          outcome -> {
+            if (invocation == invocations) {
+              busyUntil = 0;
+            }
+            done.accept(outcome);
+          });
+    }
+  }
+
+  /**
+   * @param context of the client's machine
+   * @param programs makes the protocol's client
+   * @param now virtual time: the workload's timeouts do not drift with the machine's clock
+   */
+  public SessionPool(
+      Context<M> context, Function<Context<M>, Client<M, ?, ?>> programs, LongSupplier now) {
+    this.context = context;
+    this.programs = programs;
+    this.now = now;
+    add(context);
+  }
+
+  /** The same load, with no more operations open than a pool has sessions. */
+  public static WorkloadSettings limit(WorkloadSettings load) {
+    if (load.open().isUnlimited() && load.isClosedLoop()) {
+      return load; // It keeps one operation open.
+    }
+    return load.open().most() > LIMIT ? load.withOpen(new Capacity(LIMIT)) : load;
+  }
+
+  /** How many sessions it has, the first included. */
+  public int size() {
+    return sessions.size();
+  }
+
+  @SuppressWarnings("unchecked") // The workload draws the operations of the client's service.
+  private Session<M> add(Context<M> own) {
+    Session<M> session = new Session<>((Client<M, Object, Object>) programs.apply(own));
+    sessions.add(session);
+    byName.put(own.self(), session);
+    return session;
+  }
+
+  @Override
+  public void start() {
+    sessions.getFirst().client.start();
+  }
+
+  @Override
+  public void invoke(Object operation, Consumer<Outcome<Object>> done) {
+    throw new UnsupportedOperationException("a pool needs the timeout to reuse a session");
+  }
+
+  /** The first idle session takes it, so a light load uses few sessions and keeps them warm. */
+  @Override
+  public void invoke(Object operation, long patienceNanos, Consumer<Outcome<Object>> done) {
+    long time = now.getAsLong();
+    for (Session<M> session : sessions) {
+      if (session.busyUntil <= time) {
+        session.busyUntil = time + patienceNanos;
+        session.invoke(operation, patienceNanos, done);
+        return;
+      }
+    }
+    Session<M> opened =
+        add(SessionHost.context(context, context.self().session(sessions.size() + 1)));
+    opened.busyUntil = time + patienceNanos;
+    context.report(new PoolSize(sessions.size()));
+    opened.client.start();
+    // What start defers comes first, as it does on a machine of its own.
+    context.defer(() -> opened.invoke(operation, patienceNanos, done));
+  }
+
+  @Override
+  public void receive(NodeId from, M message) {
+    sessions.getFirst().client.receive(from, message);
+  }
+
+  @Override
+  public void receive(NodeId session, NodeId from, M message) {
+    Session<M> receiver = byName.get(session);
+    if (receiver != null) {
+      receiver.client.receive(from, message);
+    }
+  }
+
+  /** That of the first session: a trace takes a view after every event. */
+  @Override
+  public Record view() {
+    return sessions.getFirst().client.view();
+  }
+}
