@@ -70,6 +70,7 @@ public final class GuardedDeployment<M> implements Deployment<M> {
     deployment.sometimes();
     deployment.budget();
     deployment.groups().keySet().forEach(deployment::budget);
+    deployment.names();
     if (deployment instanceof GuardedDeployment<?> guarded) {
       guarded.servers.stream().limit(1).forEach(guarded::mayLead);
     }
