@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: primary-backup-flaw-a02-no-fencing
 about: After a short cut nothing stops the old primary. Two take writes, and each has some that the other lacks (GitHub, October 2018).
-seed: 1
+seed: 2
 duration: 6s
 system: { protocol: primary-backup, nodes: 3, flaw: A02, config: { mode: asynchronous } }
 workload: { service: kv, clients: 2, rate: 20/s, keys: { count: 4 }, mix: { put: 100% } }

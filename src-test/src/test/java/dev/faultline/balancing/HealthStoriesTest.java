@@ -85,7 +85,7 @@ class HealthStoriesTest {
         IntStream.rangeClosed(1, 3)
             .mapToObj(i -> "{ at: " + (4 * i - 2) + "s, for: 1s, crash: { target: s" + i + " } }")
             .toList();
-    assertThat(failedShare(run("draining", "faults=" + crashes))).isCloseTo(0.05, within(0.01));
+    assertThat(failedShare(run("draining", "faults=" + crashes))).isCloseTo(0.03, within(0.01));
   }
 
   @ParameterizedTest
@@ -122,6 +122,25 @@ class HealthStoriesTest {
             "faults=[{ at: 1s, crash: { target: [" + dead + "] } }]",
             "measure.from=2s");
     assertThat(shareOfFirst(4, result)).isCloseTo(kept, within(0.03));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"least-requests", "least-loaded", "join-idle-queue", "p2c", "random"})
+  void slowStartLimitsTheShareUnderEveryPolicy(String word) {
+    RunResult result =
+        run(
+            "health-checks",
+            policy(word),
+            "duration=8s",
+            "system.nodes=10",
+            CONFIG + "workers=16",
+            CONFIG + "health.slowStart={ window: 180s, minWeight: 10% }",
+            "workload.rate=1000/s",
+            "workload.work=50ms",
+            "measure.from=4s",
+            "faults=[{ at: 1s, for: 1s, crash: { target: s1 } }]");
+
+    assertThat(shareOfFirst(1, result)).isCloseTo(0.1 / 9.1, withinPercentage(40));
   }
 
   @Test

@@ -17,6 +17,7 @@ import dev.faultline.simulation.Simulation;
 import dev.faultline.simulation.Tier;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
+import dev.faultline.values.Semantics;
 import dev.faultline.workload.Client;
 import java.time.Duration;
 import java.util.List;
@@ -91,8 +92,9 @@ final class GossipFigures {
 
   private static Simulation simulation(int members, long seed) {
     List<NodeId> all = Tier.SERVERS.numbered(members);
-    return new Simulation(
-        new Village(all), RunSettings.calm(seed, Duration.ofMinutes(1), all), Options.DEFAULT);
+    // The formulas assume that all members begin their rounds together, as they do in semantics 1.
+    RunSettings lockstep = RunSettings.calm(seed, Duration.ofMinutes(1), all).with(Semantics.V1);
+    return new Simulation(new Village(all), lockstep, Options.DEFAULT);
   }
 
   private record Rumour() {}

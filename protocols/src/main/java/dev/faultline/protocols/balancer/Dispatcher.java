@@ -68,7 +68,7 @@ final class Dispatcher {
   void start() {
     hostSet.start();
     if (route.policy().feedback() != Feedback.NONE) {
-      subscriptions.renew();
+      subscriptions.start();
     }
   }
 

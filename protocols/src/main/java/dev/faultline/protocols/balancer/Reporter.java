@@ -2,6 +2,7 @@ package dev.faultline.protocols.balancer;
 
 import dev.faultline.node.Context;
 import dev.faultline.node.Timer;
+import dev.faultline.node.TimerPhase;
 import dev.faultline.protocols.balancer.BalancerMessage.IdleNotice;
 import dev.faultline.protocols.balancer.BalancerMessage.LoadReport;
 import dev.faultline.protocols.balancer.policy.Feedback;
@@ -53,7 +54,7 @@ final class Reporter {
 
   void start() {
     if (feedback == Feedback.LOAD_REPORTS) {
-      period.restart(config.reportPeriod());
+      period.restart(TimerPhase.firstDelay(context, config.reportPeriod()));
     }
   }
 

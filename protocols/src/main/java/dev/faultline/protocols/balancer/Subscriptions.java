@@ -2,6 +2,7 @@ package dev.faultline.protocols.balancer;
 
 import dev.faultline.node.Context;
 import dev.faultline.node.Timer;
+import dev.faultline.node.TimerPhase;
 import dev.faultline.protocols.balancer.BalancerMessage.Subscribe;
 import dev.faultline.protocols.balancer.policy.Host;
 import java.time.Duration;
@@ -20,20 +21,24 @@ final class Subscriptions {
     this.context = context;
     this.hosts = hosts;
     this.period = period;
-    this.timer = context.timer("subscribe", this::renew);
+    this.timer = context.timer("subscribe", () -> renew(period));
   }
 
   void heard(Host host) {
     heard.set(host.index());
   }
 
-  void renew() {
+  void start() {
+    renew(TimerPhase.firstDelay(context, period));
+  }
+
+  private void renew(Duration untilNext) {
     for (Host host : hosts) {
       if (!heard.get(host.index())) {
         context.send(host.id(), new Subscribe());
       }
     }
     heard.clear();
-    timer.restart(period);
+    timer.restart(untilNext);
   }
 }

@@ -3,6 +3,7 @@ package dev.faultline.protocols.coordination;
 import dev.faultline.history.Outcome;
 import dev.faultline.node.Context;
 import dev.faultline.node.Timer;
+import dev.faultline.node.TimerPhase;
 import dev.faultline.protocols.coordination.TreeAnswer.Renewed;
 import dev.faultline.protocols.coordination.TreeCommand.KeepAlive;
 import dev.faultline.protocols.logs.LogMessage;
@@ -18,7 +19,7 @@ import java.util.function.LongSupplier;
 final class Heartbeat {
   private final Context<?> context;
   private final LogClient<LogMessage, TreeCommand, TreeAnswer> log;
-  private final long intervalNanos;
+  private final Duration interval;
   private final Timer timer;
   private final LongSupplier delivered;
   private final Consumer<TreeAnswer> answered;
@@ -41,7 +42,7 @@ final class Heartbeat {
       Consumer<TreeAnswer> answered) {
     this.context = context;
     this.log = log;
-    this.intervalNanos = interval.toNanos();
+    this.interval = interval;
     this.delivered = delivered;
     this.answered = answered;
     this.timer = context.timer("heartbeat", this::beat);
@@ -55,7 +56,7 @@ final class Heartbeat {
   void begin(long opened, long askedAt) {
     session = opened;
     renewedAt = askedAt;
-    beatAfter(askedAt);
+    beatAfter(askedAt, TimerPhase.firstDelay(context, interval));
   }
 
   void end() {
@@ -79,13 +80,13 @@ final class Heartbeat {
             if (answer instanceof Renewed) {
               renewedAt = sentAt;
             }
-            beatAfter(sentAt);
+            beatAfter(sentAt, interval);
             answered.accept(answer);
           }
         });
   }
 
-  private void beatAfter(long sentAt) {
-    timer.restart(Math.max(0, intervalNanos - (context.nanoTime() - sentAt)));
+  private void beatAfter(long sentAt, Duration delay) {
+    timer.restart(Math.max(0, delay.toNanos() - (context.nanoTime() - sentAt)));
   }
 }

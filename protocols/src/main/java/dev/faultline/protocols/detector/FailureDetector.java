@@ -2,7 +2,9 @@ package dev.faultline.protocols.detector;
 
 import dev.faultline.node.Context;
 import dev.faultline.node.Timer;
+import dev.faultline.node.TimerPhase;
 import dev.faultline.values.NodeId;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -51,7 +53,7 @@ public final class FailureDetector {
     this.heartbeats = heartbeats;
     this.beat = beat;
     this.died = died;
-    this.tick = context.timer("heartbeat", this::tick);
+    this.tick = context.timer("heartbeat", () -> tick(heartbeats.interval()));
     this.absence = context.timer("absence", this::appear);
   }
 
@@ -71,7 +73,7 @@ public final class FailureDetector {
     } else {
       absence.restart(heartbeats.absence());
     }
-    tick();
+    tick(TimerPhase.firstDelay(context, heartbeats.interval()));
   }
 
   private void appear() {
@@ -79,12 +81,12 @@ public final class FailureDetector {
     whenPresent.run();
   }
 
-  private void tick() {
+  private void tick(Duration untilNext) {
     if (present) {
       others.forEach(beat);
       findDead();
     }
-    tick.restart(heartbeats.interval());
+    tick.restart(untilNext);
   }
 
   private void findDead() {

@@ -4,6 +4,7 @@ import dev.faultline.disk.Cell;
 import dev.faultline.node.Context;
 import dev.faultline.node.Node;
 import dev.faultline.node.Timer;
+import dev.faultline.node.TimerPhase;
 import dev.faultline.protocols.coordination.Connection;
 import dev.faultline.protocols.coordination.CoordinationMessage;
 import dev.faultline.protocols.coordination.Ensemble;
@@ -40,23 +41,32 @@ final class Instance implements Node<DiscoveryMessage> {
 
   private boolean late;
 
+  /** The first interval is shorter than the others, so a check that outlasts it is not late. */
+  private boolean opening;
+
   Instance(Context<DiscoveryMessage> context, Ensemble ensemble, Duration interval) {
     this.context = context;
     this.interval = interval;
     connection = ensemble.connect(context.embed(OfService::new));
     presence = new Presence(connection, REGISTRY);
-    timer = context.timer("health check", this::check);
+    timer = context.timer("health check", () -> check(interval));
     scratch = context.disk().cell("scratch");
   }
 
   @Override
   public void start() {
     connection.start();
-    check();
+    check(TimerPhase.firstDelay(context, interval));
+    opening = TimerPhase.isDrawn(context);
   }
 
-  private void check() {
-    timer.restart(interval);
+  private void check(Duration untilNext) {
+    timer.restart(untilNext);
+    boolean early = opening && checking;
+    opening = false;
+    if (early) {
+      return;
+    }
     late = checking;
     if (late) {
       become(false);

@@ -3,6 +3,7 @@ package dev.faultline.protocols.gossip;
 import dev.faultline.node.Context;
 import dev.faultline.node.Node;
 import dev.faultline.node.Timer;
+import dev.faultline.node.TimerPhase;
 import dev.faultline.values.NodeId;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,6 +17,7 @@ import java.util.function.Consumer;
  * fan-out of one if all were up. So news gets round however wrong the views are.
  */
 public final class Gossip implements Node<GossipMessage> {
+  private final Context<GossipMessage> context;
   private final GossipSettings settings;
   private final Consumer<NodeId> tell;
   private final MembershipView view;
@@ -32,6 +34,7 @@ public final class Gossip implements Node<GossipMessage> {
       List<NodeId> members,
       GossipSettings settings,
       Consumer<NodeId> tell) {
+    this.context = context;
     this.settings = settings;
     this.tell = tell;
     view = new MembershipView(context, members);
@@ -46,7 +49,7 @@ public final class Gossip implements Node<GossipMessage> {
   @Override
   public void start() {
     detector.start();
-    timer.restart(settings.round());
+    timer.restart(TimerPhase.firstDelay(context, settings.round()));
   }
 
   private void round() {

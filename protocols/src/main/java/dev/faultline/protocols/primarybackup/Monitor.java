@@ -2,6 +2,7 @@ package dev.faultline.protocols.primarybackup;
 
 import dev.faultline.node.Context;
 import dev.faultline.node.Timer;
+import dev.faultline.node.TimerPhase;
 import dev.faultline.protocols.detector.Suspicion;
 import dev.faultline.protocols.durable.LostWriteException;
 import dev.faultline.protocols.durable.Role;
@@ -76,6 +77,9 @@ final class Monitor implements Role<PrimaryBackupMessage> {
     private Kept kept;
     private boolean vacant;
 
+    /** The first interval of an epoch is shorter than the others, and would mislead phi accrual. */
+    private boolean opening;
+
     Watch(int group) {
       List<NodeId> members = setup.layout().members(group);
       kept = new Kept(group, 0, new Roster(0, 0, members.getFirst(), members));
@@ -87,11 +91,13 @@ final class Monitor implements Role<PrimaryBackupMessage> {
         context.send(primary, new Superseded(kept.granted()));
         return;
       }
-      if (roster.epoch() > kept.roster().epoch()) {
+      boolean first = roster.epoch() > kept.roster().epoch();
+      if (first || opening) {
         suspicion = setup.config().suspicion(context.nanoTime());
       } else {
         suspicion.heard(context.nanoTime());
       }
+      opening = first && TimerPhase.isDrawn(context);
       trust();
       keep(Math.max(kept.granted(), roster.epoch()), kept.roster().orNewer(roster));
       answer(primary, new Noted(roster.epoch(), roster.version(), heartbeat.sent()));

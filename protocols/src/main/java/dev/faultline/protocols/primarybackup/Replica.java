@@ -2,6 +2,7 @@ package dev.faultline.protocols.primarybackup;
 
 import dev.faultline.node.Context;
 import dev.faultline.node.Timer;
+import dev.faultline.node.TimerPhase;
 import dev.faultline.protocols.durable.LostWriteException;
 import dev.faultline.protocols.durable.Role;
 import dev.faultline.protocols.primarybackup.PrimaryBackupFact.Holds;
@@ -21,6 +22,7 @@ import dev.faultline.protocols.primarybackup.PrimaryBackupMessage.Superseded;
 import dev.faultline.protocols.primarybackup.PrimaryBackupMessage.ToReplica;
 import dev.faultline.protocols.primarybackup.PrimaryBackupMessage.Vacant;
 import dev.faultline.values.NodeId;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.function.Consumer;
@@ -43,21 +45,25 @@ final class Replica implements Role<PrimaryBackupMessage> {
     seat = new Seat(context, setup, setup.layout().groupOf(context.self()), log);
     election = new Election(seat, this::lead);
     standIn = new StandIn(seat);
-    heartbeat = context.timer("heartbeat", this::tick);
+    heartbeat = context.timer("heartbeat", () -> tick(seat.config().heartbeat()));
   }
 
   @Override
   public void start() throws LostWriteException {
     log.recover();
     standIn.recover();
-    tick();
+    tick(firstDelay());
     if (log.epoch() == 0 && seat.self().equals(seat.members().getFirst())) {
       election.stand(0, Optional.empty());
     }
   }
 
-  private void tick() {
-    heartbeat.restart(seat.config().heartbeat());
+  private Duration firstDelay() {
+    return TimerPhase.firstDelay(seat.context(), seat.config().heartbeat());
+  }
+
+  private void tick(Duration untilNext) {
+    heartbeat.restart(untilNext);
     asPrimary(Primary::tick);
     election.tick();
     standIn.tick();
@@ -165,7 +171,7 @@ final class Replica implements Role<PrimaryBackupMessage> {
   private void lead(Roster roster, SortedMap<NodeId, Position> ends) {
     primary = new Primary(seat, roster, ends);
     primary.tick();
-    heartbeat.restart(seat.config().heartbeat());
+    heartbeat.restart(firstDelay());
   }
 
   private void asPrimaryOf(long epoch, Consumer<Primary> action) {

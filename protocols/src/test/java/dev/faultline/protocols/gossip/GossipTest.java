@@ -39,6 +39,7 @@ class GossipTest {
             new GossipSettings(ROUND, fanOut, detector, phi),
             told::add);
     gossip.start();
+    context.timer("round").restart(ROUND); // tests count whole rounds from the start
     return gossip;
   }
 

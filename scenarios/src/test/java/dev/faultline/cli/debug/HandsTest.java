@@ -158,6 +158,7 @@ class HandsTest {
         Talk.about(
             """
             name: connected
+            semantics: 1 # heartbeats at round times, so that one is in flight at 1001ms
             duration: 2s
             system: { protocol: three-phase-commit, nodes: 3 }
             network: { links: [{ from: n1, to: n3, latency: 5ms }], fifo: true }

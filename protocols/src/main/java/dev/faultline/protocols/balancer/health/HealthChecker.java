@@ -2,6 +2,7 @@ package dev.faultline.protocols.balancer.health;
 
 import dev.faultline.node.Context;
 import dev.faultline.node.Timer;
+import dev.faultline.node.TimerPhase;
 import dev.faultline.protocols.balancer.health.HealthFact.FoundDraining;
 import dev.faultline.protocols.balancer.health.HealthFact.FoundHealthy;
 import dev.faultline.protocols.balancer.health.HealthFact.FoundUnhealthy;
@@ -26,6 +27,9 @@ final class HealthChecker {
   private final Timer interval;
   private final Timer timeout;
   private long round;
+
+  /** The second round may begin before the first times out, which then counts against nobody. */
+  private boolean opening;
 
   private static final class Checked {
     private final Host host;
@@ -53,6 +57,11 @@ final class HealthChecker {
     // Answers to an earlier life must not count.
     round = context.random().nextInt(Integer.MAX_VALUE);
     probe();
+    if (TimerPhase.isDrawn(context)) {
+      opening = true;
+      interval.restart(TimerPhase.firstDelay(context, settings.interval()));
+      return;
+    }
     // Nodes that start together do not go on in step.
     interval.restart(
         context
@@ -61,9 +70,10 @@ final class HealthChecker {
   }
 
   private void probe() {
-    if (timeout.isRunning()) {
+    if (timeout.isRunning() && !opening) {
       endRound(); // it is as long as the interval
     }
+    opening = false;
     Probe probe = new Probe(++round);
     for (Checked each : checked.values()) {
       each.awaited = true;

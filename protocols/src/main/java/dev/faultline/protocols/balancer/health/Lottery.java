@@ -25,6 +25,10 @@ final class Lottery<T> {
     return things.isEmpty();
   }
 
+  T last() {
+    return things.getLast();
+  }
+
   T draw(long bits) {
     double point = Draws.unit(bits) * total;
     int place = 0;

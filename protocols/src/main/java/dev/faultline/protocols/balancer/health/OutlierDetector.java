@@ -2,10 +2,14 @@ package dev.faultline.protocols.balancer.health;
 
 import dev.faultline.node.Context;
 import dev.faultline.node.Timer;
+import dev.faultline.node.TimerPhase;
 import dev.faultline.protocols.balancer.health.HealthFact.Ejected;
 import dev.faultline.protocols.balancer.health.HealthFact.Readmitted;
 import dev.faultline.protocols.balancer.health.HostHealth.Reason;
 import dev.faultline.protocols.balancer.policy.Host;
+import dev.faultline.protocols.client.Alarms;
+import dev.faultline.values.Semantics;
+import java.time.Duration;
 import java.util.List;
 import java.util.function.ToDoubleFunction;
 
@@ -19,6 +23,10 @@ final class OutlierDetector {
   private final HostHealth health;
   private final List<Monitor> monitors;
   private final Timer interval;
+
+  /** As in nginx, an ejection by {@code maxFails} ends on time and not with the interval. */
+  private final Alarms<Integer> returns;
+
   private int ejected;
 
   private static final class Monitor {
@@ -47,10 +55,11 @@ final class OutlierDetector {
     this.health = health;
     this.monitors = hosts.stream().map(Monitor::new).toList();
     this.interval = context.timer("outlier detection", this::endInterval);
+    this.returns = new Alarms<>(context, "ejection", index -> readmit(monitors.get(index)));
   }
 
   void start() {
-    interval.restart(settings.interval());
+    interval.restart(TimerPhase.firstDelay(context, settings.interval()));
   }
 
   void ended(Host host, boolean succeeded, long now) {
@@ -69,6 +78,9 @@ final class OutlierDetector {
       eject(its, "consecutive errors", now);
     } else if (its.failed >= settings.maxFails().most()) {
       eject(its, "too many failures", now);
+      if (isEjected(its) && context.semantics().isAtLeast(Semantics.V2)) {
+        returns.set(host.index(), Duration.ofNanos(its.returnsNanos - now));
+      }
     }
   }
 
@@ -128,7 +140,10 @@ final class OutlierDetector {
   }
 
   private void readmit(Monitor its) {
+    returns.cancel(its.host.index());
     its.failedInARow = 0;
+    its.requests = 0;
+    its.failed = 0;
     ejected--;
     context.report(new Readmitted(its.host.id()));
     health.set(its.host, Reason.EJECTED, false);

@@ -7,6 +7,7 @@ import dev.faultline.protocols.balancer.health.HostHealth.Reason;
 import dev.faultline.protocols.balancer.health.PriorityLoad.Census;
 import dev.faultline.protocols.balancer.policy.Host;
 import dev.faultline.values.Hash;
+import dev.faultline.values.Semantics;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -33,6 +34,7 @@ final class Router {
   private final List<List<Host>> levels;
   private final List<Zones> zones;
   private final int[] levelOfHost;
+  private final WarmUpQuota quota;
   private final BitSet panicking = new BitSet();
 
   private Lottery<Pool> pools = new Lottery<>();
@@ -45,7 +47,8 @@ final class Router {
   private Map<List<Host>, List<Host>> earlierLists = new HashMap<>();
 
   /** A level or a zone of it. A host in slow start is in as many of its offers as it is warm. */
-  private record Pool(int level, List<Host> hosts, Lottery<List<Host>> offers) {}
+  private record Pool(
+      int level, List<Host> hosts, Lottery<List<Host>> offers, List<WarmUpQuota.Share> limited) {}
 
   private record Rank(int priority, boolean remote, Duration distance, String region) {
     static final Comparator<Rank> ORDER =
@@ -69,6 +72,7 @@ final class Router {
                     new Zones(context.topology(), context.self(), cluster.callers(), level))
                 .toList()
             : List.of();
+    this.quota = new WarmUpQuota(hosts.size());
     this.levelOfHost = new int[hosts.size()];
     for (int level = 0; level < levels.size(); level++) {
       for (Host host : levels.get(level)) {
@@ -100,6 +104,9 @@ final class Router {
     Pool pool = pools.draw(bits);
     long warmthBits = Hash.mix(bits);
     Host host = policy.apply(pool.offers().draw(warmthBits));
+    if (!pool.limited().isEmpty() && !quota.admits(pool.limited(), host)) {
+      host = policy.apply(pool.offers().last());
+    }
     for (int i = 0; isFull(host) && i < overflow.size(); i++) {
       Pool wider = overflow.get(i);
       if (wider.level() != pool.level() || wider.hosts().size() > pool.hosts().size()) {
@@ -185,7 +192,9 @@ final class Router {
           least - colder);
       colder = least;
     }
-    return new Pool(level, hosts, offers);
+    // A key keeps its host, so policies that go by keys have no quota.
+    boolean hasQuota = !cluster.byKey() && context.semantics().isAtLeast(Semantics.V2);
+    return new Pool(level, hosts, offers, hasQuota ? WarmUpQuota.shares(hosts, warmth) : List.of());
   }
 
   private List<Host> intern(List<Host> hosts) {

@@ -30,6 +30,8 @@ final class Fleet {
     hosts = hosts(size);
     set = HostSet.of(context, new Cluster("servers", health, routing, List.of(), byKey), hosts);
     set.start();
+    // Tests count whole intervals from the start.
+    health.outliers().ifPresent(its -> context.timer("outlier detection").restart(its.interval()));
   }
 
   static List<Host> hosts(int size) {

@@ -1,0 +1,29 @@
+package dev.faultline.node;
+
+import dev.faultline.values.Semantics;
+import java.time.Duration;
+
+/**
+ * The phase of a periodic timer. Nodes start together, so timers that began with a whole period
+ * would fire at the same times under every seed, and a fault at a given time would always meet the
+ * same case, often the best.
+ */
+public final class TimerPhase {
+  private TimerPhase() {}
+
+  /** Do periodic timers take their phase from the seed in this run? */
+  public static boolean isDrawn(Context<?> context) {
+    return context.semantics().isAtLeast(Semantics.V2);
+  }
+
+  /**
+   * The delay until a periodic timer first fires: uniform, above 0 and at most the period. It is
+   * never longer, so leases and bounds that rely on the period hold. Under {@link Semantics#V1} it
+   * is the period, and nothing is drawn.
+   */
+  public static Duration firstDelay(Context<?> context, Duration period) {
+    return isDrawn(context) && period.isPositive()
+        ? period.minusNanos(context.random().nextLong(period.toNanos()))
+        : period;
+  }
+}
