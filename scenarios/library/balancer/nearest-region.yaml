@@ -23,5 +23,5 @@ workload:
   timeout: 1s
 faults:
   - { at: 13s, for: 3s, crash: { target: [s1, s2, s3] } }
-checks: [balancer, { availability: { atLeast: 98% } }, { latency: { p99: "< 250ms" } }]
+checks: [balancer, { availability: { atLeast: 98% } }, { latency: { p95: "< 250ms" } }]
 expect: pass

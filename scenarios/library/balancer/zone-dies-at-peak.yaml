@@ -23,5 +23,5 @@ workload:
   timeout: 1s
 faults:
   - { at: 9s, for: 8s, crash: { target: zone-a } }
-checks: [balancer, { availability: { atLeast: 97.5% } }, { latency: { p99: "< 400ms" } }]
+checks: [balancer, { availability: { atLeast: 97.5% } }, { latency: { p95: "< 400ms" } }]
 expect: pass

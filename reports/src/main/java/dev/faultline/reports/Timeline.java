@@ -42,7 +42,7 @@ record Timeline(Windows windows, long until) {
   /** One for each window. */
   List<Availability.Counts> counts(RunResult result) {
     return result.hasHistory()
-        ? Availability.of(result.history(), until, windows).perWindow()
+        ? Availability.perWindow(result.history(), result.readings().ledger(), until, windows)
         : filled(result.availability().perWindow(), new Availability.Counts(0, 0, 0));
   }
 

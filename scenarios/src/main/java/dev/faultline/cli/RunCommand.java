@@ -102,7 +102,7 @@ final class RunCommand implements Callable<Integer> {
     if (json) {
       SessionPools.warning(run.result())
           .ifPresent(warning -> surroundings.complain("faultline: warning: " + warning));
-      Clients.warning(run.result().clientLoad())
+      Clients.warning(run.result())
           .ifPresent(warning -> surroundings.complain("faultline: warning: " + warning));
     }
     List<Integer> codes = new ArrayList<>(List.of(ExitCode.of(run)));

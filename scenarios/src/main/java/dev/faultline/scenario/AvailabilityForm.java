@@ -1,6 +1,8 @@
 package dev.faultline.scenario;
 
+import dev.faultline.check.Validation;
 import dev.faultline.metrics.AvailabilityThreshold;
+import dev.faultline.metrics.ScopedThreshold;
 import dev.faultline.scenario.form.Form;
 import dev.faultline.scenario.form.Forms;
 import dev.faultline.scenario.form.Keys;
@@ -16,7 +18,7 @@ import tools.jackson.databind.node.ObjectNode;
  *
  * @param kind the form of its name
  */
-record AvailabilityForm(Form<String> kind) implements Form<AvailabilityThreshold> {
+record AvailabilityForm(Form<String> kind) implements Form<Validation> {
   private static final String AT_LEAST = "atLeast";
   private static final String OF = "of";
 
@@ -26,18 +28,20 @@ record AvailabilityForm(Form<String> kind) implements Form<AvailabilityThreshold
   }
 
   @Override
-  public AvailabilityThreshold read(Value value) {
-    Keys keys = Keys.of(value, List.of(AT_LEAST, OF), this);
-    return new AvailabilityThreshold(keys.require(AT_LEAST, Forms.SHARE), keys.read(OF, kind));
+  public Validation read(Value value) {
+    Keys keys = Keys.of(value, GateScope.beside(List.of(AT_LEAST, OF)), this);
+    return GateScope.read(
+        keys, new AvailabilityThreshold(keys.require(AT_LEAST, Forms.SHARE), keys.read(OF, kind)));
   }
 
   @Override
-  public Tree write(AvailabilityThreshold value) {
-    return Tree.mapping(
+  public Tree write(Validation value) {
+    AvailabilityThreshold gate = (AvailabilityThreshold) ScopedThreshold.unscoped(value);
+    return GateScope.write(
         Stream.concat(
-                Stream.of(Tree.entry(AT_LEAST, Forms.SHARE.write(value.atLeast()))),
-                value.of().stream().map(name -> Tree.entry(OF, Tree.text(name))))
-            .toList());
+            Stream.of(Tree.entry(AT_LEAST, Forms.SHARE.write(gate.atLeast()))),
+            gate.of().stream().map(name -> Tree.entry(OF, Tree.text(name)))),
+        value);
   }
 
   @Override
@@ -48,6 +52,6 @@ record AvailabilityForm(Form<String> kind) implements Form<AvailabilityThreshold
         OF,
         schemas.described(
             "Only operations of this kind count, such as critical.", Forms.TEXT.schema(schemas)));
-    return schemas.closedObject(properties, List.of(AT_LEAST));
+    return schemas.closedObject(GateScope.describe(properties, schemas), List.of(AT_LEAST));
   }
 }

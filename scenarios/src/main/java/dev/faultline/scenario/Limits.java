@@ -10,9 +10,12 @@ import dev.faultline.metrics.ImpactThreshold.WritesLost;
 import dev.faultline.metrics.LatencyThreshold;
 import dev.faultline.metrics.LevelThreshold;
 import dev.faultline.metrics.MessagesPerOperation;
+import dev.faultline.metrics.OutcomeThreshold;
+import dev.faultline.metrics.ScopedThreshold;
 import dev.faultline.scenario.form.EnumForm;
 import dev.faultline.scenario.form.Forms;
 import dev.faultline.scenario.form.OneOfForm;
+import dev.faultline.values.About;
 import java.util.List;
 
 /**
@@ -31,9 +34,15 @@ final class Limits {
     return OneOfForm.<Validation>of("a limit such as { latency: { p99: \"< 800ms\" } }")
         .or(
             "availability",
-            AvailabilityThreshold.class,
+            AvailabilityThreshold.class.getAnnotation(About.class).value(),
+            check -> ScopedThreshold.unscoped(check) instanceof AvailabilityThreshold,
             new AvailabilityForm(kinds.isEmpty() ? Forms.TEXT : EnumForm.of(kinds)))
-        .or("latency", LatencyThreshold.class, LatencyForm.quantiles())
+        .or(
+            "latency",
+            LatencyThreshold.class.getAnnotation(About.class).value(),
+            check -> ScopedThreshold.unscoped(check) instanceof LatencyThreshold,
+            new LatencyForm())
+        .or("outcomes", OutcomeThreshold.class, new OutcomesForm())
         .or("level", LevelThreshold.class, new LevelForm())
         .or(
             "messagesPerOperation",

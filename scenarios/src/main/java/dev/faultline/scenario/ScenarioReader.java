@@ -86,6 +86,10 @@ final class ScenarioReader {
         });
     refuseLastRemoval(read, keys, language.faults());
     refuseLateBeginnings(read, keys);
+    ImpossibleGates.refuse(
+        read,
+        keys.get("checks").map(list -> list.items(language.checks())).orElse(List.of()),
+        protocols.service(read));
     Scenario fitted = fitted(read, keys, forms);
     refuseMisfit(fitted, root);
     return fitted;

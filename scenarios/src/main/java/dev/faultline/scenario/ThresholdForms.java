@@ -18,6 +18,14 @@ final class ThresholdForms {
   static final Form<Threshold> NUMBER =
       threshold(Unit.NUMBER, "a number with a comparison such as \"< 9\"", "[0-9]*\\.?[0-9]+");
 
+  /** A limit of a number of operations, or of their share. */
+  static final Form<Threshold> NUMBER_OR_SHARE =
+      Forms.text(
+          "a number or a share with a comparison such as \"<= 0\" or \"< 1%\"",
+          "^ *(<=|>=|<|>) *[0-9]*\\.?[0-9]+ *%?$",
+          text -> Threshold.parse(text, text.strip().endsWith("%") ? Unit.SHARE : Unit.NUMBER),
+          Threshold::toString);
+
   private ThresholdForms() {}
 
   private static Form<Threshold> threshold(Unit unit, String what, String limit) {

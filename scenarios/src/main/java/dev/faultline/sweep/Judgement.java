@@ -17,14 +17,18 @@ final class Judgement {
    */
   private static final String TOO_FEW_CLIENTS = "too few clients";
 
+  private static final String SATURATED = "saturated";
+
   private final CompletedRun run;
+  private final String limit;
   private final long neverStarted;
   private final List<Violation> broken = new ArrayList<>();
   private final List<Violation> missed = new ArrayList<>();
 
   Judgement(CompletedRun run) {
     this.run = run;
-    this.neverStarted = run.result().traffic().neverStarted();
+    this.neverStarted = Math.min(run.result().clientBusy(), run.result().traffic().neverStarted());
+    this.limit = run.result().readings().saturated().isPresent() ? SATURATED : TOO_FEW_CLIENTS;
     run.result()
         .violations()
         .forEach(each -> (isOfThreshold(each) || each.isOfOverload() ? missed : broken).add(each));
@@ -56,7 +60,7 @@ final class Judgement {
   }
 
   List<String> failed() {
-    Stream<String> clients = neverStarted == 0 ? Stream.empty() : Stream.of(TOO_FEW_CLIENTS);
+    Stream<String> clients = neverStarted == 0 ? Stream.empty() : Stream.of(limit);
     return Stream.concat(violations().map(Violation::check).distinct(), clients).toList();
   }
 
@@ -72,10 +76,7 @@ final class Judgement {
         .orElse(
             neverStarted == 0
                 ? ""
-                : TOO_FEW_CLIENTS
-                    + ": "
-                    + Units.count(neverStarted, "operation")
-                    + " never started");
+                : limit + ": " + Units.count(neverStarted, "operation") + " never started");
   }
 
   private Stream<Violation> violations() {

@@ -15,7 +15,7 @@ import java.util.Optional;
  * @param failed the checks that failed, rules before thresholds
  * @param why the first of them failed, or the run is undecided; empty when all hold
  * @param due operations that count for availability
- * @param neverStarted those after the warm-up whose client was busy with others
+ * @param neverStarted those of them that never started
  * @param measured from the end of the warm-up to that of the fault phase
  * @param latency of the operations that succeeded
  * @param tail the latency of all that were due at {@link #PERCENTILES}, as far as they succeeded
@@ -135,7 +135,7 @@ public record RunSummary(
         neverStarted,
         Math.max(0, result.measured() - result.readings().period().from()),
         Optional.of(latencies).filter(all -> all.count() > 0).map(Successes::of),
-        tail(latencies, availability.due() + neverStarted),
+        tail(latencies, availability.due()),
         outages.getSum(),
         Math.max(0, outages.getMax()),
         result.messages(),
@@ -149,7 +149,7 @@ public record RunSummary(
   }
 
   long offered() {
-    return due + neverStarted;
+    return due;
   }
 
   static List<Long> tail(Latencies succeeded, long due) {

@@ -58,7 +58,7 @@ class CompareCommandTest {
 
     assertThat(compare(scenario, "--with", slow, "--no-files").out())
         .containsPattern(
-            "clients +with network.latency=400ms: [0-9]+ operations never started; [0-9]+ clients")
+            "clients +with network.latency=400ms: the clients did not keep up; set workload.open")
         .doesNotContain("sound: ");
     JsonNode runs =
         JsonMapper.shared()
@@ -149,7 +149,7 @@ class CompareCommandTest {
   void aSystemThatNeverAnswersHasNoLatency() {
     Answer answer = compare(shell.scenario(SOUND), shell.scenario(SILENT).toString(), "--no-files");
 
-    assertThat(answer.out()).containsPattern("\n  silent +- +- +- +0 % +[0-9.]+ s +- +- ");
+    assertThat(answer.out()).containsPattern("\n  silent +- +- +- +0 % +- +- +- ");
   }
 
   @Test

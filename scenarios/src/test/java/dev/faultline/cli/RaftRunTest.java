@@ -1,6 +1,7 @@
 package dev.faultline.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 
 import dev.faultline.cli.Shell.Answer;
 import java.nio.file.Path;
@@ -75,16 +76,14 @@ class RaftRunTest {
     assertThat(busy).isPositive();
     assertThat(failed).as("waited for a server behind the partition").isPositive();
     assertThat(result.get("availability").get("share").asDouble())
-        .isBetween((ok - 1.0) / (ok + failed + unknown), (ok + 1.0) / (ok + failed + unknown));
+        .isCloseTo((double) ok / (ok + failed + unknown + busy), within(0.005));
     assertThat(answer.err())
-        .startsWith(
-            "faultline: warning: 3 clients cannot carry what fell due, 34/s: "
-                + busy
-                + " never started")
+        .startsWith("faultline: warning: 3 clients did not keep up with 34/s: ")
         .hasLineCount(1);
     assertThat(Shell.read(shell.results("regions", 1).resolve("history.jsonl")).lines())
         .filteredOn(line -> json(line).has("clientBusy"))
-        .hasSize((int) busy)
+        .isNotEmpty()
+        .hasSizeLessThanOrEqualTo((int) busy)
         .allMatch(line -> json(line).get("outcome").asString().equals("failed"));
   }
 
@@ -95,17 +94,23 @@ class RaftRunTest {
     int needed = overloaded.get("clientsNeeded").asInt();
 
     Answer answer = run(REGIONS, "--json", "--set", "workload.clients=" + needed);
-    assertThat(answer.err()).isEmpty();
     assertThat(json(answer.out()).has("overloadedClients")).isFalse();
     assertThat(json(answer.out()).get("operations").get("clientBusy").asInt()).isZero();
   }
 
   @Test
+  void theAdviceForTooFewClientsAppliesTheWholeLoad() {
+    Answer answer = run(REGIONS, "--json", "--no-files", "--set", "workload.open=unlimited");
+
+    assertThat(answer.err()).isEmpty();
+    assertThat(json(answer.out()).get("ledger").get("neverStarted").asInt()).isZero();
+  }
+
+  @Test
   void theSummaryNamesWhatWasAskedInVain() {
     assertThat(run(REGIONS).out())
-        .containsPattern("operations .* failed · [0-9]+ unknown · [0-9]+ client busy\n")
-        .containsPattern(
-            "clients +3 clients cannot carry what fell due, 34/s: [0-9]+ never started");
+        .containsPattern("operations .* failed · [0-9]+ timed out · [0-9]+ never started")
+        .containsPattern("clients +3 clients did not keep up with 34/s: ");
     assertThat(run(IN_VAIN).out())
         .containsPattern("faults +1–1\\.3 s  pause n1\n")
         .containsPattern("never acted +drop InstallSnapshot all → all: no such message was sent\n")

@@ -52,7 +52,7 @@ class RunCommandTest {
         .startsWith("PASS  sound  seed 1   2 s simulated in ")
         .endsWith(" events");
     assertThat(answer.out())
-        .containsPattern("operations +[0-9]+ ok · 0 failed · 0 unknown\n")
+        .containsPattern("operations +[0-9]+ ok · 0 failed · 0 timed out\n")
         .containsPattern("latency +p50 .* ms · p90 .* ms · p99 .* ms · max .* ms\n")
         .containsPattern("availability +100 % · no outage\n")
         .containsPattern("checks +held +.*probe")
@@ -208,6 +208,7 @@ class RunCommandTest {
             "events",
             "messages",
             "operations",
+            "ledger",
             "latencyMillis",
             "availability",
             "faults",
@@ -219,7 +220,9 @@ class RunCommandTest {
         .containsExactly("ok", "failed", "unknown", "clientBusy");
     assertThat(keys(result.get("latencyMillis")))
         .containsExactly("p50", "p90", "p99", "max", "mean");
-    assertThat(keys(result.get("availability"))).containsExactly("share", "outages", "byKind");
+    assertThat(keys(result.get("availability")))
+        .containsExactly(
+            "share", "counted", "succeeded", "outageThresholdMillis", "outages", "byKind");
     assertThat(keys(result.get("violations").get(0)))
         .containsExactly("check", "message", "timeMillis", "event");
     assertThat(keys(result.get("checks").get(0))).containsExactly("name", "verdict", "evaluations");
@@ -247,6 +250,7 @@ class RunCommandTest {
         shell.scenario(
             SILENT,
             "recovery: false",
+            "faults: [{ at: 0s, pause: { target: n1 } }]",
             "operations:",
             "  - { at: 250us, client: c1, write: { value: v1 } }");
     JsonNode result = json(run(scenario, "--json", "--no-files").out());
@@ -416,7 +420,7 @@ class RunCommandTest {
     Answer answer = shell.with(Ink.PLAIN).probe("run", shell.scenario(SOUND), "--no-files");
 
     assertThat(answer.out().chars()).allMatch(c -> c < 128);
-    assertThat(answer.out()).contains(" ok | 0 failed | 0 unknown");
+    assertThat(answer.out()).contains(" ok | 0 failed | 0 timed out");
   }
 
   @Test

@@ -1,6 +1,7 @@
 package dev.faultline.fault;
 
 import dev.faultline.engine.Engine;
+import dev.faultline.history.FaultTimes;
 import dev.faultline.history.LeaderSpan;
 import dev.faultline.network.Network;
 import dev.faultline.node.Machine;
@@ -40,6 +41,7 @@ public final class FaultInjector {
   private final List<Done> done = new ArrayList<>();
   private final Expected expected = new Expected();
   private final Leaders leaders = new Leaders();
+  private final FaultTimes times = new FaultTimes();
 
   /** An action that is going on. */
   private static final class Active {
@@ -252,6 +254,7 @@ public final class FaultInjector {
     told.undo = effect.begin(effects, nodes, how -> ended(begun, how));
     recorder.end();
     done.add(told);
+    times.began(now);
     active.add(begun);
     if (action.lasts().isEmpty()) {
       over.run();
@@ -308,6 +311,7 @@ public final class FaultInjector {
 
   private void end(Active begun) {
     begun.done.to = Math.min(engine.now(), end);
+    times.ended(begun.done.to);
     long event = begin(EventKind.FAULT_END, null, begun.action.effect(), begun.event);
     recorder.end();
     begun.done.undo.run(event);
@@ -320,6 +324,7 @@ public final class FaultInjector {
         new FaultSpan(
             action.id(), effect.kind(), effect.kind() + " skipped", List.of(), now, now, why);
     done.add(new Done(recorded(action, effect, now), span));
+    times.began(now);
   }
 
   private void wait(Waiting waiting) {
@@ -444,6 +449,11 @@ public final class FaultInjector {
         .filter(each -> each.span.skipped().isEmpty())
         .map(each -> each.recorded)
         .toList();
+  }
+
+  /** When faults began and ended; it is kept up to date. */
+  public FaultTimes times() {
+    return times;
   }
 
   /** The faults as they happened, in order. */

@@ -1,6 +1,7 @@
 package dev.faultline.history;
 
 import dev.faultline.values.NodeId;
+import java.util.Optional;
 
 /**
  * One operation of one client, as the client saw it. Times are virtual nanoseconds.
@@ -33,19 +34,33 @@ public record Operation(
   /** Why an operation failed whose client a fault had stopped. */
   public static final String CLIENT_DOWN = "the client is down";
 
-  /**
-   * Did it fail for its client alone, which was busy or down? The system was not asked, so its
-   * availability does not count such operations.
-   */
+  /** Why an operation failed that waited for its client until its timeout, behind a failure. */
+  public static final String WAITED_TOO_LONG = "it waited longer than its time limit";
+
+  /** Why an operation failed that was still queued when the load ended. */
+  public static final String LOAD_ENDED = "it still waited for its client when the load ended";
+
+  /** Whether the system did what was asked. A refusal is an answer, but no success. */
+  public boolean succeeded() {
+    return outcome instanceof Outcome.Ok<?> && LedgerEntry.of(this).succeeded();
+  }
+
+  /** How its business transaction ended, if it is one and got an answer. */
+  public Optional<BusinessOutcome> businessOutcome() {
+    return outcome instanceof Outcome.Ok<?>(Counted result)
+        ? result.businessOutcome()
+        : Optional.empty();
+  }
+
+  /** Whether it failed because its client was busy or down, so that the system was not asked. */
   public boolean isClientsOwn() {
     return isClientBusy()
         || (outcome instanceof Outcome.Failed<?>(String why) && why.equals(CLIENT_DOWN));
   }
 
   /**
-   * Did it never start, though all that its client did meanwhile succeeded? That tells of the load:
-   * there are too few clients for it. The system was not asked, so its availability and its latency
-   * do not count such operations.
+   * Whether it never started, though all that its client did meanwhile succeeded: there are too few
+   * clients, or the system is too slow for the load.
    */
   public boolean isClientBusy() {
     return outcome instanceof Outcome.Failed<?>(String why) && why.equals(CLIENT_BUSY);

@@ -20,6 +20,7 @@ import java.util.TreeMap;
  * @param symptoms what facts tell of the harm that faults did
  * @param kinds what the service calls each kind of operation, by the name of its class
  * @param idleBandwidth has the network a bandwidth that no message was subject to?
+ * @param ledger what is needed beside the history to classify its operations
  */
 public record Readings(
     Period period,
@@ -29,7 +30,10 @@ public record Readings(
     boolean severalOpen,
     Symptoms symptoms,
     SortedMap<String, String> kinds,
-    boolean idleBandwidth) {
+    boolean idleBandwidth,
+    LedgerContext ledger) {
+  private static final double SATURATED = 0.97;
+
   /** Of a run with a history, without a warm-up and without workers. */
   public static final Readings NONE =
       new Readings(Period.NEVER, Optional.empty(), List.of(), List.of(), false);
@@ -38,6 +42,28 @@ public record Readings(
     servers = List.copyOf(servers);
     groups = List.copyOf(groups);
     kinds = Collections.unmodifiableSortedMap(new TreeMap<>(kinds));
+  }
+
+  /** Those of a run without faults, in which every operation ended by itself. */
+  public Readings(
+      Period period,
+      Optional<Tally> tally,
+      List<ServerLoad> servers,
+      List<ServerLoad> groups,
+      boolean severalOpen,
+      Symptoms symptoms,
+      SortedMap<String, String> kinds,
+      boolean idleBandwidth) {
+    this(
+        period,
+        tally,
+        servers,
+        groups,
+        severalOpen,
+        symptoms,
+        kinds,
+        idleBandwidth,
+        LedgerContext.none());
   }
 
   /** Those without symptoms and kinds. */
@@ -61,6 +87,11 @@ public record Readings(
         .max(
             Comparator.comparingLong((ServerLoad server) -> Math.round(100 * server.utilisation()))
                 .thenComparingDouble(ServerLoad::meanQueue));
+  }
+
+  /** The busiest server, if it had practically no idle time: more clients would not help. */
+  public Optional<ServerLoad> saturated() {
+    return busiest().filter(server -> server.utilisation() >= SATURATED);
   }
 
   /** The groups that leave out some of the servers. */

@@ -5,9 +5,9 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The operations of a fault phase, summed up in slots of a hundredth of a window: fine enough to
- * tell what each fault did, in a space that does not grow with their number. Times are virtual
- * nanoseconds, and 0 where there was no such thing.
+ * The operations of a fault phase, summed up in slots of a hundredth of a window, in a space that
+ * does not grow with their number. Times are virtual nanoseconds, and 0 where there was no such
+ * thing.
  */
 public final class Slots {
   private static final int PER_WINDOW = 100;
@@ -47,12 +47,18 @@ public final class Slots {
 
   /** Adds an operation if it counts for availability; the order changes nothing. */
   public void add(Operation operation) {
-    if (operation.intended() >= until || operation.isClientsOwn()) {
+    add(LedgerEntry.of(operation));
+  }
+
+  /** The same for an operation whose class is known. */
+  public void add(LedgerEntry entry) {
+    Operation operation = entry.operation();
+    if (operation.intended() >= until || !entry.counted()) {
       return;
     }
     int slot = at(operation.intended());
     lastEnd[slot] = Math.max(lastEnd[slot], operation.completed());
-    if (operation.outcome() instanceof Outcome.Ok<?>) {
+    if (entry.succeeded()) {
       succeeded[slot]++;
       addSuccess(operation.completed());
     } else {

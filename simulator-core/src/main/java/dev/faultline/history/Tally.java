@@ -3,6 +3,7 @@ package dev.faultline.history;
 import dev.faultline.work.Period;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -13,10 +14,11 @@ import java.util.TreeMap;
  * @param answers how often each {@link Counted} result came
  * @param asked how many were due after the warm-up and count for availability
  * @param latencies of those of them that succeeded
- * @param neverStarted how many more were due after the warm-up, at clients that stayed busy
+ * @param neverStarted how many of them were due after the warm-up and never started
  * @param windows over time, the warm-up included
  * @param outages in order
  * @param slots the same over time, finely
+ * @param breakdown the same by the classes of the ledger
  * @param byClass those of {@code asked}, by the name of the class of the operation
  */
 public record Tally(
@@ -28,11 +30,32 @@ public record Tally(
     List<Window> windows,
     List<Span> outages,
     Slots slots,
-    SortedMap<String, Served> byClass) {
+    SortedMap<String, Served> byClass,
+    Breakdown breakdown) {
+
+  /**
+   * The operations by class.
+   *
+   * @param classes of all of them
+   * @param clientBusy how many {@linkplain Operation#isClientBusy waited behind successes} in vain
+   * @param anyAnswered whether any got a result
+   * @param measured those that were due after the warm-up
+   * @param business the business outcomes of those that were due in each window
+   */
+  public record Breakdown(
+      ClassCounts classes,
+      long clientBusy,
+      boolean anyAnswered,
+      OperationStats measured,
+      List<Map<BusinessOutcome, Long>> business,
+      Disruptions disruptions) {}
+
   /**
    * How operations ended.
    *
-   * @param clientBusy never started, though all that their client did meanwhile succeeded
+   * @param ok succeeded, or refused by the business
+   * @param clientBusy never started, though all that their client did meanwhile succeeded, or still
+   *     queued when the load ended
    */
   public record Outcomes(long ok, long failed, long unknown, long clientBusy) {
     /** All of them. */
@@ -66,6 +89,36 @@ public record Tally(
     windows = List.copyOf(windows);
     byClass = Collections.unmodifiableSortedMap(new TreeMap<>(byClass));
     outages = List.copyOf(outages);
+  }
+
+  /** One without a breakdown: nothing is known of classes and of the figures of faults. */
+  public Tally(
+      Outcomes outcomes,
+      SortedMap<String, Long> answers,
+      long asked,
+      Latencies latencies,
+      long neverStarted,
+      List<Window> windows,
+      List<Span> outages,
+      Slots slots,
+      SortedMap<String, Served> byClass) {
+    this(
+        outcomes,
+        answers,
+        asked,
+        latencies,
+        neverStarted,
+        windows,
+        outages,
+        slots,
+        byClass,
+        new Breakdown(
+            new ClassCounts(),
+            outcomes.clientBusy(),
+            outcomes.ok() > 0,
+            new OperationStats(new ClassCounts(), latencies, Latencies.fine()),
+            Collections.nCopies(windows.size(), Map.of()),
+            new Disruptions(0, 0, outages, List.of())));
   }
 
   /** One without slots and classes, for a run without faults. */

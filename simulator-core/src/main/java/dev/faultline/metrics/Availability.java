@@ -1,14 +1,18 @@
 package dev.faultline.metrics;
 
+import dev.faultline.history.ClassCounts;
+import dev.faultline.history.Disruptions;
+import dev.faultline.history.LedgerContext;
+import dev.faultline.history.LedgerEntry;
 import dev.faultline.history.Operation;
-import dev.faultline.history.Outcome;
-import java.util.ArrayList;
+import dev.faultline.history.OperationClass;
+import dev.faultline.history.Tally;
+import java.util.Comparator;
 import java.util.List;
 
 /**
  * How many of the operations that were due succeeded, over the whole run and over time. Times are
- * virtual nanoseconds. Operations whose client was busy or down do not count: {@link
- * Operation#isClientsOwn}.
+ * virtual nanoseconds. Only {@linkplain LedgerEntry#counted counted} operations are in it.
  *
  * @param due operations that the workload wanted to start before the end
  * @param succeeded those of them that succeeded, however late
@@ -53,38 +57,58 @@ public record Availability(
     return of(history, until, windows, Windows.of(until).length());
   }
 
+  /** A history alone has no faults and no baseline, so the shortest outage is given. */
   private static Availability of(
       List<Operation> history, long until, Windows windows, long shortestOutage) {
-    List<Counts> perWindow = perWindow(history, until, windows);
-    return new Availability(
-        perWindow.stream().mapToLong(Counts::due).sum(),
-        perWindow.stream().mapToLong(Counts::succeeded).sum(),
-        windows,
-        perWindow,
-        Outages.find(history, until, shortestOutage));
+    ClassCounts counts = new ClassCounts();
+    WindowCounter perWindow = new WindowCounter(windows, until);
+    OutageFinder finder = new OutageFinder(shortestOutage);
+    history.stream()
+        .filter(operation -> operation.intended() < until)
+        .sorted(Comparator.comparingLong(Operation::completed))
+        .map(LedgerEntry::of)
+        .filter(LedgerEntry::counted)
+        .forEachOrdered(entry -> {
+          counts.add(entry);
+          perWindow.add(entry);
+          finder.add(entry, 0);
+        });
+    List<Tally.Span> outages = finder.outages(0, until, shortestOutage);
+    Disruptions found = new Disruptions(shortestOutage, finder.lastSuccess(), outages, List.of());
+    return of(counts, windows, perWindow.counts(), found, 0);
   }
 
-  static List<Counts> perWindow(List<Operation> history, long until, Windows windows) {
-    long[] due = new long[windows.count()];
-    long[] succeeded = new long[windows.count()];
-    long[] completed = new long[windows.count()];
-    for (Operation operation : history) {
-      if (operation.intended() < until && !operation.isClientsOwn()) {
-        int window = windows.indexOf(operation.intended());
-        due[window]++;
-        if (operation.outcome() instanceof Outcome.Ok) {
-          succeeded[window]++;
-          if (operation.completed() < until) {
-            completed[windows.indexOf(operation.completed())]++;
-          }
-        }
-      }
-    }
-    List<Counts> perWindow = new ArrayList<>(windows.count());
-    for (int i = 0; i < windows.count(); i++) {
-      perWindow.add(new Counts(due[i], succeeded[i], completed[i]));
-    }
-    return perWindow;
+  static Availability of(
+      ClassCounts counts, Windows windows, List<Counts> perWindow, Disruptions found, long warmUp) {
+    return new Availability(
+        counts.counted(),
+        counts.of(OperationClass.SUCCEEDED),
+        windows,
+        perWindow,
+        outagesAfter(warmUp, found));
+  }
+
+  /** What is left of the outages after a warm-up. */
+  static List<Outage> outagesAfter(long warmUp, Disruptions found) {
+    return found.outages().stream()
+        .filter(outage -> outage.to() > warmUp)
+        .map(outage -> new Outage(Math.max(warmUp, outage.from()), outage.to()))
+        .toList();
+  }
+
+  /**
+   * The counts of a run's history in any windows, for charts.
+   *
+   * @param until operations that were due later are left out, virtual nanoseconds
+   */
+  public static List<Counts> perWindow(
+      List<Operation> history, LedgerContext ledger, long until, Windows windows) {
+    WindowCounter counter = new WindowCounter(windows, until);
+    history.stream()
+        .filter(operation -> operation.intended() < until)
+        .map(ledger::entryOf)
+        .forEach(counter::add);
+    return counter.counts();
   }
 
   /** The share of the operations due that succeeded, in [0, 1]; 1 when none was due. */
@@ -116,15 +140,10 @@ public record Availability(
   public record Counts(long due, long succeeded, long completed) {}
 
   /**
-   * A stretch of time without a success although operations were due. It is at least as long as a
-   * window of {@link Windows#of(long)} over the planned run, however finely the counts are cut.
-   *
-   * <p>It begins when an operation falls due, or at a success that leaves others waiting. It ends
-   * with the next success. If instead every operation is given up and the next one falls due more
-   * than a window later, it ends with the last one given up, because nobody tried in between.
-   *
-   * <p>Where clients may have several operations open, {@link Traffic} asks for more: see {@link
-   * Silences}.
+   * A time after the first fault in which operations waited or failed and none succeeded, at least
+   * as long as the {@linkplain Disruptions#outageThreshold outage threshold}. It begins when the
+   * first of them is due, or with the last success, and ends with the next success; without one,
+   * when the last of them is given up. An operation that a later one has overtaken starts none.
    *
    * @param from virtual nanoseconds
    * @param to virtual nanoseconds, after {@code from}; the end of the measurement for an outage

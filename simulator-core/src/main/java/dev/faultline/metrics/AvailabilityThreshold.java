@@ -2,6 +2,12 @@ package dev.faultline.metrics;
 
 import dev.faultline.check.Ending;
 import dev.faultline.check.Validation;
+import dev.faultline.check.Verdict;
+import dev.faultline.history.ClassCounts;
+import dev.faultline.history.LedgerEntry;
+import dev.faultline.history.OperationClass;
+import dev.faultline.history.OperationStats;
+import dev.faultline.history.Readings;
 import dev.faultline.history.Tally;
 import dev.faultline.metrics.Availability.Outage;
 import dev.faultline.values.About;
@@ -12,7 +18,7 @@ import java.util.Optional;
 
 /**
  * Of the operations that were due in the fault phase at least this share succeeds. Undecided when
- * none was due.
+ * none was due, or the share is met although some never started.
  *
  * @param of only operations of the kind with this name count
  */
@@ -35,48 +41,66 @@ public record AvailabilityThreshold(Share atLeast, Optional<String> of) implemen
 
   @Override
   public Judgement judge(Ending ending) {
-    return of.map(kind -> judgeKind(kind, ending)).orElseGet(() -> judgeAll(ending));
+    Traffic traffic = Traffic.of(ending);
+    OperationStats stats = traffic.measured();
+    Optional<Tally.Served> served =
+        of.isEmpty() ? served(stats) : Optional.ofNullable(traffic.byKind().get(of.get()));
+    if (served.isEmpty()) {
+      return Measured.nothing(
+          "no operation"
+              + ofKind()
+              + " was due"
+              + Measured.afterWarmUp(ending)
+              + (of.isEmpty() && stats.counts().total() > 0
+                  ? " that counts for availability"
+                  : ""));
+    }
+    GateReading reading = read(served.get());
+    if (of.isEmpty()) {
+      reading =
+          reading.saying(
+              Measured.with(reading.words(), List.of(longestOutage(traffic.availability()))));
+    }
+    return reading.onAppliedLoad(stats, ending.readings()).judgement(name(), expected(), ending);
   }
 
-  private Judgement judgeKind(String kind, Ending ending) {
-    Tally.Served served = Traffic.of(ending).byKind().get(kind);
-    if (served == null) {
-      return Measured.nothing(
-          "no operation of kind " + kind + " was due" + Measured.afterWarmUp(ending));
-    }
-    String measured =
+  /** Whether an entry is of the kind that this gate is about. */
+  boolean covers(LedgerEntry entry, Readings readings) {
+    String type = entry.operation().operation().getClass().getName();
+    return of.isEmpty() || of.get().equals(readings.kinds().getOrDefault(type, type));
+  }
+
+  /** Judges operations that it covers; empty where none counts. */
+  Optional<GateReading> read(OperationStats stats, Readings readings) {
+    return served(stats).map(served -> read(served).onAppliedLoad(stats, readings));
+  }
+
+  private GateReading read(Tally.Served served) {
+    return new GateReading(
+        served.share() >= atLeast.value() ? Verdict.PASS : Verdict.VIOLATION,
+        served.due(),
+        1 - served.share(),
         Measured.percent(served.succeeded(), served.due())
             + " of "
             + served.due()
-            + " operations of kind "
-            + kind
-            + " succeeded";
-    return Measured.judgement(
-        name(),
-        served.share() >= atLeast.value(),
-        served.due(),
-        measured,
-        "at least " + atLeast,
-        ending);
+            + " operations"
+            + ofKind()
+            + " succeeded");
   }
 
-  private Judgement judgeAll(Ending ending) {
-    Availability availability = Traffic.of(ending).availability();
-    if (availability.due() == 0) {
-      return Measured.nothing("no operation was due" + Measured.afterWarmUp(ending));
-    }
-    String measured =
-        Measured.percent(availability.succeeded(), availability.due())
-            + " of "
-            + availability.due()
-            + " operations succeeded";
-    return Measured.judgement(
-        name(),
-        availability.share() >= atLeast.value(),
-        availability.due(),
-        Measured.with(measured, List.of(longestOutage(availability), Measured.clientsBusy(ending))),
-        "at least " + atLeast,
-        ending);
+  String expected() {
+    return "at least " + atLeast;
+  }
+
+  private String ofKind() {
+    return of.map(kind -> " of kind " + kind).orElse("");
+  }
+
+  private static Optional<Tally.Served> served(OperationStats stats) {
+    ClassCounts counts = stats.counts();
+    return counts.counted() == 0
+        ? Optional.empty()
+        : Optional.of(new Tally.Served(counts.counted(), counts.of(OperationClass.SUCCEEDED)));
   }
 
   private static Optional<String> longestOutage(Availability availability) {

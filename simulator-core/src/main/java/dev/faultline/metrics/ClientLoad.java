@@ -89,11 +89,16 @@ public record ClientLoad(
     }
     for (Operation operation : history) {
       Client client = clients.get(operation.client());
-      if (client != null && operation.intended() < until) {
+      if (client != null && operation.intended() < until && !wasLeftQueued(operation)) {
         client.add(operation, until);
       }
     }
     return of(List.copyOf(clients.values()), count * NANOS_PER_SECOND / Math.max(1, until), until);
+  }
+
+  private static boolean wasLeftQueued(Operation operation) {
+    return operation.outcome() instanceof Outcome.Failed<?>(String why)
+        && why.equals(Operation.LOAD_ENDED);
   }
 
   private static ClientLoad of(List<Client> clients, double rate, long until) {

@@ -1,10 +1,15 @@
 package dev.faultline.metrics;
 
+import dev.faultline.history.BusinessOutcome;
+import dev.faultline.history.ClassCounts;
+import dev.faultline.history.Disruptions;
 import dev.faultline.history.Latencies;
+import dev.faultline.history.OperationStats;
 import dev.faultline.history.Readings;
 import dev.faultline.history.Slots;
 import dev.faultline.history.Tally;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 
@@ -17,7 +22,32 @@ record CountedTraffic(Tally tally, Readings readings) implements Traffic {
 
   @Override
   public boolean anySucceeded() {
-    return outcomes().ok() > 0;
+    return tally.breakdown().anyAnswered();
+  }
+
+  @Override
+  public ClassCounts classes() {
+    return tally.breakdown().classes();
+  }
+
+  @Override
+  public OperationStats measured() {
+    return tally.breakdown().measured();
+  }
+
+  @Override
+  public Disruptions disruptions() {
+    return tally.breakdown().disruptions();
+  }
+
+  @Override
+  public List<Map<BusinessOutcome, Long>> businessPerWindow() {
+    return tally.breakdown().business();
+  }
+
+  @Override
+  public long clientBusy() {
+    return tally.breakdown().clientBusy();
   }
 
   @Override
@@ -44,16 +74,12 @@ record CountedTraffic(Tally tally, Readings readings) implements Traffic {
 
   @Override
   public Availability availability() {
-    List<Availability.Outage> outages =
-        tally.outages().stream()
-            .map(span -> new Availability.Outage(span.from(), span.to()))
-            .toList();
     return new Availability(
         tally.asked(),
         tally.latencies().count(),
         new Windows(readings.period().window(), tally.windows().size()),
         tally.windows().stream().map(CountedTraffic::counts).toList(),
-        Outages.after(readings.period().from(), outages));
+        Availability.outagesAfter(readings.period().from(), disruptions()));
   }
 
   private static Availability.Counts counts(Tally.Window window) {

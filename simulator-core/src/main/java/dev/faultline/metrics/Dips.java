@@ -1,210 +1,103 @@
 package dev.faultline.metrics;
 
-import dev.faultline.fault.FaultSpan;
-import dev.faultline.history.Slots;
+import dev.faultline.history.Disruptions;
+import dev.faultline.history.Disruptions.Bucket;
+import dev.faultline.history.Tally;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
-import java.util.stream.IntStream;
 
 /**
- * Finds when service was back after a fault: failures as rare as before the faults, and no stall or
- * outage. Times are virtual nanoseconds.
+ * Finds the dips of a run: its outages, and the buckets in which more operations were lost than
+ * before the first fault. Times are virtual nanoseconds.
  */
 final class Dips {
-  /** A stray failure long after a fault is not its doing. One dead server of a hundred shows. */
-  private static final double LEAST_MARGIN = 0.005;
+  /** The end of a dip that nothing shows to have ended. */
+  static final long UNENDED = Long.MAX_VALUE;
 
-  /** Of the standard deviation of one outcome: where many fail anyway, their number varies more. */
-  private static final double MARGIN = 0.25;
+  /** One dead server of a hundred shows; a stray failure under heavy load does not. */
+  private static final double MARGIN = 0.005;
 
-  /** Where operations fail without faults, so many more than tolerated may be chance. */
-  private static final int BY_CHANCE = 8;
+  /** Where operations are lost without faults, a smaller excess may be random. */
+  private static final int DEVIATIONS = 4;
 
-  /**
-   * Service is back after so many successes as would have had this number of failures in the dip.
-   */
-  private static final int PROOF = 10;
+  /** A time in which service was degraded. */
+  record Dip(long from, long to, boolean hasOutage) {}
 
-  /** So many times the median latency without any success is a stall. */
-  private static final int PATIENCE = 5;
-
-  private final Slots slots;
-  private final long cutOff;
-  private final long measured;
-  private final long patience;
+  private final Disruptions disruptions;
   private final double background;
-  private final double tolerated;
-  private final List<Availability.Outage> outages;
 
-  /** When the last operation ended of all that were due before each slot. */
-  private final long[] lastEndBefore;
-
-  /** The slots from the fault's to one before {@code end}, in which too many failed. */
-  private record Dip(int end, double failingShare) {}
-
-  /**
-   * @param firstFault the second half of the time before it shows what is usual; the first has the
-   *     start of the system
-   * @param measured the end of the fault phase, as far as the run came
-   * @param cutOff see {@link Slots#failed}
-   */
-  Dips(
-      Slots slots,
-      List<Availability.Outage> outages,
-      long medianLatency,
-      long firstFault,
-      long measured,
-      long cutOff) {
-    this.slots = slots;
-    this.cutOff = cutOff;
-    this.measured = measured;
-    this.patience = Math.max(PATIENCE * medianLatency, slots.start(1));
-    this.background = failingBefore(firstFault);
-    this.tolerated =
-        background
-            + Math.max(LEAST_MARGIN, MARGIN * StrictMath.sqrt(background * (1 - background)));
-    this.outages = unusual(outages, firstFault, medianLatency);
-    this.lastEndBefore = new long[slots.before(measured) + 1];
-    for (int slot = 1; slot < lastEndBefore.length; slot++) {
-      lastEndBefore[slot] = Math.max(lastEndBefore[slot - 1], slots.lastEnd(slot - 1));
-    }
-  }
-
-  private double failingBefore(long fault) {
-    long failed = 0;
+  private Dips(Disruptions disruptions, long firstFault) {
+    this.disruptions = disruptions;
+    long lost = 0;
     long succeeded = 0;
-    for (int slot = slots.at(fault / 2);
-        slot < slots.at(fault) && slots.lastFailure(slot) < fault;
-        slot++) {
-      failed += slots.failed(slot, cutOff);
-      succeeded += slots.succeeded(slot);
-    }
-    return (double) failed / Math.max(1, failed + succeeded);
-  }
-
-  private List<Availability.Outage> unusual(
-      List<Availability.Outage> all, long fault, long medianLatency) {
-    long usual =
-        all.stream()
-            .filter(outage -> outage.from() >= fault / 2 && outage.to() < fault)
-            .mapToLong(outage -> outage.to() - outage.from())
-            .max()
-            .orElse(0);
-    return all.stream()
-        .filter(outage -> outage.to() - outage.from() > 2 * Math.max(medianLatency, usual))
-        .toList();
-  }
-
-  /** The time to recover, by what was due before a moment. */
-  TimeTo recovery(FaultSpan fault, long horizon) {
-    long back = Math.max(stallEnd(fault.from(), horizon), outageEnd(fault, horizon));
-    back = Math.max(back, dip(fault, horizon).map(dip -> dipEnd(dip, fault, horizon)).orElse(0L));
-    if (back <= fault.from()) {
-      return TimeTo.NO_DIP;
-    }
-    return back < horizon
-        ? TimeTo.took(back - fault.from())
-        : new TimeTo(TimeTo.Kind.CUT_SHORT, horizon - fault.from());
-  }
-
-  /** Did enough succeed between two moments to tell that there was no dip? */
-  boolean wasServing(long from, long to) {
-    return isOverBy(new Dip(slots.before(from), 1), to);
-  }
-
-  /** The dip ends where the failures beyond those tolerated, added up from the fault on, peak. */
-  private Optional<Dip> dip(FaultSpan fault, long horizon) {
-    Optional<Dip> dip = Optional.empty();
-    double peak = background > 0 ? BY_CHANCE : 0;
-    long failed = 0;
-    long succeeded = 0;
-    for (int slot = slots.at(fault.from()); slot < slots.before(horizon); slot++) {
-      boolean metNextFault =
-          slots.start(slot) >= fault.spent()
-              && horizon < measured
-              && slots.lastFailure(slot) >= horizon;
-      if (metNextFault) {
-        break;
-      }
-      failed += slots.failed(slot, cutOff);
-      succeeded += slots.succeeded(slot);
-      double excess = failed - tolerated * (failed + succeeded);
-      if (excess > peak) {
-        peak = excess;
-        dip = Optional.of(new Dip(slot + 1, (double) failed / (failed + succeeded)));
+    // The first half of the time before the fault has the start of the system.
+    for (Bucket bucket : disruptions.buckets()) {
+      if (bucket.to() > firstFault / 2 && bucket.to() <= firstFault) {
+        lost += bucket.lost() - bucket.interrupted();
+        succeeded += bucket.succeeded();
       }
     }
-    return dip;
+    this.background = (double) lost / Math.max(1, lost + succeeded);
   }
 
-  /** The last failure comes a little before the end of a fault even where only that end helps. */
-  private long dipEnd(Dip dip, FaultSpan fault, long horizon) {
-    long end = slots.start(dip.end());
-    if (isOverBy(dip, Math.min(fault.spent(), horizon))) {
-      return end;
+  /** In order; dips that touch are merged. */
+  static List<Dip> of(Disruptions disruptions, long firstFault, long until) {
+    List<Dip> dips = new Dips(disruptions, firstFault).losses(firstFault);
+    for (Tally.Span outage : disruptions.outages()) {
+      boolean ended = outage.to() < until && outage.to() <= disruptions.lastSuccess();
+      dips.add(new Dip(outage.from(), ended ? outage.to() : UNENDED, true));
     }
-    long back = Math.max(end, fault.spent());
-    // Rare failures would need more successes for a proof than a run may have left.
-    boolean isCalmForLong =
-        horizon - back >= back - fault.spent()
-            && (wasServing(back, horizon) || allSucceeded(back, horizon));
-    return isCalmForLong || isOverBy(dip, horizon) ? back : horizon;
+    return merged(dips);
   }
 
-  /** Under a light load, the few operations that there are have to do. */
-  private boolean allSucceeded(long from, long to) {
-    long succeeded = 0;
-    for (int slot = slots.before(from); slot < slots.at(to); slot++) {
-      if (slots.lastFailure(slot) > 0) {
-        return false;
+  /** Losses are over once the next bucket is normal, or the outage in which they lie has ended. */
+  private List<Dip> losses(long firstFault) {
+    List<Bucket> buckets = disruptions.buckets();
+    List<Dip> dips = new ArrayList<>();
+    for (int i = 0; i < buckets.size(); i++) {
+      Bucket bucket = buckets.get(i);
+      if (bucket.from() < firstFault || !isDegraded(bucket)) {
+        continue;
       }
-      succeeded += slots.succeeded(slot);
-    }
-    return succeeded > 0;
-  }
-
-  /** Successes prove nothing while others that were due with them are still open. */
-  private boolean isOverBy(Dip dip, long time) {
-    long succeeded = 0;
-    for (int slot = dip.end(); slot < slots.at(time) && slots.lastEnd(slot) < time; slot++) {
-      succeeded += slots.succeeded(slot);
-    }
-    return succeeded * dip.failingShare() >= PROOF;
-  }
-
-  /** Of a stall that begins with the fault, and may be too short for an outage; 0 without one. */
-  private long stallEnd(long from, long horizon) {
-    long since = from;
-    for (int slot = slots.at(from); slot < slots.before(horizon); slot++) {
-      if (isStall(since, slots.firstSuccess(slot))) {
-        return slots.firstSuccess(slot);
+      long to = bucket.lastLost() + 1;
+      if (!isInOutage(bucket.lastLost())) {
+        if (i + 1 == buckets.size()) {
+          to = UNENDED;
+        } else if (isDegraded(buckets.get(i + 1))) {
+          to = buckets.get(i + 1).firstLost();
+        }
       }
-      since = Math.max(since, slots.lastSuccess(slot));
-      if (since > from + patience) {
-        return 0;
+      dips.add(new Dip(bucket.firstLost(), to, false));
+    }
+    return dips;
+  }
+
+  private boolean isDegraded(Bucket bucket) {
+    long due = bucket.succeeded() + bucket.lost();
+    double noise =
+        background == 0 ? 0 : 1 + DEVIATIONS * StrictMath.sqrt(due * background * (1 - background));
+    return bucket.lost() > due * background + Math.max(noise, due * MARGIN);
+  }
+
+  private boolean isInOutage(long time) {
+    return disruptions.outages().stream()
+        .anyMatch(outage -> outage.from() <= time && time < outage.to());
+  }
+
+  private static List<Dip> merged(List<Dip> dips) {
+    dips.sort(Comparator.comparingLong(Dip::from));
+    List<Dip> merged = new ArrayList<>();
+    for (Dip dip : dips) {
+      if (merged.isEmpty() || merged.getLast().to() < dip.from()) {
+        merged.add(dip);
+      } else {
+        Dip last = merged.removeLast();
+        merged.add(
+            new Dip(
+                last.from(), Math.max(last.to(), dip.to()), last.hasOutage() || dip.hasOutage()));
       }
     }
-    return isStall(since, horizon) ? horizon : 0;
-  }
-
-  private boolean isStall(long from, long to) {
-    return to - from > patience && lastEndBefore[slots.at(to - patience)] >= to;
-  }
-
-  /** One that begins with the last success before the next fault is that fault's. */
-  private long outageEnd(FaultSpan fault, long horizon) {
-    long end =
-        outages.stream()
-            .filter(outage -> outage.from() < Math.max(fault.from(), horizon - patience))
-            .mapToLong(Availability.Outage::to)
-            .max()
-            .orElse(0);
-    // An outage also ends when the last operation is given up.
-    return end > fault.from() && !hasSuccess(end, horizon) ? horizon : end;
-  }
-
-  private boolean hasSuccess(long from, long to) {
-    return IntStream.range(slots.at(from), slots.before(to))
-        .anyMatch(slot -> slots.lastSuccess(slot) >= from);
+    return merged;
   }
 }

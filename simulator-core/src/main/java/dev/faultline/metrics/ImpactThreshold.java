@@ -2,6 +2,7 @@ package dev.faultline.metrics;
 
 import dev.faultline.check.Ending;
 import dev.faultline.check.Validation;
+import dev.faultline.check.Verdict;
 import dev.faultline.history.Symptoms;
 import dev.faultline.values.About;
 import java.util.Collections;
@@ -66,7 +67,15 @@ public sealed interface ImpactThreshold extends Validation {
 
     @Override
     public Judgement judge(Ending ending) {
-      return times(this, ending, FaultImpact::recover, "recovery");
+      Judgement judgement = times(this, ending, FaultImpact::recover, "recovery");
+      long shortestSeen = Traffic.of(ending).disruptions().outageThreshold();
+      boolean mayHideAStall = threshold.admits(0) && !threshold.admits((double) (shortestSeen - 1));
+      return judgement.verdict() == Verdict.PASS && mayHideAStall
+          ? Measured.nothing(
+              "a stall of less than "
+                  + Measured.time(shortestSeen)
+                  + " cannot be told from normal latency")
+          : judgement;
     }
   }
 

@@ -2,39 +2,45 @@ package dev.faultline.metrics;
 
 import dev.faultline.check.Ending;
 import dev.faultline.fault.FaultSpan;
+import dev.faultline.history.Disruptions;
+import dev.faultline.history.Disruptions.Bucket;
 import dev.faultline.history.Slots;
 import dev.faultline.history.Symptoms;
+import dev.faultline.metrics.Dips.Dip;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;
+import java.util.NavigableSet;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
 /**
  * Says which part of a run belongs to each fault, and measures it. Times are virtual nanoseconds.
  */
 final class Impacts {
+  /** Losses that begin so long after the last fault and the last dip are not a fault's doing. */
+  private static final long QUIET = 5_000_000_000L;
+
   private final List<FaultSpan> faults;
   private final NavigableMap<Long, List<FaultSpan>> byStart;
+  private final NavigableSet<Long> changes = new TreeSet<>();
   private final NavigableMap<Long, List<Symptoms.Suspicion>> suspicions;
+  private final NavigableMap<Long, Bucket> buckets = new TreeMap<>();
   private final Symptoms symptoms;
   private final long measured;
   private final long planned;
-
-  /** When operations were left open, in a run without a recovery to end them. */
-  private final long cutOff;
-
-  private final Slots slots;
+  private final long slot;
+  private final long threshold;
   private final List<Availability.Outage> outages;
-  private final Dips dips;
+  private final List<Dip> dips;
 
   /** For at least one fault, in the order of their beginnings. */
   Impacts(List<FaultSpan> faults, Ending ending) {
     this.faults = faults;
     byStart = new TreeMap<>(faults.stream().collect(Collectors.groupingBy(FaultSpan::from)));
+    faults.forEach(fault -> changes.addAll(List.of(fault.from(), fault.spent())));
     symptoms = ending.readings().symptoms();
     suspicions =
         new TreeMap<>(
@@ -42,18 +48,12 @@ final class Impacts {
                 .collect(Collectors.groupingBy(Symptoms.Suspicion::time)));
     measured = ending.duration();
     planned = Math.max(measured, ending.readings().period().until());
-    cutOff = ending.end() > measured ? Long.MAX_VALUE : measured;
-    Traffic traffic = Traffic.of(ending.history(), ending.readings(), measured, planned);
-    slots = traffic.slots();
-    outages = traffic.availability().outages();
-    dips =
-        new Dips(
-            slots,
-            outages,
-            traffic.latencies().percentile(50),
-            byStart.firstKey(),
-            measured,
-            cutOff);
+    slot = Slots.lengthIn(ending.readings().period());
+    Disruptions disruptions = Traffic.of(ending).disruptions();
+    disruptions.buckets().forEach(bucket -> buckets.put(bucket.from(), bucket));
+    threshold = disruptions.outageThreshold();
+    outages = Availability.outagesAfter(ending.readings().period().from(), disruptions);
+    dips = Dips.of(disruptions, byStart.firstKey(), measured);
   }
 
   List<FaultImpact> all() {
@@ -81,31 +81,68 @@ final class Impacts {
   private FaultImpact measure(FaultSpan fault, boolean overlaps, long claimed) {
     long from = fault.from();
     long next = startAfter(Math.max(from, fault.spent() - 1));
-    TimeTo settled = dips.recovery(fault, next);
-    long until = Math.min(next, Math.max(fault.spent(), from + settled.nanos()));
-    long served = slotsOf(from, until).mapToLong(slots::succeeded).sum();
-    IntStream struck =
-        IntStream.range(slots.before(claimed), slots.at(from))
-            .filter(slot -> slots.lastFailure(slot) >= from);
-    long lost =
-        IntStream.concat(struck, slotsOf(from, until))
-            .mapToLong(slot -> slots.failed(slot, cutOff))
-            .sum();
+    List<Dip> own = dipsOf(fault);
+    long back = own.isEmpty() ? from : Math.min(next, own.getLast().to());
+    long until = Math.min(next, bucketEnd(Math.max(fault.spent(), back)));
+    long served = 0;
+    long lost = 0;
+    for (Bucket bucket : buckets.subMap(Math.min(claimed, from), until).values()) {
+      served += bucket.from() < from ? 0 : bucket.succeeded();
+      lost += bucket.from() < from ? bucket.interrupted() : bucket.lost();
+    }
     TimeTo recovery =
-        served + lost == 0 && settled.equals(TimeTo.NO_DIP)
-            ? TimeTo.UNTOLD
-            : recovery(fault, settled, next);
+        own.isEmpty() && served + lost == 0 ? TimeTo.UNTOLD : recovery(fault, own, next);
     return new FaultImpact(
         fault,
         until,
         overlaps,
         served,
         lost,
-        outagesIn(from, until),
+        outagesIn(own, from, until),
         detection(fault, until, recovery),
         recovery,
         symptoms.executedTwice().map(counts -> count(counts, from, next)),
         symptoms.writesLost().map(counts -> count(counts, from, next)));
+  }
+
+  /** The dips that are going on at the fault's start, or begin before that of any later fault. */
+  private List<Dip> dipsOf(FaultSpan fault) {
+    long later = startAfter(fault.from());
+    // A fault also hits the operations in progress, so its dip may begin just before it.
+    long limit =
+        later == measured
+            ? later
+            : Math.min(later, Math.max(later - threshold, fault.from() + threshold));
+    List<Dip> own = new ArrayList<>();
+    long lastEnd = fault.spent();
+    for (Dip dip : dips) {
+      if (dip.to() > fault.from()
+          && dip.from() < limit
+          && (dip.hasOutage() || dip.from() - QUIET < Math.max(lastEnd, changeUpTo(dip.from())))) {
+        own.add(dip);
+        lastEnd = Math.max(lastEnd, dip.to());
+      }
+    }
+    return own;
+  }
+
+  /**
+   * The end of a fault is a second disturbance, such as a failback, so a dip that begins after it
+   * is timed from there.
+   */
+  private TimeTo recovery(FaultSpan fault, List<Dip> own, long next) {
+    if (own.isEmpty()) {
+      return TimeTo.NO_DIP;
+    }
+    long longest = 0;
+    for (Dip dip : own) {
+      long since = dip.from() < fault.spent() ? fault.from() : changeUpTo(dip.from());
+      longest = Math.max(longest, Math.min(dip.to(), next) - since);
+    }
+    if (own.getLast().to() < next) {
+      return TimeTo.took(longest);
+    }
+    return new TimeTo(next == planned ? TimeTo.Kind.NEVER : TimeTo.Kind.CUT_SHORT, longest);
   }
 
   /** When the next fault begins, or else measuring ends. */
@@ -113,56 +150,29 @@ final class Impacts {
     return Objects.requireNonNullElse(byStart.higherKey(time), measured);
   }
 
-  private IntStream slotsOf(long from, long to) {
-    return IntStream.range(slots.at(from), slots.before(to));
+  private long changeUpTo(long time) {
+    return Objects.requireNonNullElse(changes.floor(time), 0L);
+  }
+
+  /** A bucket in which a stretch ends counts whole. */
+  private long bucketEnd(long time) {
+    var before = buckets.lowerEntry(time);
+    return before == null ? time : Math.max(time, before.getValue().to());
   }
 
   private long count(Symptoms.Counts counts, long from, long next) {
     return counts.between(
-        slots.start(slots.at(from)),
-        next == measured ? Long.MAX_VALUE : slots.start(slots.at(next)));
+        from - from % slot, next == measured ? Long.MAX_VALUE : next - next % slot);
   }
 
-  private List<Availability.Outage> outagesIn(long from, long to) {
-    return Outages.after(from, outages).stream()
-        .filter(outage -> outage.from() < to)
-        .map(outage -> new Availability.Outage(outage.from(), Math.min(to, outage.to())))
+  private List<Availability.Outage> outagesIn(List<Dip> own, long from, long to) {
+    return outages.stream()
+        .filter(outage -> outage.to() > from && outage.from() < to)
+        .filter(outage ->
+            own.stream().anyMatch(dip -> dip.from() <= outage.from() && outage.to() <= dip.to()))
+        .map(outage ->
+            new Availability.Outage(Math.max(from, outage.from()), Math.min(to, outage.to())))
         .toList();
-  }
-
-  /** A failover counts, whatever a later fault does, or a passing dip when the fault ends. */
-  private TimeTo recovery(FaultSpan fault, TimeTo settled, long next) {
-    long joined = startAfter(fault.from());
-    if (joined < next) {
-      TimeTo alone = dips.recovery(fault, joined);
-      if (!alone.stayedOut() && dips.wasServing(fault.from(), joined)) {
-        return alone;
-      }
-    }
-    if (settled.stayedOut()) {
-      return next == planned ? new TimeTo(TimeTo.Kind.NEVER, settled.nanos()) : settled;
-    }
-    TimeTo failover = dips.recovery(fault, Math.min(fault.spent(), next));
-    return failover.measured().isPresent()
-        ? failover
-        : beforeFailback(fault, fault.from() + settled.nanos()).orElse(settled);
-  }
-
-  /**
-   * The time to recover without a last outage after the fault, if service had been back for longer
-   * than that dip lasted.
-   */
-  private Optional<TimeTo> beforeFailback(FaultSpan fault, long settled) {
-    List<Availability.Outage> late = outagesIn(fault.spent(), settled);
-    if (late.isEmpty()) {
-      return Optional.empty();
-    }
-    long failback = late.getLast().from();
-    TimeTo before = dips.recovery(fault, failback);
-    long calm = failback - fault.from() - before.nanos();
-    return before.measured().isPresent() && calm > settled - failback
-        ? Optional.of(before)
-        : Optional.empty();
   }
 
   private TimeTo detection(FaultSpan fault, long until, TimeTo recovery) {

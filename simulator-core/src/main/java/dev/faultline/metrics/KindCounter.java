@@ -1,7 +1,6 @@
 package dev.faultline.metrics;
 
-import dev.faultline.history.Operation;
-import dev.faultline.history.Outcome;
+import dev.faultline.history.LedgerEntry;
 import dev.faultline.history.Readings;
 import dev.faultline.history.Tally;
 import dev.faultline.values.ClassTable;
@@ -19,10 +18,12 @@ final class KindCounter {
     private long succeeded;
   }
 
-  void add(Operation operation) {
-    Count count = byClass.get(operation.operation().getClass());
-    count.due++;
-    count.succeeded += operation.outcome() instanceof Outcome.Ok<?> ? 1 : 0;
+  void add(LedgerEntry entry) {
+    if (entry.counted()) {
+      Count count = byClass.get(entry.operation().operation().getClass());
+      count.due++;
+      count.succeeded += entry.succeeded() ? 1 : 0;
+    }
   }
 
   /** By the name of the class. */

@@ -2,7 +2,6 @@ package dev.faultline.metrics;
 
 import dev.faultline.history.Latencies;
 import dev.faultline.history.Operation;
-import dev.faultline.history.Outcome;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -80,6 +79,6 @@ public record Latency(long count, long p50, long p90, long p95, long p99, long m
   }
 
   private static boolean counts(Operation operation, long until) {
-    return operation.intended() < until && operation.outcome() instanceof Outcome.Ok;
+    return operation.intended() < until && operation.succeeded();
   }
 }

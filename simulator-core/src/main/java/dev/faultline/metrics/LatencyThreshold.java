@@ -2,14 +2,19 @@ package dev.faultline.metrics;
 
 import dev.faultline.check.Ending;
 import dev.faultline.check.Validation;
+import dev.faultline.check.Verdict;
 import dev.faultline.history.Latencies;
+import dev.faultline.history.OperationStats;
+import dev.faultline.history.Readings;
 import dev.faultline.values.About;
-import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 
 /**
- * A quantile of the latency of the operations that were due in the fault phase and succeeded.
- * Undecided when none succeeded.
+ * A quantile of the latency of the operations that were due in the fault phase. One that got no
+ * answer counts with the time that it waited, or a system would gain by giving up its slowest.
+ * Undecided when there is none, when some never started, or when the verdict depends on how much
+ * longer the unanswered ones would have taken.
  *
  * @param quantile which one
  * @param threshold what it is held to, a duration
@@ -32,12 +37,19 @@ public record LatencyThreshold(Quantile quantile, Threshold threshold) implement
 
     private long of(Latencies latency) {
       return switch (this) {
-        case P50 -> latency.percentile(50);
-        case P90 -> latency.percentile(90);
-        case P95 -> latency.percentile(95);
-        case P99 -> latency.percentile(99);
+        case P50, P90, P95, P99 -> latency.percentile(percent());
         case MAX -> latency.max();
         case MEAN -> latency.mean();
+      };
+    }
+
+    private int percent() {
+      return switch (this) {
+        case P50 -> 50;
+        case P90 -> 90;
+        case P95 -> 95;
+        case P99 -> 99;
+        case MAX, MEAN -> 100;
       };
     }
   }
@@ -58,19 +70,46 @@ public record LatencyThreshold(Quantile quantile, Threshold threshold) implement
 
   @Override
   public Judgement judge(Ending ending) {
-    Latencies latency = Traffic.of(ending).latencies();
-    if (latency.count() == 0) {
-      return Measured.nothing("no operation succeeded" + Measured.afterWarmUp(ending));
+    return read(Traffic.of(ending).measured(), ending.readings())
+        .map(reading -> reading.judgement(name(), threshold.toString(), ending))
+        .orElseGet(() -> Measured.nothing("no operation succeeded" + Measured.afterWarmUp(ending)));
+  }
+
+  /** Judges some operations; empty where none has a latency. */
+  Optional<GateReading> read(OperationStats stats, Readings readings) {
+    Latencies all = Latencies.fine();
+    all.addAll(stats.latencies());
+    all.addAll(stats.unanswered());
+    if (all.count() == 0) {
+      return Optional.empty();
     }
-    long nanos = quantile.of(latency);
-    String measured =
-        quantile.key() + " of " + latency.count() + " operations is " + Measured.time(nanos);
-    return Measured.judgement(
-        name(),
-        threshold.admits((double) nanos),
-        latency.count(),
-        Measured.with(measured, List.of(Measured.clientsBusy(ending))),
-        threshold.toString(),
-        ending);
+    long nanos = quantile.of(all);
+    long unanswered = stats.unanswered().count();
+    String words = quantile.key() + " of " + all.count() + " operations is ";
+    boolean isLowerBound = unanswered > 0 && upperBound(stats) > (double) nanos;
+    words +=
+        isLowerBound
+            ? "at least " + Measured.time(nanos) + " (" + unanswered + " unanswered)"
+            : Measured.time(nanos);
+    boolean holds = threshold.admits((double) nanos);
+    Verdict verdict = holds ? Verdict.PASS : Verdict.VIOLATION;
+    if (isLowerBound && holds != threshold.admits(upperBound(stats))) {
+      verdict = Verdict.UNDECIDED;
+    }
+    double severity = threshold.admits(0) ? (double) nanos : (double) -nanos;
+    return Optional.of(
+        new GateReading(verdict, all.count(), severity, words).onAppliedLoad(stats, readings));
+  }
+
+  /** The quantile if the unanswered operations never ended. A mean has no such bound: 0. */
+  private double upperBound(OperationStats stats) {
+    if (quantile == Quantile.MEAN) {
+      return 0;
+    }
+    long answered = stats.latencies().count();
+    long rank = Math.ceilDiv((answered + stats.unanswered().count()) * quantile.percent(), 100);
+    return rank > answered
+        ? Double.POSITIVE_INFINITY
+        : (double) stats.latencies().percentile(100.0 * (double) rank / (double) answered);
   }
 }

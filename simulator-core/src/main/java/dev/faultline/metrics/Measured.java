@@ -44,14 +44,6 @@ final class Measured {
     return all.isEmpty() ? measured : measured + " (" + all + ")";
   }
 
-  /** What a measure leaves out; latencies of clients that have no time tell of their waiting. */
-  static Optional<String> clientsBusy(Ending ending) {
-    long count = Traffic.of(ending).outcomes().clientBusy();
-    return count == 0
-        ? Optional.empty()
-        : Optional.of(count + " more never started: their clients were busy");
-  }
-
   /** A share in percent; never rounded up, so that 94.999 % does not read as 95 %. */
   static String percent(long part, long whole) {
     return decimal(part * 100, whole) + "%";

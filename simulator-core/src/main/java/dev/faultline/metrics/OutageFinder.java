@@ -1,33 +1,101 @@
 package dev.faultline.metrics;
 
-import dev.faultline.history.Latencies;
-import dev.faultline.history.Operation;
-import dev.faultline.workload.Counter;
+import dev.faultline.history.LedgerEntry;
+import dev.faultline.history.Tally;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Supplier;
 
 /**
- * Finds outages, in operations as they come and go or in a whole history. Times are virtual
- * nanoseconds.
+ * Finds the {@linkplain Availability.Outage outages} in entries that arrive in the order in which
+ * they ended. Times are virtual nanoseconds.
  */
-sealed interface OutageFinder extends Counter permits Outages, Silences {
-  /**
-   * The one for clients that may have several operations open, or only one.
-   *
-   * @param minimum shorter ones are no outages
-   * @param until nothing is measured from then on
-   */
-  static OutageFinder of(boolean severalOpen, long minimum, long until) {
-    return severalOpen ? new Silences(minimum, until) : new Outages(minimum, until);
+final class OutageFinder {
+  /** After so long without an operation, nothing shows that the outage went on. */
+  private static final long IDLE = 1_000_000_000;
+
+  private final long shortest;
+  private final List<Gap> gaps = new ArrayList<>();
+  private Gap open = new Gap();
+
+  /** The time between two successes, and the operations that waited or failed in it. */
+  private static final class Gap {
+    private long from;
+    private long to = Long.MAX_VALUE;
+
+    /** An operation that was due earlier has been overtaken, so it is a straggler. */
+    private long newestServed;
+
+    private long firstDue = Long.MAX_VALUE;
+    private long lastEnd;
+
+    /** When the success was due that ends it. */
+    private long endedByDue;
+
+    void add(long due, long end) {
+      if (due >= newestServed && due < to && end > from) {
+        firstDue = Math.min(firstDue, due);
+        lastEnd = Math.max(lastEnd, end);
+      }
+    }
+
+    long outageEnd(long threshold) {
+      boolean wasIdle = to - endedByDue < threshold && endedByDue - lastEnd > IDLE;
+      return to == Long.MAX_VALUE || wasIdle ? lastEnd : to;
+    }
   }
 
-  /** Takes all operations of a run at once. */
-  void addAll(List<Operation> history);
+  /** Gaps shorter than this are dropped at once. */
+  OutageFinder(long shortest) {
+    this.shortest = shortest;
+  }
 
   /**
-   * Those before a moment, once all operations have ended.
+   * Adds an entry that counts for or against availability.
    *
-   * @param usual how long the successes of the run took
+   * @param from no outage begins earlier
    */
-  List<Availability.Outage> outages(long end, Supplier<Latencies> usual);
+  void add(LedgerEntry entry, long from) {
+    long due = entry.operation().intended();
+    long end = entry.operation().completed();
+    for (int i = gaps.size() - 1; i >= 0 && due < gaps.get(i).to; i--) {
+      gaps.get(i).add(due, end);
+    }
+    if (!entry.succeeded()) {
+      open.add(due, end);
+    } else {
+      long newestServed = Math.max(open.newestServed, due);
+      if (end - Math.max(open.from, from) >= shortest) {
+        open.to = end;
+        open.endedByDue = due;
+        if (due >= open.newestServed) {
+          open.firstDue = Math.min(open.firstDue, due);
+        }
+        gaps.add(open);
+        open = new Gap();
+      }
+      open.from = end;
+      open.newestServed = newestServed;
+      open.firstDue = Long.MAX_VALUE;
+      open.lastEnd = 0;
+    }
+  }
+
+  long lastSuccess() {
+    return open.from;
+  }
+
+  /** Those between two moments that last at least a threshold, in order. */
+  List<Tally.Span> outages(long from, long until, long threshold) {
+    List<Tally.Span> outages = new ArrayList<>();
+    List<Gap> all = new ArrayList<>(gaps);
+    all.add(open);
+    for (Gap gap : all) {
+      long start = Math.max(Math.max(gap.from, gap.firstDue), from);
+      long end = Math.min(gap.outageEnd(threshold), until);
+      if (start < end && end - start >= threshold) {
+        outages.add(new Tally.Span(start, end));
+      }
+    }
+    return outages;
+  }
 }

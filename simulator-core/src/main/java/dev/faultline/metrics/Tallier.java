@@ -1,8 +1,12 @@
 package dev.faultline.metrics;
 
+import dev.faultline.history.Disruptions;
+import dev.faultline.history.FaultTimes;
 import dev.faultline.history.Latencies;
+import dev.faultline.history.LedgerEntry;
 import dev.faultline.history.Operation;
-import dev.faultline.history.Outcome;
+import dev.faultline.history.OperationClass;
+import dev.faultline.history.OperationStats;
 import dev.faultline.history.Slots;
 import dev.faultline.history.Tally;
 import dev.faultline.work.Period;
@@ -14,86 +18,95 @@ import java.util.stream.Stream;
 /** Counts operations as they end, in a space that does not grow with their number. */
 public final class Tallier implements Counter {
   private final Period period;
-  private final OutcomeCounter outcomes;
-  private final OutageFinder outages;
-  private final Slots slots;
+  private final OperationCounter operations = new OperationCounter();
+  private final OperationStats measured = OperationStats.empty();
   private final KindCounter kinds = new KindCounter();
-  private final Latencies latencies = Latencies.fine();
-  private final long[] due;
-  private final long[] completed;
-  private final Latencies[] taken;
-  private long asked;
-  private long neverStarted;
+  private final WindowCounter windows;
+  private final Latencies[] latencyPerWindow;
+  private final DisruptionCounter disruptions;
+  private final Slots slots;
 
-  /** For clients that may have several operations open, or only one. */
+  /**
+   * For a run without faults.
+   *
+   * @param severalOpen has no effect: figures are defined alike for all clients
+   */
   public Tallier(Period period, boolean severalOpen) {
-    int windows = period.windowsBefore(period.until());
+    this(period, new FaultTimes());
+  }
+
+  /** For a run that notes its faults there as they happen. */
+  public Tallier(Period period, FaultTimes faults) {
+    int count = period.windowsBefore(period.until());
     this.period = period;
-    this.outcomes = new OutcomeCounter(period.until());
-    this.outages = OutageFinder.of(severalOpen, period.window(), period.until());
+    this.windows = new WindowCounter(new Windows(period.window(), count), period.until());
+    this.latencyPerWindow =
+        Stream.generate(Latencies::coarse).limit(count).toArray(Latencies[]::new);
+    this.disruptions = new DisruptionCounter(faults, period.until());
     this.slots = new Slots(period);
-    this.due = new long[windows];
-    this.completed = new long[windows];
-    this.taken = Stream.generate(Latencies::coarse).limit(windows).toArray(Latencies[]::new);
   }
 
   @Override
-  public void started(long now) {
-    outages.started(now);
-  }
+  public void started(long now) {}
 
   @Override
   public void ended(Operation operation, boolean started) {
-    outcomes.add(operation);
-    if (operation.isClientBusy() && period.contains(operation.intended())) {
-      neverStarted++;
-    }
-    if (operation.intended() >= period.until() || operation.isClientsOwn()) {
+    ended(LedgerEntry.of(operation), started);
+  }
+
+  @Override
+  public void ended(LedgerEntry entry, boolean started) {
+    long due = entry.operation().intended();
+    if (due >= period.until()) {
       return;
     }
-    int window = windowOf(operation.intended());
-    due[window]++;
-    if (period.contains(operation.intended())) {
-      asked++;
-      kinds.add(operation);
+    operations.add(entry);
+    int window = windows.add(entry);
+    if (entry.succeeded()) {
+      latencyPerWindow[window].add(entry.latency());
     }
-    if (operation.outcome() instanceof Outcome.Ok<?>) {
-      succeeded(operation, window);
+    if (due >= period.from()) {
+      measured.add(entry);
+      kinds.add(entry);
     }
-    outages.ended(operation, started);
-    slots.add(operation);
+    disruptions.add(entry);
+    slots.add(entry);
   }
 
-  private void succeeded(Operation operation, int window) {
-    long nanos = operation.completed() - operation.intended();
-    taken[window].add(nanos);
-    if (period.contains(operation.intended())) {
-      latencies.add(nanos);
-    }
-    if (operation.completed() < period.until()) {
-      completed[windowOf(operation.completed())]++;
-    }
-  }
-
-  private int windowOf(long time) {
-    return (int) (time / period.window());
-  }
-
-  /** What was counted when the run is over, at a moment in virtual nanoseconds. */
+  /** What was counted when a run without faults is over, at a moment in virtual nanoseconds. */
   public Tally tally(long end) {
-    long until = Math.min(end, period.until());
-    List<Availability.Outage> found = outages.outages(until, () -> latencies);
+    return tally(end, FaultTimes.NEVER);
+  }
+
+  /**
+   * What was counted when the run is over. Times are virtual nanoseconds.
+   *
+   * @param firstActed when the first fault began that had an effect
+   */
+  public Tally tally(long end, long firstActed) {
+    Disruptions found = disruptions.disruptions(firstActed, Math.min(end, period.until()));
+    int count = period.windowsBefore(end);
+    List<Availability.Counts> counts = windows.counts();
     return new Tally(
-        outcomes.outcomes(),
-        outcomes.answers(),
-        asked,
-        latencies,
-        neverStarted,
-        IntStream.range(0, period.windowsBefore(end))
-            .mapToObj(i -> new Tally.Window(due[i], taken[i], completed[i]))
+        operations.outcomes(),
+        operations.answers(),
+        measured.counts().counted(),
+        measured.latencies(),
+        measured.counts().of(OperationClass.NEVER_STARTED),
+        IntStream.range(0, count)
+            .mapToObj(i ->
+                new Tally.Window(
+                    counts.get(i).due(), latencyPerWindow[i], counts.get(i).completed()))
             .toList(),
-        found.stream().map(outage -> new Tally.Span(outage.from(), outage.to())).toList(),
+        found.outages(),
         slots,
-        kinds.counts());
+        kinds.counts(),
+        new Tally.Breakdown(
+            operations.classes(),
+            operations.clientBusy(),
+            operations.anyAnswered(),
+            measured,
+            windows.business().subList(0, count),
+            found));
   }
 }

@@ -1,12 +1,18 @@
 package dev.faultline.metrics;
 
 import dev.faultline.check.Ending;
+import dev.faultline.history.BusinessOutcome;
+import dev.faultline.history.ClassCounts;
+import dev.faultline.history.Disruptions;
 import dev.faultline.history.Latencies;
 import dev.faultline.history.Operation;
+import dev.faultline.history.OperationClass;
+import dev.faultline.history.OperationStats;
 import dev.faultline.history.Readings;
 import dev.faultline.history.Slots;
 import dev.faultline.history.Tally;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 
@@ -31,23 +37,42 @@ public sealed interface Traffic permits KeptTraffic, CountedTraffic {
     return of(ending.history(), ending.readings(), ending.duration(), ending.duration());
   }
 
+  /** How many operations are in each class; together, all that fell due. */
+  ClassCounts classes();
+
+  /** The classes and latencies of those that were due after the warm-up. */
+  OperationStats measured();
+
+  /** When operations were not served. */
+  Disruptions disruptions();
+
+  /** The business outcomes of what was due in each of the windows of {@link #availability}. */
+  List<Map<BusinessOutcome, Long>> businessPerWindow();
+
+  /** How many {@linkplain Operation#isClientBusy waited behind successes} until their timeout. */
+  long clientBusy();
+
   /** How the operations ended. */
   Tally.Outcomes outcomes();
 
-  /** Did any of them succeed? */
+  /** Did any of them get a result? */
   boolean anySucceeded();
 
   /** How they ended over time, finely. */
   Slots slots();
 
-  /** How many of those due after the warm-up never started, because their client was busy. */
-  long neverStarted();
+  /** How many of those due after the warm-up never started. */
+  default long neverStarted() {
+    return measured().counts().of(OperationClass.NEVER_STARTED);
+  }
 
   /** How often each {@link dev.faultline.history.Counted} result came. */
   SortedMap<String, Long> answers();
 
   /** How long those took that succeeded, from when they were due. */
-  Latencies latencies();
+  default Latencies latencies() {
+    return measured().latencies();
+  }
 
   /** The usual quantiles of that; empty when none succeeded. */
   default Optional<Latency> latency() {

@@ -509,6 +509,11 @@ public final class Machine<M> implements Endpoint, Prefetchable, DiskHost, WorkH
     return life != null;
   }
 
+  /** How often the machine has been started. */
+  public long incarnation() {
+    return lives;
+  }
+
   /** Is it frozen? */
   @Override
   public boolean isPaused() {

@@ -74,6 +74,9 @@ final class Course {
             simulation.levels().curves(),
             simulation.instruments().read(simulation.cluster(), simulation.network(), now),
             simulation.faults().spans());
+    if (workload != null) {
+      workload.ledger().reconcile(Traffic.of(ending).classes());
+    }
     checks.addAll(0, judges.results());
     for (Validation validation : simulation.options().validations()) {
       judge(validation, ending);

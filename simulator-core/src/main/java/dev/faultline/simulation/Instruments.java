@@ -3,6 +3,10 @@ package dev.faultline.simulation;
 import dev.faultline.check.FactObserver;
 import dev.faultline.check.Validation;
 import dev.faultline.fault.Cluster;
+import dev.faultline.fault.FaultInjector;
+import dev.faultline.fault.FaultSpan;
+import dev.faultline.history.FaultTimes;
+import dev.faultline.history.LedgerContext;
 import dev.faultline.history.Readings;
 import dev.faultline.metrics.SymptomWatch;
 import dev.faultline.metrics.Tallier;
@@ -28,11 +32,13 @@ final class Instruments {
   private final Period period;
   private final boolean severalOpen;
   private final Optional<Tallier> tallier;
+  private final Ledger ledger;
+  private final FaultInjector faults;
   private final SymptomWatch watch;
   private final Deployment<?> system;
   private final Optional<String> service;
 
-  Instruments(Deployment<?> system, RunSettings settings, Options options) {
+  Instruments(Deployment<?> system, RunSettings settings, Options options, FaultInjector faults) {
     long end = settings.duration().toNanos();
     boolean keepsHistory =
         settings.history() == Retention.FULL
@@ -43,7 +49,10 @@ final class Instruments {
     this.watch = new SymptomWatch(period, hasFaults, system.detectsFailures(), system.lostWrites());
     this.system = system;
     this.service = settings.workload().map(WorkloadSettings::service);
-    this.tallier = keepsHistory ? Optional.empty() : Optional.of(new Tallier(period, severalOpen));
+    this.tallier =
+        keepsHistory ? Optional.empty() : Optional.of(new Tallier(period, faults.times()));
+    this.faults = faults;
+    this.ledger = new Ledger(end, tallier);
   }
 
   Period period() {
@@ -56,8 +65,8 @@ final class Instruments {
   }
 
   /** For the operations of the run. */
-  Ledger newLedger() {
-    return new Ledger(period.until(), tallier);
+  Ledger ledger() {
+    return ledger;
   }
 
   /** What they show when the run is over, at a moment in virtual nanoseconds. */
@@ -66,15 +75,22 @@ final class Instruments {
     cluster
         .servers()
         .forEach(server -> server.load().ifPresent(load -> servers.put(server.id(), load)));
+    long firstActed =
+        faults.spans().stream()
+            .filter(fault -> fault.skipped().isEmpty())
+            .mapToLong(FaultSpan::from)
+            .min()
+            .orElse(FaultTimes.NEVER);
     return new Readings(
         period,
-        tallier.map(counted -> counted.tally(end)),
+        tallier.map(counted -> counted.tally(end, firstActed)),
         List.copyOf(servers.values()),
         servers.isEmpty() ? List.of() : groups(system, servers),
         severalOpen,
         watch.symptoms(),
         kinds(),
-        network.hasIdleBandwidth());
+        network.hasIdleBandwidth(),
+        new LedgerContext(ledger.interrupted(), faults.times(), firstActed));
   }
 
   private SortedMap<String, String> kinds() {

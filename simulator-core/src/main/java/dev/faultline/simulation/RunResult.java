@@ -30,7 +30,8 @@ import java.util.Optional;
  * @param violations the broken rules, in order of discovery
  * @param checks every check, by name
  * @param undecided why the run as a whole decided nothing, one sentence each
- * @param history every operation, by invocation; none where they were only counted
+ * @param history every operation, by invocation, and then those that were still queued when the
+ *     load ended; none where they were only counted
  * @param faults what went wrong and when, in order
  * @param fingerprint a hash over every event, fact and operation
  * @param duration length of the fault phase, virtual nanoseconds
@@ -236,7 +237,7 @@ public record RunResult(
 
   /** How many operations never started because their client was busy with successful ones. */
   public long clientBusy() {
-    return traffic().outcomes().clientBusy();
+    return traffic().clientBusy();
   }
 
   /** Whether the clients had time for the load of the fault phase, as far as a history tells. */

@@ -124,12 +124,12 @@ public final class Simulation {
             new Hooks(),
             conduct.thread());
     world.follow(settings.semantics());
-    this.instruments = new Instruments(deployment, settings, options);
+    this.faults = new FaultInjector(cluster, engine, network, recorder, choices, end);
+    this.instruments = new Instruments(deployment, settings, options, faults);
     this.observers =
         options.observing(instruments.watch()).observers().toArray(FactObserver[]::new);
     world.measure(instruments.period());
     conduct.thread().tell(new Escapes(world, judges));
-    this.faults = new FaultInjector(cluster, engine, network, recorder, choices, end);
     addServers(deployment, world);
     addAdministrator(deployment, world);
     this.workload = settings.workload().map(load -> addClients(load, world)).orElse(null);
@@ -228,7 +228,7 @@ public final class Simulation {
         pooled ? SessionPool.limit(load) : load,
         machines,
         operations,
-        instruments.newLedger());
+        instruments.ledger());
   }
 
   private <M> Machine<M> addClient(Deployment<M> system, NodeId id, String service, World world) {

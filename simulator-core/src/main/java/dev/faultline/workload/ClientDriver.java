@@ -11,7 +11,9 @@ import dev.faultline.trace.Tape;
 import dev.faultline.values.Capacity;
 import dev.faultline.values.NodeId;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
@@ -33,6 +35,7 @@ final class ClientDriver {
   private final Receiver whenDue = this::due;
   private final Deque<Due> queue = new ArrayDeque<>();
 
+  private final List<Leftover> leftovers = new ArrayList<>();
   private OperationSource source;
 
   /** Nothing is due from then on. */
@@ -54,6 +57,9 @@ final class ClientDriver {
   /** When an operation last ended without success. */
   private long troubled = -1;
 
+  /** Until when an operation of a crashed incarnation last blocked the queue. */
+  private long blockedByCrash = -1;
+
   /** The operation that ended last. */
   private @Nullable Operation last;
 
@@ -64,12 +70,16 @@ final class ClientDriver {
    */
   private record Due(long time, Record operation) {}
 
+  /** An operation that was still queued when the load ended; see {@link Ledger#cutOff}. */
+  private record Leftover(Due due, long droppedAt, long behind, long timeout, boolean clientDied) {}
+
   /** An operation whose turn has come: the handler that starts it, and who hears its outcome. */
   private final class Open implements Runnable, Consumer<Outcome<Object>> {
     private final Due due;
     private final long process = processes.take();
     private final long invoked = engine.now();
     private final long deadline = invoked + timeout;
+    private final long incarnation = machine.incarnation();
     private final long id;
     private boolean isOpen;
     private @Nullable Open older;
@@ -98,6 +108,10 @@ final class ClientDriver {
       if (isOpen) {
         over(this, outcome);
       }
+    }
+
+    boolean hasLostItsClient() {
+      return !machine.isUp() || machine.incarnation() != incarnation;
     }
 
     Operation ended(Outcome<?> outcome) {
@@ -221,20 +235,24 @@ final class ClientDriver {
     Due first = queue.peek();
     while (first != null && first != probe && first.time() + timeout < engine.now()) {
       Open expired = new Open(queue.remove());
-      Operation ended = expired.ended(new Outcome.Failed<>("it waited longer than its time limit"));
+      Operation ended = expired.ended(new Outcome.Failed<>(Operation.WAITED_TOO_LONG));
       recorder.add(engine.now(), ended);
       if (troubled < first.time()) {
         // Named only after it was hashed: fingerprints of older versions do not know it.
         ended = expired.ended(new Outcome.Failed<>(Operation.CLIENT_BUSY));
       }
-      ledger.end(ended, false);
+      if (first.time() <= blockedByCrash) {
+        ledger.endWithClient(ended, false);
+      } else {
+        ledger.end(ended, false);
+      }
       processes.giveBack(expired.process);
       first = queue.peek();
     }
   }
 
   private void over(Open which, Outcome<?> outcome) {
-    last = close(which, outcome);
+    last = close(which, outcome, false);
     Tape tape = recorder.tape();
     if (tape != null) {
       tape.ended(recorder.current(), which.id);
@@ -268,9 +286,16 @@ final class ClientDriver {
     return capacity.most() == 1 ? 0 : 1;
   }
 
-  private Operation close(Open which, Outcome<?> outcome) {
+  private Operation close(Open which, Outcome<?> outcome, boolean isCutOff) {
     Operation ended = which.ended(outcome);
-    ledger.end(ended, which.isOpen);
+    if (outcome instanceof Outcome.Unknown<?> && which.hasLostItsClient()) {
+      blockedByCrash = engine.now();
+      ledger.endWithClient(ended, which.isOpen);
+    } else if (isCutOff) {
+      ledger.cutOff(ended, true, engine.now() - which.due.time(), timeout);
+    } else {
+      ledger.end(ended, which.isOpen);
+    }
     if (which.isOpen) {
       unlink(which);
     }
@@ -368,14 +393,47 @@ final class ClientDriver {
   /** Begins nothing any more, not even if its machine comes back. */
   void rest() {
     endLoad();
+    dropQueue();
+  }
+
+  private void dropQueue() {
+    if (queue.isEmpty()) {
+      return;
+    }
+    long behind = engine.now() - (oldest == null ? queue.element() : oldest.due).time();
+    boolean clientDied = oldest == null ? !machine.isUp() : oldest.hasLostItsClient();
+    for (Due due : queue) {
+      if (due.time() < ledger.until()) {
+        leftovers.add(new Leftover(due, engine.now(), behind, timeout, clientDied));
+      }
+    }
     queue.clear();
   }
 
-  /** Ends what is open. What still waits within its limit was never asked for and is not judged. */
+  /** The run is over: what is open has an unknown outcome, and what is queued never starts. */
   void end() {
-    queue.clear();
+    dropQueue();
     while (oldest != null) {
-      close(oldest, new Outcome.Unknown<>());
+      close(oldest, new Outcome.Unknown<>(), true);
     }
+    leftovers.forEach(this::enter);
+    leftovers.clear();
+  }
+
+  /** Leftovers get their ids last and are not hashed, so they change no fingerprint. */
+  private void enter(Leftover leftover) {
+    Due due = leftover.due();
+    long time = leftover.droppedAt();
+    long process = processes.take();
+    long id = ledger.begin(machine.id(), process, due.operation(), due.time(), time);
+    Outcome<?> outcome = new Outcome.Failed<>(Operation.LOAD_ENDED);
+    Operation ended =
+        new Operation(id, machine.id(), process, due.operation(), outcome, due.time(), time, time);
+    if (leftover.clientDied()) {
+      ledger.endWithClient(ended, false);
+    } else {
+      ledger.cutOff(ended, false, leftover.behind(), leftover.timeout());
+    }
+    processes.giveBack(process);
   }
 }

@@ -1,5 +1,6 @@
 package dev.faultline.workload;
 
+import dev.faultline.history.LedgerEntry;
 import dev.faultline.history.Operation;
 
 /** Counts operations as they come and go, in the place of a history. */
@@ -13,4 +14,9 @@ public interface Counter {
    * @param started was {@link #started} called for it?
    */
   void ended(Operation operation, boolean started);
+
+  /** The same with the operation's class. This is what a run calls. */
+  default void ended(LedgerEntry entry, boolean started) {
+    ended(entry.operation(), started);
+  }
 }

@@ -1,16 +1,33 @@
 package dev.faultline.workload;
 
+import dev.faultline.history.ClassCounts;
 import dev.faultline.history.History;
+import dev.faultline.history.LedgerEntry;
 import dev.faultline.history.Operation;
+import dev.faultline.history.OperationClass;
 import dev.faultline.values.NodeId;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Numbers the operations of all clients, and keeps them or has them counted. */
+/**
+ * The one account of all operations: each that falls due gets exactly one {@link LedgerEntry},
+ * which is kept in the history or counted.
+ */
 public final class Ledger {
+  /** A run always ends with some operations in progress; these say nothing of availability. */
+  private static final long LONGEST_GRACE = 100_000_000;
+
+  /** A queue that is younger when the load ends is no backlog. */
+  private static final long BACKLOG_AGE = 1_000_000_000;
+
+  private final SortedMap<Long, LedgerEntry> interrupted = new TreeMap<>();
   private final History history = new History();
   private final List<PlannedOperation> recording = new ArrayList<>();
   private final long end;
@@ -19,6 +36,7 @@ public final class Ledger {
   private long begun;
   private @Nullable Cohorts cohorts;
   private long owed;
+  private long dueInFaultPhase;
 
   /**
    * @param end of the fault phase, virtual nanoseconds
@@ -33,6 +51,7 @@ public final class Ledger {
     due++;
     if (time < end) {
       owed++;
+      dueInFaultPhase++;
       if (counter == null) {
         recording.add(new PlannedOperation(Duration.ofNanos(time), client, operation));
       }
@@ -57,7 +76,43 @@ public final class Ledger {
     }
   }
 
+  /** An operation has ended by itself: with a result, an error or its timeout. */
   void end(Operation operation, boolean started) {
+    enter(LedgerEntry.of(operation), started);
+  }
+
+  /** An operation has ended without a result because its client crashed. */
+  void endWithClient(Operation operation, boolean started) {
+    interrupt(LedgerEntry.of(operation, OperationClass.CLIENT_DIED), started);
+  }
+
+  /**
+   * An operation was open when the run ended, or queued when the load did.
+   *
+   * @param behind how long it, or the oldest one ahead of it, had been due; nanoseconds
+   * @param timeout of operations, nanoseconds
+   */
+  void cutOff(Operation operation, boolean started, long behind, long timeout) {
+    boolean neverStarted = !started && behind >= Math.min(BACKLOG_AGE, timeout);
+    long grace = Math.min(started ? LONGEST_GRACE : BACKLOG_AGE, end / 100);
+    interrupt(
+        new LedgerEntry(
+            operation,
+            neverStarted ? OperationClass.NEVER_STARTED : OperationClass.OPEN_AT_END,
+            neverStarted || behind >= grace,
+            OptionalLong.of(behind)),
+        started);
+  }
+
+  private void interrupt(LedgerEntry entry, boolean started) {
+    if (counter == null) {
+      interrupted.put(entry.operation().id(), entry);
+    }
+    enter(entry, started);
+  }
+
+  private void enter(LedgerEntry entry, boolean started) {
+    Operation operation = entry.operation();
     if (operation.intended() < end) {
       owed--;
     }
@@ -67,7 +122,28 @@ public final class Ledger {
     if (counter == null) {
       history.end(operation);
     } else {
-      counter.ended(operation, started);
+      counter.ended(entry, started);
+    }
+  }
+
+  /** By id, the entries of the history whose class does not follow from their outcome. */
+  public SortedMap<Long, LedgerEntry> interrupted() {
+    return Collections.unmodifiableSortedMap(interrupted);
+  }
+
+  /**
+   * Checks, when the run is over, that the classes add up to the operations that fell due.
+   *
+   * @throws IllegalStateException when they do not, which is a bug of the simulator
+   */
+  public void reconcile(ClassCounts classes) {
+    if (owed != 0 || classes.total() != dueInFaultPhase) {
+      throw new IllegalStateException(
+          dueInFaultPhase
+              + " operations fell due, "
+              + owed
+              + " have no entry, and the classes are "
+              + classes);
     }
   }
 

@@ -60,20 +60,26 @@ class AvailabilityTest {
   }
 
   @Test
-  @DisplayName("operations whose client was busy are neither due nor an outage")
+  @DisplayName("operations that never started count against availability")
   void clientsBusy() {
     Histories history = new Histories().ok(0, 1).busy(100, 300).busy(310, 520).ok(600, 601);
     Availability availability = Availability.of(history.list(), SECOND);
-    assertThat(availability.due()).isEqualTo(2);
-    assertThat(availability.share()).isEqualTo(1);
-    assertThat(availability.outages()).isEmpty();
+    assertThat(availability.due()).isEqualTo(4);
+    assertThat(availability.share()).isEqualTo(0.5);
   }
 
   @Test
   @DisplayName("an outage lasts from the success that leaves others waiting to the next success")
   void outageBetweenSuccesses() {
-    Histories history = new Histories().ok(0, 1).ok(1, 100).ok(2, 3).failed(50, 60).ok(101, 102);
+    Histories history = new Histories().ok(0, 1).ok(1, 3).ok(2, 100).failed(50, 60).ok(101, 102);
     assertThat(outages(history)).containsExactly(new Outage(millis(3), millis(100)));
+  }
+
+  @Test
+  @DisplayName("an operation that later ones have overtaken makes no outage of their idle time")
+  void straggler() {
+    Histories history = new Histories().unknown(0, 900).ok(1, 2).ok(300, 301).ok(600, 601);
+    assertThat(outages(history)).isEmpty();
   }
 
   @Test
@@ -97,8 +103,9 @@ class AvailabilityTest {
   @Test
   @DisplayName("an outage that nobody probes ends with the last operation given up")
   void silenceEndsAnOutage() {
-    Histories history = new Histories().unknown(100, 120).ok(500, 501);
-    assertThat(outages(history)).containsExactly(new Outage(millis(100), millis(120)));
+    Histories history = new Histories().unknown(100, 200).ok(1500, 1501);
+    assertThat(Availability.of(history.list(), 2 * SECOND).outages())
+        .containsExactly(new Outage(millis(100), millis(200)));
     assertThat(outages(new Histories().unknown(100, 120)))
         .containsExactly(new Outage(millis(100), millis(120)));
   }

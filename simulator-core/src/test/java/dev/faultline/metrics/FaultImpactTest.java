@@ -131,6 +131,10 @@ class FaultImpactTest {
     return TimeTo.took(millis(time));
   }
 
+  private static TimeTo afterLossAt(long time) {
+    return TimeTo.took(millis(time) + 1);
+  }
+
   @Test
   void aFailoverEndsTheDipBeforeTheFault() {
     fails = during(2000, 3000);
@@ -154,13 +158,13 @@ class FaultImpactTest {
   }
 
   @Test
-  void aLateFailbackIsNoTimeEitherButARelapseIs() {
+  void aDipAfterTheFaultIsTimedFromItsEnd() {
     fails = during(2000, 6000).or(during(7000, 7400));
     assertThat(crashFrom2To6())
         .returns(440L, FaultImpact::lost)
         .returns(took(4002), FaultImpact::recover);
-    fails = during(2000, 6000).or(during(7000, 9000));
-    assertThat(impacts().getFirst().recover()).isEqualTo(took(7002));
+    fails = during(2000, 2500).or(during(7000, 9000));
+    assertThat(impacts().getFirst().recover()).isEqualTo(took(3002));
   }
 
   @Test
@@ -175,13 +179,13 @@ class FaultImpactTest {
     assertThat(crashFrom2To6())
         .returns(Optional.of(0.9), FaultImpact::share)
         .returns(List.of(), FaultImpact::outages)
-        .returns(took(4000), FaultImpact::recover);
+        .returns(afterLossAt(3900), FaultImpact::recover);
   }
 
   @Test
-  void rareFailuresThatEndWithTheFaultNeedNoLongProof() {
+  void rareFailuresAreADipUntilTheLast() {
     fails = during(2000, 6000).and(time -> time % 1000 == 0);
-    assertThat(crashFrom2To6().recover()).isEqualTo(took(4000));
+    assertThat(crashFrom2To6().recover()).isEqualTo(afterLossAt(3000));
   }
 
   @Test
@@ -195,10 +199,10 @@ class FaultImpactTest {
 
   @Test
   void theAftermathBelongsToTheFaultAndAStrayFailureDoesNot() {
-    fails = during(2000, 7000).or(time -> time == 9500);
-    assertThat(crashFrom2To6())
-        .returns(500L, FaultImpact::lost)
-        .returns(took(5002), FaultImpact::recover);
+    fails = during(2000, 4000).or(time -> time == 9500);
+    assertThat(impacts(fault("a", 2000, 1000, crash("n1"))).getFirst())
+        .returns(200L, FaultImpact::lost)
+        .returns(took(2002), FaultImpact::recover);
   }
 
   @Test
@@ -208,15 +212,17 @@ class FaultImpactTest {
         .returns(40L, FaultImpact::lost)
         .returns(TimeTo.NO_DIP, FaultImpact::recover);
     fails = fails.or(during(2000, 3000).and(time -> time % 20 == 0));
-    assertThat(impacts().getFirst().recover()).isEqualTo(took(981));
+    assertThat(impacts().getFirst().recover()).isEqualTo(afterLossAt(980));
   }
 
   @Test
-  void aStallTooShortForAnOutageIsADip() {
+  void aLimitBelowTheOutageThresholdIsNotMet() {
     takes = time -> during(2000, 2060).test(time) ? 2060 - time : 2;
     assertThat(crashFrom2To6())
         .returns(List.of(), FaultImpact::outages)
-        .returns(took(60), FaultImpact::recover);
+        .returns(TimeTo.NO_DIP, FaultImpact::recover);
+    assertThat(verdict(TimeToRecover::new, "< 50ms")).isEqualTo(Verdict.UNDECIDED);
+    assertThat(verdict(TimeToRecover::new, "< 100ms")).isEqualTo(Verdict.PASS);
   }
 
   @Test
@@ -229,10 +235,10 @@ class FaultImpactTest {
   }
 
   @Test
-  void whatIsOpenAtTheEndIsNotLostAndProvesNoRecovery() {
+  void whatIsStuckAtTheEndIsLostAndProvesNoRecovery() {
     takes = time -> time >= 2000 && time % 20 == 10 ? 60_000 : 2;
     assertThat(crashFrom2To6())
-        .returns(350L, FaultImpact::lost)
+        .returns(395L, FaultImpact::lost)
         .returns(new TimeTo(TimeTo.Kind.NEVER, millis(8000)), FaultImpact::recover);
     assertThat(verdict(TimeToRecover::new, "< 5s")).isEqualTo(Verdict.VIOLATION);
     assertThat(verdict(TimeToRecover::new, "< 9s")).isEqualTo(Verdict.UNDECIDED);

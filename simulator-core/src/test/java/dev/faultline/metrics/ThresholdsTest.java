@@ -35,12 +35,8 @@ class ThresholdsTest {
     assertThat(met.judge(ending(history, 0)))
         .isEqualTo(
             new Judgement(
-                Verdict.PASS,
-                4,
-                Optional.of("50% of 4 operations succeeded (longest outage 500ms..512ms)"),
-                Optional.empty()));
-    String message =
-        "50% of 4 operations succeeded (longest outage 500ms..512ms), expected at least 50.1%";
+                Verdict.PASS, 4, Optional.of("50% of 4 operations succeeded"), Optional.empty()));
+    String message = "50% of 4 operations succeeded, expected at least 50.1%";
     assertThat(new AvailabilityThreshold(Share.parse("50.1%")).judge(ending(history, 0)))
         .isEqualTo(
             new Judgement(
@@ -71,18 +67,38 @@ class ThresholdsTest {
   }
 
   @Test
-  @DisplayName("what clients had no time for does not count, and is told")
+  @DisplayName("where operations never started, a gate is broken or undecided, never met")
   void clientsBusy() {
-    Histories history = new Histories().ok(0, 1).busy(2, 300).busy(3, 300).failed(500, 512);
-    assertThat(new AvailabilityThreshold(Share.parse("50%")).judge(ending(history, 0)).why())
-        .contains(
-            "50% of 2 operations succeeded"
-                + " (longest outage 500ms..512ms; 2 more never started: their clients were busy)");
-    Validation latency = new LatencyThreshold(Quantile.MAX, Threshold.parse("< 1ms"));
-    assertThat(latency.judge(ending(history, 0)).why())
-        .contains(
-            "max of 1 operations is 1ms (2 more never started: their clients were busy),"
-                + " expected < 1ms");
+    Ending ending = ending(new Histories().ok(0, 1).busy(2, 300).busy(3, 300).ok(500, 512), 0);
+    assertThat(new AvailabilityThreshold(Share.parse("51%")).judge(ending))
+        .returns(Verdict.VIOLATION, Judgement::verdict)
+        .returns(
+            Optional.of(
+                "50% of 4 operations succeeded, 2 never started because their clients were busy,"
+                    + " expected at least 51%"),
+            Judgement::why);
+    assertThat(new AvailabilityThreshold(Share.parse("10%")).judge(ending).verdict())
+        .isEqualTo(Verdict.UNDECIDED);
+    assertThat(latency(Quantile.P50, "< 1s", ending)).isEqualTo(Verdict.UNDECIDED);
+    assertThat(latency(Quantile.P90, "< 200ms", ending)).isEqualTo(Verdict.VIOLATION);
+  }
+
+  @Test
+  @DisplayName("giving up the slowest operations does not meet a latency gate")
+  void unansweredOperations() {
+    Histories history = new Histories().unknown(0, 100).unknown(1, 101);
+    for (int i = 0; i < 8; i++) {
+      history.ok(i, i + 1);
+    }
+    Ending ending = ending(history, 0);
+    assertThat(latency(Quantile.P50, "< 2ms", ending)).isEqualTo(Verdict.PASS);
+    assertThat(latency(Quantile.P90, "< 50ms", ending)).isEqualTo(Verdict.VIOLATION);
+    assertThat(latency(Quantile.P90, "< 500ms", ending)).isEqualTo(Verdict.UNDECIDED);
+    assertThat(latency(Quantile.MEAN, "< 10ms", ending)).isEqualTo(Verdict.VIOLATION);
+  }
+
+  private static Verdict latency(Quantile quantile, String limit, Ending ending) {
+    return new LatencyThreshold(quantile, Threshold.parse(limit)).judge(ending).verdict();
   }
 
   @ParameterizedTest(name = "{0} {1}")

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.tuple;
 import dev.faultline.fixtures.Runs;
 import dev.faultline.fixtures.Stage;
 import dev.faultline.history.Operation;
+import dev.faultline.history.OperationClass;
 import dev.faultline.history.Outcome;
 import dev.faultline.node.Context;
 import dev.faultline.random.KeyedRandom;
@@ -274,7 +275,7 @@ class WorkloadTest {
   }
 
   @Test
-  @DisplayName("what waits too long behind successes tells of the load, not of the system")
+  @DisplayName("what waits too long behind successes is marked, and was not served either")
   void clientBusy() {
     Runs runs =
         new Runs()
@@ -284,7 +285,7 @@ class WorkloadTest {
     assertThat(result.history())
         .extracting(Operation::isClientBusy)
         .containsExactly(false, false, true);
-    assertThat(result.availability().share()).isEqualTo(1);
+    assertThat(result.availability().share()).isEqualTo(2.0 / 3);
     assertThat(result.clientLoad().neverStarted()).isEqualTo(1);
   }
 
@@ -361,7 +362,7 @@ class WorkloadTest {
   }
 
   @Test
-  @DisplayName("what is open at the end is unknown, what still waits is not judged")
+  @DisplayName("what is open at the end is unknown, and what still waits is accounted for")
   void atTheEnd() {
     Runs runs =
         new Runs()
@@ -369,7 +370,11 @@ class WorkloadTest {
             .operations(List.of(put(100, "c1", "a"), put(200, "c1", "b")));
     RunResult result = run(runs, 1, (context, operation, done) -> {});
     List<Operation> history = result.history();
-    assertThat(history).extracting(Operation::outcome).containsExactly(new Outcome.Unknown<>());
+    assertThat(history)
+        .extracting(Operation::outcome)
+        .containsExactly(new Outcome.Unknown<>(), new Outcome.Failed<>(Operation.LOAD_ENDED));
+    assertThat(result.traffic().classes().of(OperationClass.OPEN_AT_END)).isEqualTo(2);
+    assertThat(result.availability().due()).isEqualTo(2);
     assertThat(result.operations()).hasSize(2);
     assertThat(history.get(0).completed()).isEqualTo(1000 * MILLI);
   }

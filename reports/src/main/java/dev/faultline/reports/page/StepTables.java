@@ -99,12 +99,15 @@ final class StepTables {
             Kind.PLAIN,
             Kind.PLAIN,
             Kind.PLAIN);
+    long invoked = 0;
     for (Operation operation : history) {
+      // Those that were still queued when the load ended come last, and the column has to grow.
+      invoked = Math.max(invoked, Micros.of(operation.invoked()));
       columns.row(
           nodes.of(operation.client()),
-          Micros.of(operation.invoked()),
+          invoked,
           Micros.of(operation.completed()) - Micros.of(operation.invoked()),
-          Micros.of(operation.invoked()) - Micros.of(operation.intended()),
+          invoked - Micros.of(operation.intended()),
           state(operation),
           names.place(operation.operation().getClass().getSimpleName()),
           recording.beginning(operation.id()),

@@ -1,32 +1,34 @@
 package dev.faultline.cli.record;
 
+import dev.faultline.history.LedgerEntry;
 import dev.faultline.history.Operation;
 import dev.faultline.history.Outcome;
 import dev.faultline.reports.page.JsonValues;
 import dev.faultline.service.Service;
+import dev.faultline.simulation.RunResult;
 import java.io.IOException;
 import java.io.Writer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import tools.jackson.core.JsonGenerator;
 
 /** Writes {@code history.jsonl}: an operation a line, by invocation. */
 final class HistoryFile {
   private HistoryFile() {}
 
-  static void write(Path file, List<Operation> history, Service service) throws IOException {
+  static void write(Path file, RunResult result, Service service) throws IOException {
     try (Writer writer = Files.newBufferedWriter(file, StandardCharsets.US_ASCII);
         JsonGenerator json = JsonText.lines(writer)) {
-      for (Operation operation : history) {
-        write(json, operation, service);
+      for (Operation operation : result.history()) {
+        write(json, result.readings().ledger().entryOf(operation), service);
       }
       JsonText.end(json);
     }
   }
 
-  private static void write(JsonGenerator json, Operation operation, Service service) {
+  private static void write(JsonGenerator json, LedgerEntry entry, Service service) {
+    Operation operation = entry.operation();
     json.writeStartObject();
     json.writeNumberProperty("id", operation.id());
     json.writeStringProperty("client", operation.client().name());
@@ -42,6 +44,11 @@ final class HistoryFile {
     json.writeNumberProperty("invokedNanos", operation.invoked());
     json.writeNumberProperty("completedNanos", operation.completed());
     outcome(json, operation.outcome());
+    json.writeStringProperty("class", entry.type().key());
+    entry
+        .businessOutcome()
+        .ifPresent(outcome -> json.writeStringProperty("businessOutcome", outcome.key()));
+    entry.cutOffAfter().ifPresent(nanos -> json.writeNumberProperty("cutOffAfterNanos", nanos));
     if (operation.isClientBusy()) {
       json.writeBooleanProperty("clientBusy", true);
     }

@@ -6,18 +6,23 @@ import dev.faultline.check.Violation;
 import dev.faultline.execution.CompletedRun;
 import dev.faultline.execution.Fingerprints;
 import dev.faultline.fault.IdleFault;
+import dev.faultline.history.BusinessOutcome;
+import dev.faultline.history.ClassCounts;
 import dev.faultline.history.LevelCurve;
+import dev.faultline.history.OperationClass;
 import dev.faultline.history.Tally;
 import dev.faultline.metrics.Availability;
 import dev.faultline.metrics.ClientLoad;
 import dev.faultline.metrics.Latency;
 import dev.faultline.metrics.LevelSummary;
+import dev.faultline.metrics.Traffic;
 import dev.faultline.reports.page.JsonValues;
 import dev.faultline.scenario.Expectation;
 import dev.faultline.simulation.RunResult;
 import java.io.StringWriter;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import tools.jackson.core.JsonGenerator;
 
@@ -78,6 +83,7 @@ public final class ResultJson {
     json.writeNumberProperty("events", result.events());
     json.writeNumberProperty("messages", result.messages());
     operations(result.traffic().outcomes());
+    ledger(result.traffic());
     clients(result.clientLoad());
     latency(result.latency());
     availability(result.availability());
@@ -100,9 +106,50 @@ public final class ResultJson {
     json.writeEndObject();
   }
 
+  private void ledger(Traffic traffic) {
+    ClassCounts counts = traffic.classes();
+    json.writeObjectPropertyStart("ledger");
+    json.writeNumberProperty("due", counts.total());
+    for (OperationClass type : OperationClass.values()) {
+      json.writeNumberProperty(type.key(), counts.of(type));
+    }
+    json.writeEndObject();
+    if (counts.hasBusinessOutcomes()) {
+      businessOutcomes(traffic);
+    }
+    if (!traffic.answers().isEmpty()) {
+      json.writeObjectPropertyStart("answers");
+      traffic.answers().forEach((answer, count) -> json.writeNumberProperty(answer, count));
+      json.writeEndObject();
+    }
+    result
+        .readings()
+        .saturated()
+        .ifPresent(server -> json.writeStringProperty("saturated", server.name()));
+  }
+
+  private void businessOutcomes(Traffic traffic) {
+    ClassCounts counts = traffic.classes();
+    List<Map<BusinessOutcome, Long>> windows = traffic.businessPerWindow();
+    json.writeObjectPropertyStart("outcomes");
+    for (BusinessOutcome outcome : BusinessOutcome.values()) {
+      json.writeNumberProperty(outcome.key(), counts.of(outcome));
+    }
+    json.writeNumberProperty(
+        "windowMillis", JsonValues.millis(traffic.availability().windows().length()));
+    json.writeObjectPropertyStart("perWindow");
+    for (BusinessOutcome outcome : BusinessOutcome.values()) {
+      json.writeArrayPropertyStart(outcome.key());
+      windows.forEach(window -> json.writeNumber(window.getOrDefault(outcome, 0L)));
+      json.writeEndArray();
+    }
+    json.writeEndObject();
+    json.writeEndObject();
+  }
+
   /** Only when they had too much to do. */
   private void clients(ClientLoad load) {
-    if (load.isTooMuch()) {
+    if (load.isTooMuch() && result.readings().saturated().isEmpty()) {
       json.writeObjectPropertyStart("overloadedClients");
       json.writeNumberProperty("clients", load.clients());
       json.writeNumberProperty("ratePerSecond", JsonText.rounded(load.rate()));
@@ -127,6 +174,11 @@ public final class ResultJson {
     json.writeObjectPropertyStart("availability");
 
     json.writeNumberProperty("share", JsonText.fine(availability.share()));
+    json.writeNumberProperty("counted", availability.due());
+    json.writeNumberProperty("succeeded", availability.succeeded());
+    json.writeNumberProperty(
+        "outageThresholdMillis",
+        JsonValues.millis(result.traffic().disruptions().outageThreshold()));
     outages(json, availability.outages());
     json.writeObjectPropertyStart("byKind");
     result

@@ -197,7 +197,7 @@ public final class RunFolder {
     Files.writeString(fresh.resolve(SCENARIO), contents.yaml(), StandardCharsets.UTF_8);
     CheckpointFile.write(fresh.resolve(CHECKPOINTS), run);
     if (contents.service().isPresent() && run.result().hasHistory()) {
-      HistoryFile.write(fresh.resolve(HISTORY), run.result().history(), contents.service().get());
+      HistoryFile.write(fresh.resolve(HISTORY), run.result(), contents.service().get());
     }
     if (contents.trace().isPresent()) {
       contents.trace().get().write(fresh.resolve(TRACE));

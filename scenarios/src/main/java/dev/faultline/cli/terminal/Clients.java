@@ -1,32 +1,57 @@
 package dev.faultline.cli.terminal;
 
+import dev.faultline.execution.CompletedRun;
+import dev.faultline.history.OperationClass;
 import dev.faultline.metrics.ClientLoad;
+import dev.faultline.simulation.RunResult;
+import dev.faultline.workload.WorkloadSettings;
 import java.math.BigDecimal;
 import java.math.MathContext;
-import java.math.RoundingMode;
 import java.util.Optional;
 
-/** Says when a run asked more of its clients than they have time for, and what helps. */
+/** Says when the offered load was not applied or not served, and what the limit was. */
 public final class Clients {
+  private static final String ADVICE = "Set workload.open to unlimited to apply the whole load";
+
   private Clients() {}
+
+  /** Where an open loop kept a server busy all the time; a closed loop does so by design. */
+  static Optional<String> saturation(CompletedRun run) {
+    if (run.scenario().workload().filter(WorkloadSettings::isClosedLoop).isPresent()) {
+      return Optional.empty();
+    }
+    return run.result()
+        .readings()
+        .saturated()
+        .map(server ->
+            server.name()
+                + " is "
+                + Math.round(100 * server.utilisation())
+                + " % busy: the load is at or above its capacity, so more clients would not help");
+  }
+
+  /** A sentence or two; empty when the clients kept up, or a server was the limit. */
+  public static Optional<String> warning(RunResult result) {
+    if (result.readings().saturated().isPresent()) {
+      return Optional.empty();
+    }
+    return warning(result.clientLoad())
+        .or(() ->
+            inAll(result.traffic().classes().of(OperationClass.NEVER_STARTED))
+                .map(busy -> busy + ". " + ADVICE));
+  }
 
   /** A sentence or two; empty when the clients kept up. */
   public static Optional<String> warning(ClientLoad load) {
     return load.isTooMuch()
         ? Optional.of(sentence(load))
-        : inAll(load.neverStarted())
-            .map(busy ->
-                busy + ". That is no unavailability; use more clients, or a higher workload.open");
+        : inAll(load.neverStarted()).map(busy -> busy + ". " + ADVICE);
   }
 
   /** The same in a few words, for one of several runs. */
   static Optional<String> briefly(ClientLoad load) {
     return load.isTooMuch()
-        ? Optional.of(
-            Figures.count(load.neverStarted(), "operation")
-                + " never started; "
-                + Figures.count(load.clientsNeeded())
-                + " clients have time for all")
+        ? Optional.of("the clients did not keep up; set workload.open to unlimited")
         : inAll(load.neverStarted());
   }
 
@@ -40,26 +65,17 @@ public final class Clients {
   }
 
   private static String sentence(ClientLoad load) {
-    String waited =
-        load.neverStarted() == 0
-            ? "more and more wait"
-            : Figures.count(load.neverStarted())
-                + " never started, because their client was busy with others that succeeded";
     return Figures.count(load.clients(), "client")
-        + " cannot carry what fell due, "
-        + rate(load.rate(), RoundingMode.HALF_UP)
-        + ": "
-        + waited
-        + ". That is no unavailability; use "
-        + Figures.count(load.clientsNeeded())
-        + " clients, or a rate of "
-        + rate(load.rateCarried(), RoundingMode.DOWN);
+        + " did not keep up with "
+        + rate(load.rate())
+        + ": either they or the system are the limit. "
+        + ADVICE;
   }
 
   /** In two digits. */
-  private static String rate(double perSecond, RoundingMode rounding) {
+  private static String rate(double perSecond) {
     return BigDecimal.valueOf(perSecond)
-            .round(new MathContext(2, rounding))
+            .round(new MathContext(2))
             .stripTrailingZeros()
             .toPlainString()
         + "/s";

@@ -1,6 +1,7 @@
 package dev.faultline.cli.terminal;
 
 import dev.faultline.metrics.FaultImpact;
+import dev.faultline.metrics.TimeTo;
 import dev.faultline.values.NodeNames;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -36,7 +37,7 @@ final class ImpactTable {
 
   /** Nothing where no fault met an operation. */
   static void write(Rows rows, List<FaultImpact> impacts, NodeNames nodes, Ink ink) {
-    if (impacts.stream().allMatch(impact -> impact.share().isEmpty())) {
+    if (impacts.stream().allMatch(impact -> impact.recover().equals(TimeTo.UNTOLD))) {
       return;
     }
     List<FaultImpact> shown = worst(impacts);

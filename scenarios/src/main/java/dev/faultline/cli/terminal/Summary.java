@@ -5,6 +5,7 @@ import dev.faultline.check.Verdict;
 import dev.faultline.cli.record.ResultJson;
 import dev.faultline.execution.CompletedRun;
 import dev.faultline.execution.Fingerprints;
+import dev.faultline.history.ClassCounts;
 import dev.faultline.history.Symptoms;
 import dev.faultline.history.Tally;
 import dev.faultline.metrics.Availability;
@@ -126,27 +127,23 @@ public final class Summary {
   }
 
   private void operations() {
-    Tally.Outcomes counts = result.traffic().outcomes();
+    ClassCounts counts = result.traffic().classes();
     if (counts.total() == 0) {
       rows.row("operations", "none");
       return;
     }
-    rows.row(
-        "operations",
-        Figures.count(counts.ok())
-            + " ok · "
-            + Figures.count(counts.failed())
-            + " failed · "
-            + Figures.count(counts.unknown())
-            + " unknown"
-            + (counts.clientBusy() == 0
-                ? ""
-                : " · " + Figures.count(counts.clientBusy()) + " client busy"));
+    rows.items("operations", OperationRows.classes(counts));
+    if (counts.hasBusinessOutcomes()) {
+      rows.items("outcomes", OperationRows.businessOutcomes(counts));
+    }
     Answers.of(result.traffic().answers()).ifPresent(answers -> rows.row("answers", answers));
     Symptoms symptoms = result.readings().symptoms();
     total("duplicates", symptoms.executedTwice(), "request", " executed twice");
     total("data loss", symptoms.writesLost(), "acknowledged write", " lost");
-    Clients.warning(result.clientLoad()).ifPresent(warning -> rows.row("clients", warning));
+    Clients.saturation(run)
+        .ifPresentOrElse(
+            words -> rows.row("saturated", words),
+            () -> Clients.warning(result).ifPresent(words -> rows.row("clients", words)));
     SessionPools.of(result).ifPresent(words -> rows.row("sessions", words));
     WarmUp.of(result).ifPresent(words -> rows.row("warm-up", words));
     result.latency().ifPresent(latency -> rows.row("latency", mean() + latency(latency)));
@@ -197,6 +194,9 @@ public final class Summary {
 
   private static String availability(Availability availability) {
     List<Availability.Outage> outages = availability.outages();
+    if (availability.due() == 0) {
+      return "no operation counts for it";
+    }
     String share = Figures.percent(availability.share());
     if (outages.isEmpty()) {
       return share + " · no outage";

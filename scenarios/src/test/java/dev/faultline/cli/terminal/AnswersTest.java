@@ -30,14 +30,15 @@ class AnswersTest {
   }
 
   @Test
-  @DisplayName("answers are counted by kind, the most frequent first, until a moment")
+  @DisplayName("answers are counted by kind, the most frequent first, also those that come late")
   void counts() {
     List<Operation> history = new ArrayList<>();
     history.add(answered(1, new Told("refused")));
     history.add(answered(2, new Told("completed")));
     history.add(answered(3, new Told("completed")));
     history.add(answered(9, new Told("refused")));
-    assertThat(told(history, 5)).contains("2 completed · 1 refused");
+    history.add(answered(9, new Told("refused")));
+    assertThat(told(history, 5)).contains("3 refused · 2 completed");
   }
 
   @Test

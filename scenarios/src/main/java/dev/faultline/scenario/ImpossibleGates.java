@@ -1,0 +1,69 @@
+package dev.faultline.scenario;
+
+import dev.faultline.check.Validation;
+import dev.faultline.history.BusinessOutcome;
+import dev.faultline.metrics.OutcomeThreshold;
+import dev.faultline.metrics.ScopedThreshold;
+import dev.faultline.scenario.form.Value;
+import dev.faultline.service.Service;
+import dev.faultline.values.Durations;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/** Refuses gates that the rest of their scenario leaves nothing to judge. */
+final class ImpossibleGates {
+  /** Each window costs a histogram; finer ones than this hold single operations. */
+  private static final int MOST_WINDOWS = 10_000;
+
+  private ImpossibleGates() {}
+
+  /**
+   * @param written the checks as the file has them, in the order of the scenario's
+   * @param service the one that the workload uses
+   */
+  static void refuse(Scenario scenario, List<Value> written, Optional<Service> service) {
+    for (int i = 0; i < written.size(); i++) {
+      if (scenario.checks().get(i) instanceof Check.Limit(Validation gate)) {
+        Value check = written.get(i);
+        if (gate instanceof OutcomeThreshold outcomes && service.isPresent()) {
+          refuseUnknownOutcomes(outcomes, check.get("outcomes").orElseThrow(), service.get());
+        } else if (gate instanceof ScopedThreshold scoped && scoped.window().isPresent()) {
+          Value keys = check.get("latency").or(() -> check.get("availability")).orElseThrow();
+          refuseWindow(scoped.window().get(), keys.get(GateScope.WINDOW).orElseThrow(), scenario);
+        }
+      }
+    }
+  }
+
+  private static void refuseUnknownOutcomes(OutcomeThreshold gate, Value keys, Service service) {
+    for (OutcomeThreshold.Bound bound : gate.bounds()) {
+      Optional<BusinessOutcome> outcome = bound.businessOutcome();
+      if (outcome.isPresent() && !service.businessOutcomes().contains(outcome.get())) {
+        throw keys.get(bound.key())
+            .orElseThrow()
+            .error(
+                "no operation of the service "
+                    + service.name()
+                    + " ends in this way; expected"
+                    + " succeeded, failed, timedOut, neverStarted, openAtEnd or clientDied");
+      }
+    }
+  }
+
+  /** A search may have cut a stored run short. */
+  private static void refuseWindow(Duration window, Value value, Scenario scenario) {
+    Duration measured =
+        scenario
+            .duration()
+            .minus(scenario.measure().map(MeasureSection::from).orElse(Duration.ZERO));
+    boolean isStored = scenario.recorded().isPresent() || scenario.found().isPresent();
+    if (window.compareTo(measured) > 0 && !isStored) {
+      throw value.expected("at most the " + Durations.format(measured) + " that are measured");
+    }
+    Duration shortest = measured.dividedBy(MOST_WINDOWS);
+    if (window.compareTo(shortest) < 0) {
+      throw value.expected("at least " + Durations.format(shortest) + " in a run of this length");
+    }
+  }
+}

@@ -1,0 +1,196 @@
+package dev.faultline.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
+
+import dev.faultline.cli.Shell.Answer;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Runs that went badly do not pass their gates, and healthy ones raise no alarm. */
+class GatesTest {
+  /** 80 writes are due, 60 of them while the only backup is down and no write is accepted. */
+  private static final String BLOCKED_STORE =
+      """
+      duration: 8s
+      system: { protocol: primary-backup, nodes: { servers: 2, monitors: 3 }, config: { minInSync: 2 } }
+      workload: { service: kv, clients: 2, rate: 10/s, arrivals: constant, mix: { put: 100% }, timeout: 20s }
+      faults: [{ at: 2s, crash: { target: n2 } }]
+      checks: [{ availability: { atLeast: 99% } }]
+      """;
+
+  /** The server can do 40 requests a second and is offered 80. */
+  private static final String OVERLOAD =
+      """
+      duration: 10s
+      system: { protocol: balancer, nodes: { servers: 1, balancers: 0 } }
+      workload: { clients: 4, open: 1, work: 25ms, rate: 80/s, arrivals: constant, timeout: 500ms }
+      checks: [{ availability: { atLeast: 99% } }]
+      """;
+
+  /** The holder of a lock with a lease of 6 s dies. */
+  private static final String DEAD_HOLDER =
+      """
+      duration: 30s
+      system: { protocol: lock, nodes: 3, config: { lease: 6s, heartbeat: 1500ms } }
+      workload: { service: locks, clients: 4, rate: 2/s, keys: { count: 1 }, work: 100ms, timeout: 20s }
+      faults: [{ on: { fact: Locked, node: c1, nth: 3, after: 20ms }, crash: { target: c1 } }]
+      checks: [{ timeToRecover: "< 3s" }]
+      """;
+
+  /** For two seconds of a hundred, one server of two takes twenty times as long. */
+  private static final String BRIEF_SLOWNESS =
+      """
+      duration: 100s
+      system: { protocol: balancer, nodes: 2, config: { workers: 16, policy: round-robin } }
+      workload: { clients: 2, rate: 20/s, arrivals: constant, work: 10ms, timeout: 1s }
+      faults: [{ at: 9s, for: 2s, slow: { target: s1, factor: 20x } }]
+      """;
+
+  @TempDir private Path folder;
+
+  private Answer run(String scenario, String... settings) {
+    Shell shell = Shell.in(folder);
+    Stream<String> first =
+        Stream.of("run", shell.write("case.yaml", scenario).toString(), "--no-files", "--json");
+    return shell.run(
+        Stream.concat(first, Stream.of(settings).map(each -> "--set=" + each))
+            .toArray(String[]::new));
+  }
+
+  private JsonNode result(String scenario, String... settings) {
+    return JsonMapper.shared().readTree(run(scenario, settings).out());
+  }
+
+  private String verdict(String scenario, String... settings) {
+    return result(scenario, settings).get("verdict").asString();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"history=full", "history=summary", "recovery=false", "workload.timeout=1s"})
+  void operationsThatStillWaitAreCounted(String setting) {
+    JsonNode result = result(BLOCKED_STORE, setting);
+
+    assertThat(result.at("/ledger/due").asInt()).isEqualTo(80);
+    assertThat(result.at("/availability/share").asDouble()).isBetween(0.25, 0.3);
+    assertThat(result.get("verdict").asString()).isEqualTo("violation");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"recovery=true", "recovery=false"})
+  void anOpenLoopShowsTheStallAsLatency(String recovery) {
+    assertThat(
+            verdict(
+                BLOCKED_STORE,
+                recovery,
+                "workload.open=unlimited",
+                "checks=[{ latency: { p50: \"< 1s\" } }]"))
+        .isEqualTo("violation");
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {4, 12})
+  void aSaturatedServerIsNamedWhateverTheNumberOfClients(int clients) {
+    JsonNode result = result(OVERLOAD, "workload.clients=" + clients);
+
+    assertThat(result.get("verdict").asString()).isEqualTo("violation");
+    assertThat(result.at("/availability/share").asDouble()).isBetween(0.45, 0.56);
+    assertThat(result.get("saturated").asString()).isEqualTo("s1");
+    assertThat(result.has("overloadedClients")).isFalse();
+  }
+
+  @Test
+  void aLowLimitIsNotMetOnLoadThatWasNotApplied() {
+    assertThat(verdict(OVERLOAD, "checks=[{ availability: { atLeast: 30% } }]"))
+        .isEqualTo("undecided");
+  }
+
+  @Test
+  void theOperationOfADeadClientMakesNoOutageAndItsTimeoutMovesNothing() {
+    JsonNode result = result(DEAD_HOLDER);
+
+    assertThat(result.get("verdict").asString()).isEqualTo("violation");
+    assertThat(result.at("/availability/outages")).hasSize(1);
+    assertThat(result.at("/faults/0/recoverMillis").asDouble())
+        .isBetween(4500.0, 6500.0)
+        .isEqualTo(
+            result(DEAD_HOLDER, "workload.timeout=10s").at("/faults/0/recoverMillis").asDouble());
+  }
+
+  @Test
+  void aLockThatOneClientWaitsForHasADipWithoutAnyEarlierSuccess() {
+    JsonNode result =
+        result(
+            DEAD_HOLDER,
+            "faults=[{ at: 5s, crash: { target: c1 } }]",
+            "operations=[{ at: 1s, client: c1, hold: { lock: a, work: 18s } },"
+                + " { at: 2s, client: c2, hold: { lock: a, work: 10ms } }]");
+
+    assertThat(result.get("verdict").asString()).isEqualTo("violation");
+    assertThat(result.at("/faults/0/recoverMillis").asDouble()).isCloseTo(5300, within(1000.0));
+  }
+
+  @Test
+  void aSlowButHealthyRunHasNoOutage() {
+    JsonNode result =
+        result(
+            BRIEF_SLOWNESS,
+            "duration=10s",
+            "faults=[]",
+            "workload.rate=2/s",
+            "workload.work=300ms");
+
+    assertThat(result.at("/availability/outages")).isEmpty();
+    assertThat(result.at("/availability/share").asDouble()).isEqualTo(1);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          { latency: { p95: "< 100ms" } }                  | 1s    | pass
+          { latency: { p95: "< 100ms", window: 10s } }     | 1s    | violation
+          { latency: { p95: "< 300ms", window: 10s } }     | 1s    | pass
+          { latency: { p95: "< 100ms", during: faults } }  | 1s    | violation
+          { latency: { p50: "< 100ms", window: 4s } }      | 1s    | pass
+          { availability: { atLeast: 98% } }               | 100ms | pass
+          { availability: { atLeast: 98%, window: 10s } }  | 100ms | violation
+          { availability: { atLeast: 60%, window: 2s } }   | 100ms | violation
+          { availability: { atLeast: 89%, window: 10s } }  | 100ms | pass
+          { availability: { atLeast: 60%, during: faults } } | 100ms | violation
+          { outcomes: { timedOut: "< 2%", failed: "<= 0" } } | 100ms | pass
+          { outcomes: { timedOut: "< 10" } }               | 100ms | violation
+          """)
+  void aLongRunDilutesNoGateWithAScope(String check, String timeout, String verdict) {
+    assertThat(verdict(BRIEF_SLOWNESS, "checks=[" + check + "]", "workload.timeout=" + timeout))
+        .isEqualTo(verdict);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          { latency: { p99: "< 1s", window: 101s } }               | window: expected at most the
+          { availability: { atLeast: 9%, window: 1ms } }           | window: expected at least 10ms
+          { latency: { p99: "< 1s", window: 1s, during: faults } } | either window or during
+          { latency: { window: 1s } }                              | expected a quantile
+          { outcomes: { setAside: "<= 0" } }                       | setAside: no operation of the service
+          { outcomes: { timeOut: "<= 0" } }                        | did you mean 'timedOut'?
+          """)
+  void aGateThatCannotJudgeAnythingIsRefused(String check, String complaint) {
+    Answer answer = run(BRIEF_SLOWNESS, "checks=[" + check + "]");
+
+    assertThat(answer.code()).isEqualTo(64);
+    assertThat(answer.err()).contains(complaint).hasLineCount(1);
+  }
+}

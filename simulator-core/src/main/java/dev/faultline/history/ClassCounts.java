@@ -1,0 +1,62 @@
+package dev.faultline.history;
+
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
+
+/** Counts ledger entries by class and by business outcome. */
+@SuppressWarnings("EnumOrdinal") // Every operation of a run passes here; an EnumMap would box.
+public final class ClassCounts {
+  private final long[] byClass = new long[OperationClass.values().length];
+  private final long[] byOutcome = new long[BusinessOutcome.values().length];
+  private long counted;
+
+  /** Counts one more entry. */
+  public void add(LedgerEntry entry) {
+    byClass[entry.type().ordinal()]++;
+    counted += entry.counted() ? 1 : 0;
+    entry.businessOutcome().ifPresent(outcome -> byOutcome[outcome.ordinal()]++);
+  }
+
+  /** The number of operations in a class. */
+  public long of(OperationClass type) {
+    return byClass[type.ordinal()];
+  }
+
+  /** The number of operations with a business outcome. */
+  public long of(BusinessOutcome outcome) {
+    return byOutcome[outcome.ordinal()];
+  }
+
+  /** The number of operations in all classes. */
+  public long total() {
+    return Arrays.stream(byClass).sum();
+  }
+
+  /** The denominator of availability. */
+  public long counted() {
+    return counted;
+  }
+
+  /** Whether any operation has a business outcome. */
+  public boolean hasBusinessOutcomes() {
+    return Arrays.stream(byOutcome).anyMatch(count -> count > 0);
+  }
+
+  @Override
+  public boolean equals(@Nullable Object other) {
+    return other instanceof ClassCounts that
+        && counted == that.counted
+        && Arrays.equals(byClass, that.byClass)
+        && Arrays.equals(byOutcome, that.byOutcome);
+  }
+
+  @Override
+  public int hashCode() {
+    return Arrays.hashCode(byClass);
+  }
+
+  @Override
+  public String toString() {
+    return Arrays.toString(byClass) + " " + Arrays.toString(byOutcome);
+  }
+}

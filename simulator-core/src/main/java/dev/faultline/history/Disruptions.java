@@ -1,0 +1,37 @@
+package dev.faultline.history;
+
+import java.util.List;
+
+/**
+ * When operations were not served: the input of the figures of each fault. Times are virtual
+ * nanoseconds.
+ *
+ * @param outageThreshold a shorter time without a success is no outage
+ * @param lastSuccess when the last operation of the fault phase succeeded
+ * @param outages in order, the warm-up included
+ * @param buckets in order, without those in which nothing was due
+ */
+public record Disruptions(
+    long outageThreshold, long lastSuccess, List<Tally.Span> outages, List<Bucket> buckets) {
+  public Disruptions {
+    outages = List.copyOf(outages);
+    buckets = List.copyOf(buckets);
+  }
+
+  /**
+   * The operations that were due in one second, or in a part of it: buckets are also cut where a
+   * fault begins or ends.
+   *
+   * @param interrupted those of {@code lost} that were still open when the next fault began
+   * @param firstLost when the first lost one was due
+   * @param lastLost when the last lost one was due
+   */
+  public record Bucket(
+      long from,
+      long to,
+      long succeeded,
+      long lost,
+      long interrupted,
+      long firstLost,
+      long lastLost) {}
+}

@@ -1,0 +1,67 @@
+package dev.faultline.history;
+
+import java.util.NavigableSet;
+import java.util.Objects;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/** When faults began and ended so far, in virtual nanoseconds. It grows while the run goes on. */
+public final class FaultTimes {
+  /** The time of what has not happened. */
+  public static final long NEVER = Long.MAX_VALUE;
+
+  private final NavigableSet<Long> starts = new TreeSet<>();
+  private final NavigableSet<Long> changes = new TreeSet<>();
+  private long first = NEVER;
+  private long last;
+
+  /** A fault begins. */
+  public void began(long time) {
+    first = Math.min(first, time);
+    starts.add(time);
+    ended(time);
+  }
+
+  /** A fault ends. */
+  public void ended(long time) {
+    last = Math.max(last, time);
+    changes.add(time);
+  }
+
+  /** When the first fault began. */
+  public long first() {
+    return first;
+  }
+
+  /** When the first fault after a moment began. */
+  public long startAfter(long time) {
+    return Objects.requireNonNullElse(starts.higher(time), NEVER);
+  }
+
+  /** The last start or end up to and including a moment; 0 without one. */
+  public long changeUpTo(long time) {
+    return time >= last ? last : Objects.requireNonNullElse(changes.floor(time), 0L);
+  }
+
+  /** The first start or end after a moment. */
+  public long changeAfter(long time) {
+    return Objects.requireNonNullElse(changes.higher(time), NEVER);
+  }
+
+  @Override
+  public boolean equals(@Nullable Object other) {
+    return other instanceof FaultTimes that
+        && starts.equals(that.starts)
+        && changes.equals(that.changes);
+  }
+
+  @Override
+  public int hashCode() {
+    return changes.hashCode();
+  }
+
+  @Override
+  public String toString() {
+    return changes.toString();
+  }
+}

@@ -1,0 +1,131 @@
+package dev.faultline.metrics;
+
+import dev.faultline.history.Disruptions;
+import dev.faultline.history.FaultTimes;
+import dev.faultline.history.Latencies;
+import dev.faultline.history.LedgerEntry;
+import dev.faultline.history.Operation;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Computes the {@link Disruptions} of a run from entries that arrive in the order in which they
+ * ended. What is normal is learned before the first fault only, so nothing that happens later, and
+ * not the length of the run, moves a figure. Times are virtual nanoseconds.
+ */
+final class DisruptionCounter {
+  private static final long SECOND = 1_000_000_000;
+  private static final long LEAST_THRESHOLD = SECOND / 10;
+  private static final long THRESHOLD_WITHOUT_BASELINE = SECOND;
+
+  /** Bounds the memory of a run of days: beyond so many seconds, buckets grow. */
+  private static final long MOST_BUCKETS = 20_000;
+
+  private final FaultTimes faults;
+  private final long bucketLength;
+  private final OutageFinder outages = new OutageFinder(LEAST_THRESHOLD);
+  private final Latencies baseline = Latencies.fine();
+  private final NavigableMap<Long, Count> buckets = new TreeMap<>();
+  private @Nullable Count latest;
+  private long firstSuccess = Long.MAX_VALUE;
+  private long finalThreshold;
+
+  private static final class Count {
+    private final long from;
+    private long succeeded;
+    private long lost;
+    private long interrupted;
+    private long firstLost = Long.MAX_VALUE;
+    private long lastLost;
+
+    Count(long from) {
+      this.from = from;
+    }
+  }
+
+  /** For a fault phase that is planned to end at a moment. */
+  DisruptionCounter(FaultTimes faults, long planned) {
+    this.faults = faults;
+    this.bucketLength = SECOND * Math.max(1, Math.ceilDiv(planned, MOST_BUCKETS * SECOND));
+  }
+
+  /** Adds an entry of the fault phase. Those that were cut off come last. */
+  void add(LedgerEntry entry) {
+    if (!entry.counted()) {
+      return;
+    }
+    outages.add(entry, faults.first());
+    Operation operation = entry.operation();
+    if (entry.succeeded()) {
+      learn(operation);
+      bucketOf(operation.intended()).succeeded++;
+    } else if (!wasMerelyInProgress(entry)) {
+      Count bucket = bucketOf(operation.intended());
+      bucket.lost++;
+      bucket.interrupted +=
+          faults.startAfter(operation.intended()) <= operation.completed() ? 1 : 0;
+      bucket.firstLost = Math.min(bucket.firstLost, operation.intended());
+      bucket.lastLost = Math.max(bucket.lastLost, operation.intended());
+    }
+  }
+
+  /** Operations that began before the first success waited for the system to start. */
+  private void learn(Operation success) {
+    firstSuccess = Math.min(firstSuccess, success.completed());
+    if (success.invoked() >= firstSuccess
+        && success.completed() > firstSuccess
+        && success.completed() < faults.first()) {
+      baseline.add(success.completed() - success.invoked());
+    }
+  }
+
+  private boolean wasMerelyInProgress(LedgerEntry entry) {
+    return entry.cutOffAfter().isPresent() && entry.cutOffAfter().getAsLong() < threshold();
+  }
+
+  /** Asked only after the last success, when the baseline is complete. */
+  private long threshold() {
+    if (finalThreshold == 0) {
+      finalThreshold =
+          baseline.count() == 0
+              ? THRESHOLD_WITHOUT_BASELINE
+              : Math.max(LEAST_THRESHOLD, 2 * baseline.percentile(99));
+    }
+    return finalThreshold;
+  }
+
+  private Count bucketOf(long due) {
+    long from = Math.max(due - due % bucketLength, faults.changeUpTo(due));
+    if (latest == null || latest.from != from) {
+      latest = buckets.computeIfAbsent(from, Count::new);
+    }
+    return latest;
+  }
+
+  /**
+   * The result, once every operation has ended.
+   *
+   * @param firstActed when the first fault began that had an effect
+   * @param until the end of the fault phase, as far as the run came
+   */
+  Disruptions disruptions(long firstActed, long until) {
+    List<Disruptions.Bucket> all =
+        buckets.values().stream().map(count -> bucket(count, until)).toList();
+    return new Disruptions(
+        threshold(), outages.lastSuccess(), outages.outages(firstActed, until, threshold()), all);
+  }
+
+  private Disruptions.Bucket bucket(Count count, long until) {
+    long to = count.from - count.from % bucketLength + bucketLength;
+    return new Disruptions.Bucket(
+        count.from,
+        Math.min(Math.min(to, faults.changeAfter(count.from)), until),
+        count.succeeded,
+        count.lost,
+        count.interrupted,
+        count.firstLost,
+        count.lastLost);
+  }
+}

@@ -1,0 +1,108 @@
+package dev.faultline.metrics;
+
+import dev.faultline.check.Ending;
+import dev.faultline.check.Validation;
+import dev.faultline.history.BusinessOutcome;
+import dev.faultline.history.ClassCounts;
+import dev.faultline.history.OperationClass;
+import dev.faultline.values.About;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Bounds how many of the operations that were due after the warm-up are in a class, or have a
+ * business outcome. Undecided when none was due.
+ */
+@About("How many operations, or what share of them, may end in each way.")
+public record OutcomeThreshold(List<Bound> bounds) implements Validation {
+  /**
+   * One limit.
+   *
+   * @param key one of {@link #keys}
+   * @param threshold a number of operations, or a share of all that were due
+   */
+  public record Bound(String key, Threshold threshold) {
+    public Bound {
+      if (!keys().contains(key)) {
+        throw new IllegalArgumentException("expected one of " + keys() + ", got '" + key + "'");
+      }
+      if (threshold.unit() != Threshold.Unit.SHARE) {
+        threshold.require(Threshold.Unit.NUMBER);
+      }
+    }
+
+    /** The business outcome that it bounds, which only some services have. */
+    public Optional<BusinessOutcome> businessOutcome() {
+      return Arrays.stream(BusinessOutcome.values())
+          .filter(each -> each.key().equals(key))
+          .findAny();
+    }
+
+    private long count(ClassCounts counts) {
+      return businessOutcome()
+          .map(counts::of)
+          .orElseGet(() ->
+              Arrays.stream(OperationClass.values())
+                  .filter(type -> type.key().equals(key))
+                  .mapToLong(counts::of)
+                  .sum());
+    }
+
+    private boolean holds(ClassCounts counts) {
+      double divisor = threshold.unit() == Threshold.Unit.SHARE ? (double) counts.total() : 1;
+      return threshold.admits((double) count(counts) / divisor);
+    }
+  }
+
+  public OutcomeThreshold {
+    bounds = List.copyOf(bounds);
+    if (bounds.isEmpty()) {
+      throw new IllegalArgumentException("expected at least one limit, got none");
+    }
+  }
+
+  /** The names of the classes, then those of the business outcomes. */
+  public static List<String> keys() {
+    return Stream.concat(
+            Arrays.stream(OperationClass.values()).map(OperationClass::key),
+            Arrays.stream(BusinessOutcome.values()).map(BusinessOutcome::key))
+        .distinct()
+        .toList();
+  }
+
+  @Override
+  public String name() {
+    return bounds.size() == 1 ? "outcomes." + bounds.getFirst().key() : "outcomes";
+  }
+
+  @Override
+  public boolean readsHistory() {
+    return false;
+  }
+
+  @Override
+  public Judgement judge(Ending ending) {
+    ClassCounts counts = Traffic.of(ending).measured().counts();
+    if (counts.total() == 0) {
+      return Measured.nothing("no operation was due" + Measured.afterWarmUp(ending));
+    }
+    List<Bound> missed = bounds.stream().filter(bound -> !bound.holds(counts)).toList();
+    List<Bound> shown = missed.isEmpty() ? bounds : missed;
+    String measured =
+        shown.stream()
+            .map(bound ->
+                bound.key()
+                    + " "
+                    + bound.count(counts)
+                    + " ("
+                    + Measured.percent(bound.count(counts), counts.total())
+                    + ")")
+            .collect(Collectors.joining(", ", "of " + counts.total() + " operations: ", ""));
+    String expected =
+        shown.stream().map(bound -> bound.threshold().toString()).collect(Collectors.joining(", "));
+    return Measured.judgement(name(), missed.isEmpty(), counts.total(), measured, expected, ending);
+  }
+}

@@ -1,0 +1,115 @@
+package dev.faultline.metrics;
+
+import dev.faultline.check.Ending;
+import dev.faultline.check.Validation;
+import dev.faultline.check.Verdict;
+import dev.faultline.history.LedgerEntry;
+import dev.faultline.history.OperationStats;
+import dev.faultline.history.Readings;
+import dev.faultline.history.Tally.Span;
+import dev.faultline.values.Require;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+
+/**
+ * A gate that has to hold in every window of a run, or during every fault, so that a longer run
+ * cannot dilute it.
+ *
+ * @param gate an {@link AvailabilityThreshold} or a {@link LatencyThreshold}
+ * @param window the length of the sliding window; empty for the stretch of each fault
+ */
+public record ScopedThreshold(Validation gate, Optional<Duration> window) implements Validation {
+  /** A window slides by this fraction of its length, so no boundary halves an incident. */
+  private static final int STEPS = 10;
+
+  private static final Comparator<GateReading> SEVERITY =
+      Comparator.comparing((GateReading reading) -> reading.verdict() == Verdict.VIOLATION)
+          .thenComparing(reading -> reading.verdict() == Verdict.UNDECIDED)
+          .thenComparingDouble(GateReading::severity);
+
+  public ScopedThreshold {
+    if (!(gate instanceof AvailabilityThreshold || gate instanceof LatencyThreshold)) {
+      throw new IllegalArgumentException("expected availability or latency, got " + gate.name());
+    }
+    window.ifPresent(length -> Require.positive("window", length));
+  }
+
+  /** The gate itself, with or without a scope around it. */
+  public static Validation unscoped(Validation check) {
+    return check instanceof ScopedThreshold scoped ? scoped.gate() : check;
+  }
+
+  @Override
+  public String name() {
+    return gate.name() + (window.isPresent() ? ".window" : ".faults");
+  }
+
+  @Override
+  public Judgement judge(Ending ending) {
+    Readings readings = ending.readings();
+    NavigableMap<Long, List<LedgerEntry>> byDue =
+        ending.history().stream()
+            .filter(operation -> readings.period().contains(operation.intended()))
+            .collect(
+                Collectors.groupingBy(
+                    operation -> operation.intended(),
+                    TreeMap::new,
+                    Collectors.mapping(readings.ledger()::entryOf, Collectors.toList())));
+    return spans(ending)
+        .flatMap(span ->
+            read(
+                byDue.subMap(span.from(), span.to()).values().stream().flatMap(List::stream),
+                readings)
+                .map(reading -> reading.saying(words(span) + reading.words()))
+                .stream())
+        .max(SEVERITY)
+        .map(worst -> worst.judgement(name(), expected(), ending))
+        .orElseGet(() ->
+            Measured.nothing(
+                window.isPresent()
+                    ? "no window has an operation to judge"
+                    : "no fault met an operation"));
+  }
+
+  private Stream<Span> spans(Ending ending) {
+    if (window.isEmpty()) {
+      return FaultImpact.of(ending).stream()
+          .map(impact -> new Span(impact.fault().from(), impact.until()));
+    }
+    long length = window.get().toNanos();
+    long first = ending.readings().period().from();
+    long last = Math.max(first, ending.duration() - length);
+    long step = Math.ceilDiv(length, STEPS);
+    return LongStream.concat(
+            LongStream.iterate(first, from -> from < last, from -> from + step),
+            LongStream.of(last))
+        .mapToObj(from -> new Span(from, from + length));
+  }
+
+  private Optional<GateReading> read(Stream<LedgerEntry> entries, Readings readings) {
+    OperationStats stats = OperationStats.empty();
+    if (gate instanceof AvailabilityThreshold availability) {
+      entries.filter(entry -> availability.covers(entry, readings)).forEach(stats::add);
+      return availability.read(stats, readings);
+    }
+    entries.forEach(stats::add);
+    return ((LatencyThreshold) gate).read(stats, readings);
+  }
+
+  private String expected() {
+    return gate instanceof AvailabilityThreshold availability
+        ? availability.expected()
+        : ((LatencyThreshold) gate).threshold().toString();
+  }
+
+  private static String words(Span span) {
+    return "in " + Measured.time(span.from()) + ".." + Measured.time(span.to()) + ", ";
+  }
+}
