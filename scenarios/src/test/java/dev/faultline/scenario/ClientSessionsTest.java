@@ -3,6 +3,7 @@ package dev.faultline.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.campaign.run.SeedRunner;
+import dev.faultline.check.Violation;
 import dev.faultline.cli.terminal.SessionPools;
 import dev.faultline.history.LevelCurve;
 import dev.faultline.history.Operation;
@@ -218,6 +219,25 @@ class ClientSessionsTest {
                 .toList()
                 .getLast())
         .isEqualTo(new LevelCurve.Change(1_000 * MILLISECOND, 0));
+  }
+
+  @Test
+  void aViolationNamesTheSessionAndItsEvidenceTheMachine() {
+    String deposed =
+        """
+        duration: 6s
+        system: { protocol: coordination, nodes: 3, flaw: Z22 }
+        workload: { clients: 2, timeout: 5s, open: unlimited }
+        operations:
+          - { at: 0.9s, client: c1, elect: { election: other, work: 300ms } }
+          - { at: 1s, client: c1, elect: { election: scheduler, work: 2.5s } }
+          - { at: 1.1s, client: c2, elect: { election: scheduler, work: 1s } }
+        faults: [{ at: 1.5s, for: 3s, partition: [[c1], [servers]] }]
+        """;
+    Violation violation = run(load(deposed)).violations().getFirst();
+
+    assertThat(violation.message()).startsWith("c1-s2 acted as leader");
+    assertThat(violation.evidence().getLast().node()).isEqualTo(C1);
   }
 
   @Test
