@@ -36,7 +36,11 @@
     <maven.compiler.release>21</maven.compiler.release>
     <!-- Set by the profile `quick`, so that a quick build never passes for a checked one. -->
     <faultline.build>target</faultline.build>
-    <faultline.skippedTags>nightly</faultline.skippedTags>
+    <faultline.skippedTags>nightly,system</faultline.skippedTags>
+    <!-- The profile `system` builds the Javadoc jars. -->
+    <maven.javadoc.skip>true</maven.javadoc.skip>
+    <!-- It also runs Error Prone on test code. Until then, a javac option that does nothing. -->
+    <faultline.testChecks>-XDnoTestChecks</faultline.testChecks>
     <!-- Tests are over before the second compiler pays; the core that it would take runs more of them. -->
     <forkCount>2</forkCount>
     <argLine>-XX:+UseSerialGC -XX:TieredStopAtLevel=1</argLine>
@@ -511,6 +515,63 @@
   </build>
 
   <profiles>
+    <!-- mvn test -Dtest=…: a test that is asked for by name runs whichever tier it is in. -->
+    <profile>
+      <id>named-tests</id>
+      <activation>
+        <property>
+          <name>test</name>
+        </property>
+      </activation>
+      <properties>
+        <faultline.skippedTags>nightly</faultline.skippedTags>
+      </properties>
+    </profile>
+
+    <!-- mvn verify -Dsystem: after the fast tests of each module, those tagged `system`. -->
+    <profile>
+      <id>system</id>
+      <activation>
+        <property>
+          <name>system</name>
+        </property>
+      </activation>
+      <properties>
+        <!-- Also with -Dtest, or a test would run in both executions. -->
+        <faultline.skippedTags>nightly,system</faultline.skippedTags>
+        <maven.javadoc.skip>false</maven.javadoc.skip>
+        <faultline.testChecks>-Xplugin:ErrorProne -XepDisableAllWarnings -Xep:NullAway:OFF</faultline.testChecks>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>system</id>
+                <phase>integration-test</phase>
+                <goals>
+                  <goal>test</goal>
+                </goals>
+                <configuration>
+                  <groups>system</groups>
+                  <excludedGroups>nightly</excludedGroups>
+                  <!-- A class may have tests in both tiers, and each tier needs its own report. -->
+                  <reportNameSuffix>system</reportNameSuffix>
+                  <!-- Starts the longest, campaigns.ScoresTest, early. -->
+                  <runOrder>alphabetical</runOrder>
+                  <!-- Long enough for the second compiler to pay; with less inlining it is done sooner.
+                       Tests read stack traces, which it would otherwise drop from frequent exceptions. -->
+                  <argLine>-XX:+UseSerialGC -Xms768m -XX:+IgnoreUnrecognizedVMOptions -XX:InlineSmallCode=1000 -XX:FreqInlineSize=120 -XX:-OmitStackTraceInFastThrow</argLine>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+
     <!-- mvn -Dquick …: the fast inner loop, into target/quick. The gates are off, `mvn verify` turns them on. -->
     <profile>
       <id>quick</id>
@@ -619,7 +680,7 @@
                       <arg>-XDcompilePolicy=simple</arg>
                       <arg>--should-stop=ifError=FLOW</arg>
                       <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-                      <arg>-Xplugin:ErrorProne -XepDisableAllWarnings -Xep:NullAway:OFF</arg>
+                      <arg>${faultline.testChecks}</arg>
                       <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
                       <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
                       <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>

@@ -19,6 +19,8 @@
     <maven.install.skip>true</maven.install.skip>
     <maven.javadoc.skip>true</maven.javadoc.skip>
     <maven.source.skip>true</maven.source.skip>
+    <!-- Starts the longest of the fast tier, library.LibraryTest, early. -->
+    <surefire.runOrder>reversealphabetical</surefire.runOrder>
   </properties>
 
   <dependencies>
@@ -90,6 +92,7 @@
             <faultline.root>${maven.multiModuleProjectDirectory}</faultline.root>
             <!-- For a test that builds a project of somebody else. -->
             <faultline.maven>${maven.home}/bin/mvn</faultline.maven>
+            <faultline.build>${faultline.build}</faultline.build>
             <faultline.repository>${settings.localRepository}</faultline.repository>
           </systemPropertyVariables>
         </configuration>

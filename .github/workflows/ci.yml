@@ -8,9 +8,22 @@ permissions:
   contents: read
 
 jobs:
+  # The fast tier alone, for an early answer.
+  fast:
+    runs-on: ubuntu-latest
+    timeout-minutes: 20
+    steps:
+      - uses: actions/checkout@v7
+      - uses: actions/setup-java@v6
+        with:
+          distribution: temurin
+          java-version: 25
+          cache: maven
+      - run: mvn -B verify
+
   verify:
     runs-on: ubuntu-latest
-    timeout-minutes: 30
+    timeout-minutes: 60
     strategy:
       fail-fast: false
       matrix:
@@ -29,5 +42,6 @@ jobs:
           name: reports-java-${{ matrix.java }}
           path: |
             **/target/surefire-reports/
+            target/*.log
             faultline-out/
           if-no-files-found: ignore

@@ -17,6 +17,8 @@
     <maven.compiler.release>21</maven.compiler.release>
     <faultline.version>0.1.0</faultline.version>
     <kafka.version>4.4.0</kafka.version>
+    <!-- The slow tests run with -Dsystem. -->
+    <excludedGroups>system</excludedGroups>
     <!-- An example: it is built, and not installed. -->
     <maven.deploy.skip>true</maven.deploy.skip>
     <maven.install.skip>true</maven.install.skip>
@@ -197,4 +199,18 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <id>system</id>
+      <activation>
+        <property>
+          <name>system</name>
+        </property>
+      </activation>
+      <properties>
+        <excludedGroups />
+      </properties>
+    </profile>
+  </profiles>
 </project>

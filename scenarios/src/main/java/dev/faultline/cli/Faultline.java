@@ -44,7 +44,7 @@ public final class Faultline {
     }
   }
 
-  private CommandLine command() {
+  CommandLine command() {
     CommandLine root = new CommandLine(new RootCommand());
     List<Object> commands =
         List.of(

@@ -14,10 +14,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code faultline bisect}, in a repository that the test makes. */
+@Tag("system")
 class BisectCommandTest {
   /** A program that answers what the file {@code answer} of its revision holds. */
   private static final String LAUNCHER =

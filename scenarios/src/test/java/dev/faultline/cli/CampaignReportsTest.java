@@ -15,10 +15,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
 /** What a campaign writes for people, programs and build servers, and where it cannot. */
+@Tag("system")
 class CampaignReportsTest extends Fuzzing {
   @Test
   void jsonIsOneDocumentAndNothingElse() {

@@ -8,9 +8,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.cli.Shell.Answer;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Some of the seeds once more in a second JVM. */
+@Tag("system")
 class CanaryTest extends Fuzzing {
   @Test
   void theCanaryFindsWhatDependsOnTheProcess() {

@@ -10,10 +10,12 @@ import dev.faultline.cli.Shell.Answer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
 /** The graveyard: failures of earlier campaigns, run once more. */
+@Tag("system")
 class EarlierFailuresTest extends Fuzzing {
   @Test
   void anEarlierFailureThatCannotBeReadIsNoPass() throws IOException {

@@ -9,9 +9,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.faultline.cli.Shell.Answer;
 import java.nio.file.Path;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What a campaign keeps of the failures that it finds, and how small they become. */
+@Tag("system")
 class FoundFailuresTest extends Fuzzing {
   @Test
   void aFailureIsKeptMadeSmallAndCanBeReplayed() {

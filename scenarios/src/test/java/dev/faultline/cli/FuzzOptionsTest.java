@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.cli.Shell.Answer;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -33,6 +34,7 @@ class FuzzOptionsTest extends Fuzzing {
         .containsPattern("note +no wipe is drawn: probe tolerates none\n");
   }
 
+  @Tag("system")
   @Test
   void whatIsKeptAndNotToleratedIsSaidBeforehand() {
     String forGood = "faults: [{ at: 1s, crash: { target: n1 } }]";

@@ -12,6 +12,7 @@ import dev.faultline.reports.page.ReportPage;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -47,6 +48,7 @@ class PagesTest extends Fuzzing {
     assertThat(page.run().get("stack").asString()).contains("ProbeProtocol$Server.loop");
   }
 
+  @Tag("system")
   @Test
   @DisplayName("a campaign has its findings on one page, twelve at most")
   void campaign() throws IOException {

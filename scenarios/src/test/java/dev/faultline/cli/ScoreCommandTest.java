@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
@@ -47,6 +48,7 @@ class ScoreCommandTest {
     return shell.run(words.toArray(String[]::new));
   }
 
+  @Tag("system")
   @Test
   @DisplayName("known bugs are found, the correct protocol is not blamed, and both are written")
   void writes() {
@@ -69,6 +71,7 @@ class ScoreCommandTest {
     assertThat(json.get("correct").get(1).get("strategy").asString()).isEqualTo("coverage");
   }
 
+  @Tag("system")
   @Test
   @DisplayName("but for times, the number of jobs makes no difference")
   void jobs() {

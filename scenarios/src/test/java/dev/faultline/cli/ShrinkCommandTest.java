@@ -6,9 +6,11 @@ import dev.faultline.cli.Shell.Answer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("system")
 class ShrinkCommandTest {
   private static final Path MATCH_SET_BACK =
       Path.of("library/raft/flaw-r13-match-set-back.yaml").toAbsolutePath();

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -201,6 +202,7 @@ class SweepCommandTest {
         .doesNotContain("<b>");
   }
 
+  @Tag("system")
   @ParameterizedTest
   @CsvSource({
     "forgetting, pass, 1, VIOLATION",

@@ -8,10 +8,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.faultline.cli.Shell.Answer;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code faultline run --verify}: a second JVM gives the same run, or the first difference. */
+@Tag("system")
 class VerifyTest {
   /** The first request reaches the server: nothing before it can differ. */
   private static final String FIRST_REQUEST =

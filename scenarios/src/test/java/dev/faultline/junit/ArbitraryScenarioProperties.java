@@ -22,8 +22,10 @@ import net.jqwik.api.Label;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import net.jqwik.api.ShrinkingMode;
+import net.jqwik.api.Tag;
 
 /** Properties of any scenario, with the arbitraries that users get. */
+@Tag("system")
 class ArbitraryScenarioProperties {
   private static final Protocols PROTOCOLS = Protocols.installed();
 

@@ -11,10 +11,12 @@ import java.util.Map;
 import java.util.jar.Attributes;
 import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A JVM that is started with the agent notices what programs on its class path do. */
+@Tag("system")
 class AgentTest {
   private static final String LIBRARY =
       """

@@ -34,6 +34,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What happens when the faults are over: does the system serve again, and in time? */
@@ -118,6 +119,7 @@ class RecoveryPhaseTest {
     assertThat(result.end() - result.duration()).isGreaterThan(3_000 * MILLI);
   }
 
+  @Tag("system")
   @Test
   @DisplayName("servers that were slowed down without measure get time all the same")
   void endlessBacklog() {

@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -24,6 +25,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What {@code docs/balancing.md} and {@code docs/hashing.md} say of the stories. */
+@Tag("system")
 class StoriesTest {
   private static final Pattern ROW =
       Pattern.compile("(?m)^\\| `(\\S+)` \\| (mean|p99|failed) \\| `(\\S+)` \\| `(\\S+)` \\|");

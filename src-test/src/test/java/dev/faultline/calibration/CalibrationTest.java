@@ -34,6 +34,7 @@ class CalibrationTest {
         .flatMap(List::stream);
   }
 
+  @Tag("system")
   @ParameterizedTest
   @MethodSource("figures")
   void beyondQueues(Figure figure) {
@@ -51,6 +52,7 @@ class CalibrationTest {
     }
   }
 
+  @Tag("system")
   @ParameterizedTest
   @MethodSource("moderate")
   void underModerateLoad(Experiment experiment) {

@@ -8,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import picocli.CommandLine.ParseResult;
 
 /**
  * Runs the command line in this JVM, which saves starting and warming up another. It is in this
@@ -34,7 +35,19 @@ public final class InProcess {
   /** Runs a command with this library and this text on standard input. */
   public static Done run(Path library, String input, List<String> arguments) {
     StringWriter output = new StringWriter();
-    Surroundings surroundings =
+    int exit = program(library, input, output).run(arguments.toArray(String[]::new));
+    return new Done(exit, output.toString());
+  }
+
+  /** Parses a command without running it; throws if it is not valid. */
+  public static ParseResult parse(List<String> arguments) {
+    return program(LIBRARY, "", new StringWriter())
+        .command()
+        .parseArgs(arguments.toArray(String[]::new));
+  }
+
+  private static Faultline program(Path library, String input, StringWriter output) {
+    return new Faultline(
         new Surroundings(
             new ByteArrayInputStream(input.getBytes(StandardCharsets.UTF_8)),
             new PrintWriter(output),
@@ -46,9 +59,7 @@ public final class InProcess {
             "./faultline",
             Version.current(),
             System.getenv(),
-            new Uninterrupted());
-    int exit = new Faultline(surroundings).run(arguments.toArray(String[]::new));
-    return new Done(exit, output.toString());
+            new Uninterrupted()));
   }
 
   private record Uninterrupted() implements Interruption {

@@ -12,8 +12,10 @@ import dev.faultline.workload.PlannedOperation;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("system")
 class CounterfactualTest {
   private record Winner(long term, String node) {}
 

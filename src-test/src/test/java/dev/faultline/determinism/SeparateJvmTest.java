@@ -3,6 +3,9 @@ package dev.faultline.determinism;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
+import dev.faultline.cli.CommandJvm;
+import dev.faultline.cli.InProcess;
+import dev.faultline.scenario.Protocols;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -10,11 +13,15 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Starts the packaged program in JVMs that differ in everything that must not matter. */
+@Tag("system")
 class SeparateJvmTest {
   private static final Path DIST = Path.of(System.getProperty("faultline.dist", "missing"));
   private static final Path ROOT = Path.of(System.getProperty("faultline.root", "."));
@@ -51,14 +58,56 @@ class SeparateJvmTest {
       "hash salt, locale, time zone, collector, compiler and heap change no byte of a result")
   void sameResultEverywhere() throws Exception {
     assumeThat(DIST.resolve("lib")).isDirectory();
-    for (String scenario : List.of("minority-partition", "lost-unsynced-writes")) {
-      Set<String> results = new LinkedHashSet<>();
-      for (List<String> settings : SETTINGS) {
-        results.add(resultOf(scenario, settings));
-      }
-      assertThat(results).as(scenario).hasSize(1);
-      assertThat(results.iterator().next()).contains("\"fingerprint\"").contains("\"operations\"");
+    Set<String> results = new LinkedHashSet<>();
+    for (List<String> settings : SETTINGS) {
+      results.add(resultOf("minority-partition", settings));
     }
+    assertThat(results).hasSize(1);
+    assertThat(results.iterator().next()).contains("\"fingerprint\"").contains("\"operations\"");
+  }
+
+  /** The scenario of a protocol that is run here, where it is not {@code calm}. */
+  private static final Map<String, String> SCENARIOS =
+      Map.of("balancer", "health-checks", "consensus", "groups-decide", "counter", "g-counter");
+
+  @Test
+  @DisplayName("nor do they change a run of any protocol with a crash and a lossy network")
+  void everyProtocolUnderFaults() throws IOException {
+    Map<String, Set<String>> results = new TreeMap<>();
+    for (List<String> settings : SETTINGS) {
+      try (CommandJvm jvm = new CommandJvm(ROOT, Path.of("scenarios/library"), settings)) {
+        for (String protocol : Protocols.installed().names()) {
+          InProcess.Done done = jvm.run("", underFaults(protocol));
+          assertThat(done.exit()).as(done.output()).isZero();
+          assertThat(done.output()).contains("\"fingerprint\"", "crash");
+          results
+              .computeIfAbsent(protocol, any -> new LinkedHashSet<>())
+              .add(timeless(done.output()));
+        }
+      }
+    }
+    assertThat(results).allSatisfy((protocol, each) -> assertThat(each).as(protocol).hasSize(1));
+  }
+
+  private static List<String> underFaults(String protocol) {
+    String server = protocol.equals("balancer") ? "s1" : "n1";
+    // Three-phase commit is safe only while messages arrive.
+    String loss = protocol.equals("three-phase-commit") ? "0%" : "2%";
+    return List.of(
+        "run",
+        protocol + "/" + SCENARIOS.getOrDefault(protocol, "calm"),
+        "--set=duration=3s",
+        "--set=workload.rate=20/s",
+        "--set=network.loss=" + loss,
+        "--set=faults=[{ at: 1s, for: 1s, crash: { target: " + server + " } }]",
+        "--set=checks=[" + protocol + "]",
+        "--set=expect=pass",
+        "--json",
+        "--no-files");
+  }
+
+  private static String timeless(String json) {
+    return json.replaceAll("\"wallMillis\"\\s*:\\s*[0-9.]+", "");
   }
 
   /** The JSON of a run without what may differ: how long it took on the wall. */
@@ -75,7 +124,7 @@ class SeparateJvmTest {
             "run",
             ROOT.resolve("scenarios/library/raft/" + scenario + ".yaml").toString(),
             "--set",
-            "duration=12s",
+            "duration=3s",
             "--set",
             "faults=[]",
             "--set",
@@ -87,7 +136,7 @@ class SeparateJvmTest {
     String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     int exit = process.waitFor();
     assertThat(exit).as(() -> read(errors) + output).isZero();
-    return output.replaceAll("\"wallMillis\"\\s*:\\s*[0-9.]+", "");
+    return timeless(output);
   }
 
   private static String read(Path file) {

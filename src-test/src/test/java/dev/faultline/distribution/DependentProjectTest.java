@@ -16,13 +16,16 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Somebody else's project, built with Maven on a machine that has only what we installed there. */
+@Tag("system")
 class DependentProjectTest {
   private static final Path ROOT = Path.of(System.getProperty("faultline.root", "."));
   private static final Path MAVEN = Path.of(System.getProperty("faultline.maven", "missing"));
+  private static final String BUILD = System.getProperty("faultline.build", "target");
 
   /** What this machine has fetched before: it serves as one more repository, beside the public. */
   private static final Path FETCHED =
@@ -55,6 +58,11 @@ class DependentProjectTest {
     for (String source : SOURCES) {
       copy(ROOT.resolve(source), checkout.resolve(source));
     }
+    // This build has compiled the same sources; what is tested is how they are installed.
+    for (String module : List.of("simulator-core", "protocols", "reports", "scenarios")) {
+      Path classes = ROOT.resolve(module).resolve(BUILD).resolve("classes");
+      copy(classes, checkout.resolve(module).resolve("target/quick/classes"));
+    }
     maven(
         checkout,
         "install",
@@ -62,6 +70,7 @@ class DependentProjectTest {
         "--also-make",
         "-Dquick",
         "-Dmaven.source.skip=false",
+        "-Dmaven.main.skip=true",
         "-Dmaven.test.skip=true",
         "-Dassembly.skipAssembly=true");
     assertThat(folder.resolve("repository/dev/faultline/simulator-core"))
@@ -72,7 +81,9 @@ class DependentProjectTest {
         .isNull();
 
     Path project = folder.resolve("project");
-    copy(ROOT.resolve("src-test/example"), project);
+    for (String part : List.of("pom.xml", "scenarios", "src")) {
+      copy(ROOT.resolve("src-test/example").resolve(part), project.resolve(part));
+    }
     Path pom = project.resolve("pom.xml");
     Files.writeString(pom, withLinesOfReadme(Files.readString(pom)));
     maven(project, "test", "-Dtest=MirrorTest#noticesAPrimaryThatDoesNotWait");
@@ -146,10 +157,8 @@ class DependentProjectTest {
     try (Stream<Path> files = Files.walk(from)) {
       for (Path file : files.filter(Files::isRegularFile).toList()) {
         Path place = to.resolve(from.relativize(file).toString());
-        if (!from.relativize(file).startsWith("target")) {
-          Files.createDirectories(place.getParent());
-          Files.copy(file, place);
-        }
+        Files.createDirectories(place.getParent());
+        Files.copy(file, place);
       }
     }
   }

@@ -1,10 +1,13 @@
 package dev.faultline.documentation;
 
+import dev.faultline.cli.CommandJvm;
+import dev.faultline.cli.InProcess;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -14,22 +17,45 @@ import java.util.stream.Stream;
  * A folder that looks like a checkout, in which the commands of the documentation are typed. The
  * program and its jars are the classes of this build.
  */
-final class Desk {
+final class Desk implements AutoCloseable {
   /** How the documentation calls the jars of the program. */
   private static final String JARS = "scenarios/target/dist/faultline/lib/*";
 
   private static final Pattern WORD = Pattern.compile("'([^']*)'|\"([^\"]*)\"|(\\S+)");
 
+  private static final List<String> JVM_OPTIONS =
+      List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1");
+  private static final Path LIBRARY = Path.of("scenarios/library");
+
   private final Path folder;
+  private final CommandJvm shared;
   private int lastExit;
 
   Desk(Path folder) throws IOException {
     this.folder = folder;
-    try (Stream<Path> library = Files.walk(Page.ROOT.resolve("scenarios/library"))) {
+    try (Stream<Path> library = Files.walk(Page.ROOT.resolve(LIBRARY))) {
       for (Path file : library.filter(Files::isRegularFile).toList()) {
         write(Page.ROOT.relativize(file).toString(), Files.readString(file));
       }
     }
+    this.shared = new CommandJvm(folder, LIBRARY, JVM_OPTIONS);
+  }
+
+  /** Removes everything but the library, so that no page depends on what another one left. */
+  void clear() throws IOException {
+    Path library = folder.resolve(LIBRARY);
+    try (Stream<Path> files = Files.walk(folder)) {
+      for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
+        if (!file.startsWith(library) && !library.startsWith(file)) {
+          Files.delete(file);
+        }
+      }
+    }
+  }
+
+  @Override
+  public void close() {
+    shared.close();
   }
 
   /**
@@ -51,7 +77,7 @@ final class Desk {
     Done done =
         switch (words.get(0)) {
           case "echo" -> new Done(0, lastExit + "\n");
-          case "./faultline" -> start(faultline(words.subList(1, words.size())));
+          case "./faultline" -> run(words.subList(1, words.size()));
           case "javac", "jar" -> start(tool(words));
           default -> throw new IllegalArgumentException("no test can run: " + command);
         };
@@ -71,17 +97,31 @@ final class Desk {
     return words;
   }
 
+  /** The classes of a user stay loaded, and may change between commands: those get a fresh JVM. */
+  private Done run(List<String> arguments) throws IOException, InterruptedException {
+    if (arguments.stream().anyMatch(word -> word.matches("(--classpath|-cp)(=.*)?"))) {
+      return start(faultline(arguments));
+    }
+    int from = arguments.indexOf("<");
+    InProcess.Done done =
+        from < 0
+            ? shared.run("", arguments)
+            : shared.run(
+                Files.readString(folder.resolve(arguments.get(from + 1))),
+                arguments.subList(0, from));
+    return new Done(done.exit(), done.output());
+  }
+
   private static List<String> faultline(List<String> arguments) {
     List<String> command = new ArrayList<>();
     command.add(ofJdk("java"));
+    command.addAll(JVM_OPTIONS);
     command.addAll(
         List.of(
-            "-XX:+UseSerialGC",
-            "-XX:TieredStopAtLevel=1",
             "-Dstdout.encoding=UTF-8",
             "-Dstderr.encoding=UTF-8",
             "-Dfaultline.command=./faultline",
-            "-Dfaultline.library=scenarios/library",
+            "-Dfaultline.library=" + LIBRARY,
             "-cp",
             System.getProperty("java.class.path"),
             "dev.faultline.cli.Main"));

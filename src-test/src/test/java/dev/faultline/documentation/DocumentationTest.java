@@ -10,9 +10,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
@@ -35,15 +37,21 @@ class DocumentationTest {
 
   @TempDir private Path folder;
 
+  @Tag("system")
   @TestFactory
   @DisplayName("each page's files and commands do what it says")
   Stream<DynamicTest> pages() throws IOException {
-    return Page.all().stream()
-        .map(page -> DynamicTest.dynamicTest(page.name(), () -> follow(page)));
+    Pattern only = Pattern.compile(System.getProperty("faultline.docs.only", ""));
+    List<Page> pages = Page.all();
+    Desk desk = new Desk(folder);
+    return pages.stream()
+        .filter(page -> only.matcher(page.name()).find())
+        .map(page -> DynamicTest.dynamicTest(page.name(), () -> follow(page, desk)))
+        .onClose(desk::close);
   }
 
-  private void follow(Page page) throws IOException, InterruptedException {
-    Desk desk = new Desk(Files.createTempDirectory(folder, "desk"));
+  private void follow(Page page, Desk desk) throws IOException, InterruptedException {
+    desk.clear();
     for (Block block : page.blocks()) {
       if (block.title().isPresent()) {
         desk.write(block.title().get(), block.text());
@@ -104,8 +112,17 @@ class DocumentationTest {
   }
 
   private static boolean isTest(String name) {
-    try (Stream<Path> files = Files.walk(Page.ROOT)) {
-      return files.anyMatch(file -> file.endsWith(name + ".java"));
+    // Only sources are searched: other tests create and delete files in the build's folders.
+    try {
+      for (String module :
+          List.of("simulator-core", "protocols", "reports", "scenarios", "src-test")) {
+        try (Stream<Path> files = Files.walk(Page.ROOT.resolve(module).resolve("src/test"))) {
+          if (files.anyMatch(file -> file.endsWith(name + ".java"))) {
+            return true;
+          }
+        }
+      }
+      return false;
     } catch (IOException e) {
       throw new AssertionError(e);
     }

@@ -6,18 +6,22 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The nightly campaign, which nobody sees fail for the wrong reason before the next morning. */
+@Tag("system")
 class WorkflowTest {
   @TempDir private Path folder;
 
   @Test
   @DisplayName("the command of fuzz.yml runs a campaign from the commit's hash, and reports it")
   void nightlyCampaign() throws IOException, InterruptedException {
-    Desk desk = new Desk(folder);
-    Desk.Done done = desk.type(command());
+    Desk.Done done;
+    try (Desk desk = new Desk(folder)) {
+      done = desk.type(command());
+    }
 
     assertThat(done.exit()).as(done.output()).isZero();
     assertThat(done.output()).contains("raft-calm").contains("raft-register");

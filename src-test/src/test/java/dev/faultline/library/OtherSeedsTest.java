@@ -10,10 +10,12 @@ import dev.faultline.scenario.Expectation;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.simulation.RunResult;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** A library scenario that passes does not owe that to its seed. */
+@Tag("system")
 class OtherSeedsTest {
   @ParameterizedTest(name = "{0}")
   @MethodSource("dev.faultline.library.LibraryTest#selected")

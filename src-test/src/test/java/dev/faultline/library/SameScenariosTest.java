@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -30,6 +31,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * What Raft copes with, Multi-Paxos does, and what is too much for the one is for the other: the
  * scenarios differ in the protocol's name alone.
  */
+@Tag("system")
 class SameScenariosTest {
   private static final Path RAFT =
       Path.of(System.getProperty("faultline.root", ".")).resolve("scenarios/library/raft");

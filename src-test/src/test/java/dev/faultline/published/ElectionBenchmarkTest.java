@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -12,6 +13,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * The time without a leader that Ongaro and Ousterhout measured ("In Search of an Understandable
  * Consensus Algorithm", USENIX ATC 2014, figure 16).
  */
+@Tag("system")
 class ElectionBenchmarkTest {
   private static final int TRIALS = 1_000;
 

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -25,6 +26,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * How often a first election elects nobody (Ongaro's dissertation, section 9.2): s of n servers are
  * up, messages take l, and timeouts are drawn from a range that is 1 wide.
  */
+@Tag("system")
 class SplitVoteTest {
   private static final int ELECTIONS = 40_000;
 

@@ -12,6 +12,7 @@ import dev.faultline.simulation.Protocol;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -27,6 +28,7 @@ class SurveyTest {
     return SWARM.draw(base.edited(draft -> draft.system = draft.system.withFlaw(flaw)), seed);
   }
 
+  @Tag("system")
   @ParameterizedTest
   @ValueSource(strings = {"raft", "multi-paxos", "paxos", "consensus"})
   @DisplayName("where a flaw is said to make no difference, the run is the same with it")

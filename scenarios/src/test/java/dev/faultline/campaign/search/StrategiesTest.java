@@ -21,7 +21,9 @@ import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Label;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 
+@Tag("system")
 class StrategiesTest {
   private static final Protocols PROTOCOLS = Protocols.installed();
   private static final SeedRunner RUNNER = new SeedRunner(PROTOCOLS);

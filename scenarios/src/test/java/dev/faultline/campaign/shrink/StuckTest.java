@@ -9,9 +9,11 @@ import dev.faultline.scenario.ScenarioLoader;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A system that can be stuck in two ways, of which one takes a single crash. */
+@Tag("system")
 class StuckTest {
   private static final Protocols PROTOCOLS = Protocols.of(List.of(new StuckProtocol()));
   private static final String TWO_CRASHES =

@@ -9,10 +9,12 @@ import dev.faultline.workload.Arrivals;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("system")
 class UnderLoadTest {
   private static final String STUCK =
       """

@@ -20,7 +20,9 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Label;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
+import net.jqwik.api.Tag;
 
+@Tag("system")
 class SwarmProperties {
   private static final Protocols PROTOCOLS = Protocols.installed();
   private static final String WITH_CLIENTS =

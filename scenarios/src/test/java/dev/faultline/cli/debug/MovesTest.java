@@ -3,6 +3,7 @@ package dev.faultline.cli.debug;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -57,6 +58,7 @@ class MovesTest {
     assertThat(CALM.answerTo("goto 900ms", "goto 500ms")).isEqualTo(at);
   }
 
+  @Tag("system")
   @Test
   @DisplayName("late in a long run the way back is the same")
   void far() {

@@ -1,0 +1,72 @@
+package dev.faultline.campaigns;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.faultline.cli.InProcess;
+import dev.faultline.cli.InProcess.Done;
+import dev.faultline.scenario.Protocols;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.TestFactory;
+
+/**
+ * Scores every installed protocol. All share this JVM: in one of its own, a short score spends
+ * almost half of its processor time in the JIT compiler.
+ */
+@Tag("system")
+class ScoresTest {
+  private static final String FULL = "--clean-seeds 300";
+  private static final String DEFAULT_CAMPAIGN = "--default-only --seeds 100";
+
+  /** Protocols with no flaw that needs special circumstances. Any other gets the full score. */
+  private static final Map<String, String> REDUCED =
+      Map.of(
+          "consensus", DEFAULT_CAMPAIGN,
+          "controller", DEFAULT_CAMPAIGN,
+          "coordination", DEFAULT_CAMPAIGN,
+          "counter", DEFAULT_CAMPAIGN,
+          "discovery", DEFAULT_CAMPAIGN,
+          "file-lock", DEFAULT_CAMPAIGN,
+          "lock", DEFAULT_CAMPAIGN,
+          // A clock jump breaks Redlock in one seed of 170.
+          "redlock", "--default-only --seeds 400");
+
+  // Parts of a score use one core, so protocols run side by side with one job each.
+  private final ExecutorService pool =
+      Executors.newFixedThreadPool(Runtime.getRuntime().availableProcessors());
+
+  @AfterEach
+  void stop() {
+    pool.shutdownNow();
+  }
+
+  @TestFactory
+  @DisplayName("every known flaw is found, and the correct protocol raises no alarm")
+  List<DynamicTest> scores() {
+    Pattern only = Pattern.compile(System.getProperty("faultline.scores.only", ".*"));
+    List<DynamicTest> tests = new ArrayList<>();
+    for (String protocol : Protocols.installed().names()) {
+      if (only.matcher(protocol).matches()) {
+        String command =
+            "score " + protocol + " --short --jobs 1 " + REDUCED.getOrDefault(protocol, FULL);
+        Future<Done> score = pool.submit(() -> InProcess.run(command.split(" ")));
+        tests.add(DynamicTest.dynamicTest(protocol, () -> assertPassed(command, score.get())));
+      }
+    }
+    return tests;
+  }
+
+  private static void assertPassed(String command, Done done) {
+    assertThat(done.exit()).as("./faultline %s%n%s", command, done.output()).isZero();
+    assertThat(done.output()).contains(" 0 false alarms");
+  }
+}
