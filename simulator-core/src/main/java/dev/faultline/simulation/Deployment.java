@@ -9,6 +9,7 @@ import dev.faultline.node.Node;
 import dev.faultline.order.Administrator;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.NodeNames;
+import dev.faultline.values.Semantics;
 import dev.faultline.workload.Client;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -144,4 +145,12 @@ public interface Deployment<M> {
 
   /** How and how soon the system makes progress once all faults are over. */
   Recovery recovery();
+
+  /**
+   * The same for a run of some semantics, which is what a run asks for. A system that has corrected
+   * its bounds overrides this, so that runs stored before keep theirs.
+   */
+  default Recovery recovery(Semantics semantics) {
+    return recovery();
+  }
 }

@@ -13,6 +13,7 @@ import dev.faultline.random.Distribution;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.NodeNames;
+import dev.faultline.values.Semantics;
 import dev.faultline.workload.Client;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -310,5 +311,10 @@ public final class GuardedDeployment<M> implements Deployment<M> {
   @Override
   public Recovery recovery() {
     return breaches.ask(system, "recovery", system::recovery, SOON);
+  }
+
+  @Override
+  public Recovery recovery(Semantics semantics) {
+    return breaches.ask(system, "recovery", () -> system.recovery(semantics), SOON);
   }
 }

@@ -15,6 +15,9 @@ record RecoveryBounds(Simulation simulation) {
   /** No backlog counts for more: servers that were slowed down again and again may have any. */
   private static final long LONGEST_BACKLOG = Duration.ofDays(1000).toNanos();
 
+  /** Valid settings can multiply to more than the 292 years that virtual time has. */
+  private static final Duration LONGEST_BOUND = Duration.ofDays(100 * 365);
+
   /** What waits at a server leads to answers, and these to requests, which take their time too. */
   private static final int ROUNDS = 3;
 
@@ -30,7 +33,7 @@ record RecoveryBounds(Simulation simulation) {
     Optional<WorkloadSettings> load = simulation.settings().workload();
     Duration turns = recovery.turn().multipliedBy(simulation.sessions());
     long nanos =
-        recovery.bound().plus(recovery.catchUp().multipliedBy(operations)).plus(turns).toNanos();
+        nanos(recovery.bound().plus(recovery.catchUp().multipliedBy(operations)).plus(turns));
     long open = load.map(settings -> settings.timeout().toNanos()).orElse(0L);
     long onItsWay = onItsWay();
     // Servers that take time to serve have as much to do as came together meanwhile.
@@ -48,7 +51,7 @@ record RecoveryBounds(Simulation simulation) {
 
   /** What was measured extends it like the bound; what is on its way may begin something new. */
   long forRest(Recovery recovery, long operations) {
-    long nanos = recovery.rest().plus(recovery.catchUp().multipliedBy(operations)).toNanos();
+    long nanos = nanos(recovery.rest().plus(recovery.catchUp().multipliedBy(operations)));
     long now = simulation.engine().now();
     long last = simulation.inFlight().stream().mapToLong(Flight::arrives).max().orElse(now);
     // All of this time is waited for, and one fault that slowed a server can make a backlog of
@@ -75,7 +78,11 @@ record RecoveryBounds(Simulation simulation) {
 
   long onSlowClock(long nanos) {
     double slowest = 1 - simulation.settings().clock().drift().partsPerBillion() / 1e9;
-    return (long) (nanos / Math.max(slowest, 0.1));
+    return Math.min((long) (nanos / Math.max(slowest, 0.1)), LONGEST_BOUND.toNanos());
+  }
+
+  private static long nanos(Duration bound) {
+    return (bound.compareTo(LONGEST_BOUND) < 0 ? bound : LONGEST_BOUND).toNanos();
   }
 
   /** How long messages are still on their way that nothing may overtake. */

@@ -27,7 +27,7 @@ final class RecoveryPhase {
 
   /** Ends the faults and goes through it; what was judged on the way. */
   List<CheckResult> run(Workload workload) {
-    Recovery recovery = simulation.deployment().recovery();
+    Recovery recovery = simulation.deployment().recovery(simulation.settings().semantics());
     List<NodeId> core = heal(recovery);
     boolean works =
         recovery.proof() == Recovery.Proof.PROBES

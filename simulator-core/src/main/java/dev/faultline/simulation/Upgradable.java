@@ -9,6 +9,7 @@ import dev.faultline.node.Node;
 import dev.faultline.order.Administrator;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.NodeNames;
+import dev.faultline.values.Semantics;
 import dev.faultline.workload.Client;
 import java.util.List;
 import java.util.Optional;
@@ -138,5 +139,10 @@ public record Upgradable<M>(Deployment<M> before, Deployment<M> after) implement
   @Override
   public Recovery recovery() {
     return before.recovery().orLater(after.recovery());
+  }
+
+  @Override
+  public Recovery recovery(Semantics semantics) {
+    return before.recovery(semantics).orLater(after.recovery(semantics));
   }
 }

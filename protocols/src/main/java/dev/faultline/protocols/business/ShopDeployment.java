@@ -11,12 +11,15 @@ import dev.faultline.simulation.Timeout;
 import dev.faultline.values.DurationRange;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.NodeNames;
+import dev.faultline.values.Semantics;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.function.BinaryOperator;
 
 /**
  * A server that all orders depend on, and others that run the services.
@@ -95,6 +98,27 @@ public abstract class ShopDeployment<M> implements Deployment<M> {
     return List.of(Waits.ofClients(clientRetry), Waits.ofRequests(retry));
   }
 
+  /** The longest time that a step may take, which its {@code within} can make exceed patience. */
+  protected static Duration longestStep(Plan plan, Duration patience, Semantics semantics) {
+    return semantics.isAtLeast(Semantics.V2)
+        ? plan.steps().stream()
+            .map(step -> plan.limit(step, patience))
+            .reduce(patience, BinaryOperator.maxBy(Comparator.<Duration>naturalOrder()))
+        : patience;
+  }
+
+  /**
+   * How long one order can delay the others because its compensations fail. It is set aside only
+   * after all attempts, and while nothing succeeds a server makes one retry in each longest pause,
+   * for all its orders together.
+   */
+  protected final Duration failingToUndo(Plan plan, int attempts, Semantics semantics) {
+    long sticking = plan.steps().stream().filter(step -> step.sticks().isPresent()).count();
+    return semantics.isAtLeast(Semantics.V2)
+        ? retry.max().multipliedBy(sticking * attempts)
+        : Duration.ZERO;
+  }
+
   /** How long the steps of an order take in the calm, one after the other, with their undoing. */
   protected static Duration stepByStep(Plan plan) {
     Duration step = LATENCY.multipliedBy(2).plus(Duration.ofMillis(20));
@@ -105,13 +129,18 @@ public abstract class ShopDeployment<M> implements Deployment<M> {
    * The calm in which every server is needed, with how soon orders are done and nothing is left.
    */
   protected final Recovery recovery(Duration bound, Duration rest) {
+    return recovery(bound, rest, Duration.ZERO);
+  }
+
+  /** The same where each order, be it one of the fault phase or a probe, may delay all others. */
+  protected final Recovery recovery(Duration bound, Duration rest, Duration perOrder) {
     Recovery recovery =
         new Recovery(
             new Distribution.Constant(LATENCY),
             DiskSettings.DEFAULT.sync(),
             bound,
-            Duration.ZERO,
-            Duration.ZERO,
+            perOrder,
+            perOrder,
             1 + places.servers().size(),
             Optional.empty());
     return recovery.restingWithin(rest);

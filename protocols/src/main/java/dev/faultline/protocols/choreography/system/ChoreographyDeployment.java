@@ -21,6 +21,7 @@ import dev.faultline.protocols.choreography.ChoreographyWire;
 import dev.faultline.protocols.choreography.invariants.SafeBeforeTold;
 import dev.faultline.simulation.Recovery;
 import dev.faultline.values.NodeId;
+import dev.faultline.values.Semantics;
 import dev.faultline.workload.Client;
 import java.time.Duration;
 import java.util.List;
@@ -74,20 +75,27 @@ final class ChoreographyDeployment extends ShopDeployment<ChoreographyMessage> {
         new Sign<>(ChoreographyProtocol.NAME + "/resumed", Resumed.class));
   }
 
+  @Override
+  public Recovery recovery() {
+    return recovery(Semantics.CURRENT);
+  }
+
   /**
    * In the calm, whoever tells something tells it again after the longest pause at most, or after
    * {@code clientRetry}. Steps are done one after the other, and perhaps undone.
    */
   @Override
-  public Recovery recovery() {
+  public Recovery recovery(Semantics semantics) {
+    Duration step = longestStep(plan, config.patience(), semantics);
     Duration bound =
         config
             .retry()
             .max()
             .multipliedBy(1L + config.attempts())
-            .plus(config.patience().multipliedBy(2))
+            .plus(step.multipliedBy(2))
             .plus(config.clientRetry().multipliedBy(3))
             .plus(stepByStep(plan));
-    return recovery(bound, bound.multipliedBy(2));
+    return recovery(
+        bound, bound.multipliedBy(2), failingToUndo(plan, config.attempts(), semantics));
   }
 }

@@ -19,6 +19,7 @@ import dev.faultline.protocols.saga.SagaRules;
 import dev.faultline.protocols.saga.SagaWire;
 import dev.faultline.simulation.Recovery;
 import dev.faultline.values.NodeId;
+import dev.faultline.values.Semantics;
 import dev.faultline.workload.Client;
 import java.time.Duration;
 import java.util.List;
@@ -63,21 +64,27 @@ final class SagaDeployment extends ShopDeployment<SagaMessage> {
         new Sign<>(SagaProtocol.NAME + "/resumed", Resumed.class));
   }
 
+  @Override
+  public Recovery recovery() {
+    return recovery(Semantics.CURRENT);
+  }
+
   /**
    * In the calm, whoever asks for something asks again after the longest pause at most. Steps are
    * done one after the other, and perhaps undone. A new order has to wait until slow services have
    * worked off what piled up there.
    */
   @Override
-  public Recovery recovery() {
+  public Recovery recovery(Semantics semantics) {
+    Duration step = longestStep(plan, config.patience(), semantics);
     Duration usual =
         config
             .retry()
             .max()
             .multipliedBy(2)
-            .plus(config.patience().multipliedBy(2))
+            .plus(step.multipliedBy(2))
             .plus(config.clientRetry().multipliedBy(2))
             .plus(stepByStep(plan));
-    return recovery(usual.plus(BACKLOG), usual);
+    return recovery(usual.plus(BACKLOG), usual, failingToUndo(plan, config.attempts(), semantics));
   }
 }

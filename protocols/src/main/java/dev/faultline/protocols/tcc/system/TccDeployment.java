@@ -18,6 +18,7 @@ import dev.faultline.protocols.tcc.TccWire;
 import dev.faultline.protocols.tcc.invariants.TccInvariants;
 import dev.faultline.simulation.Recovery;
 import dev.faultline.values.NodeId;
+import dev.faultline.values.Semantics;
 import dev.faultline.workload.Client;
 import java.time.Duration;
 import java.util.List;
@@ -62,6 +63,11 @@ final class TccDeployment extends ShopDeployment<TccMessage> {
             TccProtocol.NAME + "/empty-cancel", false, Undone.class, it -> it.shift().isEmpty()));
   }
 
+  @Override
+  public Recovery recovery() {
+    return recovery(Semantics.CURRENT);
+  }
+
   /**
    * In the calm, whoever asks for something asks again after the longest pause at most. An order
    * that waits for what others have reserved is cancelled after a while; and what nobody remembers
@@ -69,15 +75,11 @@ final class TccDeployment extends ShopDeployment<TccMessage> {
    * what piled up there.
    */
   @Override
-  public Recovery recovery() {
+  public Recovery recovery(Semantics semantics) {
+    Duration step = longestStep(plan, config.patience(), semantics);
     Duration retry = config.retry().max();
     Duration usual =
-        config
-            .clientRetry()
-            .plus(config.patience())
-            .plus(retry)
-            .multipliedBy(2)
-            .plus(Duration.ofMillis(200));
+        config.clientRetry().plus(step).plus(retry).multipliedBy(2).plus(Duration.ofMillis(200));
     return recovery(usual.plus(BACKLOG), usual.plus(config.expires().multipliedBy(2)));
   }
 }
