@@ -163,7 +163,7 @@ public record Scenario(
   /**
    * The semantics of a scenario that states none. Only the first release stored runs without them.
    *
-   * @param stored is it a recording or a found failure?
+   * @param stored is it a recording or a failure that the program wrote?
    */
   static Semantics unstated(boolean stored) {
     return stored ? Semantics.V1 : Semantics.CURRENT;

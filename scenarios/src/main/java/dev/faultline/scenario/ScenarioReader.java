@@ -20,8 +20,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Reads a whole scenario. Some sections decide what others can say, so those are read first: the
@@ -57,9 +59,8 @@ final class ScenarioReader {
     MisplacedKeys.refuse(root, protocols, forms);
     Keys keys = forms.record(Scenario.class).keys(root);
     SystemSection system = keys.require("system", new SystemForm(protocols, forms));
-    boolean stored = keys.get("recorded").isPresent() || keys.get("found").isPresent();
     Semantics semantics =
-        keys.read("semantics", Language.SEMANTICS).orElse(Scenario.unstated(stored));
+        keys.read("semantics", Language.SEMANTICS).orElse(Scenario.unstated(isStored(keys, name)));
     Optional<WorkloadSettings> workload = workload(keys, system, forms, semantics);
     workload.ifPresent(load -> refuseTooManyClients(load.clients(), system, keys));
     Language language =
@@ -93,6 +94,28 @@ final class ScenarioReader {
     Scenario fitted = fitted(read, keys, forms);
     refuseMisfit(fitted, root);
     return fitted;
+  }
+
+  /**
+   * Did the program write it? A run that never ended has no mark: its file is called {@code
+   * scenario.yaml} and spells out every default.
+   */
+  private static boolean isStored(Keys keys, String fileName) {
+    Predicate<String> has = key -> keys.get(key).isPresent();
+    return has.test("recorded")
+        || has.test("found")
+        || (fileName.equals("scenario")
+            && Stream.of(
+                    "name",
+                    "about",
+                    "seed",
+                    "network",
+                    "disk",
+                    "clocks",
+                    "expect",
+                    "recovery",
+                    "bounds")
+                .allMatch(has));
   }
 
   /** What was recorded or found happened, on whatever network was drawn for it. */

@@ -6,9 +6,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.faultline.simulation.Retention;
 import dev.faultline.simulation.RunSettings;
 import dev.faultline.values.Semantics;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -46,6 +50,21 @@ class SemanticsTest {
       assertThat(read(writer.print(scenario, Optional.empty())).semantics()).isEqualTo(version);
       assertThat(read(writer.printBriefly(scenario)).semantics()).isEqualTo(version);
     }
+  }
+
+  @Test
+  void aHangThatTheFirstReleaseStoredKeepsItsSemantics(@TempDir Path folder) throws IOException {
+    String printed = new ScenarioWriter(protocols).print(read(PLAIN), Optional.empty());
+    String stored = printed.replace("semantics: 2\n", "");
+
+    assertThat(load(folder.resolve("scenario.yaml"), stored)).isEqualTo(Semantics.V1);
+    assertThat(load(folder.resolve("scenario.yaml"), printed)).isEqualTo(Semantics.CURRENT);
+    assertThat(load(folder.resolve("scenario.yaml"), PLAIN)).isEqualTo(Semantics.CURRENT);
+    assertThat(load(folder.resolve("mine.yaml"), stored)).isEqualTo(Semantics.CURRENT);
+  }
+
+  private Semantics load(Path file, String text) throws IOException {
+    return new ScenarioLoader(protocols).load(Files.writeString(file, text), List.of()).semantics();
   }
 
   @Test
