@@ -27,17 +27,6 @@ class MisleadingInputTest {
       workload: { clients: 1, rate: 20/s, work: 1ms }
       recovery: false
       """;
-  private static final String ZONES =
-      """
-      duration: 200ms
-      system:
-        protocol: balancer
-        nodes: { servers: 6, balancers: %d }
-        config: { routing: { zoneAware: %s } }
-      network: { zones: %s }
-      workload: { clients: %d, rate: 50/s, work: 1ms }
-      recovery: false
-      """;
 
   @TempDir private Path folder;
 
@@ -127,7 +116,19 @@ class MisleadingInputTest {
           """)
   void zoneAwareRoutingWarnsOfUnevenClients(
       int balancers, boolean aware, String zones, int clients, @Nullable String words) {
-    String said = run(ZONES.formatted(balancers, aware, zones, clients), "").err();
+    String scenario =
+        """
+        duration: 200ms
+        system:
+          protocol: balancer
+          nodes: { servers: 6, balancers: %d }
+          config: { routing: { zoneAware: %s } }
+        network: { zones: %s }
+        workload: { clients: %d, rate: 50/s, work: 1ms }
+        recovery: false
+        """
+            .formatted(balancers, aware, zones, clients);
+    String said = run(scenario, "").err();
 
     if (words == null) {
       assertThat(said).isEmpty();

@@ -11,7 +11,6 @@ import dev.faultline.metrics.Traffic;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.values.Share;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -167,7 +166,6 @@ class OrderOutcomesTest {
 
   @Test
   void theWorkloadResumesNothingUnlessAsked() {
-    assertThat(load(HOTEL).workload().map(load -> load.mix().get("order")))
-        .isEqualTo(Optional.of(Share.ALL));
+    assertThat(load(HOTEL).workload().orElseThrow().mix()).containsEntry("order", Share.ALL);
   }
 }

@@ -21,7 +21,7 @@ public final class ArrivalsOutlook {
     if (!(load.arrivals().orElse(null) instanceof Arrivals.Times(List<Duration> times))
         || times.size() < FEWEST_MEASURED
         || times.getFirst().equals(times.getLast())
-        || times.stream().anyMatch(time -> time.getNano() != 0)) {
+        || times.stream().anyMatch(time -> time.toNanosPart() != 0)) {
       return Optional.empty();
     }
     int largest = 1;
