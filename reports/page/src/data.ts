@@ -105,9 +105,33 @@ export interface LoadData {
   traffic: TrafficData[];
   /** Of groups of servers with workers. */
   curves: CurveData[];
-  /** Of each such server, one for each measure. */
+  /** Of each such server, one for each measure that has something to show. */
   maps: HeatData[];
   attempts?: AttemptsData;
+  success?: SuccessData;
+  /** What checks hold the latency to. */
+  latencyLimits?: Label[];
+}
+
+/** A text at a value of an axis. */
+export interface Label {
+  at: number;
+  text: string;
+}
+
+/** The share of the operations due in each window that succeeded. Heights run from 0 to 100. */
+export interface SuccessData {
+  /** The length of one; not always that of the other windows. */
+  window: number;
+  due: number[];
+  succeeded: number[];
+  /** -1 where nothing was due. */
+  heights: number[];
+  /** Is the scale one of nines? */
+  nines: boolean;
+  ticks: Label[];
+  /** What checks hold the availability to. */
+  limits: Label[];
 }
 
 /** Requests a second that reached servers with workers, retries and hedges too. */
@@ -142,10 +166,15 @@ export interface HeatData {
 export interface ServerValues {
   name: string;
   values: number[];
+  /** The windows in which it was down. */
+  down?: number[];
 }
 
 export interface NodeData {
+  /** What the scenario calls it, or else its id. */
   name: string;
+  /** The id of a node that has a name, or the tier of another; may be empty. */
+  note?: string;
   kind: 'server' | 'client' | 'administrator';
 }
 

@@ -10,7 +10,7 @@ import { Overview } from './overview.tsx';
 import type { Run } from './run.ts';
 import { allEvents, Slider, storyEvents } from './slider.tsx';
 import { States } from './states.tsx';
-import { firstUntil, isUnderLoad } from './under-load.ts';
+import { firstUntil, hasOverview, isUnderLoad } from './under-load.ts';
 import type { View } from './view.ts';
 
 /** The space-time diagram, of the story or of the whole run, with the states at one moment. */
@@ -19,8 +19,9 @@ export function Diagram({ run, view }: { run: Run; view: View }) {
   const upright = useNarrow();
   const { printing } = useAppearance();
   const hasStory = data.story.events.length > 0;
-  const hasLoad = isUnderLoad(data);
-  const withoutStory = hasLoad ? 'load' : 'whole';
+  const hasLoad = hasOverview(data);
+  const withoutStory =
+    isUnderLoad(data) || (hasLoad && data.opening === 'faults') ? 'load' : 'whole';
   const [shown, show] = useState<'story' | 'load' | 'whole'>(
     hasStory && data.opening !== 'faults' ? 'story' : withoutStory,
   );
@@ -59,7 +60,7 @@ export function Diagram({ run, view }: { run: Run; view: View }) {
             )}
             {hasLoad && (
               <button type="button" aria-pressed={shown === 'load'} onClick={showLoad}>
-                Load
+                {isUnderLoad(data) ? 'Load' : 'What clients saw'}
               </button>
             )}
             <button type="button" aria-pressed={shown === 'whole'} onClick={showAll}>

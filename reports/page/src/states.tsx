@@ -8,6 +8,8 @@ import type { Run, State } from './run.ts';
 
 /** When the table stands alone: for the names of servers, and around it. */
 const NAMES = 56;
+/** What a letter of a longer name takes. */
+const LETTER = 8;
 const MARGIN = 16;
 
 /** What every server of the diagram believed at an event, a row beside each lane. */
@@ -24,10 +26,20 @@ export function States(props: {
   const { run, event, before, rows, apart } = props;
   const around = useRef<HTMLDivElement>(null);
   const [width, height] = useSize(around);
+  const names = Math.min(
+    2.5 * NAMES,
+    Math.max(
+      NAMES,
+      ...run.data.nodes
+        .filter(({ kind }) => kind === 'server')
+        .slice(0, 100)
+        .map(({ name }) => LETTER * name.length + 8),
+    ),
+  );
   const columns = useMemo(
     () =>
-      width > 0 ? columnsOf(run, width - (apart ? NAMES + MARGIN : 0), measureOf(false).text) : [],
-    [run, width, apart],
+      width > 0 ? columnsOf(run, width - (apart ? names + MARGIN : 0), measureOf(false).text) : [],
+    [run, width, apart, names],
   );
   const { nodes } = run.data;
   const [now, then] = [run.statesAt(event), run.statesAt(before)];
@@ -39,7 +51,7 @@ export function States(props: {
       {columns.length > 0 && (
         <table aria-label="What each server believed at this moment">
           <colgroup>
-            <col style={{ width: apart ? `${NAMES}px` : '0' }} />
+            <col style={{ width: apart ? `${names}px` : '0' }} />
             {columns.map(({ heading, width }) => (
               <col key={heading} style={{ width: `${width}px` }} />
             ))}

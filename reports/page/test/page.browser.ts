@@ -81,8 +81,33 @@ for (const sample of Object.keys(SAMPLES)) {
 test('a run under load begins with charts, which tell what is under the pointer', () =>
   on('load', DESK, async (page) => {
     await page.locator('.overview .u-over').first().hover();
-    for (const text of ['p99 80 ms', '90 of 100 succeeded', 'n3 40'])
+    for (const text of ['90 %, 90 of 100', 'p99 80 ms', '90 of 100 succeeded', 'n3 40'])
       await page.locator('.overview output', { hasText: text }).waitFor();
+  }));
+
+test('limits are named and drawn, and a server that is down is grey', () =>
+  on('load', DESK, async (page) => {
+    assert.deepEqual(await page.locator('.overview .limit').allInnerTexts(), [
+      'limit 99 %',
+      'p99 limit 300 ms',
+    ]);
+    const painted = (title: string, is: 'red' | 'grey') =>
+      page
+        .locator('.overview .chart', { hasText: title })
+        .locator('canvas')
+        .evaluate((canvas: HTMLCanvasElement, is) => {
+          const data =
+            canvas.getContext('2d')?.getImageData(0, 0, canvas.width, canvas.height).data ?? [];
+          let pixels = 0;
+          for (let at = 0; at < data.length; at += 4) {
+            const [red, green, blue] = [data[at], data[at + 1], data[at + 2]];
+            if (is === 'red' ? red > green + 60 && red > blue + 60 : red === 0x9a && blue === 0x9a)
+              pixels++;
+          }
+          return pixels;
+        }, is);
+    assert.ok((await painted('Success share', 'red')) > 300);
+    assert.ok((await painted('Queue length', 'grey')) > 300);
   }));
 
 test('a click on a step, or on its number over the diagram, chooses its event', () =>

@@ -473,6 +473,7 @@ function underLoad(): RunData {
   const rows = Array.from({ length: 100 }, (_, place) => ({
     name: `n${place + 1}`,
     values: windows(place === 2 ? 40 : 1),
+    down: place === 0 ? [...windows(0).keys()] : [],
   }));
   return {
     ...run,
@@ -492,6 +493,21 @@ function underLoad(): RunData {
         },
       ],
       maps: [{ measure: 'queue length', caption: 'queue length', bounds: [0, 1, 10, 100], rows }],
+      latencyLimits: [{ at: 300_000, text: 'p99 limit 300 ms' }],
+      success: {
+        window: SECOND,
+        due: windows(100),
+        succeeded: windows(90),
+        heights: windows(28),
+        nines: true,
+        ticks: [
+          { at: 0, text: '0 %' },
+          { at: 28, text: '90 %' },
+          { at: 56, text: '99 %' },
+          { at: 100, text: '100 %' },
+        ],
+        limits: [{ at: 56, text: 'limit 99 %' }],
+      },
     },
   };
 }

@@ -1,11 +1,23 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { RunData } from '../src/data.ts';
-import { firstUntil } from '../src/under-load.ts';
+import type { Label, RunData } from '../src/data.ts';
+import { firstUntil, hasOverview } from '../src/under-load.ts';
 
 test('a recovery is shown only where a history has values for it', () => {
   const run = (rows: number) =>
     ({ opening: 'load', measured: 100, end: 900, operations: { rows } }) as RunData;
   assert.equal(firstUntil(run(0)), 100);
   assert.equal(firstUntil(run(5)), 150);
+});
+
+test('a run without load has an overview if operations failed or a check sets a limit', () => {
+  const run = (succeeded: number, limits: Label[]) =>
+    ({
+      opening: 'faults',
+      figures: { due: 10, succeeded },
+      load: { maps: [], traffic: [], success: { limits } },
+    }) as unknown as RunData;
+  assert.equal(hasOverview(run(10, [])), false);
+  assert.equal(hasOverview(run(9, [])), true);
+  assert.equal(hasOverview(run(10, [{ at: 99, text: 'limit 99 %' }])), true);
 });

@@ -1,21 +1,41 @@
 import type { RunData } from '../data.ts';
 import type { Frame } from './frame.ts';
-import { type Pen, write } from './pen.ts';
+import { font, type Pen, write } from './pen.ts';
+import { SIDE } from './story-layout.ts';
+
+/** Pixels left of the lanes, and from lane to lane if a note is to fit below a name. */
+const NAME_ROOM = SIDE.left - 13;
+const TWO_LINES = 30;
+const SMALLEST = 9;
+
+/** A long name gets smaller first, and is cut after that. */
+function fitted(canvas: Pen['canvas'], name: string, room: number, largest: number) {
+  canvas.font = font(largest, true);
+  const width = (text: string) => canvas.measureText(text).width / largest;
+  const size = Math.max(SMALLEST, Math.min(largest, Math.floor(room / width(name))));
+  let text = name;
+  for (let length = name.length - 1; length > 1 && width(text) * size > room; length--) {
+    text = `${name.slice(0, length)}…`;
+  }
+  return { text, size };
+}
 
 /** Which lane is whose. */
 export function paintNames({ canvas, colours, upright }: Pen, data: RunData, frame: Frame): void {
   for (const { name, nodes, across } of frame.lanes) {
+    const node = data.nodes[nodes[0]];
+    const note = node.name === name ? (node.note ?? '') : '';
     if (upright) {
-      write(canvas, name, across, 12, {
-        colour: colours.text,
-        size: 13,
-        bold: true,
-        align: 'center',
-      });
+      const { text, size } = fitted(canvas, name, frame.gap - 4, 13);
+      write(canvas, text, across, 12, { colour: colours.text, size, bold: true, align: 'center' });
       continue;
     }
-    write(canvas, name, 10, across, { colour: colours.text, size: 14, bold: true });
-    const node = data.nodes[nodes[0]];
+    const { text, size } = fitted(canvas, name, NAME_ROOM, 14);
+    write(canvas, text, 10, across, { colour: colours.text, size, bold: true });
+    if (note !== '' && frame.gap >= TWO_LINES) {
+      const below = fitted(canvas, note, NAME_ROOM, 10);
+      write(canvas, below.text, 10, across + 13, { colour: colours.faint, size: below.size });
+    }
     if (node.kind === 'client' && node.name === name) {
       const after = 14 + canvas.measureText(name).width;
       write(canvas, 'client', after, across + 1, {

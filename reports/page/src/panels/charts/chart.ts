@@ -1,3 +1,4 @@
+import type { Label } from '../../data.ts';
 import type { Sheet } from './sheet.ts';
 
 /** The place of each of the `ENDINGS` in the palette of the page. */
@@ -19,6 +20,8 @@ export interface Chart {
   /** The values from bottom to top, for the shown stretch of time. */
   range(from: number, to: number): [number, number];
   logarithmic?: boolean;
+  /** What checks allow, drawn as lines. */
+  limits?: Label[];
   /** A value beside the axis; without it the axis says nothing. */
   label?(value: number): string;
   paint(sheet: Sheet): void;

@@ -13,6 +13,7 @@ import { levelChart } from './levels.ts';
 import { Plot } from './plot.tsx';
 import { curveChart, heatChart } from './servers.ts';
 import { Steps } from './steps.ts';
+import { successChart } from './success.ts';
 import { goodputChart, quantilesChart } from './traffic.ts';
 
 /** Width of a sheet of paper between its margins, A4 or Letter. */
@@ -20,26 +21,38 @@ const PAPER = 690;
 
 /** The charts of a run, one below the other; empty when there is nothing to chart. */
 export function chartsOf(run: Run): Chart[] {
-  const { clients, curves, maps, lanes } = chartsByTopic(run);
-  const levels = run.data.levels.map((level) => levelChart(level, run.data.end));
-  return [...clients, ...levels, ...curves, ...maps, ...lanes];
+  const { success, clients, curves, maps, lanes } = chartsByTopic(run);
+  const levels = run.data.levels
+    .filter(({ changes }) => changes.some(([, value]) => value !== 0))
+    .map((level) => levelChart(level, run.data.end));
+  return [...success, ...clients, ...levels, ...curves, ...maps, ...lanes];
 }
 
-/** The few that tell most about a run under load. */
+/** The few that tell most about what clients saw. */
 export function overviewOf(run: Run): Chart[] {
-  const { clients, maps, lanes } = chartsByTopic(run);
-  return [...clients, ...maps.slice(0, 1), ...lanes];
+  const { success, clients, maps, lanes } = chartsByTopic(run);
+  // A share that is 100 % throughout says nothing, unless a check is about it.
+  const { due, succeeded } = run.data.figures;
+  const share = success.filter((chart) => succeeded < due || chart.limits?.length);
+  return [...share, ...clients, ...maps.slice(0, 1).map(lower), ...lanes];
+}
+
+/** The first screen is about clients: a map takes at most a quarter of it. */
+function lower(map: Chart): Chart {
+  return { ...map, height: Math.min(map.height, 100) };
 }
 
 function chartsByTopic(run: Run) {
   const { window = 1, traffic = [], curves = [], maps = [], attempts } = run.data.load ?? {};
+  const { success, latencyLimits } = run.data.load ?? {};
   const steps = new Steps(window, run.data.measured);
   const counted =
     traffic.length > 0
-      ? [quantilesChart(traffic, steps), goodputChart(traffic, steps, attempts)]
+      ? [quantilesChart(traffic, steps, latencyLimits), goodputChart(traffic, steps, attempts)]
       : [];
   const lanes = lanesChart(run);
   return {
+    success: success?.due.some((due) => due > 0) ? [successChart(success, run.data.measured)] : [],
     clients: run.operations.rows > 0 ? [latencyChart(run), endingsChart(run)] : counted,
     curves: curves.map((curve) => curveChart(curve, steps)),
     maps: maps.map((map) => heatChart(map, steps)),

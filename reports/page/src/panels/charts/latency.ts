@@ -1,3 +1,4 @@
+import type { Label } from '../../data.ts';
 import { type Colours, colourOf } from '../../diagram/colours.ts';
 import type { Run } from '../../run.ts';
 import { duration } from '../../time.ts';
@@ -19,12 +20,14 @@ export function latencyChart(run: Run): Chart {
   const took = operations.took.map((took, row) => Math.max(1, took + operations.waited[row]));
   const least = took.reduce((one, other) => Math.min(one, other), Infinity);
   const most = took.reduce((one, other) => Math.max(one, other), 1);
-  const range = decades(least, most);
+  const limits = run.data.load?.latencyLimits ?? [];
+  const range = decades(least, most, limits);
   return {
     title: 'Latency',
     height: 170,
     endings: ENDINGS.map((_, ending) => state.reduce((sum, each) => sum + +(each === ending), 0)),
     logarithmic: true,
+    limits,
     range: () => range,
     label: duration,
     paint(sheet) {
@@ -71,8 +74,10 @@ export function latencyChart(run: Run): Chart {
   };
 }
 
-/** The powers of ten around some latencies. */
-export function decades(least: number, most: number): [number, number] {
+/** The powers of ten around some latencies and their limits. */
+export function decades(fastest: number, slowest: number, limits: Label[] = []): [number, number] {
+  const values = limits.map(({ at }) => Math.max(1, at));
+  const [least, most] = [Math.min(fastest, ...values), Math.max(slowest, ...values)];
   return [
     10 ** Math.floor(Math.log10(Math.min(least, most))),
     10 ** Math.ceil(Math.log10(most + 1)),

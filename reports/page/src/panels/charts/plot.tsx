@@ -1,6 +1,7 @@
 import 'uplot/dist/uPlot.min.css';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import uPlot from 'uplot';
+import type { Label } from '../../data.ts';
 import { useAppearance } from '../../diagram/appearance.ts';
 import { readColours } from '../../diagram/colours.ts';
 import type { Run } from '../../run.ts';
@@ -69,6 +70,11 @@ export function Plot(props: Props) {
             </span>
           ),
         )}
+        {chart.limits?.map(({ text }) => (
+          <span key={text} class="limit">
+            {text}
+          </span>
+        ))}
         {chart.key?.map(({ colour, text }) => (
           <span key={text} class="swatch" style={{ '--swatch': colour }}>
             {text}
@@ -160,6 +166,7 @@ function make(
           (plot) =>
             new Sheet(plot).paint((sheet) => {
               chart.paint(sheet);
+              paintLimits(chart.limits ?? [], sheet);
               chosen(run, latest.current.view.event, sheet);
             }),
         ],
@@ -209,6 +216,22 @@ function backdrop({ data }: Run, sheet: Sheet): void {
   const { warmUp } = data.figures;
   if (warmUp) sheet.band(warmUp, warmUp, sheet.colours.faint);
   if (data.measured < data.end) sheet.band(data.measured, data.measured, sheet.colours.faint);
+}
+
+/** Dashed lines; the caption names them, where no label covers the data. */
+function paintLimits(limits: Label[], sheet: Sheet): void {
+  const { pen, colours } = sheet;
+  const heights = limits.map(({ at }) => sheet.y(at));
+  pen.strokeStyle = colours.alarm;
+  pen.lineWidth = 1.25;
+  pen.setLineDash([7, 4]);
+  pen.beginPath();
+  for (const y of heights) {
+    pen.moveTo(sheet.left, y);
+    pen.lineTo(sheet.left + sheet.width, y);
+  }
+  pen.stroke();
+  pen.setLineDash([]);
 }
 
 function chosen(run: Run, event: number, sheet: Sheet): void {

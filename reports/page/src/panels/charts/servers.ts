@@ -8,6 +8,8 @@ import type { Steps } from './steps.ts';
 const COLOURS: Record<LoadMeasure, number> = { 'queue length': 1, utilisation: 0, 'requests/s': 2 };
 /** Pixels that the name of a row needs. */
 const NAME = 14;
+/** Of a server that is down; it stands out on a light and on a dark page. */
+const DOWN = '#9a9a9a';
 
 /** The load of a group, and that of the server which its mean hides. */
 export function curveChart({ measure, whose, values, worst }: CurveData, steps: Steps): Chart {
@@ -40,15 +42,19 @@ export function heatChart({ measure, caption, bounds, rows }: HeatData, steps: S
   const strengths = rows.map((row) =>
     row.values.map((value) => strength(uppers.filter((upper) => upper < value).length)),
   );
+  const down = rows.map((row) => row.values.map((_, place) => row.down?.includes(place) ?? false));
   const words = (row: number, time: number) =>
-    `${rows[row].name} ${print(measure, steps.at(rows[row].values, time))}`;
+    `${rows[row].name} ${steps.at(down[row], time) ? 'down' : print(measure, steps.at(rows[row].values, time))}`;
   return {
     title: capital(caption),
     height: Math.min(200, rows.length * 18),
-    key: uppers.map((upper, shade) => ({
-      text: `${shade === 0 ? 'up to ' : ''}${print(measure, upper)}`,
-      colour: `color-mix(in srgb, var(--value-${COLOURS[measure]}) ${100 * strength(shade)}%, transparent)`,
-    })),
+    key: [
+      ...uppers.map((upper, shade) => ({
+        text: `${shade === 0 ? 'up to ' : ''}${print(measure, upper)}`,
+        colour: `color-mix(in srgb, var(--value-${COLOURS[measure]}) ${100 * strength(shade)}%, transparent)`,
+      })),
+      ...(down.flat().includes(true) ? [{ text: 'down', colour: DOWN }] : []),
+    ],
     range: () => [0, rows.length],
     ticks(height) {
       const every = [1, 2, 5, 10, 20].find((step) => step * height >= NAME * rows.length) ?? 50;
@@ -60,12 +66,13 @@ export function heatChart({ measure, caption, bounds, rows }: HeatData, steps: S
     paint(sheet) {
       // Faults and grid lines would shine through and change the shades.
       sheet.band(sheet.from, sheet.to, sheet.colours.back);
-      sheet.pen.fillStyle = colourOf(sheet.colours, COLOURS[measure]);
+      const colour = colourOf(sheet.colours, COLOURS[measure]);
       const high = sheet.height / rows.length;
       strengths.forEach((cells, row) => {
         const top = sheet.top + row * high;
         cells.forEach((alpha, place) => {
-          sheet.pen.globalAlpha = alpha;
+          sheet.pen.fillStyle = down[row][place] ? DOWN : colour;
+          sheet.pen.globalAlpha = down[row][place] ? 1 : alpha;
           steps.cell(sheet, place, top, top + high);
         });
       });

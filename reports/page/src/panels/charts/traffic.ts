@@ -1,4 +1,4 @@
-import type { AttemptsData, TrafficData } from '../../data.ts';
+import type { AttemptsData, Label, TrafficData } from '../../data.ts';
 import { colourOf } from '../../diagram/colours.ts';
 import { duration, short } from '../../time.ts';
 import { count } from '../words.ts';
@@ -14,7 +14,7 @@ const QUANTILES = [
 ] as const;
 
 /** How long operations took that were only counted. */
-export function quantilesChart(traffic: TrafficData[], steps: Steps): Chart {
+export function quantilesChart(traffic: TrafficData[], steps: Steps, limits: Label[] = []): Chart {
   const lines = QUANTILES.map(([name]) =>
     traffic.map((window) => (window.succeeded > 0 ? Math.max(1, window[name]) : Number.NaN)),
   );
@@ -27,7 +27,8 @@ export function quantilesChart(traffic: TrafficData[], steps: Steps): Chart {
       text,
       colour: `var(--value-${place}, var(--faint))`,
     })),
-    range: () => decades(Math.min(...all), Math.max(1, ...all)),
+    range: () => decades(Math.min(...all), Math.max(1, ...all), limits),
+    limits,
     label: duration,
     paint(sheet) {
       for (const [place, line] of lines.entries())
