@@ -111,6 +111,15 @@ export interface LoadData {
   success?: SuccessData;
   /** What checks hold the latency to. */
   latencyLimits?: Label[];
+  /** How business transactions ended; none for other services. */
+  outcomes?: OutcomeData[];
+}
+
+export interface OutcomeData {
+  key: 'completed' | 'refused' | 'compensated' | 'setAside' | 'unanswered';
+  label: string;
+  /** Of those due in each window of `success`. */
+  counts: number[];
 }
 
 /** A text at a value of an axis. */
@@ -364,7 +373,7 @@ export const OPERATIONS = {
   took: 'plain',
   /** How long it waited for its client before. */
   waited: 'plain',
-  /** 0 ok, 1 failed, 2 unknown */
+  /** Its class: 0 ok, 1 failed, 2 timed out, 3 refused, 4 never started, 5 cut off. */
   state: 'plain',
   /** A place in `names`: the kind of operation. */
   type: 'plain',

@@ -8,9 +8,12 @@ export function isUnderLoad({ load, opening }: RunData): boolean {
 /** Is there more to chart about clients than that all went well? */
 export function hasOverview(data: RunData): boolean {
   const { due, succeeded } = data.figures;
-  const success = data.load?.success;
+  const { success, outcomes = [] } = data.load ?? {};
   const limits = (success?.limits.length ?? 0) + (data.load?.latencyLimits?.length ?? 0);
-  return isUnderLoad(data) || (success !== undefined && due > 0 && (succeeded < due || limits > 0));
+  return (
+    isUnderLoad(data) ||
+    (success !== undefined && due > 0 && (succeeded < due || limits > 0 || outcomes.length > 1))
+  );
 }
 
 /** Until when a run is shown at first: a recovery under load may be many times the rest. */

@@ -55,7 +55,14 @@ export function deed(run: Run, row: number): string {
 }
 
 /** How operations end, by their number in `operations`. */
-export const ENDINGS = ['ok', 'failed', 'unknown'] as const;
+export const ENDINGS = [
+  'ok',
+  'failed',
+  'timed out',
+  'refused',
+  'never started',
+  'cut off',
+] as const;
 
 /** What came of an event: facts, operations that ended in it, and messages that got lost. */
 export function outcomes(run: Run, event: number): string[] {

@@ -2,7 +2,7 @@ import type { Label } from '../../data.ts';
 import type { Sheet } from './sheet.ts';
 
 /** The place of each of the `ENDINGS` in the palette of the page. */
-export const ENDING_COLOURS = [0, 1, 3];
+export const ENDING_COLOURS = [0, 1, 3, 2, 5, 4];
 
 /** A chart over time. All have the same stretch of time, and axes of the same width. */
 export interface Chart {

@@ -10,6 +10,7 @@ import { endingsChart } from './endings.ts';
 import { lanesChart } from './lanes.ts';
 import { latencyChart } from './latency.ts';
 import { levelChart } from './levels.ts';
+import { outcomesChart } from './outcomes.ts';
 import { Plot } from './plot.tsx';
 import { curveChart, heatChart } from './servers.ts';
 import { Steps } from './steps.ts';
@@ -21,20 +22,22 @@ const PAPER = 690;
 
 /** The charts of a run, one below the other; empty when there is nothing to chart. */
 export function chartsOf(run: Run): Chart[] {
-  const { success, clients, curves, maps, lanes } = chartsByTopic(run);
+  const { success, business, clients, curves, maps, lanes } = chartsByTopic(run);
   const levels = run.data.levels
     .filter(({ changes }) => changes.some(([, value]) => value !== 0))
     .map((level) => levelChart(level, run.data.end));
-  return [...success, ...clients, ...levels, ...curves, ...maps, ...lanes];
+  return [...success, ...business, ...clients, ...levels, ...curves, ...maps, ...lanes];
 }
 
 /** The few that tell most about what clients saw. */
 export function overviewOf(run: Run): Chart[] {
-  const { success, clients, maps, lanes } = chartsByTopic(run);
+  const { success, business, clients, maps, lanes } = chartsByTopic(run);
   // A share that is 100 % throughout says nothing, unless a check is about it.
   const { due, succeeded } = run.data.figures;
   const share = success.filter((chart) => succeeded < due || chart.limits?.length);
-  return [...share, ...clients, ...maps.slice(0, 1).map(lower), ...lanes];
+  // Outcomes tell more than the rates of operations, and take their place.
+  const seen = business.length > 0 ? [...business, ...clients.slice(0, 1)] : clients;
+  return [...share, ...seen, ...maps.slice(0, 1).map(lower), ...lanes];
 }
 
 /** The first screen is about clients: a map takes at most a quarter of it. */
@@ -44,7 +47,7 @@ function lower(map: Chart): Chart {
 
 function chartsByTopic(run: Run) {
   const { window = 1, traffic = [], curves = [], maps = [], attempts } = run.data.load ?? {};
-  const { success, latencyLimits } = run.data.load ?? {};
+  const { success, latencyLimits, outcomes = [] } = run.data.load ?? {};
   const steps = new Steps(window, run.data.measured);
   const counted =
     traffic.length > 0
@@ -53,6 +56,10 @@ function chartsByTopic(run: Run) {
   const lanes = lanesChart(run);
   return {
     success: success?.due.some((due) => due > 0) ? [successChart(success, run.data.measured)] : [],
+    business:
+      success && outcomes.length > 0
+        ? [outcomesChart(outcomes, new Steps(success.window, run.data.measured))]
+        : [],
     clients: run.operations.rows > 0 ? [latencyChart(run), endingsChart(run)] : counted,
     curves: curves.map((curve) => curveChart(curve, steps)),
     maps: maps.map((map) => heatChart(map, steps)),

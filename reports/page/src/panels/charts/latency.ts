@@ -1,10 +1,9 @@
 import type { Label } from '../../data.ts';
-import { type Colours, colourOf } from '../../diagram/colours.ts';
+import { colourOf } from '../../diagram/colours.ts';
 import type { Run } from '../../run.ts';
 import { duration } from '../../time.ts';
 import { ENDINGS, nodeName, operationText } from '../words.ts';
 import { type Chart, ENDING_COLOURS } from './chart.ts';
-import type { Sheet } from './sheet.ts';
 
 /** Half the size of a mark. */
 const HALF = 3;
@@ -15,6 +14,7 @@ const NEAR = 14;
 export function latencyChart(run: Run): Chart {
   const { operations } = run;
   const { rows, state } = operations;
+  const { measured, end } = run.data;
   const due = operations.from.map((from, row) => from - operations.waited[row]);
   // What took no time at all stands at the bottom of the axis.
   const took = operations.took.map((took, row) => Math.max(1, took + operations.waited[row]));
@@ -25,7 +25,13 @@ export function latencyChart(run: Run): Chart {
   return {
     title: 'Latency',
     height: 170,
-    endings: ENDINGS.map((_, ending) => state.reduce((sum, each) => sum + +(each === ending), 0)),
+    // As in the summary: without the operations of the recovery.
+    endings: ENDINGS.map((_, ending) =>
+      state.reduce(
+        (sum, each, row) => sum + +(each === ending && (due[row] < measured || measured === end)),
+        0,
+      ),
+    ),
     logarithmic: true,
     limits,
     range: () => range,
@@ -35,15 +41,19 @@ export function latencyChart(run: Run): Chart {
       const width = Math.ceil(sheet.width) + 1;
       const seen = new Uint8Array(width * (Math.ceil(sheet.height) + 1) * ENDINGS.length);
       for (const ending of ENDINGS.keys()) {
-        const mark = MARKS[ending](sheet, sheet.colours);
+        const { pen } = sheet;
+        pen.fillStyle = colourOf(sheet.colours, ENDING_COLOURS[ending]);
+        pen.strokeStyle = pen.fillStyle;
+        pen.lineWidth = 1.5;
+        pen.beginPath();
         for (let row = 0; row < rows; row++) {
           if (state[row] !== ending || due[row] < sheet.from || due[row] > sheet.to) continue;
           const x = sheet.x(due[row]);
           const y = sheet.y(took[row]);
           const place = Math.round(y - sheet.top) * width + Math.round(x - sheet.left);
-          if (seen[place * ENDINGS.length + ending]++ === 0) mark(x, y);
+          if (seen[place * ENDINGS.length + ending]++ === 0) MARKS[ending](pen, x, y);
         }
-        sheet.pen.stroke();
+        pen.stroke();
       }
     },
     tell(time, reach) {
@@ -84,35 +94,28 @@ export function decades(fastest: number, slowest: number, limits: Label[] = []):
   ];
 }
 
-type Marker = (sheet: Sheet, colours: Colours) => (x: number, y: number) => void;
+type Marker = (pen: CanvasRenderingContext2D, x: number, y: number) => void;
 
-/** A dot, a cross and a triangle, so that nobody needs the colours. */
-const MARKS: Marker[] = [
-  ({ pen }, colours) => {
-    pen.beginPath();
-    pen.fillStyle = colourOf(colours, ENDING_COLOURS[0]);
-    return (x, y) => pen.fillRect(x - 1.25, y - 1.25, 2.5, 2.5);
-  },
-  ({ pen }, colours) => {
-    pen.beginPath();
-    pen.strokeStyle = colourOf(colours, ENDING_COLOURS[1]);
-    pen.lineWidth = 1.5;
-    return (x, y) => {
-      pen.moveTo(x - HALF, y - HALF);
-      pen.lineTo(x + HALF, y + HALF);
-      pen.moveTo(x - HALF, y + HALF);
-      pen.lineTo(x + HALF, y - HALF);
-    };
-  },
-  ({ pen }, colours) => {
-    pen.beginPath();
-    pen.strokeStyle = colourOf(colours, ENDING_COLOURS[2]);
-    pen.lineWidth = 1.5;
-    return (x, y) => {
-      pen.moveTo(x, y - HALF);
-      pen.lineTo(x + HALF, y + HALF);
-      pen.lineTo(x - HALF, y + HALF);
-      pen.closePath();
-    };
-  },
-];
+const dot: Marker = (pen, x, y) => pen.fillRect(x - 1.25, y - 1.25, 2.5, 2.5);
+
+const cross: Marker = (pen, x, y) => {
+  pen.moveTo(x - HALF, y - HALF);
+  pen.lineTo(x + HALF, y + HALF);
+  pen.moveTo(x - HALF, y + HALF);
+  pen.lineTo(x + HALF, y - HALF);
+};
+
+const triangle: Marker = (pen, x, y) => {
+  pen.moveTo(x, y - HALF);
+  pen.lineTo(x + HALF, y + HALF);
+  pen.lineTo(x - HALF, y + HALF);
+  pen.closePath();
+};
+
+const dash: Marker = (pen, x, y) => {
+  pen.moveTo(x - HALF, y);
+  pen.lineTo(x + HALF, y);
+};
+
+/** One for each of the `ENDINGS`, so that success is told from the rest without colours. */
+const MARKS = [dot, cross, triangle, dash, dash, triangle];

@@ -66,7 +66,7 @@ export function Plot(props: Props) {
         {chart.endings?.map((times, ending) =>
           times === 0 ? null : (
             <span key={ending} style={{ color: `var(--value-${ENDING_COLOURS[ending]})` }}>
-              {`${'●✕▲'[ending]} ${count(times)} ${ENDINGS[ending]}`}
+              {`${'●✕▲––▲'[ending]} ${count(times)} ${ENDINGS[ending]}`}
             </span>
           ),
         )}

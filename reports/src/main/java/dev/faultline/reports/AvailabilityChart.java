@@ -4,13 +4,18 @@ import dev.faultline.metrics.Availability.Counts;
 import dev.faultline.metrics.Availability.Outage;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.values.NodeNames;
+import java.awt.Color;
+import java.awt.geom.Path2D;
+import java.awt.geom.Rectangle2D;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jfree.chart.LegendItem;
 import org.jfree.chart.axis.NumberAxis;
 import org.jfree.chart.plot.SeriesRenderingOrder;
 import org.jfree.chart.plot.XYPlot;
+import org.jfree.chart.ui.RectangleEdge;
 
 /**
  * What share of the operations due in each window succeeded, with the outages, and below it how
@@ -28,6 +33,7 @@ final class AvailabilityChart {
   private final Timeline timeline;
   private final List<Counts> counts;
   private final List<Outage> outages;
+  private final List<OutcomeCurves.Curve> outcomes;
 
   private AvailabilityChart(RunResult result) {
     this.result = result;
@@ -35,6 +41,7 @@ final class AvailabilityChart {
     this.timeline = Timeline.of(List.of(result), scale);
     this.counts = timeline.counts(result);
     this.outages = result.availability().outages();
+    this.outcomes = OutcomeCurves.of(result.traffic());
   }
 
   static SizedChart of(RunResult result, String scenario, Thresholds limits, NodeNames names) {
@@ -43,9 +50,7 @@ final class AvailabilityChart {
     return new Frame(result, scenario, chart.answer(limits), backdrop)
         .chart(
             chart.numbers(),
-            List.of(
-                chart.share(limits.availability()),
-                chart.isUnderLoad() ? chart.flow() : chart.throughput()),
+            List.of(chart.share(limits.availability()), chart.rates()),
             chart.legend());
   }
 
@@ -68,6 +73,61 @@ final class AvailabilityChart {
         + Units.percent(result.availability().share())
         + ", "
         + Thresholds.verdict(limits.availability(), result).orElseGet(this::outagesInWords);
+  }
+
+  private XYPlot rates() {
+    if (!outcomes.isEmpty()) {
+      return business();
+    }
+    return isUnderLoad() ? flow() : throughput();
+  }
+
+  /** The outcomes stacked, so that together they are the offered load. */
+  private XYPlot business() {
+    Timeline due = new Timeline(result.availability().windows(), result.measured());
+    int windows = due.windows().count();
+    // tops[c + 1] is the upper edge of curve c, tops[c] its lower one.
+    double[][] tops = new double[outcomes.size() + 1][windows];
+    for (int c = 0; c < outcomes.size(); c++) {
+      List<Long> ended = outcomes.get(c).counts();
+      for (int i = 0; i < windows; i++) {
+        tops[c + 1][i] =
+            tops[c][i] + LoadMeasure.rate(ended::get, i, due.windows().length(), due.until());
+      }
+    }
+    NumberAxis axis =
+        rateAxis("outcomes/s, when due", Arrays.stream(tops[outcomes.size()]).max().orElse(0));
+    XYPlot plot = new XYPlot(null, null, axis, new StepRenderer(List.of()));
+    Frame.clear(plot);
+    plot.addAnnotation(
+        new Overlay((g2, area) -> {
+          for (int c = 0; c < outcomes.size(); c++) {
+            Path2D shape = new Path2D.Float();
+            for (int i = 0; i < windows; i++) {
+              double left = Math.rint(area.getX() + scale.pixel(due.windows().start(i)));
+              double right = Math.rint(area.getX() + scale.pixel(due.end(i)));
+              double top = axis.valueToJava2D(tops[c + 1][i], area, RectangleEdge.LEFT);
+              double bottom = axis.valueToJava2D(tops[c][i], area, RectangleEdge.LEFT);
+              if (top < bottom) {
+                shape.append(new Rectangle2D.Double(left, top, right - left, bottom - top), false);
+              }
+            }
+            g2.setPaint(color(outcomes.get(c)));
+            g2.fill(shape);
+          }
+        }),
+        false);
+    return plot;
+  }
+
+  private static Color color(OutcomeCurves.Curve outcome) {
+    return switch (outcome.key()) {
+      case "completed" -> Style.SKY_BLUE;
+      case "refused" -> Style.GREEN;
+      case "compensated" -> Style.VERMILION;
+      case "setAside" -> Style.BLACK;
+      default -> Style.PURPLE;
+    };
   }
 
   private XYPlot throughput() {
@@ -150,7 +210,9 @@ final class AvailabilityChart {
     List<LegendItem> legend = new ArrayList<>();
     String windows = Units.windows(timeline.windows());
     legend.add(Frame.line("success share" + windows, SHARE.color(), 2.5));
-    if (isUnderLoad()) {
+    if (!outcomes.isEmpty()) {
+      outcomes.forEach(outcome -> legend.add(Frame.area(outcome.label(), color(outcome))));
+    } else if (isUnderLoad()) {
       for (Flow.Line line : Flow.Line.values()) {
         legend.add(Frame.line(line.label(), line.look().color(), 2.5));
       }

@@ -1,7 +1,7 @@
 package dev.faultline.reports;
 
 import dev.faultline.history.Operation;
-import dev.faultline.history.Outcome;
+import dev.faultline.history.OperationClass;
 import dev.faultline.metrics.Availability;
 import dev.faultline.metrics.Latency;
 import dev.faultline.metrics.Windows;
@@ -40,20 +40,24 @@ final class LatencyChart {
           new Quantile("p95", Latency::p95, new StepRenderer.Look(Style.BLUE, 1.6f, false)),
           new Quantile("p99", Latency::p99, new StepRenderer.Look(Style.PURPLE, 3f, false)));
 
-  /** How operations ended. */
+  /** How operations ended: their class, but for those that are neither lost nor answered. */
   private enum Ending {
     OK,
-    /** It never started, though the system did all that was asked of it. */
-    CLIENT_BUSY,
+    REFUSED,
+    NEVER_STARTED,
     FAILED,
-    UNKNOWN;
+    TIMED_OUT,
+    /** The end of the run or the crash of its client ended it. */
+    CUT_OFF;
 
-    static Ending of(Operation operation) {
-      return switch (operation.outcome()) {
-        case Outcome.Ok<?> ok -> OK;
-        case Outcome.Failed<?> failed when operation.isClientBusy() -> CLIENT_BUSY;
-        case Outcome.Failed<?> failed -> FAILED;
-        case Outcome.Unknown<?> unknown -> UNKNOWN;
+    static Ending of(OperationClass type) {
+      return switch (type) {
+        case SUCCEEDED -> OK;
+        case REFUSED -> REFUSED;
+        case NEVER_STARTED -> NEVER_STARTED;
+        case FAILED -> FAILED;
+        case TIMED_OUT -> TIMED_OUT;
+        case OPEN_AT_END, CLIENT_DIED -> CUT_OFF;
       };
     }
 
@@ -68,15 +72,18 @@ final class LatencyChart {
     MarkRenderer.Look look() {
       return switch (this) {
         case OK -> new MarkRenderer.Look(Mark.DOT, Style.SKY_BLUE);
-        case CLIENT_BUSY -> new MarkRenderer.Look(Mark.DASH, Style.QUIET_TEXT);
+        case REFUSED -> new MarkRenderer.Look(Mark.DASH, Style.GREEN);
+        case CUT_OFF -> new MarkRenderer.Look(Mark.TRIANGLE, Style.QUIET_TEXT);
+        case NEVER_STARTED -> new MarkRenderer.Look(Mark.DASH, Style.QUIET_TEXT);
         case FAILED -> new MarkRenderer.Look(Mark.CROSS, Style.VERMILION);
-        case UNKNOWN -> new MarkRenderer.Look(Mark.TRIANGLE, Style.ORANGE);
+        case TIMED_OUT -> new MarkRenderer.Look(Mark.TRIANGLE, Style.ORANGE);
       };
     }
   }
 
   private static final List<Ending> UNSUCCESSFUL =
-      List.of(Ending.CLIENT_BUSY, Ending.FAILED, Ending.UNKNOWN);
+      List.of(
+          Ending.NEVER_STARTED, Ending.FAILED, Ending.TIMED_OUT, Ending.REFUSED, Ending.CUT_OFF);
 
   /** A quantile of a window. */
   private record Quantile(String label, ToLongFunction<Latency> value, StepRenderer.Look look) {
@@ -157,7 +164,10 @@ final class LatencyChart {
     return result.history().stream()
         .filter(operation -> operation.intended() <= scale.end())
         .map(operation ->
-            new Point(Ending.of(operation), operation.intended(), (double) latency(operation)))
+            new Point(
+                Ending.of(result.readings().ledger().entryOf(operation).type()),
+                operation.intended(),
+                (double) latency(operation)))
         .toList();
   }
 
@@ -213,7 +223,7 @@ final class LatencyChart {
     double share = result.availability().share();
     return "p99 latency "
         + Units.duration(latency.get().p99())
-        + (share < 0.99 ? " of the " + Units.percent(share) + " that succeeded" : "")
+        + (share < 1 ? " of the " + Units.percent(share) + " that succeeded" : "")
         + Thresholds.verdict(limits.latency(), result).map(words -> ", " + words).orElse("");
   }
 

@@ -5,6 +5,7 @@ import dev.faultline.check.Validation;
 import dev.faultline.check.Verdict;
 import dev.faultline.metrics.AvailabilityThreshold;
 import dev.faultline.metrics.LatencyThreshold;
+import dev.faultline.metrics.ScopedThreshold;
 import dev.faultline.simulation.RunResult;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -35,17 +36,29 @@ public record Thresholds(List<Line> availability, List<Line> latency) {
     List<Line> availability = new ArrayList<>();
     List<Line> latency = new ArrayList<>();
     for (Validation check : checks) {
-      if (check instanceof AvailabilityThreshold least) {
+      Validation gate = ScopedThreshold.unscoped(check);
+      if (gate instanceof AvailabilityThreshold least) {
         double share = least.atLeast().value();
         String kind = least.of().map(name -> " for " + name).orElse("");
-        availability.add(new Line(check.name(), share, "limit " + Nines.label(share) + kind));
-      } else if (check instanceof LatencyThreshold most) {
+        availability.add(
+            new Line(check.name(), share, "limit " + Nines.label(share) + kind + scope(check)));
+      } else if (gate instanceof LatencyThreshold most) {
         double nanos = most.threshold().limit();
         String label = most.quantile().key() + " limit " + Units.duration((long) nanos);
-        latency.add(new Line(check.name(), nanos, label));
+        latency.add(new Line(check.name(), nanos, label + scope(check)));
       }
     }
     return new Thresholds(availability, latency);
+  }
+
+  private static String scope(Validation check) {
+    if (!(check instanceof ScopedThreshold scoped)) {
+      return "";
+    }
+    return scoped
+        .window()
+        .map(length -> " in any " + Units.duration(length.toNanos()))
+        .orElse(" during faults");
   }
 
   /**

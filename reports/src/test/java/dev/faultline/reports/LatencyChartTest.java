@@ -40,7 +40,7 @@ class LatencyChartTest {
     assertThat(failures.getSeriesKey(1).toString()).isEqualTo("failed");
     assertThat(failures.getItemCount(1)).isEqualTo(1);
     assertThat(failures.getYValue(1, 0)).isEqualTo(7.0 * MILLIS);
-    assertThat(failures.getSeriesKey(2).toString()).isEqualTo("unknown");
+    assertThat(failures.getSeriesKey(2).toString()).isEqualTo("timed out");
     assertThat(failures.getItemCount(2)).isEqualTo(1);
     assertThat(failures.getYValue(2, 0)).isEqualTo(1_000.0 * MILLIS);
   }
@@ -52,10 +52,10 @@ class LatencyChartTest {
             .operation(10 * SECONDS, 1_000 * MILLIS, new Outcome.Failed<>(Operation.CLIENT_BUSY))
             .result();
     XYDataset failures = plot(result).getDataset(LatencyChart.FAILURES);
-    assertThat(failures.getSeriesKey(0).toString()).isEqualTo("client busy");
+    assertThat(failures.getSeriesKey(0).toString()).isEqualTo("never started");
     assertThat(failures.getItemCount(0)).isEqualTo(1);
     assertThat(failures.getItemCount(1)).isZero();
-    assertThat(legend(Drawn.latency(result, "x"))).containsExactly("client busy");
+    assertThat(legend(Drawn.latency(result, "x"))).containsExactly("never started");
   }
 
   @Test
@@ -171,7 +171,7 @@ class LatencyChartTest {
         .containsExactly(
             "ok",
             "failed",
-            "unknown",
+            "timed out",
             "p50 (1 s windows)",
             "p95 (1 s windows)",
             "p99 (1 s windows)",

@@ -3,7 +3,9 @@ package dev.faultline.reports;
 import dev.faultline.check.Verdict;
 import dev.faultline.check.Violation;
 import dev.faultline.fault.FaultSpan;
+import dev.faultline.history.FaultTimes;
 import dev.faultline.history.LeaderSpan;
+import dev.faultline.history.LedgerContext;
 import dev.faultline.history.LevelCurve;
 import dev.faultline.history.Operation;
 import dev.faultline.history.Outcome;
@@ -16,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.TreeMap;
 
 /** Invents results of runs that look like real ones; the same every time. */
 final class SampleRun {
@@ -126,7 +129,24 @@ final class SampleRun {
   }
 
   RunResult result() {
-    return result(Readings.NONE);
+    // An outage needs a fault before it, so each stall has one.
+    FaultTimes times = new FaultTimes();
+    for (long[] stall : stalls) {
+      times.began(stall[0]);
+      times.ended(stall[1]);
+    }
+    Readings none = Readings.NONE;
+    return result(
+        new Readings(
+            none.period(),
+            none.tally(),
+            none.servers(),
+            none.groups(),
+            none.severalOpen(),
+            none.symptoms(),
+            none.kinds(),
+            none.idleBandwidth(),
+            new LedgerContext(new TreeMap<>(), times, times.first())));
   }
 
   RunResult result(Readings readings) {

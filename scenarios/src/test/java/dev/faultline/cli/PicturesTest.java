@@ -6,10 +6,13 @@ import dev.faultline.cli.record.WrittenPage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Charts and page show the scenario's limits and names. */
 class PicturesTest {
@@ -112,5 +115,33 @@ class PicturesTest {
         .startsWith("orchestrator", "stock", "payment");
     assertThat(page.at("/nodes/2/note").asString()).isEqualTo("n3");
     assertThat(page.at("/faults/0/label").asString()).isEqualTo("crash payment");
+  }
+
+  @Test
+  void businessOutcomesOverTimeAddUpToThoseOfTheResult() throws IOException {
+    out("run", SHOP, "--out=" + folder);
+
+    assertThat(find("availability.svg")).content().contains(">completed<", ">refused by a step<");
+    assertThat(find("latency.svg")).content().contains(">refused<", ">timed out<");
+    JsonNode ledger = JsonMapper.shared().readTree(find("result.json")).get("ledger");
+    JsonNode page = WrittenPage.read(find("report.html")).run();
+    Map<String, Long> totals = new HashMap<>();
+    for (JsonNode curve : page.at("/load/outcomes")) {
+      curve
+          .get("counts")
+          .forEach(count -> totals.merge(curve.get("key").asString(), count.asLong(), Long::sum));
+    }
+    assertThat(totals)
+        .containsEntry("completed", ledger.get("succeeded").asLong())
+        .containsEntry("refused", ledger.get("refused").asLong());
+    assertThat(totals.values().stream().mapToLong(Long::longValue).sum())
+        .isEqualTo(page.at("/figures/due").asLong() + ledger.get("refused").asLong());
+  }
+
+  @Test
+  void theLimitOfAWindowSaysSo() throws IOException {
+    out("run", API, "--set=checks=[{ latency: { p99: '< 3s', window: 2s } }]", "--out=" + folder);
+
+    assertThat(find("latency.svg")).content().contains(">p99 limit 3 s in any 2 s<");
   }
 }

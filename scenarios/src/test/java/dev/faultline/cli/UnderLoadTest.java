@@ -88,7 +88,9 @@ class UnderLoadTest {
   void whatTheEndCutsOffIsNotDrawnAsTrouble() {
     out("run", "--set=history=full", "--set=workload.work=18ms", "--out=" + folder);
     assertThat(folder.resolve("even/seed-1/history.jsonl")).content().contains("unknown");
-    assertThat(folder.resolve("even/seed-1/latency.svg")).content().doesNotContain("unknown");
+    assertThat(folder.resolve("even/seed-1/latency.svg"))
+        .content()
+        .doesNotContain(">timed out<", ">failed<");
   }
 
   @Test

@@ -7,6 +7,7 @@ import dev.faultline.reports.Flow;
 import dev.faultline.reports.HeatGrid;
 import dev.faultline.reports.HeatScale;
 import dev.faultline.reports.LoadCurve;
+import dev.faultline.reports.OutcomeCurves;
 import dev.faultline.reports.SuccessCurve;
 import dev.faultline.reports.Thresholds;
 import dev.faultline.simulation.RunResult;
@@ -24,7 +25,8 @@ record LoadData(
     List<Heat> maps,
     Attempts attempts,
     Success success,
-    List<Label> latencyLimits) {
+    List<Label> latencyLimits,
+    List<Outcome> outcomes) {
   private static final int MOST_ROWS = 100;
 
   record Window(long due, long succeeded, long median, long p99, long slowest) {}
@@ -38,6 +40,8 @@ record LoadData(
   record Row(String name, List<Double> values, List<Integer> down) {}
 
   record Label(double at, String text) {}
+
+  record Outcome(String key, String label, List<Long> counts) {}
 
   record Success(
       double window,
@@ -63,6 +67,9 @@ record LoadData(
         success(result.availability(), limits),
         limits.latency().stream()
             .map(limit -> new Label(limit.value() / 1e3, limit.label()))
+            .toList(),
+        OutcomeCurves.of(result.traffic()).stream()
+            .map(curve -> new Outcome(curve.key(), curve.label(), curve.counts()))
             .toList());
   }
 

@@ -72,7 +72,7 @@ final class RunData {
     StepTables tables = new StepTables(recording, nodes, names);
     Packed steps = tables.steps(selection);
     Packed lost = tables.lost();
-    Packed operations = tables.operations(result.history());
+    Packed operations = tables.operations(result.history(), result.readings().ledger());
     String details =
         JsonValues.text(
             new DetailTables(account, selection, nodes, names).details(run.scenarioText()));

@@ -1,7 +1,8 @@
 package dev.faultline.reports.page;
 
+import dev.faultline.history.LedgerContext;
 import dev.faultline.history.Operation;
-import dev.faultline.history.Outcome;
+import dev.faultline.history.OperationClass;
 import dev.faultline.recording.Happening;
 import dev.faultline.recording.Happening.Sending;
 import dev.faultline.recording.Happening.Step;
@@ -88,7 +89,7 @@ final class StepTables {
     return senders;
   }
 
-  Packed operations(List<Operation> history) {
+  Packed operations(List<Operation> history, LedgerContext ledger) {
     Columns columns =
         new Columns(
             Kind.PLAIN,
@@ -108,7 +109,7 @@ final class StepTables {
           invoked,
           Micros.of(operation.completed()) - Micros.of(operation.invoked()),
           invoked - Micros.of(operation.intended()),
-          state(operation),
+          state(ledger.entryOf(operation).type()),
           names.place(operation.operation().getClass().getSimpleName()),
           recording.beginning(operation.id()),
           recording.ending(operation.id()));
@@ -116,11 +117,14 @@ final class StepTables {
     return columns.packed();
   }
 
-  private static long state(Operation operation) {
-    return switch (operation.outcome()) {
-      case Outcome.Ok<?> ok -> 0;
-      case Outcome.Failed<?> failed -> 1;
-      case Outcome.Unknown<?> unknown -> 2;
+  private static long state(OperationClass type) {
+    return switch (type) {
+      case SUCCEEDED -> 0;
+      case FAILED -> 1;
+      case TIMED_OUT -> 2;
+      case REFUSED -> 3;
+      case NEVER_STARTED -> 4;
+      case OPEN_AT_END, CLIENT_DIED -> 5;
     };
   }
 }

@@ -2,7 +2,6 @@ package dev.faultline.reports.story;
 
 import dev.faultline.check.Violation;
 import dev.faultline.history.Operation;
-import dev.faultline.history.Outcome;
 import dev.faultline.metrics.Availability.Outage;
 import dev.faultline.recording.Recording;
 import dev.faultline.reports.story.Habits.Habit;
@@ -73,7 +72,7 @@ final class Standstill {
     return account.result().history().stream()
         .filter(operation -> operation.intended() >= account.result().readings().period().from())
         .filter(operation -> operation.intended() < account.result().duration())
-        .filter(operation -> operation.outcome() instanceof Outcome.Ok<?>)
+        .filter(Operation::succeeded)
         .max(Comparator.comparingLong(operation -> operation.completed() - operation.intended()));
   }
 
@@ -114,7 +113,7 @@ final class Standstill {
 
   private Optional<Operation> lastSuccess(long before) {
     return account.result().history().stream()
-        .filter(operation -> operation.outcome() instanceof Outcome.Ok<?>)
+        .filter(Operation::succeeded)
         .filter(operation -> operation.completed() <= before)
         .max(Comparator.comparingLong(Operation::completed));
   }

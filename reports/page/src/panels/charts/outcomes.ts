@@ -1,0 +1,48 @@
+import type { OutcomeData } from '../../data.ts';
+import { colourOf } from '../../diagram/colours.ts';
+import { short } from '../../time.ts';
+import { count } from '../words.ts';
+import type { Chart } from './chart.ts';
+import type { Steps } from './steps.ts';
+
+/** The place of each in the palette of the page. */
+const COLOURS: Record<OutcomeData['key'], number> = {
+  completed: 0,
+  refused: 2,
+  compensated: 1,
+  setAside: 4,
+  unanswered: 3,
+};
+
+/** How business transactions ended, stacked at the time when they were due. */
+export function outcomesChart(outcomes: OutcomeData[], steps: Steps): Chart {
+  const tops = outcomes.map(({ counts }, layer) =>
+    counts.map((_, place) =>
+      steps.perSecond(sum(outcomes.slice(0, layer + 1).map((each) => each.counts[place])), place),
+    ),
+  );
+  return {
+    title: 'Outcomes a second',
+    height: 110,
+    key: outcomes.map(({ key, label, counts }) => ({
+      text: `${count(sum(counts))} ${label}`,
+      colour: `var(--value-${COLOURS[key]})`,
+    })),
+    range: () => [0, Math.max(1, ...tops[tops.length - 1]) * 1.08],
+    label: short,
+    paint(sheet) {
+      for (let layer = outcomes.length - 1; layer >= 0; layer--)
+        steps.area(sheet, tops[layer], colourOf(sheet.colours, COLOURS[outcomes[layer].key]));
+    },
+    tell: (time) =>
+      outcomes
+        .map(({ label, counts }) => [steps.at(counts, time) ?? 0, label] as const)
+        .filter(([times]) => times > 0)
+        .map(([times, label]) => `${count(times)} ${label}`)
+        .join(' · '),
+  };
+}
+
+function sum(values: number[]): number {
+  return values.reduce((all, each) => all + each, 0);
+}

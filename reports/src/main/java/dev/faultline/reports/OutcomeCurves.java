@@ -1,0 +1,62 @@
+package dev.faultline.reports;
+
+import dev.faultline.history.BusinessOutcome;
+import dev.faultline.metrics.Availability;
+import dev.faultline.metrics.Traffic;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.IntToLongFunction;
+import java.util.stream.IntStream;
+
+/** How business transactions ended over time, by the window in which they were due. */
+public final class OutcomeCurves {
+  private OutcomeCurves() {}
+
+  /**
+   * One way to end.
+   *
+   * @param key that of a {@link BusinessOutcome}, or {@code unanswered}
+   * @param counts one for each window of the availability
+   */
+  public record Curve(String key, String label, List<Long> counts) {
+    /** In the whole run. */
+    public long total() {
+      return counts.stream().mapToLong(Long::longValue).sum();
+    }
+  }
+
+  /** Those that occurred; none for a service without business outcomes. */
+  public static List<Curve> of(Traffic traffic) {
+    List<Map<BusinessOutcome, Long>> windows = traffic.businessPerWindow();
+    if (windows.stream().allMatch(Map::isEmpty)) {
+      return List.of();
+    }
+    List<Availability.Counts> counts = traffic.availability().perWindow();
+    List<Curve> curves = new ArrayList<>();
+    for (BusinessOutcome outcome : BusinessOutcome.values()) {
+      curves.add(
+          new Curve(
+              outcome.key(),
+              outcome.label(),
+              each(windows.size(), i -> windows.get(i).getOrDefault(outcome, 0L))));
+    }
+    // Without these, a time in which customers got no answer would look like one without orders.
+    curves.add(
+        new Curve(
+            "unanswered",
+            "no outcome in time",
+            each(
+                windows.size(),
+                i ->
+                    counts.get(i).due()
+                        - counts.get(i).succeeded()
+                        - windows.get(i).getOrDefault(BusinessOutcome.COMPENSATED, 0L)
+                        - windows.get(i).getOrDefault(BusinessOutcome.SET_ASIDE, 0L))));
+    return curves.stream().filter(curve -> curve.total() > 0).toList();
+  }
+
+  private static List<Long> each(int windows, IntToLongFunction count) {
+    return IntStream.range(0, windows).mapToLong(count).boxed().toList();
+  }
+}
