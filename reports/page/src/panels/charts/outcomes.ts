@@ -26,13 +26,18 @@ export function outcomesChart(outcomes: OutcomeData[], steps: Steps): Chart {
     height: 110,
     key: outcomes.map(({ key, label, counts }) => ({
       text: `${count(sum(counts))} ${label}`,
-      colour: `var(--value-${COLOURS[key]})`,
+      colour: `color-mix(in srgb, var(--value-${COLOURS[key]}) ${100 * strength(key)}%, transparent)`,
     })),
     range: () => [0, Math.max(1, ...tops[tops.length - 1]) * 1.08],
     label: short,
     paint(sheet) {
-      for (let layer = outcomes.length - 1; layer >= 0; layer--)
-        steps.area(sheet, tops[layer], colourOf(sheet.colours, COLOURS[outcomes[layer].key]));
+      for (let layer = outcomes.length - 1; layer >= 0; layer--) {
+        const { key } = outcomes[layer];
+        steps.area(sheet, tops[layer], sheet.colours.back);
+        sheet.pen.globalAlpha = strength(key);
+        steps.area(sheet, tops[layer], colourOf(sheet.colours, COLOURS[key]));
+        sheet.pen.globalAlpha = 1;
+      }
     },
     tell: (time) =>
       outcomes
@@ -41,6 +46,11 @@ export function outcomesChart(outcomes: OutcomeData[], steps: Steps): Chart {
         .map(([times, label]) => `${count(times)} ${label}`)
         .join(' · '),
   };
+}
+
+/** Refusals are pale, for they lie beside completions, whose colour is as dark. */
+function strength(key: OutcomeData['key']): number {
+  return key === 'refused' ? 0.4 : 1;
 }
 
 function sum(values: number[]): number {

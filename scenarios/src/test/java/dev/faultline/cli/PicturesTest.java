@@ -59,7 +59,7 @@ class PicturesTest {
 
   @Test
   void limitsAreDrawnAndTitlesHaveTheirVerdicts() throws IOException {
-    out("run", API, "--out=" + folder);
+    out("run", API.replace("p99: \"< 3s", "p50: \"< 1s"), "--out=" + folder);
 
     assertThat(find("availability.svg"))
         .content()
@@ -67,11 +67,11 @@ class PicturesTest {
     assertThat(find("latency.svg"))
         .as("the axis reaches a limit far above all latencies")
         .content()
-        .contains(">p99 limit 3 s<", "p99 limit 3 s met<", ">1 s<");
+        .contains(">p50 limit 1 s<", "p50 limit 1 s met<", ">1 s<");
     assertThat(find("servers.svg")).content().doesNotContain("queue length");
 
     JsonNode page = WrittenPage.read(find("report.html")).run();
-    assertThat(page.at("/load/latencyLimits/0/at").asDouble()).isEqualTo(3e6);
+    assertThat(page.at("/load/latencyLimits/0/at").asDouble()).isEqualTo(1e6);
     assertThat(page.at("/load/success/limits/0/at")).isEqualTo(page.at("/load/success/ticks/3/at"));
     assertThat(page.at("/load/success/ticks/3/text").asString()).isEqualTo("99.9 %");
     assertThat(page.at("/load/maps/0/measure").asString()).isEqualTo("utilisation");

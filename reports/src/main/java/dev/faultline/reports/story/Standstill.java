@@ -2,6 +2,7 @@ package dev.faultline.reports.story;
 
 import dev.faultline.check.Violation;
 import dev.faultline.history.Operation;
+import dev.faultline.metrics.Availability;
 import dev.faultline.metrics.Availability.Outage;
 import dev.faultline.recording.Recording;
 import dev.faultline.reports.story.Habits.Habit;
@@ -63,7 +64,15 @@ final class Standstill {
   }
 
   private static Optional<Outage> longestOutage(Account account) {
-    return account.result().availability().outages().stream()
+    RunResult result = account.result();
+    Availability availability = result.availability();
+    // Without a fault there is no outage, even if nothing ever succeeds.
+    if (availability.outages().isEmpty()
+        && availability.due() > 0
+        && availability.succeeded() == 0) {
+      return Optional.of(new Outage(result.readings().period().from(), result.measured()));
+    }
+    return availability.outages().stream()
         .max(Comparator.comparingLong(outage -> outage.to() - outage.from()));
   }
 
