@@ -1,0 +1,182 @@
+package dev.faultline.ledger;
+
+import static dev.faultline.ledger.Reference.MILLI;
+import static dev.faultline.ledger.Reference.count;
+
+import dev.faultline.ledger.Reference.Impact;
+import dev.faultline.ledger.Reference.Op;
+import dev.faultline.ledger.Reference.Span;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.TreeSet;
+import java.util.stream.LongStream;
+import tools.jackson.databind.JsonNode;
+
+/** Where a {@code result.json} differs from the reference. */
+final class Differences {
+  /** The product's histograms have three significant digits. */
+  private static final double HISTOGRAM_ERROR = 1e-3;
+
+  private static final double ROUNDING = 1e-6;
+
+  private final List<String> found = new ArrayList<>();
+  private final Reference reference;
+  private final JsonNode json;
+
+  private Differences(Reference reference, JsonNode json) {
+    this.reference = reference;
+    this.json = json;
+  }
+
+  static List<String> of(Reference reference, Run run, Case.Gates gates) {
+    Differences differences = new Differences(reference, run.json());
+    differences.classes();
+    differences.availability();
+    differences.latency();
+    differences.gates("", List.of(reference.measured()), gates);
+    List<Span> stretches = differences.faults(run);
+    if (run.completed().result().hasHistory()) {
+      differences.gates(".window", reference.windows(gates.window() * MILLI), gates);
+      if (!stretches.isEmpty()) {
+        differences.gates(".faults", stretches, gates);
+      }
+    }
+    return differences.found;
+  }
+
+  private void classes() {
+    List<Op> ops = reference.ops;
+    ops.stream()
+        .filter(op -> !op.type().equals(op.line().claimed()))
+        .findFirst()
+        .ifPresent(op -> found.add("class: expected " + op.type() + " of " + op.line()));
+    number("/ledger/due", ops.size());
+    for (String type :
+        List.of(
+            "succeeded",
+            "refused",
+            "failed",
+            "timedOut",
+            "neverStarted",
+            "openAtEnd",
+            "clientDied")) {
+      number("/ledger/" + type, count(ops, op -> op.type().equals(type)));
+    }
+    if (ops.stream().anyMatch(op -> !op.line().business().isEmpty())) {
+      for (String outcome : List.of("completed", "refused", "compensated", "setAside")) {
+        long all = count(ops, op -> op.line().business().equals(outcome));
+        number("/outcomes/" + outcome, all);
+        JsonNode windows = json.at("/outcomes/perWindow/" + outcome);
+        same("perWindow/" + outcome, all, windows.valueStream().mapToLong(JsonNode::asLong).sum());
+      }
+    }
+  }
+
+  private void availability() {
+    List<Op> ops = reference.dueIn(reference.measured());
+    number("/availability/counted", Reference.counted(ops));
+    number("/availability/succeeded", count(ops, Op::served));
+    near("/availability/share", Reference.share(ops), ROUNDING);
+    TreeSet<String> kinds = new TreeSet<>(json.at("/availability/byKind").propertyNames());
+    ops.stream().filter(op -> op.served() || op.lost()).forEach(op -> kinds.add(op.line().kind()));
+    for (String kind : kinds) {
+      List<Op> ofKind = ops.stream().filter(op -> op.line().kind().equals(kind)).toList();
+      near("/availability/byKind/" + kind, Reference.share(ofKind), ROUNDING);
+    }
+  }
+
+  private void latency() {
+    long[] sample = Reference.latencies(reference.dueIn(reference.measured()));
+    if (sample.length == 0) {
+      same("/latencyMillis/max is null", true, json.at("/latencyMillis/max").isNull());
+      return;
+    }
+    for (int percent : List.of(50, 90, 99)) {
+      quantile("/latencyMillis/p" + percent, Reference.percentile(sample, percent));
+    }
+    same("/latencyMillis/max", Reference.percentile(sample, 100), nanos("/latencyMillis/max"));
+    near("/latencyMillis/mean", LongStream.of(sample).average().orElseThrow() / 1e6, 2 * ROUNDING);
+  }
+
+  /** Compares outages and what each fault did, and returns the stretches. */
+  private List<Span> faults(Run run) {
+    quantile("/availability/outageThresholdMillis", reference.outageThreshold());
+    // With the threshold as the product rounded it, everything else must agree to the nanosecond.
+    long threshold = nanos("/availability/outageThresholdMillis");
+    Span measured = reference.measured();
+    outages(
+        "/availability/outages",
+        Reference.within(reference.outages(threshold), measured.from(), measured.to()));
+    List<Impact> impacts = reference.impacts(threshold);
+    same("/faults", impacts.size(), json.at("/faults").size());
+    List<Span> stretches = new ArrayList<>();
+    for (int i = 0; i < impacts.size(); i++) {
+      Impact impact = impacts.get(i);
+      String at = "/faults/" + i;
+      same(at + "/untilMillis", impact.until(), nanos(at + "/untilMillis"));
+      number(at + "/served", impact.served());
+      number(at + "/lost", impact.lost());
+      outages(at + "/outages", impact.outages());
+      same(at + "/recover", impact.recover(), json.at(at + "/recover").asString(""));
+      if (impact.recover().equals("measured")) {
+        same(at + "/recoverMillis", impact.recoverNanos(), nanos(at + "/recoverMillis"));
+      }
+      stretches.add(
+          new Span(Math.max(measured.from(), run.faults().get(i).from()), impact.until()));
+    }
+    return stretches;
+  }
+
+  private void gates(String scope, List<Span> spans, Case.Gates gates) {
+    verdict(
+        "availability" + scope, reference.availabilityGate(spans, gates.atLeastPercent() / 100.0));
+    verdict(
+        "latency.p" + gates.percentile() + scope,
+        reference.latencyGate(spans, gates.percentile(), gates.below() * MILLI));
+  }
+
+  private void verdict(String check, String expected) {
+    List<String> verdicts =
+        json.path("checks")
+            .valueStream()
+            .filter(result -> result.path("name").asString().equals(check))
+            .map(result -> result.path("verdict").asString())
+            .toList();
+    same(check, List.of(expected), verdicts);
+  }
+
+  private void outages(String pointer, List<Span> expected) {
+    List<Span> actual = new ArrayList<>();
+    for (int i = 0; i < json.at(pointer).size(); i++) {
+      String at = pointer + "/" + i;
+      actual.add(new Span(nanos(at + "/fromMillis"), nanos(at + "/toMillis")));
+    }
+    same(pointer, expected, actual);
+  }
+
+  private long nanos(String pointer) {
+    return Math.round(json.at(pointer).asDouble(-1) * 1e6);
+  }
+
+  private void number(String pointer, long expected) {
+    same(pointer, expected, json.at(pointer).asLong(-1));
+  }
+
+  private void quantile(String pointer, long nanos) {
+    double millis = (double) nanos / 1e6;
+    near(pointer, millis, millis * HISTOGRAM_ERROR);
+  }
+
+  private void near(String pointer, double expected, double error) {
+    JsonNode actual = json.at(pointer);
+    if (!actual.isNumber() || Math.abs(actual.asDouble() - expected) > error) {
+      found.add(pointer + ": expected " + expected + ", got " + actual);
+    }
+  }
+
+  private <T> void same(String what, T expected, T actual) {
+    if (!expected.equals(actual)) {
+      found.add(what + ": expected " + expected + ", got " + actual);
+    }
+  }
+}

@@ -1,0 +1,116 @@
+package dev.faultline.ledger;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.faultline.execution.CompletedRun;
+import dev.faultline.scenario.ScenarioWriter;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
+
+/** Changes of a scenario that must leave a figure alone, or may move it in one direction only. */
+@Tag("system")
+class MetamorphicTest {
+  private static final int SEEDS = Integer.getInteger("faultline.metamorphic.seeds", 1);
+
+  static Stream<Arguments> protocolsAndSeeds() {
+    return Run.PROTOCOLS.names().stream()
+        .flatMap(name ->
+            Stream.iterate(1, seed -> seed + 1).limit(SEEDS).map(seed -> Arguments.of(name, seed)));
+  }
+
+  /** The load is light, so that the system and not a queue at the clients decides the figures. */
+  private static String incident(String protocol, int seed, String target, String lasts) {
+    return """
+    name: incident
+    seed: %d
+    duration: 12s
+    system: { protocol: %s }
+    workload: { clients: 4, rate: 10/s, arrivals: constant, timeout: 8s }
+    recovery: false
+    history: full
+    faults: [{ at: 3s, for: %s, crash: { target: %s } }]
+    checks: [{ availability: { atLeast: 1%% } }]
+    """
+        .formatted(seed, protocol, lasts, target);
+  }
+
+  private static List<String> times(Run run) {
+    JsonNode fault = run.json().at("/faults/0");
+    return Stream.of("detect", "detectMillis", "recover", "recoverMillis")
+        .map(key -> key + " " + fault.required(key))
+        .toList();
+  }
+
+  @ParameterizedTest
+  @MethodSource("protocolsAndSeeds")
+  void timeoutCalmTailAndIdleClientsChangeNoTimeOfAFault(String protocol, int seed) {
+    String yaml = incident(protocol, seed, "majority", "1500ms");
+    Run base = Run.of(yaml);
+    List<String> times = times(base);
+
+    assertThat(base.json().at("/faults/0/recover").asString()).isEqualTo("measured");
+    // Both timeouts outlast the outage. A shorter one changes what clients send, and when.
+    assertThat(times(Run.of(yaml, "workload.timeout=60s"))).as("timeout").isEqualTo(times);
+    assertThat(times(Run.of(yaml, "duration=30s"))).as("calm tail").isEqualTo(times);
+    assertThat(times(Run.of(listed(base), "workload.clients=12"))).as("idle").isEqualTo(times);
+  }
+
+  /** With its operations listed, a scenario gives further clients nothing to do. */
+  private static String listed(Run run) {
+    CompletedRun completed = run.completed();
+    return new ScenarioWriter(Run.PROTOCOLS)
+        .print(completed.scenario().recording(completed.result(), "test"), Optional.empty());
+  }
+
+  @ParameterizedTest
+  @MethodSource("protocolsAndSeeds")
+  void aLongerOrWiderCrashNeverRaisesAvailability(String protocol, int seed) {
+    List<Double> shares =
+        Stream.of(
+                incident(protocol, seed, "majority", "500ms"),
+                incident(protocol, seed, "all", "3s"),
+                incident(protocol, seed, "all", "6s"),
+                incident(protocol, seed, "all", "9s"))
+            .map(yaml -> Run.of(yaml, "workload.timeout=1s").availability())
+            .toList();
+
+    assertThat(shares.reversed()).isSorted();
+    assertThat(shares.getLast()).isLessThan(shares.getFirst());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"saga", "saga-by-events", "try-confirm-cancel"})
+  void refusingMoreOrdersDoesNotRaiseAvailability(String protocol) {
+    String yaml =
+        """
+        name: refusals
+        duration: 8s
+        system:
+          protocol: %s
+          nodes: 3
+          config:
+            services: [stock, bank]
+            steps:
+              - { do: reserve, undo: release, at: stock }
+              - { do: charge, at: bank, refuses: %d%% }
+        workload: { service: orders, clients: 40, rate: 50/s, arrivals: constant, mix: { order: 100%% } }
+        faults: [{ at: 2s, for: 3s, crash: { target: all } }]
+        checks: [{ availability: { atLeast: 1%% } }]
+        """;
+    List<Run> runs =
+        Stream.of(0, 40, 80).map(percent -> Run.of(yaml.formatted(protocol, percent))).toList();
+
+    assertThat(runs.stream().map(run -> run.json().at("/ledger/refused").asLong()).toList())
+        .isSorted()
+        .doesNotHaveDuplicates();
+    assertThat(runs.stream().map(Run::availability).toList().reversed()).isSorted();
+    assertThat(runs.getFirst().availability()).isLessThan(0.9);
+  }
+}

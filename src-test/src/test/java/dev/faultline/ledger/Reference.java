@@ -1,0 +1,440 @@
+package dev.faultline.ledger;
+
+import static java.util.Comparator.comparingLong;
+
+import dev.faultline.fault.FaultSpan;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+
+/**
+ * The definitions of {@code docs/figures.md}, computed from the whole history in the plainest way.
+ * It shares no code with the product, which counts as operations end and in bounded memory.
+ */
+final class Reference {
+  static final long MILLI = 1_000_000;
+  static final long SECOND = 1_000 * MILLI;
+  static final long NEVER = Long.MAX_VALUE;
+  private static final Set<String> AGAINST = Set.of("failed", "timedOut", "neverStarted");
+  private static final Set<String> UNANSWERED = Set.of("timedOut", "neverStarted", "openAtEnd");
+
+  record Span(long from, long to) {
+    boolean has(long time) {
+      return from <= time && time < to;
+    }
+  }
+
+  record Op(Line line, String type, long due, long end, boolean served, boolean lost) {}
+
+  /** What a fault did; {@code recover} is the word of the files. */
+  record Impact(
+      long until, long served, long lost, List<Span> outages, String recover, long recoverNanos) {}
+
+  private record Dip(long from, long to, List<Span> outages) {}
+
+  final List<Op> ops;
+  private final List<Line> lines;
+  private final List<FaultSpan> faults;
+  private final long duration;
+  private final long warmUp;
+  private final long timeout;
+  private final long firstFault;
+
+  /** All faults, including those that never acted. */
+  private final List<FaultSpan> begun;
+
+  Reference(List<Line> lines, List<FaultSpan> begun, long duration, long warmUp, long timeout) {
+    this.lines = lines;
+    this.begun = begun;
+    this.faults = begun.stream().filter(fault -> fault.skipped().isEmpty()).toList();
+    this.duration = duration;
+    this.warmUp = warmUp;
+    this.timeout = timeout;
+    this.firstFault = startAfter(faults, -1);
+    this.ops = lines.stream().filter(line -> line.due() < duration).map(this::op).toList();
+  }
+
+  // Classes
+
+  private Op op(Line line) {
+    String type = type(line);
+    long grace = line.wasDropped() ? duration / 100 : Math.min(100 * MILLI, duration / 100);
+    boolean pastGrace = line.age() >= grace;
+    boolean lost = AGAINST.contains(type) || (type.equals("openAtEnd") && pastGrace);
+    return new Op(line, type, line.due(), line.end(), type.equals("succeeded"), lost);
+  }
+
+  private String type(Line line) {
+    if (line.outcome().equals("ok")) {
+      return switch (line.business()) {
+        case "refused" -> "refused";
+        case "compensated" -> "timedOut";
+        case "setAside" -> "failed";
+        default -> "succeeded";
+      };
+    }
+    if (line.outcome().equals("unknown")) {
+      if (isDown(line.client(), line.start(), line.end())) {
+        return "clientDied";
+      }
+      return line.age() >= 0 ? "openAtEnd" : "timedOut";
+    }
+    if (line.start() < line.end()) {
+      return "failed";
+    }
+    boolean down = isDown(line.client(), line.end(), line.end());
+    if (line.end() >= duration && line.wasDropped()) {
+      if (down || orphans(line).anyMatch(orphan -> orphan.end() >= line.end())) {
+        return "clientDied";
+      }
+      return line.age() >= Math.min(SECOND, timeout) ? "neverStarted" : "openAtEnd";
+    }
+    if (line.end() - line.due() > timeout) {
+      boolean blocked = orphans(line).anyMatch(orphan -> orphan.end() >= line.due());
+      return blocked ? "clientDied" : "neverStarted";
+    }
+    return down ? "clientDied" : "failed";
+  }
+
+  /** The operations of the same client that were open in a crash before this one ended. */
+  private Stream<Line> orphans(Line line) {
+    return lines.stream()
+        .filter(other -> other.client().equals(line.client()) && other.outcome().equals("unknown"))
+        .filter(other -> other.start() <= line.end())
+        .filter(other -> isDown(other.client(), other.start(), Math.min(other.end(), line.end())));
+  }
+
+  /** Was the client down at any time between the two? */
+  private boolean isDown(String client, long from, long to) {
+    return hitting(client, "crash")
+        .filter(crash -> crash.from() <= to)
+        .map(crash -> restart(client, crash.to()))
+        .anyMatch(restart -> from < restart || restart == duration);
+  }
+
+  /** A machine that is paused when its crash ends starts when the pause ends. */
+  private long restart(String client, long time) {
+    return hitting(client, "pause")
+        .filter(pause -> pause.from() <= time && time < pause.to())
+        .mapToLong(pause -> restart(client, pause.to()))
+        .max()
+        .orElse(time);
+  }
+
+  private Stream<FaultSpan> hitting(String client, String kind) {
+    return faults.stream()
+        .filter(fault -> fault.kind().equals(kind))
+        .filter(fault -> fault.nodes().stream().anyMatch(node -> node.name().equals(client)));
+  }
+
+  // Availability and latency
+
+  List<Op> dueIn(Span span) {
+    return ops.stream().filter(op -> span.has(op.due())).toList();
+  }
+
+  Span measured() {
+    return new Span(warmUp, duration);
+  }
+
+  static long count(List<Op> ops, Predicate<Op> which) {
+    return ops.stream().filter(which).count();
+  }
+
+  static long counted(List<Op> ops) {
+    return count(ops, op -> op.served() || op.lost());
+  }
+
+  static double share(List<Op> ops) {
+    return counted(ops) == 0 ? 1 : (double) count(ops, Op::served) / (double) counted(ops);
+  }
+
+  static long[] latencies(List<Op> ops) {
+    return ops.stream().filter(Op::served).mapToLong(op -> op.end() - op.due()).toArray();
+  }
+
+  /** Returns the value of the nearest rank. */
+  static long percentile(long[] sample, int percent) {
+    return LongStream.of(sample).sorted().toArray()[Math.ceilDiv(sample.length * percent, 100) - 1];
+  }
+
+  // Outages
+
+  long outageThreshold() {
+    long firstSuccess = ops.stream().filter(Op::served).mapToLong(Op::end).min().orElse(NEVER);
+    long[] sample =
+        ops.stream()
+            .filter(op ->
+                op.served()
+                    && op.end() < startAfter(begun, -1)
+                    && op.line().start() >= firstSuccess)
+            .mapToLong(op -> op.end() - op.line().start())
+            .toArray();
+    return sample.length == 0 ? SECOND : Math.max(100 * MILLI, 2 * percentile(sample, 99));
+  }
+
+  /** Includes those of the warm-up. */
+  List<Span> outages(long threshold) {
+    TreeSet<Long> successes = new TreeSet<>(List.of(-1L, NEVER));
+    ops.stream().filter(Op::served).forEach(op -> successes.add(op.end()));
+    List<Span> outages = new ArrayList<>();
+    for (long last : successes.headSet(NEVER)) {
+      long next = successes.tailSet(last, false).first();
+      if (next - threshold < Math.max(last, firstFault)) {
+        continue;
+      }
+      long newest =
+          ops.stream()
+              .filter(op -> op.served() && op.end() <= last)
+              .mapToLong(Op::due)
+              .max()
+              .orElse(0);
+      List<Op> waiting =
+          ops.stream()
+              .filter(op -> op.served() || op.lost())
+              .filter(op -> op.due() >= newest && op.due() < next && op.end() > last)
+              .toList();
+      long first = waiting.stream().mapToLong(Op::due).min().orElse(NEVER);
+      long from = Math.max(Math.max(last, first), firstFault);
+      Optional<Op> ending = ops.stream().filter(op -> op.served() && op.end() == next).findFirst();
+      long lastEnd =
+          waiting.stream()
+              .filter(op -> !ending.equals(Optional.of(op)))
+              .mapToLong(Op::end)
+              .max()
+              .orElse(0);
+      boolean nobodyTried =
+          ending.map(op -> op.due() - lastEnd > SECOND && next - op.due() < threshold).orElse(true);
+      long to = Math.min(nobodyTried ? lastEnd : next, duration);
+      if (to - threshold >= from) {
+        outages.add(new Span(from, to));
+      }
+    }
+    return outages;
+  }
+
+  static List<Span> within(List<Span> outages, long from, long to) {
+    return outages.stream()
+        .map(outage -> new Span(Math.max(from, outage.from()), Math.min(to, outage.to())))
+        .filter(part -> part.from() < part.to())
+        .toList();
+  }
+
+  // Dips
+
+  private static LongStream edges(List<FaultSpan> faults) {
+    return faults.stream().flatMapToLong(fault -> LongStream.of(fault.from(), fault.spent()));
+  }
+
+  private List<Span> buckets() {
+    LongStream seconds = LongStream.iterate(0, time -> time < duration, time -> time + SECOND);
+    TreeSet<Long> cuts = new TreeSet<>(List.of(duration));
+    LongStream.concat(seconds, edges(begun)).forEach(cuts::add);
+    return cuts.headSet(duration).stream()
+        .map(from -> new Span(from, cuts.tailSet(from, false).first()))
+        .toList();
+  }
+
+  private List<Op> inBucket(Span bucket, long threshold) {
+    return dueIn(bucket).stream()
+        .filter(op -> op.served() || op.lost())
+        .filter(op -> op.line().age() < 0 || op.line().age() >= threshold)
+        .toList();
+  }
+
+  private List<Span> usedBuckets(long threshold) {
+    return buckets().stream().filter(bucket -> !inBucket(bucket, threshold).isEmpty()).toList();
+  }
+
+  private boolean isInterrupted(Op op) {
+    return startAfter(begun, op.due()) <= op.end();
+  }
+
+  private boolean isDegraded(Span bucket, long threshold) {
+    List<Op> before =
+        buckets().stream()
+            .filter(calm -> calm.to() > firstFault / 2 && calm.to() <= firstFault)
+            .flatMap(calm -> inBucket(calm, threshold).stream())
+            .filter(op -> op.served() || !isInterrupted(op))
+            .toList();
+    double b = 1 - share(before);
+    double n = inBucket(bucket, threshold).size();
+    double lost = (double) count(inBucket(bucket, threshold), Op::lost);
+    return bucket.from() >= firstFault
+        && lost > n * b + 0.005 * n
+        && (b == 0 || lost > n * b + 1 + 4 * Math.sqrt(n * b * (1 - b)));
+  }
+
+  private List<Dip> dips(long threshold) {
+    List<Span> outages = outages(threshold);
+    List<Dip> parts = new ArrayList<>();
+    for (Span outage : outages) {
+      boolean ends = ops.stream().anyMatch(op -> op.served() && op.end() == outage.to());
+      parts.add(new Dip(outage.from(), ends ? outage.to() : NEVER, List.of(outage)));
+    }
+    List<Span> used = usedBuckets(threshold);
+    for (int i = 0; i < used.size(); i++) {
+      if (isDegraded(used.get(i), threshold)) {
+        long[] lost = lostAt(used.get(i), threshold);
+        long to = lost[lost.length - 1] + 1;
+        if (outages.stream().noneMatch(outage -> outage.has(lost[lost.length - 1]))) {
+          if (i + 1 == used.size()) {
+            to = NEVER;
+          } else if (isDegraded(used.get(i + 1), threshold)) {
+            to = lostAt(used.get(i + 1), threshold)[0];
+          }
+        }
+        parts.add(new Dip(lost[0], to, List.of()));
+      }
+    }
+    parts.sort(comparingLong(Dip::from));
+    List<Dip> dips = new ArrayList<>();
+    for (Dip part : parts) {
+      if (dips.isEmpty() || dips.getLast().to() < part.from()) {
+        dips.add(part);
+      } else {
+        Dip last = dips.removeLast();
+        List<Span> both = Stream.concat(last.outages().stream(), part.outages().stream()).toList();
+        dips.add(new Dip(last.from(), Math.max(last.to(), part.to()), both));
+      }
+    }
+    return dips;
+  }
+
+  private long[] lostAt(Span bucket, long threshold) {
+    return inBucket(bucket, threshold).stream()
+        .filter(Op::lost)
+        .mapToLong(Op::due)
+        .sorted()
+        .toArray();
+  }
+
+  // What each fault did
+
+  private static long startAfter(List<FaultSpan> faults, long time) {
+    return faults.stream().mapToLong(FaultSpan::from).filter(at -> at > time).min().orElse(NEVER);
+  }
+
+  private long lastEdge(long time) {
+    return edges(faults).filter(edge -> edge <= time).max().orElse(0);
+  }
+
+  private List<Dip> dipsOf(FaultSpan fault, List<Dip> all, long threshold) {
+    long later = startAfter(faults, fault.from());
+    List<Dip> own = new ArrayList<>();
+    for (Dip dip : all) {
+      long previous = own.isEmpty() ? 0 : own.getLast().to();
+      long quiet = dip.from() - Math.max(Math.max(fault.spent(), previous), lastEdge(dip.from()));
+      boolean ofLater = dip.from() > later - threshold && dip.from() - fault.from() >= threshold;
+      boolean unrelated = dip.outages().isEmpty() && quiet >= 5 * SECOND;
+      if (dip.to() > fault.from() && dip.from() < later && !ofLater && !unrelated) {
+        own.add(dip);
+      }
+    }
+    return own;
+  }
+
+  /** Has one for each fault that acted, in order. */
+  List<Impact> impacts(long threshold) {
+    List<Dip> all = dips(threshold);
+    List<Impact> impacts = new ArrayList<>();
+    List<Span> stretches = new ArrayList<>();
+    for (FaultSpan fault : faults) {
+      List<Dip> dips = dipsOf(fault, all, threshold);
+      long next = startAfter(faults, Math.max(fault.from(), fault.spent() - 1));
+      long back = dips.isEmpty() ? 0 : dips.getLast().to();
+      long over = Math.max(fault.spent(), back);
+      long rounded =
+          usedBuckets(threshold).stream()
+              .filter(bucket -> bucket.has(over - 1))
+              .mapToLong(Span::to)
+              .max()
+              .orElse(over);
+      long until = Math.min(rounded, Math.min(next, duration));
+      Span stretch = new Span(fault.from(), until);
+      long claimed =
+          stretches.stream()
+              .filter(earlier -> earlier.from() < fault.from())
+              .mapToLong(Span::to)
+              .max()
+              .orElse(0);
+      Predicate<Op> caught =
+          op -> new Span(claimed, fault.from()).has(op.due()) && isInterrupted(op);
+      long served = count(dueIn(stretch), Op::served);
+      long lost =
+          count(
+              inBucket(new Span(0, duration), threshold),
+              op -> op.lost() && (stretch.has(op.due()) || caught.test(op)));
+      long recover =
+          dips.stream()
+              .mapToLong(dip ->
+                  dip.to() - (dip.from() >= fault.spent() ? lastEdge(dip.from()) : fault.from()))
+              .max()
+              .orElse(0);
+      String word = "measured";
+      if (dips.isEmpty()) {
+        word = served + lost == 0 ? "untold" : "no dip";
+      } else if (back >= Math.min(next, duration)) {
+        word = next < duration ? "cut short" : "never";
+      }
+      List<Span> outages = dips.stream().flatMap(dip -> dip.outages().stream()).toList();
+      List<Span> shown = within(outages, Math.max(warmUp, fault.from()), until);
+      impacts.add(new Impact(until, served, lost, shown, word, recover));
+      stretches.add(stretch);
+    }
+    return impacts;
+  }
+
+  // Gates
+
+  List<Span> windows(long length) {
+    LongStream starts =
+        LongStream.iterate(warmUp, at -> at + length < duration, at -> at + length / 10);
+    return LongStream.concat(starts, LongStream.of(duration - length))
+        .mapToObj(from -> new Span(from, from + length))
+        .toList();
+  }
+
+  String availabilityGate(List<Span> spans, double atLeast) {
+    List<List<Op>> parts =
+        spans.stream().map(this::dueIn).filter(part -> counted(part) > 0).toList();
+    return verdict(spans, parts.stream().anyMatch(part -> share(part) < atLeast), parts.isEmpty());
+  }
+
+  String latencyGate(List<Span> spans, int percent, long below) {
+    boolean broken = false;
+    boolean open = false;
+    boolean any = false;
+    for (Span span : spans) {
+      List<Op> sample =
+          dueIn(span).stream()
+              .filter(op -> op.served() || (op.lost() && UNANSWERED.contains(op.type())))
+              .toList();
+      if (!sample.isEmpty()) {
+        long[] least = sample.stream().mapToLong(op -> op.end() - op.due()).toArray();
+        long[] most =
+            sample.stream().mapToLong(op -> op.served() ? op.end() - op.due() : NEVER).toArray();
+        any = true;
+        broken |= percentile(least, percent) >= below;
+        open |= percentile(most, percent) >= below;
+      }
+    }
+    return verdict(spans, broken, open || !any);
+  }
+
+  private String verdict(List<Span> spans, boolean broken, boolean open) {
+    if (broken) {
+      return "violation";
+    }
+    boolean applied =
+        spans.stream()
+            .flatMap(span -> dueIn(span).stream())
+            .noneMatch(op -> op.type().equals("neverStarted"));
+    return open || !applied ? "undecided" : "pass";
+  }
+}

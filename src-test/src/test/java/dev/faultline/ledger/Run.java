@@ -1,0 +1,43 @@
+package dev.faultline.ledger;
+
+import dev.faultline.cli.record.HistoryText;
+import dev.faultline.cli.record.ResultJson;
+import dev.faultline.execution.CompletedRun;
+import dev.faultline.execution.Execution;
+import dev.faultline.execution.Progress;
+import dev.faultline.fault.FaultSpan;
+import dev.faultline.scenario.Protocols;
+import dev.faultline.scenario.Scenario;
+import dev.faultline.scenario.ScenarioLoader;
+import java.nio.file.Path;
+import java.util.List;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** A run, and its {@code result.json}. */
+record Run(CompletedRun completed, JsonNode json) {
+  static final Protocols PROTOCOLS = Protocols.installed();
+  private static final ScenarioLoader LOADER = new ScenarioLoader(PROTOCOLS);
+
+  static Run of(String yaml, String... overrides) {
+    Scenario scenario = LOADER.parse(yaml, "case.yaml", List.of(overrides));
+    CompletedRun run = new Execution(scenario, PROTOCOLS, true).run(Progress.NONE);
+    return new Run(run, JsonMapper.shared().readTree(ResultJson.of(run, "test", "")));
+  }
+
+  /** The lines of {@code history.jsonl}, which is written to a folder for this. */
+  List<Line> history(Path folder) {
+    return HistoryText.lines(completed, PROTOCOLS, folder).stream()
+        .map(line -> Line.of(JsonMapper.shared().readTree(line)))
+        .toList();
+  }
+
+  /** The faults that did something. */
+  List<FaultSpan> faults() {
+    return completed.result().faults().stream().filter(fault -> fault.skipped().isEmpty()).toList();
+  }
+
+  double availability() {
+    return json.at("/availability/share").asDouble();
+  }
+}
