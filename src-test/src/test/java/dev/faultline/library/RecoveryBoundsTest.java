@@ -57,7 +57,7 @@ class RecoveryBoundsTest {
           "[{ at: 1s, for: 3s, pause: { target: { random: 1 } } }]",
           "[{ at: 2s, for: 2s, crash: { target: { random: 2 } } }]");
 
-  private record Subject(String protocol, String scenario) {}
+  record Subject(String protocol, String scenario) {}
 
   static Stream<Subject> subjects() {
     return Stream.concat(
