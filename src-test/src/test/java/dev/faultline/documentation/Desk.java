@@ -23,6 +23,9 @@ final class Desk implements AutoCloseable {
 
   private static final Pattern WORD = Pattern.compile("'([^']*)'|\"([^\"]*)\"|(\\S+)");
 
+  /** A reader's terminal shows a bar instead, and the order of these lines depends on timing. */
+  private static final Pattern PROGRESS = Pattern.compile("(?m)^faultline: progress: .*\\R");
+
   private static final List<String> JVM_OPTIONS =
       List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1");
   private static final Path LIBRARY = Path.of("scenarios/library");
@@ -82,7 +85,7 @@ final class Desk implements AutoCloseable {
           default -> throw new IllegalArgumentException("no test can run: " + command);
         };
     lastExit = done.exit();
-    return done;
+    return new Done(done.exit(), PROGRESS.matcher(done.output()).replaceAll(""));
   }
 
   static List<String> words(String command) {
@@ -153,7 +156,6 @@ final class Desk implements AutoCloseable {
     Process process = builder.start();
     process.getOutputStream().close();
     String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    // Pages show a terminal, which has a bar in place of these lines.
-    return new Done(process.waitFor(), output.replaceAll("(?m)^faultline: progress: .*\\R", ""));
+    return new Done(process.waitFor(), output);
   }
 }
