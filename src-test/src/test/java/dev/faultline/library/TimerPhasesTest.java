@@ -77,7 +77,7 @@ class TimerPhasesTest {
 
   private static double secondsToDetect(Case story, long seed, int semantics) {
     Simulation simulation = simulation(story.scenario(), "seed=" + seed, "semantics=" + semantics);
-    simulation.runUntil(Detection.class, Duration.ofSeconds(80)).orElseThrow();
+    assertThat(simulation.runUntil(Detection.class, Duration.ofSeconds(80))).isPresent();
     return simulation.now().minus(FAULT).toMillis() / 1e3;
   }
 
@@ -134,9 +134,10 @@ class TimerPhasesTest {
             workload: { clients: 2, rate: 20/s, work: 1ms }
             """);
     for (int ejection = 0; ejection < 3; ejection++) {
-      simulation.runUntil(HealthFact.Ejected.class, Duration.ofSeconds(60)).orElseThrow();
+      assertThat(simulation.runUntil(HealthFact.Ejected.class, Duration.ofSeconds(60))).isPresent();
       Duration ejected = simulation.now();
-      simulation.runUntil(HealthFact.Readmitted.class, Duration.ofSeconds(60)).orElseThrow();
+      assertThat(simulation.runUntil(HealthFact.Readmitted.class, Duration.ofSeconds(60)))
+          .isPresent();
 
       assertThat(simulation.now().minus(ejected)).isEqualTo(Duration.ofSeconds(10));
     }
