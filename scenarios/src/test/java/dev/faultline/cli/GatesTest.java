@@ -97,6 +97,82 @@ class GatesTest {
   }
 
   @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "{ availability: { atLeast: 99% } }",
+        "{ availability: { atLeast: 99%, window: 2s } }",
+        "{ requestsLost: \"<= 0\" }"
+      })
+  void operationsThatOnlyTheRecoveryServedPassNoGate(String check) {
+    assertThat(verdict(BLOCKED_STORE, "workload.open=unlimited", "checks=[" + check + "]"))
+        .isEqualTo("undecided");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "{ availability: { atLeast: 99% } }",
+        "{ availability: { atLeast: 99%, during: faults } }",
+        "{ latency: { p99: \"< 1s\" } }",
+        "{ requestsLost: \"< 20\" }"
+      })
+  void aClosedLoopPassesNoGateThroughAnOutage(String check) {
+    String closedLoop =
+        """
+        duration: 10s
+        system: { protocol: balancer, nodes: { servers: 1, balancers: 0 } }
+        workload: { clients: 1, work: 5ms, timeout: 20s }
+        faults: [{ at: 2s, for: 5s, pause: { target: s1 } }]
+        """;
+
+    assertThat(verdict(closedLoop, "checks=[" + check + "]")).isEqualTo("undecided");
+  }
+
+  @Test
+  void clientsThatCrashLateDoNotEraseTheStallThatTheyWaitedThrough() {
+    String faults =
+        "[{ at: 2s, crash: { target: n2 } }, { at: 7500ms, crash: { target: [c1, c2] } }]";
+
+    assertThat(verdict(BLOCKED_STORE, "faults=" + faults)).isIn("undecided", "violation");
+  }
+
+  @Test
+  void aClientThatRestartsExcusesNothingThatWaitsForItLater() {
+    String faults =
+        "[{ at: 2s, crash: { target: n2 } }, { at: 3s, for: 50ms, crash: { target: [c1, c2] } }]";
+    JsonNode result = result(BLOCKED_STORE, "faults=" + faults);
+
+    assertThat(result.at("/ledger/clientDied").asInt()).isEqualTo(2);
+    assertThat(result.get("verdict").asString()).isEqualTo("violation");
+  }
+
+  @Test
+  void requestsThatHangUntilTheFaultEndsAreNoRecovery() {
+    assertThat(
+            verdict(
+                BRIEF_SLOWNESS,
+                "duration=20s",
+                "workload.rate=100/s",
+                "workload.timeout=30s",
+                "faults=[{ at: 5s, for: 10s, pause: { target: s1 } }]",
+                "checks=[{ timeToRecover: \"< 1s\" }]"))
+        .isEqualTo("undecided");
+  }
+
+  @Test
+  void slowOperationsInProgressAtTheEndAreNoLoss() {
+    assertThat(
+            verdict(
+                BRIEF_SLOWNESS,
+                "duration=20s",
+                "faults=[]",
+                "recovery=false",
+                "workload.work=500ms",
+                "checks=[{ availability: { atLeast: 100% } }]"))
+        .isEqualTo("pass");
+  }
+
+  @ParameterizedTest
   @ValueSource(ints = {4, 12})
   void aSaturatedServerIsNamedWhateverTheNumberOfClients(int clients) {
     JsonNode result = result(OVERLOAD, "workload.clients=" + clients);
@@ -110,6 +186,8 @@ class GatesTest {
   @Test
   void aLowLimitIsNotMetOnLoadThatWasNotApplied() {
     assertThat(verdict(OVERLOAD, "checks=[{ availability: { atLeast: 30% } }]"))
+        .isEqualTo("undecided");
+    assertThat(verdict(OVERLOAD, "checks=[{ outcomes: { timedOut: \"<= 0\" } }]"))
         .isEqualTo("undecided");
   }
 

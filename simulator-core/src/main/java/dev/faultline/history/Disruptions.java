@@ -25,6 +25,7 @@ public record Disruptions(
    * @param interrupted those of {@code lost} that were still open when the next fault began
    * @param firstLost when the first lost one was due
    * @param lastLost when the last lost one was due
+   * @param slowest the longest time from start to success
    */
   public record Bucket(
       long from,
@@ -33,5 +34,6 @@ public record Disruptions(
       long lost,
       long interrupted,
       long firstLost,
-      long lastLost) {}
+      long lastLost,
+      long slowest) {}
 }

@@ -1,19 +1,21 @@
 package dev.faultline.history;
 
 import java.util.Collections;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * What turns a history into ledger entries and outages, beyond the operations themselves.
+ * What the ledger of a run knows beyond its history.
  *
  * @param interrupted by operation id, the entries whose class does not follow from their outcome
- * @param faults when faults were injected and ended
- * @param firstActed when the first fault began that had an effect; {@link FaultTimes#NEVER} without
- *     one
+ * @param totals what was counted as the run went; empty for a history without its run
+ * @param closedLoop whether each client waited for one operation to end before the next fell due
  */
 public record LedgerContext(
-    SortedMap<Long, LedgerEntry> interrupted, FaultTimes faults, long firstActed) {
+    SortedMap<Long, LedgerEntry> interrupted,
+    Optional<Tally.Breakdown> totals,
+    boolean closedLoop) {
 
   public LedgerContext {
     interrupted = Collections.unmodifiableSortedMap(new TreeMap<>(interrupted));
@@ -21,7 +23,7 @@ public record LedgerContext(
 
   /** That of a run without faults in which every operation ended by itself. */
   public static LedgerContext none() {
-    return new LedgerContext(new TreeMap<>(), new FaultTimes(), FaultTimes.NEVER);
+    return new LedgerContext(new TreeMap<>(), Optional.empty(), false);
   }
 
   /** The entry of an operation of the run. */

@@ -58,10 +58,14 @@ public record AvailabilityThreshold(Share atLeast, Optional<String> of) implemen
     GateReading reading = read(served.get());
     if (of.isEmpty()) {
       reading =
-          reading.saying(
-              Measured.with(reading.words(), List.of(longestOutage(traffic.availability()))));
+          reading.saying(Measured.with(reading.words(), List.of(longestOutage(traffic, ending))));
     }
-    return reading.onAppliedLoad(stats, ending.readings()).judgement(name(), expected(), ending);
+    return BlindSpots.ofCounts(ending)
+        .limit(
+            reading.onAppliedLoad(stats, ending.readings()),
+            tolerated(),
+            BlindSpots.wholeRun(ending))
+        .judgement(name(), expected(), ending);
   }
 
   /** Whether an entry is of the kind that this gate is about. */
@@ -88,6 +92,11 @@ public record AvailabilityThreshold(Share atLeast, Optional<String> of) implemen
             + " succeeded");
   }
 
+  /** The share of operations that may be lost. */
+  double tolerated() {
+    return 1 - atLeast.value();
+  }
+
   String expected() {
     return "at least " + atLeast;
   }
@@ -103,8 +112,9 @@ public record AvailabilityThreshold(Share atLeast, Optional<String> of) implemen
         : Optional.of(new Tally.Served(counts.counted(), counts.of(OperationClass.SUCCEEDED)));
   }
 
-  private static Optional<String> longestOutage(Availability availability) {
-    return availability.outages().stream()
+  private static Optional<String> longestOutage(Traffic traffic, Ending ending) {
+    return Availability.outagesAfter(ending.readings().period().from(), traffic.disruptions())
+        .stream()
         .max(Comparator.comparingLong((Outage outage) -> outage.to() - outage.from()))
         .map(outage ->
             "longest outage " + Measured.time(outage.from()) + ".." + Measured.time(outage.to()));

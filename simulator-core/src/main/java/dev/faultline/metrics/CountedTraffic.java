@@ -3,7 +3,6 @@ package dev.faultline.metrics;
 import dev.faultline.history.BusinessOutcome;
 import dev.faultline.history.ClassCounts;
 import dev.faultline.history.Disruptions;
-import dev.faultline.history.Latencies;
 import dev.faultline.history.OperationStats;
 import dev.faultline.history.Readings;
 import dev.faultline.history.Slots;
@@ -63,13 +62,6 @@ record CountedTraffic(Tally tally, Readings readings) implements Traffic {
   @Override
   public SortedMap<String, Long> answers() {
     return tally.answers();
-  }
-
-  @Override
-  public Latencies latencies() {
-    Latencies copy = Latencies.fine();
-    copy.addAll(tally.latencies());
-    return copy;
   }
 
   @Override

@@ -6,6 +6,9 @@ import dev.faultline.history.Tally;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
 
 /**
  * Finds the dips of a run: its outages, and the buckets in which more operations were lost than
@@ -25,15 +28,17 @@ final class Dips {
   record Dip(long from, long to, boolean hasOutage) {}
 
   private final Disruptions disruptions;
+  private final NavigableMap<Long, Long> outageEnds = new TreeMap<>();
   private final double background;
 
   private Dips(Disruptions disruptions, long firstFault) {
     this.disruptions = disruptions;
+    disruptions.outages().forEach(outage -> outageEnds.put(outage.from(), outage.to()));
     long lost = 0;
     long succeeded = 0;
     // The first half of the time before the fault has the start of the system.
     for (Bucket bucket : disruptions.buckets()) {
-      if (bucket.to() > firstFault / 2 && bucket.to() <= firstFault) {
+      if (bucket.from() >= firstFault / 2 && bucket.to() <= firstFault) {
         lost += bucket.lost() - bucket.interrupted();
         succeeded += bucket.succeeded();
       }
@@ -81,8 +86,8 @@ final class Dips {
   }
 
   private boolean isInOutage(long time) {
-    return disruptions.outages().stream()
-        .anyMatch(outage -> outage.from() <= time && time < outage.to());
+    Map.Entry<Long, Long> outage = outageEnds.floorEntry(time);
+    return outage != null && time < outage.getValue();
   }
 
   private static List<Dip> merged(List<Dip> dips) {

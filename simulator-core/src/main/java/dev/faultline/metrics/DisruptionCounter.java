@@ -32,6 +32,9 @@ final class DisruptionCounter {
   private long firstSuccess = Long.MAX_VALUE;
   private long finalThreshold;
 
+  /** The start of the second that was asked for last; it saves a division for each operation. */
+  private long second;
+
   private static final class Count {
     private final long from;
     private long succeeded;
@@ -39,6 +42,7 @@ final class DisruptionCounter {
     private long interrupted;
     private long firstLost = Long.MAX_VALUE;
     private long lastLost;
+    private long slowest;
 
     Count(long from) {
       this.from = from;
@@ -60,7 +64,9 @@ final class DisruptionCounter {
     Operation operation = entry.operation();
     if (entry.succeeded()) {
       learn(operation);
-      bucketOf(operation.intended()).succeeded++;
+      Count bucket = bucketOf(operation.intended());
+      bucket.succeeded++;
+      bucket.slowest = Math.max(bucket.slowest, operation.completed() - operation.invoked());
     } else if (!wasMerelyInProgress(entry)) {
       Count bucket = bucketOf(operation.intended());
       bucket.lost++;
@@ -97,7 +103,10 @@ final class DisruptionCounter {
   }
 
   private Count bucketOf(long due) {
-    long from = Math.max(due - due % bucketLength, faults.changeUpTo(due));
+    if (due < second || due >= second + bucketLength) {
+      second = due - due % bucketLength;
+    }
+    long from = Math.max(second, faults.changeUpTo(due));
     if (latest == null || latest.from != from) {
       latest = buckets.computeIfAbsent(from, Count::new);
     }
@@ -126,6 +135,7 @@ final class DisruptionCounter {
         count.lost,
         count.interrupted,
         count.firstLost,
-        count.lastLost);
+        count.lastLost,
+        count.slowest);
   }
 }

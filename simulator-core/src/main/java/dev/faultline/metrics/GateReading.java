@@ -17,11 +17,18 @@ record GateReading(Verdict verdict, long operations, double severity, String wor
     return new GateReading(verdict, operations, severity, other);
   }
 
+  GateReading undecided(String why) {
+    return new GateReading(Verdict.UNDECIDED, operations, severity, words + ", but " + why);
+  }
+
   /** A gate passes only on load that was really applied. */
   GateReading onAppliedLoad(OperationStats stats, Readings readings) {
     long neverStarted = stats.counts().of(OperationClass.NEVER_STARTED);
     if (neverStarted == 0) {
-      return this;
+      long died = stats.counts().of(OperationClass.CLIENT_DIED);
+      return verdict == Verdict.PASS && died > stats.counts().counted()
+          ? undecided(died + " more were lost with their clients")
+          : this;
     }
     String cause =
         readings.saturated().isPresent() ? "the system is saturated" : "their clients were busy";

@@ -3,6 +3,7 @@ package dev.faultline.metrics;
 import dev.faultline.check.Ending;
 import dev.faultline.check.Validation;
 import dev.faultline.check.Verdict;
+import dev.faultline.history.Disruptions;
 import dev.faultline.history.Symptoms;
 import dev.faultline.values.About;
 import java.util.Collections;
@@ -68,14 +69,36 @@ public sealed interface ImpactThreshold extends Validation {
     @Override
     public Judgement judge(Ending ending) {
       Judgement judgement = times(this, ending, FaultImpact::recover, "recovery");
-      long shortestSeen = Traffic.of(ending).disruptions().outageThreshold();
-      boolean mayHideAStall = threshold.admits(0) && !threshold.admits((double) (shortestSeen - 1));
-      return judgement.verdict() == Verdict.PASS && mayHideAStall
-          ? Measured.nothing(
-              "a stall of less than "
-                  + Measured.time(shortestSeen)
-                  + " cannot be told from normal latency")
+      return judgement.verdict() == Verdict.PASS && threshold.admits(0)
+          ? doubt(ending).map(Measured::nothing).orElse(judgement)
           : judgement;
+    }
+
+    /** Why dips may not show a recovery that missed the limit. */
+    private Optional<String> doubt(Ending ending) {
+      Disruptions found = Traffic.of(ending).disruptions();
+      if (!threshold.admits((double) (found.outageThreshold() - 1))) {
+        return Optional.of(
+            "a stall of less than "
+                + Measured.time(found.outageThreshold())
+                + " cannot be told from normal latency");
+      }
+      for (FaultImpact impact : FaultImpact.of(ending)) {
+        for (Disruptions.Bucket bucket : found.buckets()) {
+          long back = impact.fault().from() + (long) threshold.limit();
+          if (back <= bucket.from()
+              && bucket.from() < impact.until()
+              && !threshold.admits((double) bucket.slowest())) {
+            return Optional.of(
+                named(impact)
+                    + ": an operation that was due after "
+                    + Measured.time(bucket.from())
+                    + " still took "
+                    + Measured.time(bucket.slowest()));
+          }
+        }
+      }
+      return Optional.empty();
     }
   }
 
@@ -93,6 +116,14 @@ public sealed interface ImpactThreshold extends Validation {
 
     @Override
     public Judgement judge(Ending ending) {
+      Judgement judgement = worst(ending);
+      BlindSpots blind = BlindSpots.ofCounts(ending);
+      return judgement.verdict() == Verdict.PASS && blind.exceed(0, BlindSpots.wholeRun(ending))
+          ? Measured.nothing(judgement.why().orElseThrow() + ", but " + blind.why())
+          : judgement;
+    }
+
+    private Judgement worst(Ending ending) {
       return FaultImpact.of(ending).stream()
           .filter(impact -> impact.share().isPresent())
           .max(Comparator.comparingLong(FaultImpact::lost))

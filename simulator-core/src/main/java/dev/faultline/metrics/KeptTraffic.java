@@ -3,10 +3,10 @@ package dev.faultline.metrics;
 import dev.faultline.history.BusinessOutcome;
 import dev.faultline.history.ClassCounts;
 import dev.faultline.history.Disruptions;
+import dev.faultline.history.FaultTimes;
 import dev.faultline.history.LedgerEntry;
 import dev.faultline.history.Operation;
 import dev.faultline.history.OperationStats;
-import dev.faultline.history.Outcome;
 import dev.faultline.history.Readings;
 import dev.faultline.history.Slots;
 import dev.faultline.history.Tally;
@@ -18,10 +18,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.stream.Stream;
 
-/**
- * Traffic by its history: on demand, it feeds the counters that a {@link Tallier} feeds during the
- * run. Times are virtual nanoseconds.
- */
+/** Traffic by its history. Times are virtual nanoseconds. */
 record KeptTraffic(List<Operation> history, Readings readings, long until, long planned)
     implements Traffic {
 
@@ -38,6 +35,20 @@ record KeptTraffic(List<Operation> history, Readings readings, long until, long 
     return entries().filter(entry -> entry.operation().intended() >= readings.period().from());
   }
 
+  /** Those of the run; or for a bare history, which has no faults, counted now. */
+  private Tally.Breakdown totals() {
+    return readings.ledger().totals().orElseGet(this::countTotals);
+  }
+
+  private Tally.Breakdown countTotals() {
+    Period period = new Period(readings.period().from(), planned, 1);
+    LedgerTotals totals = new LedgerTotals(period, new FaultTimes());
+    entries()
+        .sorted(Comparator.comparingLong(entry -> entry.operation().completed()))
+        .forEachOrdered(entry -> totals.ended(entry, true));
+    return totals.breakdown(until, FaultTimes.NEVER, List.of());
+  }
+
   private OperationCounter counted() {
     OperationCounter counter = new OperationCounter();
     entries().forEach(counter::add);
@@ -46,7 +57,7 @@ record KeptTraffic(List<Operation> history, Readings readings, long until, long 
 
   @Override
   public ClassCounts classes() {
-    return counted().classes();
+    return totals().classes();
   }
 
   @Override
@@ -61,14 +72,12 @@ record KeptTraffic(List<Operation> history, Readings readings, long until, long 
 
   @Override
   public long clientBusy() {
-    return history.stream()
-        .filter(operation -> operation.intended() < until && operation.isClientBusy())
-        .count();
+    return totals().clientBusy();
   }
 
   @Override
   public boolean anySucceeded() {
-    return entries().anyMatch(entry -> entry.operation().outcome() instanceof Outcome.Ok<?>);
+    return totals().anyAnswered();
   }
 
   @Override
@@ -87,30 +96,23 @@ record KeptTraffic(List<Operation> history, Readings readings, long until, long 
 
   @Override
   public OperationStats measured() {
-    OperationStats stats = OperationStats.empty();
-    afterWarmUp().forEach(stats::add);
-    return stats;
+    return totals().measured();
   }
 
   @Override
   public Disruptions disruptions() {
-    DisruptionCounter counter =
-        new DisruptionCounter(
-            readings.ledger().faults(), Math.max(planned, readings.period().until()));
-    entries()
-        .sorted(
-            Comparator.comparing((LedgerEntry entry) -> entry.cutOffAfter().isPresent())
-                .thenComparingLong(entry -> entry.operation().completed()))
-        .forEachOrdered(counter::add);
-    return counter.disruptions(readings.ledger().firstActed(), until);
+    return totals().disruptions();
   }
 
   @Override
   public Availability availability() {
-    ClassCounts counts = new ClassCounts();
-    afterWarmUp().forEach(counts::add);
+    Tally.Breakdown totals = totals();
     return Availability.of(
-        counts, Windows.of(until), windows().counts(), disruptions(), readings.period().from());
+        totals.measured().counts(),
+        Windows.of(until),
+        windows().counts(),
+        totals.disruptions(),
+        readings.period().from());
   }
 
   @Override

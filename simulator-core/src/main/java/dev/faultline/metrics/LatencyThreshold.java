@@ -48,8 +48,8 @@ public record LatencyThreshold(Quantile quantile, Threshold threshold) implement
         case P50 -> 50;
         case P90 -> 90;
         case P95 -> 95;
-        case P99 -> 99;
-        case MAX, MEAN -> 100;
+        case P99, MEAN -> 99;
+        case MAX -> 100;
       };
     }
   }
@@ -71,8 +71,15 @@ public record LatencyThreshold(Quantile quantile, Threshold threshold) implement
   @Override
   public Judgement judge(Ending ending) {
     return read(Traffic.of(ending).measured(), ending.readings())
+        .map(reading ->
+            BlindSpots.ofLatency(ending).limit(reading, tolerated(), BlindSpots.wholeRun(ending)))
         .map(reading -> reading.judgement(name(), threshold.toString(), ending))
         .orElseGet(() -> Measured.nothing("no operation succeeded" + Measured.afterWarmUp(ending)));
+  }
+
+  /** The share of operations that may exceed the limit; for a mean, that of a p99. */
+  double tolerated() {
+    return (100 - quantile.percent()) / 100.0;
   }
 
   /** Judges some operations; empty where none has a latency. */
@@ -101,15 +108,18 @@ public record LatencyThreshold(Quantile quantile, Threshold threshold) implement
         new GateReading(verdict, all.count(), severity, words).onAppliedLoad(stats, readings));
   }
 
-  /** The quantile if the unanswered operations never ended. A mean has no such bound: 0. */
+  /**
+   * The quantile if the unanswered operations never ended. A mean has no such bound, so it is
+   * trusted as long as the p99 has one.
+   */
   private double upperBound(OperationStats stats) {
-    if (quantile == Quantile.MEAN) {
-      return 0;
-    }
     long answered = stats.latencies().count();
     long rank = Math.ceilDiv((answered + stats.unanswered().count()) * quantile.percent(), 100);
-    return rank > answered
-        ? Double.POSITIVE_INFINITY
+    if (rank > answered) {
+      return Double.POSITIVE_INFINITY;
+    }
+    return quantile == Quantile.MEAN
+        ? 0
         : (double) stats.latencies().percentile(100.0 * (double) rank / (double) answered);
   }
 }

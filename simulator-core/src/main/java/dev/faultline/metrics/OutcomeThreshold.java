@@ -2,9 +2,11 @@ package dev.faultline.metrics;
 
 import dev.faultline.check.Ending;
 import dev.faultline.check.Validation;
+import dev.faultline.check.Verdict;
 import dev.faultline.history.BusinessOutcome;
 import dev.faultline.history.ClassCounts;
 import dev.faultline.history.OperationClass;
+import dev.faultline.history.OperationStats;
 import dev.faultline.values.About;
 import java.util.Arrays;
 import java.util.List;
@@ -39,6 +41,11 @@ public record OutcomeThreshold(List<Bound> bounds) implements Validation {
       return Arrays.stream(BusinessOutcome.values())
           .filter(each -> each.key().equals(key))
           .findAny();
+    }
+
+    /** Whether operations that never started count against it. */
+    private boolean seesUnappliedLoad() {
+      return key.equals(OperationClass.NEVER_STARTED.key()) || !threshold.admits(0);
     }
 
     private long count(ClassCounts counts) {
@@ -85,7 +92,8 @@ public record OutcomeThreshold(List<Bound> bounds) implements Validation {
 
   @Override
   public Judgement judge(Ending ending) {
-    ClassCounts counts = Traffic.of(ending).measured().counts();
+    OperationStats stats = Traffic.of(ending).measured();
+    ClassCounts counts = stats.counts();
     if (counts.total() == 0) {
       return Measured.nothing("no operation was due" + Measured.afterWarmUp(ending));
     }
@@ -103,6 +111,12 @@ public record OutcomeThreshold(List<Bound> bounds) implements Validation {
             .collect(Collectors.joining(", ", "of " + counts.total() + " operations: ", ""));
     String expected =
         shown.stream().map(bound -> bound.threshold().toString()).collect(Collectors.joining(", "));
-    return Measured.judgement(name(), missed.isEmpty(), counts.total(), measured, expected, ending);
+    GateReading reading =
+        new GateReading(
+            missed.isEmpty() ? Verdict.PASS : Verdict.VIOLATION, counts.total(), 0, measured);
+    if (bounds.stream().noneMatch(Bound::seesUnappliedLoad)) {
+      reading = reading.onAppliedLoad(stats, ending.readings());
+    }
+    return reading.judgement(name(), expected, ending);
   }
 }

@@ -9,6 +9,7 @@ import dev.faultline.history.Readings;
 import dev.faultline.history.Tally.Span;
 import dev.faultline.values.Require;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.NavigableMap;
@@ -62,11 +63,18 @@ public record ScopedThreshold(Validation gate, Optional<Duration> window) implem
                     operation -> operation.intended(),
                     TreeMap::new,
                     Collectors.mapping(readings.ledger()::entryOf, Collectors.toList())));
+    BlindSpots blind =
+        gate instanceof AvailabilityThreshold
+            ? BlindSpots.ofCounts(ending)
+            : BlindSpots.ofLatency(ending);
     return spans(ending)
         .flatMap(span ->
-            read(
-                byDue.subMap(span.from(), span.to()).values().stream().flatMap(List::stream),
-                readings)
+            read(byDue.subMap(span.from(), span.to()).values(), readings)
+                .map(reading -> blind.limit(reading, tolerated(), span))
+                .or(() ->
+                    blind.exceed(tolerated(), span)
+                        ? Optional.of(new GateReading(Verdict.UNDECIDED, 0, 0, blind.why()))
+                        : Optional.empty())
                 .map(reading -> reading.saying(words(span) + reading.words()))
                 .stream())
         .max(SEVERITY)
@@ -93,7 +101,11 @@ public record ScopedThreshold(Validation gate, Optional<Duration> window) implem
         .mapToObj(from -> new Span(from, from + length));
   }
 
-  private Optional<GateReading> read(Stream<LedgerEntry> entries, Readings readings) {
+  private Optional<GateReading> read(Collection<List<LedgerEntry>> due, Readings readings) {
+    if (due.isEmpty()) {
+      return Optional.empty();
+    }
+    Stream<LedgerEntry> entries = due.stream().flatMap(List::stream);
     OperationStats stats = OperationStats.empty();
     if (gate instanceof AvailabilityThreshold availability) {
       entries.filter(entry -> availability.covers(entry, readings)).forEach(stats::add);
@@ -101,6 +113,12 @@ public record ScopedThreshold(Validation gate, Optional<Duration> window) implem
     }
     entries.forEach(stats::add);
     return ((LatencyThreshold) gate).read(stats, readings);
+  }
+
+  private double tolerated() {
+    return gate instanceof AvailabilityThreshold availability
+        ? availability.tolerated()
+        : ((LatencyThreshold) gate).tolerated();
   }
 
   private String expected() {

@@ -1,6 +1,5 @@
 package dev.faultline.metrics;
 
-import dev.faultline.history.Disruptions;
 import dev.faultline.history.FaultTimes;
 import dev.faultline.history.Latencies;
 import dev.faultline.history.LedgerEntry;
@@ -18,12 +17,10 @@ import java.util.stream.Stream;
 /** Counts operations as they end, in a space that does not grow with their number. */
 public final class Tallier implements Counter {
   private final Period period;
-  private final OperationCounter operations = new OperationCounter();
-  private final OperationStats measured = OperationStats.empty();
+  private final LedgerTotals totals;
   private final KindCounter kinds = new KindCounter();
   private final WindowCounter windows;
   private final Latencies[] latencyPerWindow;
-  private final DisruptionCounter disruptions;
   private final Slots slots;
 
   /**
@@ -42,7 +39,7 @@ public final class Tallier implements Counter {
     this.windows = new WindowCounter(new Windows(period.window(), count), period.until());
     this.latencyPerWindow =
         Stream.generate(Latencies::coarse).limit(count).toArray(Latencies[]::new);
-    this.disruptions = new DisruptionCounter(faults, period.until());
+    this.totals = new LedgerTotals(period, faults);
     this.slots = new Slots(period);
   }
 
@@ -60,16 +57,14 @@ public final class Tallier implements Counter {
     if (due >= period.until()) {
       return;
     }
-    operations.add(entry);
+    totals.ended(entry, started);
     int window = windows.add(entry);
     if (entry.succeeded()) {
       latencyPerWindow[window].add(entry.latency());
     }
     if (due >= period.from()) {
-      measured.add(entry);
       kinds.add(entry);
     }
-    disruptions.add(entry);
     slots.add(entry);
   }
 
@@ -84,12 +79,14 @@ public final class Tallier implements Counter {
    * @param firstActed when the first fault began that had an effect
    */
   public Tally tally(long end, long firstActed) {
-    Disruptions found = disruptions.disruptions(firstActed, Math.min(end, period.until()));
     int count = period.windowsBefore(end);
     List<Availability.Counts> counts = windows.counts();
+    Tally.Breakdown breakdown =
+        totals.breakdown(end, firstActed, windows.business().subList(0, count));
+    OperationStats measured = breakdown.measured();
     return new Tally(
-        operations.outcomes(),
-        operations.answers(),
+        totals.operations().outcomes(),
+        totals.operations().answers(),
         measured.counts().counted(),
         measured.latencies(),
         measured.counts().of(OperationClass.NEVER_STARTED),
@@ -98,15 +95,9 @@ public final class Tallier implements Counter {
                 new Tally.Window(
                     counts.get(i).due(), latencyPerWindow[i], counts.get(i).completed()))
             .toList(),
-        found.outages(),
+        breakdown.disruptions().outages(),
         slots,
         kinds.counts(),
-        new Tally.Breakdown(
-            operations.classes(),
-            operations.clientBusy(),
-            operations.anyAnswered(),
-            measured,
-            windows.business().subList(0, count),
-            found));
+        breakdown);
   }
 }

@@ -71,7 +71,9 @@ public sealed interface Traffic permits KeptTraffic, CountedTraffic {
 
   /** How long those took that succeeded, from when they were due. */
   default Latencies latencies() {
-    return measured().latencies();
+    Latencies copy = Latencies.fine();
+    copy.addAll(measured().latencies());
+    return copy;
   }
 
   /** The usual quantiles of that; empty when none succeeded. */

@@ -8,6 +8,7 @@ import dev.faultline.fault.FaultSpan;
 import dev.faultline.history.FaultTimes;
 import dev.faultline.history.LedgerContext;
 import dev.faultline.history.Readings;
+import dev.faultline.metrics.LedgerTotals;
 import dev.faultline.metrics.SymptomWatch;
 import dev.faultline.metrics.Tallier;
 import dev.faultline.metrics.Windows;
@@ -32,6 +33,8 @@ final class Instruments {
   private final Period period;
   private final boolean severalOpen;
   private final Optional<Tallier> tallier;
+  private final Optional<LedgerTotals> totals;
+  private final boolean closedLoop;
   private final Ledger ledger;
   private final FaultInjector faults;
   private final SymptomWatch watch;
@@ -52,7 +55,10 @@ final class Instruments {
     this.tallier =
         keepsHistory ? Optional.empty() : Optional.of(new Tallier(period, faults.times()));
     this.faults = faults;
-    this.ledger = new Ledger(end, tallier);
+    this.totals =
+        keepsHistory ? Optional.of(new LedgerTotals(period, faults.times())) : Optional.empty();
+    this.ledger = new Ledger(end, tallier, totals);
+    this.closedLoop = settings.workload().filter(WorkloadSettings::isClosedLoop).isPresent();
   }
 
   Period period() {
@@ -90,7 +96,10 @@ final class Instruments {
         watch.symptoms(),
         kinds(),
         network.hasIdleBandwidth(),
-        new LedgerContext(ledger.interrupted(), faults.times(), firstActed));
+        new LedgerContext(
+            ledger.interrupted(),
+            totals.map(counted -> counted.breakdown(end, firstActed, List.of())),
+            closedLoop));
   }
 
   private SortedMap<String, String> kinds() {

@@ -57,9 +57,6 @@ final class ClientDriver {
   /** When an operation last ended without success. */
   private long troubled = -1;
 
-  /** Until when an operation of a crashed incarnation last blocked the queue. */
-  private long blockedByCrash = -1;
-
   /** The operation that ended last. */
   private @Nullable Operation last;
 
@@ -241,7 +238,7 @@ final class ClientDriver {
         // Named only after it was hashed: fingerprints of older versions do not know it.
         ended = expired.ended(new Outcome.Failed<>(Operation.CLIENT_BUSY));
       }
-      if (first.time() <= blockedByCrash) {
+      if (!machine.isUp()) {
         ledger.endWithClient(ended, false);
       } else {
         ledger.end(ended, false);
@@ -289,7 +286,6 @@ final class ClientDriver {
   private Operation close(Open which, Outcome<?> outcome, boolean isCutOff) {
     Operation ended = which.ended(outcome);
     if (outcome instanceof Outcome.Unknown<?> && which.hasLostItsClient()) {
-      blockedByCrash = engine.now();
       ledger.endWithClient(ended, which.isOpen);
     } else if (isCutOff) {
       ledger.cutOff(ended, true, engine.now() - which.due.time(), timeout);
@@ -401,7 +397,7 @@ final class ClientDriver {
       return;
     }
     long behind = engine.now() - (oldest == null ? queue.element() : oldest.due).time();
-    boolean clientDied = oldest == null ? !machine.isUp() : oldest.hasLostItsClient();
+    boolean clientDied = !machine.isUp();
     for (Due due : queue) {
       if (due.time() < ledger.until()) {
         leftovers.add(new Leftover(due, engine.now(), behind, timeout, clientDied));

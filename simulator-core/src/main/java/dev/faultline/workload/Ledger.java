@@ -27,23 +27,35 @@ public final class Ledger {
   /** A queue that is younger when the load ends is no backlog. */
   private static final long BACKLOG_AGE = 1_000_000_000;
 
+  /** Both allow for an operation that takes so many times the mean of those that succeeded. */
+  private static final int USUAL_MEANS = 3;
+
   private final SortedMap<Long, LedgerEntry> interrupted = new TreeMap<>();
   private final History history = new History();
   private final List<PlannedOperation> recording = new ArrayList<>();
   private final long end;
   private final @Nullable Counter counter;
+  private final @Nullable Counter beside;
   private long due;
   private long begun;
   private @Nullable Cohorts cohorts;
   private long owed;
   private long dueInFaultPhase;
+  private long successes;
+  private double successNanos;
 
   /**
    * @param end of the fault phase, virtual nanoseconds
    * @param counter sees the operations, of which none is kept then
    */
   public Ledger(long end, Optional<? extends Counter> counter) {
+    this(end, counter, Optional.empty());
+  }
+
+  /** The same with a counter beside the history, which sees the operations that are kept. */
+  public Ledger(long end, Optional<? extends Counter> counter, Optional<? extends Counter> beside) {
     this.end = end;
+    this.beside = beside.orElse(null);
     this.counter = counter.orElse(null);
   }
 
@@ -78,7 +90,12 @@ public final class Ledger {
 
   /** An operation has ended by itself: with a result, an error or its timeout. */
   void end(Operation operation, boolean started) {
-    enter(LedgerEntry.of(operation), started);
+    LedgerEntry entry = LedgerEntry.of(operation);
+    if (entry.succeeded() && operation.completed() < end) {
+      successes++;
+      successNanos += (double) (operation.completed() - operation.invoked());
+    }
+    enter(entry, started);
   }
 
   /** An operation has ended without a result because its client crashed. */
@@ -93,8 +110,10 @@ public final class Ledger {
    * @param timeout of operations, nanoseconds
    */
   void cutOff(Operation operation, boolean started, long behind, long timeout) {
-    boolean neverStarted = !started && behind >= Math.min(BACKLOG_AGE, timeout);
-    long grace = Math.min(started ? LONGEST_GRACE : BACKLOG_AGE, end / 100);
+    long usual =
+        Math.min((long) (USUAL_MEANS * successNanos / (double) Math.max(1, successes)), end / 10);
+    boolean neverStarted = !started && behind >= Math.min(Math.max(BACKLOG_AGE, usual), timeout);
+    long grace = Math.max(usual, Math.min(started ? LONGEST_GRACE : BACKLOG_AGE, end / 100));
     interrupt(
         new LedgerEntry(
             operation,
@@ -121,6 +140,9 @@ public final class Ledger {
     }
     if (counter == null) {
       history.end(operation);
+      if (beside != null) {
+        beside.ended(entry, started);
+      }
     } else {
       counter.ended(entry, started);
     }

@@ -95,6 +95,7 @@ class ThresholdsTest {
     assertThat(latency(Quantile.P90, "< 50ms", ending)).isEqualTo(Verdict.VIOLATION);
     assertThat(latency(Quantile.P90, "< 500ms", ending)).isEqualTo(Verdict.UNDECIDED);
     assertThat(latency(Quantile.MEAN, "< 10ms", ending)).isEqualTo(Verdict.VIOLATION);
+    assertThat(latency(Quantile.MEAN, "< 50ms", ending)).isEqualTo(Verdict.UNDECIDED);
   }
 
   private static Verdict latency(Quantile quantile, String limit, Ending ending) {

@@ -22,14 +22,16 @@ final class Differences {
   private final List<String> found = new ArrayList<>();
   private final Reference reference;
   private final JsonNode json;
+  private final boolean closedLoop;
 
-  private Differences(Reference reference, JsonNode json) {
+  private Differences(Reference reference, Run run) {
     this.reference = reference;
-    this.json = json;
+    this.json = run.json();
+    this.closedLoop = run.completed().scenario().workload().orElseThrow().isClosedLoop();
   }
 
   static List<String> of(Reference reference, Run run, Case.Gates gates) {
-    Differences differences = new Differences(reference, run.json());
+    Differences differences = new Differences(reference, run);
     differences.classes();
     differences.availability();
     differences.latency();
@@ -128,11 +130,20 @@ final class Differences {
   }
 
   private void gates(String scope, List<Span> spans, Case.Gates gates) {
+    List<Span> outages = reference.outages(nanos("/availability/outageThresholdMillis"));
+    long end = reference.measured().to();
+    List<Span> healed =
+        outages.stream()
+            .filter(outage -> outage.to() == end && nanos("/simulatedMillis") > end)
+            .toList();
     verdict(
-        "availability" + scope, reference.availabilityGate(spans, gates.atLeastPercent() / 100.0));
+        "availability" + scope,
+        reference.availabilityGate(
+            spans, gates.atLeastPercent() / 100.0, closedLoop ? outages : healed));
     verdict(
         "latency.p" + gates.percentile() + scope,
-        reference.latencyGate(spans, gates.percentile(), gates.below() * MILLI));
+        reference.latencyGate(
+            spans, gates.percentile(), gates.below() * MILLI, closedLoop ? outages : List.of()));
   }
 
   private void verdict(String check, String expected) {

@@ -44,6 +44,7 @@ final class Reference {
   private final long warmUp;
   private final long timeout;
   private final long firstFault;
+  private final long usualAge;
 
   /** All faults, including those that never acted. */
   private final List<FaultSpan> begun;
@@ -56,6 +57,14 @@ final class Reference {
     this.warmUp = warmUp;
     this.timeout = timeout;
     this.firstFault = startAfter(faults, -1);
+    double mean =
+        lines.stream()
+            .filter(line -> line.outcome().equals("ok") && line.end() < duration)
+            .filter(line -> type(line).equals("succeeded"))
+            .mapToLong(line -> line.end() - line.start())
+            .average()
+            .orElse(0);
+    this.usualAge = Math.min((long) (3 * mean), duration / 10);
     this.ops = lines.stream().filter(line -> line.due() < duration).map(this::op).toList();
   }
 
@@ -64,7 +73,7 @@ final class Reference {
   private Op op(Line line) {
     String type = type(line);
     long grace = line.wasDropped() ? duration / 100 : Math.min(100 * MILLI, duration / 100);
-    boolean pastGrace = line.age() >= grace;
+    boolean pastGrace = line.age() >= Math.max(grace, usualAge);
     boolean lost = AGAINST.contains(type) || (type.equals("openAtEnd") && pastGrace);
     return new Op(line, type, line.due(), line.end(), type.equals("succeeded"), lost);
   }
@@ -89,24 +98,17 @@ final class Reference {
     }
     boolean down = isDown(line.client(), line.end(), line.end());
     if (line.end() >= duration && line.wasDropped()) {
-      if (down || orphans(line).anyMatch(orphan -> orphan.end() >= line.end())) {
+      if (down) {
         return "clientDied";
       }
-      return line.age() >= Math.min(SECOND, timeout) ? "neverStarted" : "openAtEnd";
+      return line.age() >= Math.min(Math.max(SECOND, usualAge), timeout)
+          ? "neverStarted"
+          : "openAtEnd";
     }
     if (line.end() - line.due() > timeout) {
-      boolean blocked = orphans(line).anyMatch(orphan -> orphan.end() >= line.due());
-      return blocked ? "clientDied" : "neverStarted";
+      return down ? "clientDied" : "neverStarted";
     }
     return down ? "clientDied" : "failed";
-  }
-
-  /** The operations of the same client that were open in a crash before this one ended. */
-  private Stream<Line> orphans(Line line) {
-    return lines.stream()
-        .filter(other -> other.client().equals(line.client()) && other.outcome().equals("unknown"))
-        .filter(other -> other.start() <= line.end())
-        .filter(other -> isDown(other.client(), other.start(), Math.min(other.end(), line.end())));
   }
 
   /** Was the client down at any time between the two? */
@@ -258,7 +260,7 @@ final class Reference {
   private boolean isDegraded(Span bucket, long threshold) {
     List<Op> before =
         buckets().stream()
-            .filter(calm -> calm.to() > firstFault / 2 && calm.to() <= firstFault)
+            .filter(calm -> calm.from() >= firstFault / 2 && calm.to() <= firstFault)
             .flatMap(calm -> inBucket(calm, threshold).stream())
             .filter(op -> op.served() || !isInterrupted(op))
             .toList();
@@ -400,13 +402,16 @@ final class Reference {
         .toList();
   }
 
-  String availabilityGate(List<Span> spans, double atLeast) {
+  String availabilityGate(List<Span> spans, double atLeast, List<Span> understated) {
     List<List<Op>> parts =
         spans.stream().map(this::dueIn).filter(part -> counted(part) > 0).toList();
-    return verdict(spans, parts.stream().anyMatch(part -> share(part) < atLeast), parts.isEmpty());
+    return verdict(
+        spans,
+        parts.stream().anyMatch(part -> share(part) < atLeast),
+        parts.isEmpty() || exceed(understated, 1 - atLeast, spans));
   }
 
-  String latencyGate(List<Span> spans, int percent, long below) {
+  String latencyGate(List<Span> spans, int percent, long below, List<Span> understated) {
     boolean broken = false;
     boolean open = false;
     boolean any = false;
@@ -424,7 +429,18 @@ final class Reference {
         open |= percentile(most, percent) >= below;
       }
     }
-    return verdict(spans, broken, open || !any);
+    return verdict(
+        spans, broken, open || !any || exceed(understated, (100 - percent) / 100.0, spans));
+  }
+
+  private static boolean exceed(List<Span> outages, double share, List<Span> spans) {
+    return spans.stream()
+        .anyMatch(span ->
+            (double)
+                    within(outages, span.from(), span.to()).stream()
+                        .mapToLong(part -> part.to() - part.from())
+                        .sum()
+                > share * (double) (span.to() - span.from()));
   }
 
   private String verdict(List<Span> spans, boolean broken, boolean open) {
@@ -435,6 +451,12 @@ final class Reference {
         spans.stream()
             .flatMap(span -> dueIn(span).stream())
             .noneMatch(op -> op.type().equals("neverStarted"));
-    return open || !applied ? "undecided" : "pass";
+    boolean mostlyDead =
+        spans.stream()
+            .map(this::dueIn)
+            .anyMatch(part ->
+                counted(part) > 0
+                    && count(part, op -> op.type().equals("clientDied")) > counted(part));
+    return open || !applied || mostlyDead ? "undecided" : "pass";
   }
 }

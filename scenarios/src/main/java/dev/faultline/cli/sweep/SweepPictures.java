@@ -227,7 +227,7 @@ final class SweepPictures {
             + Figures.count(result.rows().count(), "run"));
     long neverStarted = result.rows().mapToLong(row -> row.run().neverStarted()).sum();
     if (neverStarted > 0) {
-      facts.add(Figures.count(neverStarted) + " more never started at busy clients");
+      facts.add(Figures.count(neverStarted) + " of them never started");
     }
     sweep.points().getFirst().overrides().stream()
         .filter(override -> sweep.points().getLast().overrides().contains(override))

@@ -54,7 +54,10 @@ public record SweepReport(
       notes.add("no check limits latency or availability, so checks may hold under any overload");
     }
     Clients.inAll(result.rows().mapToLong(row -> row.run().neverStarted()).sum())
-        .ifPresent(busy -> notes.add(busy + ". They count as failed; add clients"));
+        .ifPresent(busy ->
+            notes.add(
+                busy
+                    + ". They count as failed; unless the system is saturated, set workload.open to unlimited"));
     return notes;
   }
 }

@@ -30,7 +30,10 @@ public final class Clients {
                 + " % busy: the load is at or above its capacity, so more clients would not help");
   }
 
-  /** A sentence or two; empty when the clients kept up, or a server or the session pool was the limit. */
+  /**
+   * A sentence or two; empty when the clients kept up, or a server or the session pool was the
+   * limit.
+   */
   public static Optional<String> warning(RunResult result) {
     if (result.readings().saturated().isPresent() || SessionPools.warning(result).isPresent()) {
       return Optional.empty();

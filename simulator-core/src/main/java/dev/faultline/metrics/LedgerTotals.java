@@ -1,0 +1,67 @@
+package dev.faultline.metrics;
+
+import dev.faultline.history.BusinessOutcome;
+import dev.faultline.history.FaultTimes;
+import dev.faultline.history.LedgerEntry;
+import dev.faultline.history.Operation;
+import dev.faultline.history.OperationStats;
+import dev.faultline.history.Tally;
+import dev.faultline.work.Period;
+import dev.faultline.workload.Counter;
+import java.util.List;
+import java.util.Map;
+
+/** Counts what gates need as operations end, whether or not a history is kept. */
+public final class LedgerTotals implements Counter {
+  private final Period period;
+  private final OperationCounter operations = new OperationCounter();
+  private final OperationStats measured = OperationStats.empty();
+  private final DisruptionCounter disruptions;
+
+  /** For a run that notes its faults there as they happen. */
+  public LedgerTotals(Period period, FaultTimes faults) {
+    this.period = period;
+    this.disruptions = new DisruptionCounter(faults, period.until());
+  }
+
+  @Override
+  public void started(long now) {}
+
+  @Override
+  public void ended(Operation operation, boolean started) {
+    ended(LedgerEntry.of(operation), started);
+  }
+
+  @Override
+  public void ended(LedgerEntry entry, boolean started) {
+    long due = entry.operation().intended();
+    if (due < period.until()) {
+      operations.add(entry);
+      disruptions.add(entry);
+      if (due >= period.from()) {
+        measured.add(entry);
+      }
+    }
+  }
+
+  OperationCounter operations() {
+    return operations;
+  }
+
+  /**
+   * What was counted when the run is over. Times are virtual nanoseconds.
+   *
+   * @param firstActed when the first fault began that had an effect
+   * @param business the business outcomes over time, where they were counted
+   */
+  public Tally.Breakdown breakdown(
+      long end, long firstActed, List<Map<BusinessOutcome, Long>> business) {
+    return new Tally.Breakdown(
+        operations.classes(),
+        operations.clientBusy(),
+        operations.anyAnswered(),
+        measured,
+        business,
+        disruptions.disruptions(firstActed, Math.min(end, period.until())));
+  }
+}
