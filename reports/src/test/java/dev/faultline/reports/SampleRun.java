@@ -6,15 +6,20 @@ import dev.faultline.fault.FaultSpan;
 import dev.faultline.history.FaultTimes;
 import dev.faultline.history.LeaderSpan;
 import dev.faultline.history.LedgerContext;
+import dev.faultline.history.LedgerEntry;
 import dev.faultline.history.LevelCurve;
 import dev.faultline.history.Operation;
 import dev.faultline.history.Outcome;
 import dev.faultline.history.Readings;
+import dev.faultline.history.Tally;
+import dev.faultline.metrics.LedgerTotals;
 import dev.faultline.service.KvOperation;
 import dev.faultline.service.KvResult;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.values.NodeId;
+import dev.faultline.work.Period;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
@@ -136,6 +141,11 @@ final class SampleRun {
       times.ended(stall[1]);
     }
     Readings none = Readings.NONE;
+    LedgerTotals totals = new LedgerTotals(new Period(0, duration, 1), times);
+    history.stream()
+        .sorted(Comparator.comparingLong(Operation::completed))
+        .forEachOrdered(operation -> totals.ended(LedgerEntry.of(operation), true));
+    Tally.Breakdown breakdown = totals.breakdown(end, times.first(), List.of());
     return result(
         new Readings(
             none.period(),
@@ -146,7 +156,7 @@ final class SampleRun {
             none.symptoms(),
             none.kinds(),
             none.idleBandwidth(),
-            new LedgerContext(new TreeMap<>(), times, times.first())));
+            new LedgerContext(new TreeMap<>(), Optional.of(breakdown), false)));
   }
 
   RunResult result(Readings readings) {
