@@ -90,8 +90,7 @@ final class Impacts {
       served += bucket.from() < from ? 0 : bucket.succeeded();
       lost += bucket.from() < from ? bucket.interrupted() : bucket.lost();
     }
-    TimeTo recovery =
-        own.isEmpty() && served + lost == 0 ? TimeTo.UNTOLD : recovery(fault, own, next);
+    TimeTo recovery = own.isEmpty() && served == 0 ? TimeTo.UNTOLD : recovery(fault, own, next);
     return new FaultImpact(
         fault,
         until,

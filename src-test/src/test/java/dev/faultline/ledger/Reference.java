@@ -380,7 +380,7 @@ final class Reference {
               .orElse(0);
       String word = "measured";
       if (dips.isEmpty()) {
-        word = served + lost == 0 ? "untold" : "no dip";
+        word = served == 0 ? "untold" : "no dip";
       } else if (back >= Math.min(next, duration)) {
         word = next < duration ? "cut short" : "never";
       }

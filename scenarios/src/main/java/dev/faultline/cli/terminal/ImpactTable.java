@@ -37,7 +37,8 @@ final class ImpactTable {
 
   /** Nothing where no fault met an operation. */
   static void write(Rows rows, List<FaultImpact> impacts, NodeNames nodes, Ink ink) {
-    if (impacts.stream().allMatch(impact -> impact.recover().equals(TimeTo.UNTOLD))) {
+    if (impacts.stream()
+        .allMatch(impact -> impact.share().isEmpty() && impact.recover().equals(TimeTo.UNTOLD))) {
       return;
     }
     List<FaultImpact> shown = worst(impacts);
