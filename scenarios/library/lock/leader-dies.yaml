@@ -11,5 +11,5 @@ operations:
   - { at: 1.4s, client: c3, hold: { lock: invoice, work: 10ms } }
 faults:
   - { at: 2s, for: 3s, crash: { target: leader } }
-checks: [lock, { outcomes: { succeeded: ">= 100%" } }]
+checks: [lock, { availability: { atLeast: 100% } }]
 expect: pass

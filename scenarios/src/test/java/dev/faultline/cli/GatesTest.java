@@ -155,7 +155,7 @@ class GatesTest {
                 "workload.rate=100/s",
                 "workload.timeout=30s",
                 "faults=[{ at: 5s, for: 10s, pause: { target: s1 } }]",
-                "checks=[{ timeToRecover: \"< 1s\" }]"))
+                "checks=[{ timeToRecover: \"< 6s\" }]"))
         .isEqualTo("undecided");
   }
 
@@ -181,6 +181,19 @@ class GatesTest {
     assertThat(result.at("/availability/share").asDouble()).isBetween(0.45, 0.56);
     assertThat(result.get("saturated").asString()).isEqualTo("s1");
     assertThat(result.has("overloadedClients")).isFalse();
+  }
+
+  @Test
+  void aGrowingBacklogDoesNotLengthenItsOwnGracePeriod() {
+    assertThat(
+            verdict(
+                OVERLOAD,
+                "duration=100s",
+                "recovery=false",
+                "workload.open=unlimited",
+                "workload.rate=44/s",
+                "workload.timeout=20s"))
+        .isEqualTo("violation");
   }
 
   @Test

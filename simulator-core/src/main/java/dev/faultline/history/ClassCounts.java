@@ -1,6 +1,7 @@
 package dev.faultline.history;
 
 import java.util.Arrays;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Counts ledger entries by class and by business outcome. */
@@ -14,7 +15,10 @@ public final class ClassCounts {
   public void add(LedgerEntry entry) {
     byClass[entry.type().ordinal()]++;
     counted += entry.counted() ? 1 : 0;
-    entry.businessOutcome().ifPresent(outcome -> byOutcome[outcome.ordinal()]++);
+    Optional<BusinessOutcome> outcome = entry.businessOutcome();
+    if (outcome.isPresent()) {
+      byOutcome[outcome.get().ordinal()]++;
+    }
   }
 
   /** The number of operations in a class. */

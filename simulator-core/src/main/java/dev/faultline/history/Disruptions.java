@@ -1,6 +1,9 @@
 package dev.faultline.history;
 
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 
 /**
  * When operations were not served: the input of the figures of each fault. Times are virtual
@@ -10,12 +13,23 @@ import java.util.List;
  * @param lastSuccess when the last operation of the fault phase succeeded
  * @param outages in order, the warm-up included
  * @param buckets in order, without those in which nothing was due
+ * @param servedAfter by the end of an outage, the successes that were due in the rest of its bucket
  */
 public record Disruptions(
-    long outageThreshold, long lastSuccess, List<Tally.Span> outages, List<Bucket> buckets) {
+    long outageThreshold,
+    long lastSuccess,
+    List<Tally.Span> outages,
+    List<Bucket> buckets,
+    Map<Long, Long> servedAfter) {
   public Disruptions {
     outages = List.copyOf(outages);
     buckets = List.copyOf(buckets);
+    servedAfter = Collections.unmodifiableMap(new TreeMap<>(servedAfter));
+  }
+
+  /** Outages alone, without buckets. */
+  public Disruptions(long outageThreshold, long lastSuccess, List<Tally.Span> outages) {
+    this(outageThreshold, lastSuccess, outages, List.of(), new TreeMap<>());
   }
 
   /**

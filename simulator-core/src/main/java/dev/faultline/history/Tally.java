@@ -118,7 +118,7 @@ public record Tally(
             outcomes.ok() > 0,
             new OperationStats(new ClassCounts(), latencies, Latencies.fine()),
             Collections.nCopies(windows.size(), Map.of()),
-            new Disruptions(0, 0, outages, List.of())));
+            new Disruptions(0, 0, outages)));
   }
 
   /** One without slots and classes, for a run without faults. */

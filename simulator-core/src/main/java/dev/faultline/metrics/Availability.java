@@ -74,7 +74,7 @@ public record Availability(
           finder.add(entry, 0);
         });
     List<Tally.Span> outages = finder.outages(0, until, shortestOutage);
-    Disruptions found = new Disruptions(shortestOutage, finder.lastSuccess(), outages, List.of());
+    Disruptions found = new Disruptions(shortestOutage, finder.lastSuccess(), outages);
     return of(counts, windows, perWindow.counts(), found, 0);
   }
 

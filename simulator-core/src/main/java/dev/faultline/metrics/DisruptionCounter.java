@@ -5,9 +5,12 @@ import dev.faultline.history.FaultTimes;
 import dev.faultline.history.Latencies;
 import dev.faultline.history.LedgerEntry;
 import dev.faultline.history.Operation;
+import dev.faultline.history.Tally;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,17 +26,22 @@ final class DisruptionCounter {
   /** Bounds the memory of a run of days: beyond so many seconds, buckets grow. */
   private static final long MOST_BUCKETS = 20_000;
 
+  /** About a quarter of a second, as a power of two. */
+  private static final int RECENT_SHIFT = 28;
+
   private final FaultTimes faults;
   private final long bucketLength;
   private final OutageFinder outages = new OutageFinder(LEAST_THRESHOLD);
   private final Latencies baseline = Latencies.fine();
   private final NavigableMap<Long, Count> buckets = new TreeMap<>();
-  private @Nullable Count latest;
+  private final NavigableMap<Long, Long> servedAfter = new TreeMap<>();
+  private long lastResumed;
+
+  /** Operations of neighbouring buckets end in turn, and a lookup in the tree would show. */
+  private final @Nullable Count[] recent = new Count[64];
+
   private long firstSuccess = Long.MAX_VALUE;
   private long finalThreshold;
-
-  /** The start of the second that was asked for last; it saves a division for each operation. */
-  private long second;
 
   private static final class Count {
     private final long from;
@@ -60,12 +68,20 @@ final class DisruptionCounter {
     if (!entry.counted()) {
       return;
     }
-    outages.add(entry, faults.first());
     Operation operation = entry.operation();
+    if (outages.add(entry, faults.first())) {
+      lastResumed = operation.completed();
+      servedAfter.put(lastResumed, 0L);
+    }
     if (entry.succeeded()) {
       learn(operation);
       Count bucket = bucketOf(operation.intended());
       bucket.succeeded++;
+      if (lastResumed > bucket.from) {
+        servedAfter
+            .subMap(bucket.from, false, operation.intended(), true)
+            .replaceAll((time, count) -> count + 1);
+      }
       bucket.slowest = Math.max(bucket.slowest, operation.completed() - operation.invoked());
     } else if (!wasMerelyInProgress(entry)) {
       Count bucket = bucketOf(operation.intended());
@@ -103,14 +119,14 @@ final class DisruptionCounter {
   }
 
   private Count bucketOf(long due) {
-    if (due < second || due >= second + bucketLength) {
-      second = due - due % bucketLength;
+    long from = Math.max(due - due % bucketLength, faults.changeUpTo(due));
+    int place = (int) (from >>> RECENT_SHIFT) & (recent.length - 1);
+    Count bucket = recent[place];
+    if (bucket == null || bucket.from != from) {
+      bucket = buckets.computeIfAbsent(from, Count::new);
+      recent[place] = bucket;
     }
-    long from = Math.max(second, faults.changeUpTo(due));
-    if (latest == null || latest.from != from) {
-      latest = buckets.computeIfAbsent(from, Count::new);
-    }
-    return latest;
+    return bucket;
   }
 
   /**
@@ -122,8 +138,10 @@ final class DisruptionCounter {
   Disruptions disruptions(long firstActed, long until) {
     List<Disruptions.Bucket> all =
         buckets.values().stream().map(count -> bucket(count, until)).toList();
-    return new Disruptions(
-        threshold(), outages.lastSuccess(), outages.outages(firstActed, until, threshold()), all);
+    List<Tally.Span> found = outages.outages(firstActed, until, threshold());
+    Map<Long, Long> afterOutages = new TreeMap<>(servedAfter);
+    afterOutages.keySet().retainAll(found.stream().map(Tally.Span::to).collect(Collectors.toSet()));
+    return new Disruptions(threshold(), outages.lastSuccess(), found, all, afterOutages);
   }
 
   private Disruptions.Bucket bucket(Count count, long until) {

@@ -57,6 +57,9 @@ public sealed interface ImpactThreshold extends Validation {
   /** The time from the beginning of a fault until service is back, for each fault. */
   @About("The time from the beginning of a fault until service is back, for each fault.")
   record TimeToRecover(Threshold threshold) implements ImpactThreshold {
+    /** An answer that takes this long, and far longer than before the faults, is no service. */
+    private static final long HANG = 1_000_000_000;
+
     public TimeToRecover {
       threshold.require(Threshold.Unit.DURATION);
     }
@@ -88,7 +91,7 @@ public sealed interface ImpactThreshold extends Validation {
           long back = impact.fault().from() + (long) threshold.limit();
           if (back <= bucket.from()
               && bucket.from() < impact.until()
-              && !threshold.admits((double) bucket.slowest())) {
+              && bucket.slowest() >= Math.max(HANG, found.outageThreshold())) {
             return Optional.of(
                 named(impact)
                     + ": an operation that was due after "

@@ -9,6 +9,7 @@ import dev.faultline.history.Symptoms;
 import dev.faultline.metrics.Dips.Dip;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.NavigableSet;
 import java.util.Objects;
@@ -28,6 +29,7 @@ final class Impacts {
   private final NavigableSet<Long> changes = new TreeSet<>();
   private final NavigableMap<Long, List<Symptoms.Suspicion>> suspicions;
   private final NavigableMap<Long, Bucket> buckets = new TreeMap<>();
+  private final Map<Long, Long> servedAfter;
   private final Symptoms symptoms;
   private final long measured;
   private final long planned;
@@ -51,6 +53,7 @@ final class Impacts {
     slot = Slots.lengthIn(ending.readings().period());
     Disruptions disruptions = Traffic.of(ending).disruptions();
     disruptions.buckets().forEach(bucket -> buckets.put(bucket.from(), bucket));
+    servedAfter = disruptions.servedAfter();
     threshold = disruptions.outageThreshold();
     outages = Availability.outagesAfter(ending.readings().period().from(), disruptions);
     dips = Dips.of(disruptions, byStart.firstKey(), measured);
@@ -83,8 +86,8 @@ final class Impacts {
     long next = startAfter(Math.max(from, fault.spent() - 1));
     List<Dip> own = dipsOf(fault);
     long back = own.isEmpty() ? from : Math.min(next, own.getLast().to());
-    long until = Math.min(next, bucketEnd(Math.max(fault.spent(), back)));
-    long served = 0;
+    long until = Math.min(next, stretchEnd(Math.max(fault.spent(), back)));
+    long served = -servedAfter.getOrDefault(until, 0L);
     long lost = 0;
     for (Bucket bucket : buckets.subMap(Math.min(claimed, from), until).values()) {
       served += bucket.from() < from ? 0 : bucket.succeeded();
@@ -153,10 +156,15 @@ final class Impacts {
     return Objects.requireNonNullElse(changes.floor(time), 0L);
   }
 
-  /** A bucket in which a stretch ends counts whole. */
-  private long bucketEnd(long time) {
+  /**
+   * A bucket in which a stretch ends counts whole, unless an outage ends it and nothing is lost
+   * later.
+   */
+  private long stretchEnd(long time) {
     var before = buckets.lowerEntry(time);
-    return before == null ? time : Math.max(time, before.getValue().to());
+    return before == null || (servedAfter.containsKey(time) && before.getValue().lastLost() < time)
+        ? time
+        : Math.max(time, before.getValue().to());
   }
 
   private long count(Symptoms.Counts counts, long from, long next) {

@@ -53,8 +53,10 @@ final class OutageFinder {
    * Adds an entry that counts for or against availability.
    *
    * @param from no outage begins earlier
+   * @return whether it is a success that may end an outage
    */
-  void add(LedgerEntry entry, long from) {
+  boolean add(LedgerEntry entry, long from) {
+    int before = gaps.size();
     long due = entry.operation().intended();
     long end = entry.operation().completed();
     for (int i = gaps.size() - 1; i >= 0 && due < gaps.get(i).to; i--) {
@@ -78,6 +80,7 @@ final class OutageFinder {
       open.firstDue = Long.MAX_VALUE;
       open.lastEnd = 0;
     }
+    return gaps.size() > before;
   }
 
   long lastSuccess() {

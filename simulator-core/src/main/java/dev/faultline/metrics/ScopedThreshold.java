@@ -87,12 +87,13 @@ public record ScopedThreshold(Validation gate, Optional<Duration> window) implem
   }
 
   private Stream<Span> spans(Ending ending) {
+    long first = ending.readings().period().from();
     if (window.isEmpty()) {
       return FaultImpact.of(ending).stream()
-          .map(impact -> new Span(impact.fault().from(), impact.until()));
+          .map(impact ->
+              new Span(Math.max(first, impact.fault().from()), Math.max(first, impact.until())));
     }
     long length = window.get().toNanos();
-    long first = ending.readings().period().from();
     long last = Math.max(first, ending.duration() - length);
     long step = Math.ceilDiv(length, STEPS);
     return LongStream.concat(

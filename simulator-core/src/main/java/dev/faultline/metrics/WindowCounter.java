@@ -7,6 +7,7 @@ import java.util.Collections;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.IntStream;
 
 /** Counts ledger entries in the windows of a chart. */
@@ -40,9 +41,10 @@ final class WindowCounter {
         completed[windows.indexOf(entry.operation().completed())]++;
       }
     }
-    entry
-        .businessOutcome()
-        .ifPresent(outcome -> business.get(window).merge(outcome, 1L, Long::sum));
+    Optional<BusinessOutcome> outcome = entry.businessOutcome();
+    if (outcome.isPresent()) {
+      business.get(window).merge(outcome.get(), 1L, Long::sum);
+    }
     return window;
   }
 

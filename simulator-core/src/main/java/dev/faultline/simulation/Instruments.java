@@ -58,7 +58,9 @@ final class Instruments {
     this.totals =
         keepsHistory ? Optional.of(new LedgerTotals(period, faults.times())) : Optional.empty();
     this.ledger = new Ledger(end, tallier, totals);
-    this.closedLoop = settings.workload().filter(WorkloadSettings::isClosedLoop).isPresent();
+    this.closedLoop =
+        settings.workload().filter(WorkloadSettings::isClosedLoop).isPresent()
+            && (settings.replayed() || settings.operations().isEmpty());
   }
 
   Period period() {

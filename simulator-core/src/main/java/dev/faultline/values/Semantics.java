@@ -7,7 +7,7 @@ package dev.faultline.values;
 public enum Semantics {
   /** The behaviour of the first release. */
   V1(1),
-  /** Periodic timers take their phase from the seed. */
+  /** Seeded timer phases, and the other corrections that {@code docs/scenarios.md} lists. */
   V2(2);
 
   /** That of every run that does not ask for another. */

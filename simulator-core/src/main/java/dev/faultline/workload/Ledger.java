@@ -27,7 +27,10 @@ public final class Ledger {
   /** A queue that is younger when the load ends is no backlog. */
   private static final long BACKLOG_AGE = 1_000_000_000;
 
-  /** Both allow for an operation that takes so many times the mean of those that succeeded. */
+  /**
+   * Both allow for an operation that takes so many times the mean of the early successes; later
+   * ones grow with the very backlog that is to be found.
+   */
   private static final int USUAL_MEANS = 3;
 
   private final SortedMap<Long, LedgerEntry> interrupted = new TreeMap<>();
@@ -91,7 +94,7 @@ public final class Ledger {
   /** An operation has ended by itself: with a result, an error or its timeout. */
   void end(Operation operation, boolean started) {
     LedgerEntry entry = LedgerEntry.of(operation);
-    if (entry.succeeded() && operation.completed() < end) {
+    if (entry.succeeded() && operation.completed() < end / 10) {
       successes++;
       successNanos += (double) (operation.completed() - operation.invoked());
     }

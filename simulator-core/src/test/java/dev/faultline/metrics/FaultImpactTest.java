@@ -206,6 +206,15 @@ class FaultImpactTest {
   }
 
   @Test
+  void whatIsServedAfterAnOutageDoesNotDiluteItsShare() {
+    fails = during(2000, 3200);
+    assertThat(impacts(fault("a", 2000, 1000, crash("n1"))).getFirst())
+        .returns(millis(3202), FaultImpact::until)
+        .returns(1L, FaultImpact::served)
+        .returns(120L, FaultImpact::lost);
+  }
+
+  @Test
   void aBackgroundOfErrorsIsNoDipAndHidesNone() {
     fails = time -> time % 100 == 50;
     assertThat(crashFrom2To6())

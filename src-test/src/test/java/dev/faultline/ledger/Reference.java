@@ -59,7 +59,7 @@ final class Reference {
     this.firstFault = startAfter(faults, -1);
     double mean =
         lines.stream()
-            .filter(line -> line.outcome().equals("ok") && line.end() < duration)
+            .filter(line -> line.outcome().equals("ok") && line.end() < duration / 10)
             .filter(line -> type(line).equals("succeeded"))
             .mapToLong(line -> line.end() - line.start())
             .average()
@@ -351,9 +351,14 @@ final class Reference {
       long next = startAfter(faults, Math.max(fault.from(), fault.spent() - 1));
       long back = dips.isEmpty() ? 0 : dips.getLast().to();
       long over = Math.max(fault.spent(), back);
+      boolean resumes =
+          outages(threshold).stream().anyMatch(outage -> outage.to() == over)
+              && ops.stream().anyMatch(op -> op.served() && op.end() == over);
       long rounded =
           usedBuckets(threshold).stream()
               .filter(bucket -> bucket.has(over - 1))
+              .filter(bucket ->
+                  !resumes || LongStream.of(lostAt(bucket, threshold)).anyMatch(at -> at >= over))
               .mapToLong(Span::to)
               .max()
               .orElse(over);
@@ -440,7 +445,7 @@ final class Reference {
                     within(outages, span.from(), span.to()).stream()
                         .mapToLong(part -> part.to() - part.from())
                         .sum()
-                > share * (double) (span.to() - span.from()));
+                > share * (double) Math.max(0, span.to() - span.from()));
   }
 
   private String verdict(List<Span> spans, boolean broken, boolean open) {
