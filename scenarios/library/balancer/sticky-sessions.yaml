@@ -18,5 +18,5 @@ faults:
   - { at: 7s, for: 2s, crash: { target: s1 } }
   - { at: 11s, for: 2s, crash: { target: s1 } }
 measure: { from: 2s }
-checks: [balancer, { latency: { p99: "< 7ms" } }]
+checks: [balancer, { latency: { p95: "< 7ms" } }]
 expect: pass

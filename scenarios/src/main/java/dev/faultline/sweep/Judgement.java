@@ -31,7 +31,12 @@ final class Judgement {
     this.limit = run.result().readings().saturated().isPresent() ? SATURATED : TOO_FEW_CLIENTS;
     run.result()
         .violations()
-        .forEach(each -> (isOfThreshold(each) || each.isOfOverload() ? missed : broken).add(each));
+        .forEach(each -> (isOfThreshold(each) || isCollapse(each) ? missed : broken).add(each));
+  }
+
+  /** A system that fails its probes has no load on it, so its backlog may be of its own making. */
+  private static boolean isCollapse(Violation violation) {
+    return violation.isOfOverload() && violation.standstill().isEmpty();
   }
 
   private boolean isOfThreshold(Violation violation) {

@@ -197,6 +197,16 @@ class GatesTest {
   }
 
   @Test
+  void theSummarySaysWhenARunHasTheBehaviourOfTheFirstRelease() {
+    Shell shell = Shell.in(folder);
+    String file = shell.write("case.yaml", OVERLOAD).toString();
+
+    assertThat(shell.run("run", file, "--no-files").out()).doesNotContain("semantics");
+    assertThat(shell.run("run", file, "--no-files", "--set=semantics=1").out())
+        .containsPattern("semantics +1, as in the first release");
+  }
+
+  @Test
   void aLowLimitIsNotMetOnLoadThatWasNotApplied() {
     assertThat(verdict(OVERLOAD, "checks=[{ availability: { atLeast: 30% } }]"))
         .isEqualTo("undecided");

@@ -21,6 +21,7 @@ import dev.faultline.fault.Target;
 import dev.faultline.fixtures.Runs;
 import dev.faultline.fixtures.SingleKv;
 import dev.faultline.fixtures.Stage;
+import dev.faultline.history.Latencies;
 import dev.faultline.history.Outcome;
 import dev.faultline.network.BurstLoss;
 import dev.faultline.network.LinkSettings;
@@ -288,6 +289,8 @@ class DeterminismTest {
     assertThat(replayed)
         .usingRecursiveComparison()
         .ignoringFields("idleFaults")
+        // Each histogram has a serial number, which says nothing about the run.
+        .withEqualsForType(Latencies::equals, Latencies.class)
         .isEqualTo(original);
   }
 

@@ -12,6 +12,7 @@ import dev.faultline.metrics.Availability;
 import dev.faultline.metrics.Latency;
 import dev.faultline.scenario.Expectation;
 import dev.faultline.simulation.RunResult;
+import dev.faultline.values.Semantics;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -62,6 +63,10 @@ public final class Summary {
     checks();
     if (result.readings().idleBandwidth()) {
       rows.row("bandwidth", "had no effect: no message with a size took a link that has one");
+    }
+    if (run.scenario().semantics() != Semantics.CURRENT) {
+      rows.row(
+          "semantics", "1, as in the first release; --set semantics=2 has the current behaviour");
     }
     rows.row("places", Places.of(run));
     new Faults(rows, result, run.names()).write();
