@@ -61,6 +61,7 @@ public final class Machine<M> implements Endpoint, Prefetchable, DiskHost, WorkH
   private @Nullable Life<M> life;
   private @Nullable Node<M> node;
   private long lives;
+  private long startedAt;
   private int crashes;
   private boolean startsAtResume;
   private boolean isFree;
@@ -99,6 +100,7 @@ public final class Machine<M> implements Endpoint, Prefetchable, DiskHost, WorkH
       return;
     }
     lives++;
+    startedAt = world.engine().now();
     clock.startLife(world.choices().bits(Decision.CLOCK, id.key(), lives, 2) >>> 16);
     Life<M> born = new Life<>(this, world);
     life = born;
@@ -507,6 +509,11 @@ public final class Machine<M> implements Endpoint, Prefetchable, DiskHost, WorkH
   @Override
   public boolean isUp() {
     return life != null;
+  }
+
+  /** When the machine was last started, virtual nanoseconds. */
+  public long startedAt() {
+    return startedAt;
   }
 
   /** How often the machine has been started. */

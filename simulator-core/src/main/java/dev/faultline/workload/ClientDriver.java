@@ -397,7 +397,8 @@ final class ClientDriver {
       return;
     }
     long behind = engine.now() - (oldest == null ? queue.element() : oldest.due).time();
-    boolean clientDied = !machine.isUp();
+    // The recovery restarts clients at the very moment at which it ends the load.
+    boolean clientDied = !machine.isUp() || machine.startedAt() == ledger.until();
     for (Due due : queue) {
       if (due.time() < ledger.until()) {
         leftovers.add(new Leftover(due, engine.now(), behind, timeout, clientDied));
