@@ -9,11 +9,14 @@ import java.util.SplittableRandom;
 /**
  * A short random scenario, with the settings that the reference needs. Times are milliseconds.
  *
+ * @param flaw the id of a flawed variant, whose first violation stops the run; or empty
  * @param faults those of the scenario language; none in a calm run
  */
 record Case(
     String protocol,
     long seed,
+    String config,
+    String flaw,
     int duration,
     int warmUp,
     int timeout,
@@ -54,9 +57,17 @@ record Case(
     for (int left = pick(random, 0, 1, 1, 1, 2, 2, 3); left > 0; left--) {
       faults.add(fault(random, protocol, clients, duration, left));
     }
+    if (name.equals("primary-backup") && random.nextBoolean()) {
+      // Few of the other faults cause a failover while the primary takes writes.
+      faults.add(
+          "{ id: failover, at: %dms, for: 1s, partition: { isolate: n1 } }"
+              .formatted(random.nextInt(500, duration)));
+    }
     return new Case(
         name,
         seed,
+        config(name, random),
+        "",
         duration,
         pick(random, 0, 0, 500, 1_000),
         pick(random, 60, 250, 1_000, 3_000),
@@ -68,6 +79,34 @@ record Case(
             pick(random, 50, 90, 99),
             pick(random, 37, 173, 777, 4_321),
             pick(random, 300, 700, 1_000)));
+  }
+
+  /** With their defaults these two execute no request twice and lose no write. */
+  private static String config(String protocol, SplittableRandom random) {
+    return switch (protocol) {
+      case "balancer" ->
+          "{ health: %s, clients: %s }"
+              .formatted(
+                  pick(
+                      random,
+                      "false",
+                      "{ check: { interval: 100ms } }",
+                      "{ outliers: { consecutiveErrors: 2 } }"),
+                  pick(
+                      random,
+                      "false",
+                      "{ attemptTimeout: 25ms, retries: {} }",
+                      "{ hedging: { attempts: 3, after: 15ms } }"));
+      case "primary-backup" ->
+          "{ mode: %s, %s }"
+              .formatted(
+                  pick(random, "synchronous", "asynchronous", "asynchronous"),
+                  pick(
+                      random,
+                      "silence: 500ms",
+                      "silence: 250ms, lease: 200ms, failback: { after: 300ms }"));
+      default -> "{}";
+    };
   }
 
   private static String fault(
@@ -85,10 +124,28 @@ record Case(
             "pause: { target: c1 }",
             "partition: { isolate: " + server + " }",
             "slow: { target: " + target + ", by: 15ms }",
-            "network: { loss: 30% }");
+            "network: { loss: 30% }",
+            onMessages(random, server));
     int at = random.nextBoolean() ? random.nextInt(duration) : 500 * random.nextInt(duration / 500);
     String lasts = pick(random, "", "for: 50ms, ", "for: 400ms, ", "for: 1s, ", "for: 1700ms, ");
     return "{ id: f%d, at: %dms, %s%s }".formatted(id, at, lasts, effect);
+  }
+
+  /** The count is never reached, so the fault ends with its time, where buckets are cut. */
+  private static String onMessages(SplittableRandom random, String server) {
+    return pick(
+            random,
+            "drop: { to: %s, count: %d }",
+            "drop: { from: %s, to: c1, count: %d }",
+            "delay: { from: %s, count: %d, by: 300ms }",
+            "duplicate: { to: %s, count: %d, after: 200ms }",
+            "corrupt: { from: %s, count: %d }")
+        .formatted(server, 100_000);
+  }
+
+  Case withFlaw(String id) {
+    return new Case(
+        protocol, seed, config, id, duration, warmUp, timeout, workload, world, faults, gates);
   }
 
   @SafeVarargs
@@ -105,7 +162,7 @@ record Case(
         scopes.add(", during: faults");
       }
     }
-    List<String> checks = new ArrayList<>();
+    List<String> checks = new ArrayList<>(flaw.isEmpty() ? List.of() : List.of(protocol));
     for (String scope : scopes) {
       checks.add("{ availability: { atLeast: %d%%%s } }".formatted(gates.atLeastPercent(), scope));
       checks.add(
@@ -115,7 +172,7 @@ record Case(
     name: case
     seed: %d
     duration: %dms
-    system: { protocol: %s }
+    system: { protocol: %s, config: %s%s }
     workload: { %s, timeout: %dms }
     measure: { from: %dms }
     history: %s
@@ -127,6 +184,8 @@ record Case(
             seed,
             duration,
             protocol,
+            config,
+            flaw.isEmpty() ? "" : ", flaw: " + flaw,
             workload,
             timeout,
             warmUp,

@@ -3,13 +3,16 @@ package dev.faultline.ledger;
 import static dev.faultline.ledger.Reference.MILLI;
 import static dev.faultline.ledger.Reference.count;
 
+import dev.faultline.fault.FaultSpan;
 import dev.faultline.ledger.Reference.Impact;
 import dev.faultline.ledger.Reference.Op;
 import dev.faultline.ledger.Reference.Span;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.TreeSet;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /** Where a {@code result.json} differs from the reference. */
@@ -21,24 +24,32 @@ final class Differences {
 
   private final List<String> found = new ArrayList<>();
   private final Reference reference;
+  private final FactReference facts;
   private final JsonNode json;
   private final boolean closedLoop;
 
-  private Differences(Reference reference, Run run) {
+  /** Ends early where a violation stopped the run. */
+  private final Span measured;
+
+  private Differences(Reference reference, FactReference facts, Run run) {
+    this.facts = facts;
     this.reference = reference;
     this.json = run.json();
+    this.measured = new Span(reference.measured().from(), run.measured());
     this.closedLoop = run.completed().scenario().workload().orElseThrow().isClosedLoop();
   }
 
-  static List<String> of(Reference reference, Run run, Case.Gates gates) {
-    Differences differences = new Differences(reference, run);
+  static List<String> of(Reference reference, FactReference facts, Run run, Case.Gates gates) {
+    Differences differences = new Differences(reference, facts, run);
     differences.classes();
     differences.availability();
     differences.latency();
-    differences.gates("", List.of(reference.measured()), gates);
+    differences.gates("", List.of(differences.measured), gates);
     List<Span> stretches = differences.faults(run);
+    differences.counts(run, "executedTwice", facts.secondExecutions());
+    differences.counts(run, "writesLost", facts.lostWrites());
     if (run.completed().result().hasHistory()) {
-      differences.gates(".window", reference.windows(gates.window() * MILLI), gates);
+      differences.gates(".window", differences.windows(gates.window() * MILLI), gates);
       if (!stretches.isEmpty()) {
         differences.gates(".faults", stretches, gates);
       }
@@ -105,11 +116,14 @@ final class Differences {
     quantile("/availability/outageThresholdMillis", reference.outageThreshold());
     // With the threshold as the product rounded it, everything else must agree to the nanosecond.
     long threshold = nanos("/availability/outageThresholdMillis");
-    Span measured = reference.measured();
     outages(
         "/availability/outages",
         Reference.within(reference.outages(threshold), measured.from(), measured.to()));
-    List<Impact> impacts = reference.impacts(threshold);
+    List<Impact> impacts =
+        reference.impacts(threshold).stream()
+            .limit(run.faults().size())
+            .map(impact -> run.wasStopped() ? stopped(impact) : impact)
+            .toList();
     same("/faults", impacts.size(), json.at("/faults").size());
     List<Span> stretches = new ArrayList<>();
     for (int i = 0; i < impacts.size(); i++) {
@@ -123,10 +137,53 @@ final class Differences {
       if (impact.recover().equals("measured")) {
         same(at + "/recoverMillis", impact.recoverNanos(), nanos(at + "/recoverMillis"));
       }
+      detection(at, run, run.faults().get(i), impact);
       stretches.add(
           new Span(Math.max(measured.from(), run.faults().get(i).from()), impact.until()));
     }
     return stretches;
+  }
+
+  /** A violation ends every stretch, and leaves open whether service would have come back. */
+  private Impact stopped(Impact impact) {
+    return new Impact(
+        Math.min(impact.until(), measured.to()),
+        impact.served(),
+        impact.lost(),
+        impact.outages(),
+        impact.recover().equals("never") ? "cut short" : impact.recover(),
+        impact.recoverNanos());
+  }
+
+  /** The last window ends with a violation, unless it would then begin in the warm-up. */
+  private List<Span> windows(long length) {
+    long last = Math.max(measured.from(), measured.to() - length);
+    return Stream.concat(
+            reference.windows(length).stream().filter(window -> window.from() < last),
+            Stream.of(new Span(last, last + length)))
+        .toList();
+  }
+
+  private void detection(String at, Run run, FaultSpan fault, Impact impact) {
+    OptionalLong time = facts.detect(fault, impact);
+    String otherwise = run.detectsFailures() || facts.hasCandidacies() ? "unnoticed" : "untold";
+    same(
+        at + "/detect",
+        time.isPresent() ? "measured" : otherwise,
+        json.at(at + "/detect").asString(""));
+    time.ifPresent(expected -> same(at + "/detectMillis", expected, nanos(at + "/detectMillis")));
+  }
+
+  /** A system that does not report a count has none in the file, and no facts for it. */
+  private void counts(Run run, String key, List<Long> times) {
+    if (times.isEmpty() && !json.has(key)) {
+      return;
+    }
+    number("/" + key, times.size());
+    for (int i = 0; i < run.faults().size(); i++) {
+      Span span = facts.untilNextFault(run.faults().get(i));
+      number("/faults/" + i + "/" + key, times.stream().filter(span::has).count());
+    }
   }
 
   private void gates(String scope, List<Span> spans, Case.Gates gates) {

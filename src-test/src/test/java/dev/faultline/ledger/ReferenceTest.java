@@ -3,23 +3,32 @@ package dev.faultline.ledger;
 import static dev.faultline.ledger.Reference.MILLI;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.faultline.trace.TraceEntry.Reported;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import tools.jackson.databind.JsonNode;
 
 /**
- * The product's figures are those of the {@link Reference}, over random scenarios of every
- * protocol. {@code -Dfaultline.reference.scenarios=112} draws that many for each.
+ * The product's figures are those of the {@link Reference} and the {@link FactReference}, over
+ * random scenarios of every protocol. {@code -Dfaultline.reference.scenarios=112} draws that many
+ * for each.
  */
 @Tag("system")
 class ReferenceTest {
   private static final int SCENARIOS = Integer.getInteger("faultline.reference.scenarios", 6);
+
+  /** Only these protocols report the counts, so they get twice as many scenarios. */
+  private static final Map<String, String> COUNTS =
+      Map.of("balancer", "executedTwice", "primary-backup", "writesLost");
 
   static List<String> protocols() {
     return Run.PROTOCOLS.names();
@@ -28,13 +37,51 @@ class ReferenceTest {
   @ParameterizedTest
   @MethodSource("protocols")
   void agreesWithFullAndSummaryHistory(String protocol, @TempDir Path folder) {
+    String count = COUNTS.get(protocol);
+    List<JsonNode> faults =
+        compare(draw(protocol, count == null ? SCENARIOS : 2 * SCENARIOS), folder).stream()
+            .flatMap(run -> run.json().path("faults").valueStream())
+            .toList();
+
+    if (count != null) {
+      assertThat(faults).as(count).anyMatch(fault -> fault.path(count).asLong(0) > 0);
+      assertThat(faults.stream().map(fault -> fault.path("detect").asString()))
+          .contains("measured", "unnoticed");
+      assertThat(faults.stream().map(fault -> fault.path("kind").asString()))
+          .containsAnyOf("drop", "delay", "duplicate", "corrupt");
+    }
+  }
+
+  /** Random scenarios expose these flaws often. */
+  @ParameterizedTest
+  @CsvSource({"balancer, B08", "primary-backup, A01", "saga, T12", "two-phase-commit, T20"})
+  void agreesWhereAViolationStopsTheRun(String protocol, String flaw, @TempDir Path folder) {
+    List<Case> cases = draw(protocol, SCENARIOS).stream().map(it -> it.withFlaw(flaw)).toList();
+
+    assertThat(compare(cases, folder)).anyMatch(Run::wasStopped);
+  }
+
+  private static List<Case> draw(String protocol, int count) {
+    return IntStream.rangeClosed(1, count).mapToObj(seed -> Case.draw(protocol, seed)).toList();
+  }
+
+  /** Asserts that the figures agree, and returns the runs that were compared. */
+  private static List<Run> compare(List<Case> cases, Path folder) {
+    List<Run> compared = new ArrayList<>();
     List<String> failures = new ArrayList<>();
-    for (int seed = 1; seed <= SCENARIOS; seed++) {
-      Case drawn = Case.draw(protocol, seed);
-      Run full = Run.of(drawn.yaml(true));
-      Reference reference = reference(drawn, full, full.history(folder));
-      for (Run run : List.of(full, Run.of(drawn.yaml(false)))) {
-        List<String> found = new ArrayList<>(Differences.of(reference, run, drawn.gates()));
+    for (Case drawn : cases) {
+      List<Reported> trace = new ArrayList<>();
+      Run full = Run.traced(drawn, trace);
+      List<Line> history = full.history(folder);
+      if (full.wasStopped() && history.stream().anyMatch(Line::wasDropped)) {
+        // The reference classifies a queue only at the planned end of the load.
+        continue;
+      }
+      compared.add(full);
+      Reference reference = reference(drawn, full, history);
+      for (Run run : List.of(full, Run.summarised(drawn))) {
+        List<String> found =
+            new ArrayList<>(Differences.of(reference, facts(full, trace), run, drawn.gates()));
         found.addAll(contradictions(run));
         if (!found.isEmpty()) {
           failures.add(found + " in\n" + drawn.yaml(run.completed().result().hasHistory()));
@@ -42,18 +89,23 @@ class ReferenceTest {
         }
       }
     }
-
     assertThat(failures).isEmpty();
+    return compared;
   }
 
   @Test
   void noticesAMissingOperation(@TempDir Path folder) {
     Case drawn = Case.draw("raft", 1);
-    Run run = Run.of(drawn.yaml(true));
+    List<Reported> trace = new ArrayList<>();
+    Run run = Run.traced(drawn, trace);
     Reference reference = reference(drawn, run, run.history(folder).stream().skip(1).toList());
 
-    assertThat(Differences.of(reference, run, drawn.gates()))
+    assertThat(Differences.of(reference, facts(run, trace), run, drawn.gates()))
         .anyMatch(difference -> difference.startsWith("/ledger/due"));
+  }
+
+  private static FactReference facts(Run run, List<Reported> trace) {
+    return new FactReference(trace, run.faults(), run.completed().result().duration());
   }
 
   private static Reference reference(Case drawn, Run run, List<Line> history) {

@@ -4,11 +4,13 @@ import dev.faultline.cli.record.HistoryText;
 import dev.faultline.cli.record.ResultJson;
 import dev.faultline.execution.CompletedRun;
 import dev.faultline.execution.Execution;
+import dev.faultline.execution.Execution.Witness;
 import dev.faultline.execution.Progress;
 import dev.faultline.fault.FaultSpan;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioLoader;
+import dev.faultline.trace.TraceEntry.Reported;
 import java.nio.file.Path;
 import java.util.List;
 import tools.jackson.databind.JsonNode;
@@ -21,7 +23,29 @@ record Run(CompletedRun completed, JsonNode json) {
 
   static Run of(String yaml, String... overrides) {
     Scenario scenario = LOADER.parse(yaml, "case.yaml", List.of(overrides));
-    CompletedRun run = new Execution(scenario, PROTOCOLS, true).run(Progress.NONE);
+    return of(new Execution(scenario, PROTOCOLS, true).run(Progress.NONE));
+  }
+
+  /** Runs a case with a full history, and adds the facts of its trace to a list. */
+  static Run traced(Case drawn, List<Reported> facts) {
+    Witness witness =
+        (entry, fingerprint) -> {
+          if (entry instanceof Reported fact) {
+            facts.add(fact);
+          }
+        };
+    return of(execution(drawn, true).runWitnessed(witness, Progress.NONE));
+  }
+
+  static Run summarised(Case drawn) {
+    return of(execution(drawn, false).run(Progress.NONE));
+  }
+
+  private static Execution execution(Case drawn, boolean full) {
+    return new Execution(LOADER.parse(drawn.yaml(full), "case.yaml", List.of()), PROTOCOLS, false);
+  }
+
+  private static Run of(CompletedRun run) {
     return new Run(run, JsonMapper.shared().readTree(ResultJson.of(run, "test", "")));
   }
 
@@ -32,9 +56,24 @@ record Run(CompletedRun completed, JsonNode json) {
         .toList();
   }
 
+  /** When the fault phase ended: as planned, or with a violation. */
+  long measured() {
+    return completed.result().measured();
+  }
+
+  boolean wasStopped() {
+    return measured() < completed.result().duration();
+  }
+
   /** The faults that did something. */
   List<FaultSpan> faults() {
-    return completed.result().faults().stream().filter(fault -> fault.skipped().isEmpty()).toList();
+    return completed.result().faults().stream()
+        .filter(fault -> fault.skipped().isEmpty() && fault.from() < measured())
+        .toList();
+  }
+
+  boolean detectsFailures() {
+    return completed.scenario().prepare(PROTOCOLS).deployment().detectsFailures();
   }
 
   double availability() {
