@@ -81,6 +81,8 @@ export interface FiguresData {
   /** Operations that were due, and how many of them succeeded. */
   due: number;
   succeeded: number;
+  /** Refused by the business; they are not among those that were due. */
+  refused?: number;
   outages: number;
   longestOutage: number;
   /** Of the latency of those that succeeded. */

@@ -7,7 +7,7 @@ export function Figures({ of: figures }: { of: FiguresData }) {
   const { due, succeeded, outages, longestOutage, mean = 0, warmUp = 0 } = figures;
   if (due === 0) return null;
   const count = (number: number) => number.toLocaleString('en');
-  const { twice = 0, writesLost = 0 } = figures;
+  const { twice = 0, writesLost = 0, refused = 0 } = figures;
   return (
     <dl class="figures">
       <dt>Operations</dt>
@@ -15,10 +15,17 @@ export function Figures({ of: figures }: { of: FiguresData }) {
         {count(due)}, {percent(succeeded, due)} succeeded
         {warmUp > 0 && `, after a warm-up of ${duration(warmUp)}`}
       </dd>
+      {refused > 0 && (
+        <>
+          <dt>Refused</dt>
+          <dd>{count(refused)} more, by the business</dd>
+        </>
+      )}
       {succeeded > 0 && (
         <>
           <dt>Latency</dt>
           <dd>
+            {succeeded < due && 'of successes: '}
             {mean > 0 && `${duration(mean)} on average, `}half within {duration(figures.median)}, 99
             % within {duration(figures.p99)}, all within {duration(figures.slowest)}
           </dd>

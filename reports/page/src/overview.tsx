@@ -10,7 +10,7 @@ import type { View } from './view.ts';
 
 /** Pixels around each chart, and for numbers above and times below all of them. */
 const AROUND = 40;
-const ENDS = 48;
+const ENDS = 54;
 
 /** What clients saw and where requests waited, on the first screen. */
 export function Overview({ run, view, fitted }: { run: Run; view: View; fitted: boolean }) {

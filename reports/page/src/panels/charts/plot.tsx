@@ -15,7 +15,7 @@ import { Sheet } from './sheet.ts';
 export const BESIDE = 58;
 const BELOW = 24;
 /** Room for half of the last time. */
-export const AFTER = 14;
+export const AFTER = 18;
 /** Half a line of text above and below the ground. */
 const EDGE = 7;
 /** From one time on the axis to the next: 1, 2 or 5 with zeros, in microseconds. */

@@ -69,11 +69,12 @@ export function heatChart({ measure, caption, bounds, rows }: HeatData, steps: S
       const colour = colourOf(sheet.colours, COLOURS[measure]);
       const high = sheet.height / rows.length;
       strengths.forEach((cells, row) => {
-        const top = sheet.top + row * high;
+        // The same sum for both sides of an edge, or rounding leaves a seam between rows.
+        const [top, bottom] = [row, row + 1].map((edge) => sheet.top + edge * high);
         cells.forEach((alpha, place) => {
           sheet.pen.fillStyle = down[row][place] ? DOWN : colour;
           sheet.pen.globalAlpha = down[row][place] ? 1 : alpha;
-          steps.cell(sheet, place, top, top + high);
+          steps.cell(sheet, place, top, bottom);
         });
       });
       sheet.pen.globalAlpha = 1;

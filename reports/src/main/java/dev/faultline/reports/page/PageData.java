@@ -52,7 +52,8 @@ record PageData(int format, String program, String title) {
       long mean,
       long warmUp,
       long twice,
-      long writesLost) {}
+      long writesLost,
+      long refused) {}
 
   record Node(String name, String kind, String note) {}
 

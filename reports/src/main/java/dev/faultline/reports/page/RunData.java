@@ -6,6 +6,7 @@ import dev.faultline.check.Violation;
 import dev.faultline.fault.FaultSpan;
 import dev.faultline.history.LeaderSpan;
 import dev.faultline.history.LevelCurve;
+import dev.faultline.history.OperationClass;
 import dev.faultline.history.Outcome;
 import dev.faultline.history.Symptoms;
 import dev.faultline.metrics.Availability;
@@ -155,7 +156,8 @@ final class RunData {
         result.readings().isAboutLoad() ? Micros.of(result.traffic().latencies().mean()) : 0,
         Micros.of(result.readings().period().from()),
         symptoms.executedTwice().map(Symptoms.Counts::total).orElse(0L),
-        symptoms.writesLost().map(Symptoms.Counts::total).orElse(0L));
+        symptoms.writesLost().map(Symptoms.Counts::total).orElse(0L),
+        result.traffic().measured().counts().of(OperationClass.REFUSED));
   }
 
   private PageData.Tale tale() {
