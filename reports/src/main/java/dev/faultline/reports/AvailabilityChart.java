@@ -50,7 +50,9 @@ final class AvailabilityChart {
     return new Frame(result, scenario, chart.answer(limits), backdrop)
         .chart(
             chart.numbers(),
-            List.of(chart.share(limits.availability()), chart.rates()),
+            Timeline.hasOperations(result)
+                ? List.of(chart.share(limits.availability()), chart.rates())
+                : List.of(),
             chart.legend());
   }
 
@@ -66,13 +68,18 @@ final class AvailabilityChart {
   }
 
   private String answer(Thresholds limits) {
-    if (result.endedInWarmUp() || !result.hasOperations()) {
+    if (result.endedInWarmUp()) {
       return numbers();
+    }
+    if (!Timeline.hasOperations(result)) {
+      return Frame.withoutOperations(result);
     }
     return "availability "
         + Units.percent(result.availability().share())
         + ", "
-        + Thresholds.verdict(limits.availability(), result).orElseGet(this::outagesInWords);
+        + Thresholds.worst(limits.availability(), result)
+            .map(Thresholds.Judged::inWords)
+            .orElseGet(this::outagesInWords);
   }
 
   private XYPlot rates() {
@@ -185,7 +192,7 @@ final class AvailabilityChart {
     if (result.endedInWarmUp()) {
       return Frame.UNMEASURED;
     }
-    if (!result.hasOperations()) {
+    if (!Timeline.hasOperations(result)) {
       return "no operations";
     }
     return "availability "
@@ -204,7 +211,7 @@ final class AvailabilityChart {
   }
 
   private List<LegendItem> legend() {
-    if (!result.hasOperations()) {
+    if (!Timeline.hasOperations(result)) {
       return List.of();
     }
     List<LegendItem> legend = new ArrayList<>();

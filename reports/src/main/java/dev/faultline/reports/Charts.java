@@ -22,7 +22,9 @@ public final class Charts {
   /**
    * Writes {@code latency.png}, {@code latency.svg}, {@code availability.png} and {@code
    * availability.svg}, and {@code servers.png} and {@code servers.svg} where servers have workers,
-   * replacing what was there. The same result gives the same bytes on the same machine.
+   * replacing what was there. A run without operations has only the lanes of its faults, leaders
+   * and levels in the first two, and neither of them if it has no lanes. The same result gives the
+   * same bytes on the same machine.
    *
    * @param scenario the scenario's name, for the title
    * @param directory made when it does not exist
@@ -56,7 +58,7 @@ public final class Charts {
 
   /**
    * Writes {@code comparison.png} and {@code comparison.svg}: latency and availability over time of
-   * several runs that saw the same faults.
+   * several runs that saw the same faults. Writes nothing where there is nothing to draw.
    *
    * @param title what is compared
    * @param subjects 1 to {@link #MOST_COMPARED}, in order
@@ -136,7 +138,9 @@ public final class Charts {
   private static void draw(
       String name, SizedChart chart, String scenario, Map<String, byte[]> files)
       throws IOException {
-    draw(name, chart, chart.height(), scenario, files);
+    if (!chart.isEmpty()) {
+      draw(name, chart, chart.height(), scenario, files);
+    }
   }
 
   static void draw(

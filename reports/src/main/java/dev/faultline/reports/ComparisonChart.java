@@ -10,7 +10,6 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.IntToDoubleFunction;
-import java.util.function.ToDoubleFunction;
 import java.util.function.ToLongFunction;
 import org.jfree.chart.LegendItem;
 import org.jfree.chart.axis.ValueAxis;
@@ -65,48 +64,21 @@ final class ComparisonChart {
             + "seed "
             + subjects.getFirst().result().seed();
     List<XYPlot> plots = new ArrayList<>();
-    plots.add(chart.latency("p99", Latency::p99, limits));
-    plots.add(chart.latency("p50", Latency::p50, limits));
-    plots.add(chart.availability(limits.availability()));
+    if (subjects.stream().anyMatch(subject -> subject.result().traffic().anySucceeded())) {
+      plots.add(chart.latency("p99", Latency::p99, limits));
+      plots.add(chart.latency("p50", Latency::p50, limits));
+    }
+    if (subjects.stream().anyMatch(subject -> Timeline.hasOperations(subject.result()))) {
+      plots.add(chart.availability(limits.availability()));
+    }
     for (ComparedLevel level : ComparedLevel.of(subjects, chart.timeline.windows())) {
       plots.add(chart.plot(level.axis(subjects), level::averages));
     }
-    return new Frame(answer(subjects), beginning, backdrop)
+    return new Frame(ComparisonHeadline.of(subjects), beginning, backdrop)
         .chart(
             "values of " + Units.duration(chart.timeline.windows().length()) + " windows",
             plots,
             chart.legend());
-  }
-
-  /** By availability; by p99 where that is the same in all digits that are printed. */
-  static String answer(List<Subject> subjects) {
-    ToDoubleFunction<Subject> share = subject -> subject.result().availability().share();
-    List<Subject> served =
-        subjects.stream().filter(subject -> subject.result().latency().isPresent()).toList();
-    if (served.isEmpty()) {
-      return "No operation succeeded";
-    }
-    String highest = Units.percent(served.stream().mapToDouble(share).max().orElseThrow());
-    List<Subject> best =
-        served.stream()
-            .filter(subject -> Units.percent(share.applyAsDouble(subject)).equals(highest))
-            .toList();
-    if (best.size() < subjects.size()) {
-      return "Highest availability, " + highest + ": " + names(best);
-    }
-    ToLongFunction<Subject> p99 = subject -> subject.result().latency().orElseThrow().p99();
-    String lowest = Units.duration(best.stream().mapToLong(p99).min().orElseThrow());
-    List<Subject> fastest =
-        best.stream()
-            .filter(subject -> Units.duration(p99.applyAsLong(subject)).equals(lowest))
-            .toList();
-    return fastest.size() == subjects.size()
-        ? "Availability " + highest + " and p99 " + lowest + " in all runs"
-        : "Availability " + highest + " in all runs; lowest p99, " + lowest + ": " + names(fastest);
-  }
-
-  private static String names(List<Subject> subjects) {
-    return String.join(", ", subjects.stream().map(Subject::name).toList());
   }
 
   private XYPlot latency(String quantile, ToLongFunction<Latency> nanos, Thresholds all) {

@@ -33,6 +33,7 @@ final class Frame {
   /** What titles and the time axis take. */
   private static final int TEXT_HEIGHT = 104;
 
+  private static final int LEGEND_HEIGHT = 20;
   private static final int GAP = 8;
 
   /** Between low plots, whose axes have labels at both ends. */
@@ -65,12 +66,16 @@ final class Frame {
   }
 
   /**
-   * A chart of plots that share the time axis.
+   * A chart of plots that share the time axis; without plots, one that is as high as its lanes.
    *
    * @param numbers the measured numbers of the subtitle
    * @param legend of the data; the rest is added
    */
   SizedChart chart(String numbers, List<XYPlot> plots, List<LegendItem> legend) {
+    if (plots.isEmpty()) {
+      return chart(
+          numbers, List.of(), GAP, items(legend), heightOfStack(List.of()) + LEGEND_HEIGHT);
+    }
     int whole = Math.max(Style.HEIGHT, leastHeight());
     int height = (PLOTS_HEIGHT + whole - Style.HEIGHT - lanesHeight()) / plots.size();
     plots.forEach(backdrop::mark);
@@ -84,6 +89,17 @@ final class Frame {
   /** A chart of plots that explain themselves and have nothing behind them. */
   SizedChart stack(String numbers, List<Panel> panels) {
     return chart(numbers, panels, GAP, new LegendItemCollection(), heightOfStack(panels));
+  }
+
+  /** The title of a run that has only its lanes to show. */
+  static String withoutOperations(RunResult result) {
+    long faults = result.faults().stream().filter(fault -> fault.skipped().isEmpty()).count();
+    return "no operations, "
+        + (faults == 0 ? "no faults" : Units.count(faults, "fault"))
+        + result.violations().stream()
+            .findFirst()
+            .map(violation -> ", " + violation.check() + " broken")
+            .orElse("");
   }
 
   /** The height of a picture of which the lanes take a quarter, pixels. */
@@ -152,6 +168,8 @@ final class Frame {
     legend.setItemFont(Style.LABEL_FONT);
     legend.setItemPaint(Style.TEXT);
     legend.setItemLabelPadding(new RectangleInsets(2, 4, 2, 14));
+    // A legend of two rows is as wide as it may be.
+    legend.setMargin(0, Style.RIGHT, 0, Style.RIGHT);
     legend.setFrame(BlockBorder.NONE);
     legend.setBackgroundPaint(null);
     return legend;

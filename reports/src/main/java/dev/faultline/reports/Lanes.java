@@ -20,8 +20,9 @@ import java.util.stream.Stream;
  * @param names what stands beside each lane, from the top
  * @param bars what stands in them
  * @param levels how numbers changed
+ * @param captions texts about the levels below them
  */
-record Lanes(List<String> names, List<Bar> bars, List<Level> levels) {
+record Lanes(List<String> names, List<Bar> bars, List<Level> levels, List<Caption> captions) {
   /** Room on both sides of a label. */
   static final double GAP = 4;
 
@@ -44,6 +45,7 @@ record Lanes(List<String> names, List<Bar> bars, List<Level> levels) {
   private static final int MOST_VIOLATION_LANES = 3;
   private static final int MOST_LABELS = 60;
   private static final double MOST_NAME_WIDTH = Style.LEFT - 12;
+  private static final double MOST_CAPTION_WIDTH = Style.PLOT_WIDTH - 2 * GAP;
   private static final double MOST_LABEL_WIDTH = 230;
   private static final double LEAST_LABEL_WIDTH = 40;
 
@@ -83,10 +85,13 @@ record Lanes(List<String> names, List<Bar> bars, List<Level> levels) {
   /**
    * A level, from this lane on.
    *
-   * @param isCompact has it one lane with its greatest value inside, rather than {@link
+   * @param isCompact has it one lane, with its greatest value in a caption, rather than {@link
    *     #LEVEL_LANES}?
    */
   record Level(int lane, LevelLane curve, boolean isCompact) {}
+
+  /** A text that has a lane to itself, so that it covers no curve. */
+  record Caption(int lane, String text) {}
 
   /**
    * Finds a place for everything: faults at the top, violations next to the plots.
@@ -129,7 +134,15 @@ record Lanes(List<String> names, List<Bar> bars, List<Level> levels) {
     }
     addLeaders(only(spans, Meaning.LEADER), "leader (term)", names, bars, widthOf);
     addLeaders(only(spans, Meaning.SECOND_LEADER), "second leader", names, bars, widthOf);
-    List<Level> levels = addLevels(curves, mostLevels, compact, names, widthOf);
+    List<LevelLane> shown = curves.subList(0, Math.min(curves.size(), mostLevels));
+    List<Caption> captions = new ArrayList<>();
+    List<Level> levels =
+        compact
+            ? addCompactLevels(shown, names, captions, widthOf)
+            : addLevels(shown, names, captions, widthOf);
+    if (curves.size() > mostLevels) {
+      names.add("+ " + Units.count(curves.size() - mostLevels, "level"));
+    }
     addAll(
         Placement.crowded(only(spans, Meaning.OUTAGE), 1, names.size(), widthOf),
         "outages",
@@ -141,7 +154,8 @@ record Lanes(List<String> names, List<Bar> bars, List<Level> levels) {
         "violations",
         names,
         bars);
-    return new Lanes(List.copyOf(names), List.copyOf(bars), List.copyOf(levels));
+    return new Lanes(
+        List.copyOf(names), List.copyOf(bars), List.copyOf(levels), List.copyOf(captions));
   }
 
   private static List<Span> only(List<Span> spans, Meaning... meanings) {
@@ -187,29 +201,57 @@ record Lanes(List<String> names, List<Bar> bars, List<Level> levels) {
   /** The greatest value stands below the name, where it covers nothing. */
   private static List<Level> addLevels(
       List<LevelLane> curves,
-      int most,
-      boolean compact,
       List<String> names,
+      List<Caption> captions,
       ToDoubleFunction<String> widthOf) {
     List<Level> levels = new ArrayList<>();
-    for (LevelLane curve : curves.subList(0, Math.min(curves.size(), most))) {
-      String name = Labels.shorten(curve.name(), MOST_NAME_WIDTH, widthOf);
-      if (compact) {
-        levels.add(new Level(names.size(), curve, true));
-        names.add(name);
-        continue;
+    for (LevelLane curve : curves) {
+      if (!curve.note().isEmpty()) {
+        addCaption(curve.note(), names, captions, widthOf);
       }
-      // A note has a lane of its own, above the curve.
-      names.addAll(
-          curve.note().isEmpty()
-              ? List.of(name, "(most " + curve.greatest() + ")")
-              : List.of("", name, "(0 to " + curve.greatest() + ")"));
-      levels.add(new Level(names.size() - LEVEL_LANES, curve, false));
-    }
-    if (curves.size() > most) {
-      names.add("+ " + Units.count(curves.size() - most, "level"));
+      levels.add(new Level(names.size(), curve, false));
+      names.add(Labels.shorten(curve.name(), MOST_NAME_WIDTH, widthOf));
+      names.add("(max " + curve.greatest() + ")");
     }
     return levels;
+  }
+
+  /** One caption serves as many levels as it has room for and can tell apart by their names. */
+  private static List<Level> addCompactLevels(
+      List<LevelLane> curves,
+      List<String> names,
+      List<Caption> captions,
+      ToDoubleFunction<String> widthOf) {
+    List<Level> levels = new ArrayList<>();
+    int from = 0;
+    while (from < curves.size()) {
+      int to = from + 1;
+      while (to < curves.size() && canShareCaption(curves.subList(from, to + 1), widthOf)) {
+        to++;
+      }
+      addCaption(caption(curves.subList(from, to)), names, captions, widthOf);
+      for (LevelLane curve : curves.subList(from, to)) {
+        levels.add(new Level(names.size(), curve, true));
+        names.add(Labels.shorten(curve.name(), MOST_NAME_WIDTH, widthOf));
+      }
+      from = to;
+    }
+    return levels;
+  }
+
+  private static boolean canShareCaption(List<LevelLane> curves, ToDoubleFunction<String> widthOf) {
+    return curves.stream().map(LevelLane::name).distinct().count() == curves.size()
+        && widthOf.applyAsDouble(caption(curves)) <= MOST_CAPTION_WIDTH;
+  }
+
+  private static String caption(List<LevelLane> curves) {
+    return String.join(Units.DOT, curves.stream().map(LevelLane::inWords).toList());
+  }
+
+  private static void addCaption(
+      String text, List<String> names, List<Caption> captions, ToDoubleFunction<String> widthOf) {
+    captions.add(new Caption(names.size(), Labels.shorten(text, MOST_CAPTION_WIDTH, widthOf)));
+    names.add("");
   }
 
   /** A lane for each kind, the most frequent first; too many kinds share the last lane. */

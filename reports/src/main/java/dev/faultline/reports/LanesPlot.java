@@ -16,9 +16,6 @@ final class LanesPlot {
 
   private static final double BAR_HEIGHT = 13;
 
-  /** From the middle of a note down to its curve. */
-  private static final double NOTE_ABOVE = 10;
-
   /** A level above zero is seen, however low it is. */
   private static final double LEAST_HEIGHT = 2;
 
@@ -46,14 +43,11 @@ final class LanesPlot {
       double rest = level.isCompact() ? 0 : (Lanes.LEVEL_LANES - 1) * height;
       double y = top + level.lane() * height;
       draw(g2, level.curve(), area.getX(), y, BAR_HEIGHT + rest);
-      Pen pen = new Pen(g2, Style.LANE_FONT, Style.QUIET_TEXT);
-      String note = level.curve().note();
-      if (level.isCompact()) {
-        String text = (note.isEmpty() ? "" : note + Units.DOT) + "max " + level.curve().greatest();
-        pen.in(Style.TEXT).text(text, area.getX() + Lanes.GAP, y + BAR_HEIGHT / 2 - 1);
-      } else {
-        pen.text(note, area.getX() + Lanes.GAP, y - NOTE_ABOVE);
-      }
+    }
+    Pen pen = new Pen(g2, Style.LANE_FONT, Style.QUIET_TEXT);
+    for (Lanes.Caption caption : lanes.captions()) {
+      pen.text(
+          caption.text(), area.getX() + Lanes.GAP, top + caption.lane() * height + BAR_HEIGHT / 2);
     }
   }
 

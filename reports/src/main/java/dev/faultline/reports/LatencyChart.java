@@ -1,5 +1,6 @@
 package dev.faultline.reports;
 
+import dev.faultline.check.Verdict;
 import dev.faultline.history.Operation;
 import dev.faultline.history.OperationClass;
 import dev.faultline.metrics.Availability;
@@ -128,8 +129,10 @@ final class LatencyChart {
     return new Frame(result, scenario, answer(result, limits), backdrop)
         .chart(
             numbers(result),
-            List.of(plot),
-            legend(points, result.hasHistory(), timeline.windows()));
+            Timeline.hasOperations(result) ? List.of(plot) : List.of(),
+            Timeline.hasOperations(result)
+                ? legend(points, result.hasHistory(), timeline.windows())
+                : List.of());
   }
 
   /** Time from when the operation was due; 0 is drawn as the least that the axis can show. */
@@ -216,15 +219,27 @@ final class LatencyChart {
 
   private static String answer(RunResult result, Thresholds limits) {
     Optional<Latency> latency = result.latency();
+    if (!result.endedInWarmUp() && !Timeline.hasOperations(result)) {
+      return Frame.withoutOperations(result);
+    }
     if (result.endedInWarmUp() || latency.isEmpty()) {
       return numbers(result);
+    }
+    String p99 = Units.duration(latency.get().p99());
+    Optional<Thresholds.Judged> worst = Thresholds.worst(limits.latency(), result);
+    // A check counts the unanswered too. Unless the title says so, it contradicts itself.
+    if (worst.isPresent()
+        && worst.get().verdict() == Verdict.VIOLATION
+        && (double) latency.get().p99() < worst.get().line().value()
+        && result.traffic().measured().unanswered().count() > 0) {
+      return worst.get().inWords() + ", counting unanswered operations; p99 of successes " + p99;
     }
     // Latency is that of the successes, so it says little without their share.
     double share = result.availability().share();
     return "p99 latency "
-        + Units.duration(latency.get().p99())
+        + p99
         + (share < 1 ? " of the " + Units.percent(share) + " that succeeded" : "")
-        + Thresholds.verdict(limits.latency(), result).map(words -> ", " + words).orElse("");
+        + worst.map(judged -> ", " + judged.inWords()).orElse("");
   }
 
   private static String numbers(RunResult result) {
@@ -241,7 +256,7 @@ final class LatencyChart {
                 + Units.duration(latency.max())
                 + Units.DOT
                 + Units.count(result.availability().due(), "operation"))
-        .orElse(result.hasOperations() ? "no operation succeeded" : "no operations");
+        .orElse(Timeline.hasOperations(result) ? "no operation succeeded" : "no operations");
   }
 
   private static String mean(RunResult result) {

@@ -50,7 +50,12 @@ record LevelLane(String name, String greatest, List<Step> steps, List<Step> line
         load.measure().print(top),
         steps(load, top, result, scale).stream().filter(step -> step.height() > 0).toList(),
         load.worst().map(worst -> steps(worst, top, result, scale)).orElse(List.of()),
-        load.whose() + load.worst().map(worst -> Units.DOT + "line: " + worst.name()).orElse(""));
+        load.whose() + load.worst().map(worst -> ", line: " + worst.name()).orElse(""));
+  }
+
+  /** For a caption that several lanes share: {@code utilisation max 71 % (mean of servers)}. */
+  String inWords() {
+    return name + " max " + greatest + (note.isEmpty() ? "" : " (" + note + ")");
   }
 
   private static List<Step> steps(LoadCurve load, double top, RunResult result, TimeScale scale) {

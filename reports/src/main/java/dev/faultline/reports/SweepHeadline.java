@@ -6,17 +6,17 @@ import java.util.List;
 /** The answer of a sweep in one sentence, which claims no more than the runs show. */
 final class SweepHeadline {
   /** A p99 within this factor of the lowest is as good for any purpose. */
-  private static final double CLOSE = 1.02;
+  private static final double CLOSE = 1.05;
+
+  /** One seed shows no spread, so it takes a wider margin to call a difference. */
+  private static final double CLOSE_ON_ONE_SEED = 1.25;
 
   private SweepHeadline() {}
 
   static String of(SweepView view) {
     if (view.isOneLine()) {
-      String holding = view.lines().getFirst().holding();
-      // A lower limit names its setting itself; the remark after it is left to the tables.
-      return holding.startsWith("with ")
-          ? "All checks hold " + holding.replaceFirst(" \\(.*", "")
-          : "Where all checks hold" + view.where() + ": " + holding;
+      return ofLine(view.along().orElseThrow().name(), view.lines().getFirst().holding())
+          + (view.seeds() == 1 ? ", on one seed" : "");
     }
     List<Entry> sound =
         view.compared().stream().filter(entry -> !entry.point().isBroken()).toList();
@@ -27,8 +27,13 @@ final class SweepHeadline {
     if (Double.isInfinite(p99(best).middle())) {
       return "None completes 99 % of its operations" + view.where();
     }
+    double margin = view.seeds() == 1 ? CLOSE_ON_ONE_SEED : CLOSE;
     List<String> close =
-        sound.stream().skip(1).filter(other -> isClose(other, best)).map(Entry::name).toList();
+        sound.stream()
+            .skip(1)
+            .filter(other -> isClose(other, best, margin))
+            .map(Entry::name)
+            .toList();
     return "Lowest p99"
         + view.where()
         + (sound.size() < view.compared().size() ? " without a broken rule" : "")
@@ -39,10 +44,21 @@ final class SweepHeadline {
         + (best.point().holds() ? rivals(close) : ", but not all its checks hold");
   }
 
-  private static boolean isClose(Entry other, Entry best) {
+  /** The answer of a sweep along one setting, from where its checks hold. */
+  static String ofLine(String setting, String holding) {
+    // A lower limit names its setting itself; the remark after it is left to the tables.
+    if (holding.startsWith("with ")) {
+      return "All checks hold " + holding.replaceFirst(" \\(.*", "");
+    }
+    return holding.startsWith("up to ")
+        ? "All checks hold with " + setting + " " + holding
+        : "Where all checks hold by " + setting + ": " + holding;
+  }
+
+  private static boolean isClose(Entry other, Entry best, double margin) {
     return Double.isFinite(p99(other).middle())
         && (p99(other).low() <= p99(best).high()
-            || p99(other).middle() <= CLOSE * p99(best).middle());
+            || p99(other).middle() <= margin * p99(best).middle());
   }
 
   private static String rivals(List<String> close) {

@@ -65,8 +65,7 @@ public record Thresholds(List<Line> availability, List<Line> latency) {
    * For a title: how the run fared against the limit with the worst verdict. The verdict is that of
    * the check, so that a chart cannot contradict it.
    */
-  static Optional<String> verdict(List<Line> lines, RunResult result) {
-    record Judged(Line line, Verdict verdict) {}
+  static Optional<Judged> worst(List<Line> lines, RunResult result) {
     List<Judged> judged = new ArrayList<>();
     for (Line line : lines) {
       for (CheckResult check : result.checks()) {
@@ -76,9 +75,14 @@ public record Thresholds(List<Line> availability, List<Line> latency) {
       }
     }
     List<Verdict> worstFirst = List.of(Verdict.VIOLATION, Verdict.UNDECIDED, Verdict.PASS);
-    return judged.stream()
-        .min(Comparator.comparingInt(each -> worstFirst.indexOf(each.verdict())))
-        .map(worst -> worst.line().label() + " " + word(worst.verdict()));
+    return judged.stream().min(Comparator.comparingInt(each -> worstFirst.indexOf(each.verdict())));
+  }
+
+  /** A limit and the verdict of its check. */
+  record Judged(Line line, Verdict verdict) {
+    String inWords() {
+      return line.label() + " " + word(verdict);
+    }
   }
 
   private static String word(Verdict verdict) {

@@ -27,6 +27,11 @@ record Timeline(Windows windows, long until) {
     return new Timeline(new Windows(period.window(), period.windowsBefore(until)), until);
   }
 
+  /** Was any operation due in the fault phase? The few that probe the recovery fill no plot. */
+  static boolean hasOperations(RunResult result) {
+    return result.traffic().outcomes().total() > 0;
+  }
+
   /** When a window ends. */
   long end(int window) {
     return Math.min(until, windows.start(window + 1));

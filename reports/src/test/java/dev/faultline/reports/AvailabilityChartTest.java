@@ -17,7 +17,6 @@ import dev.faultline.simulation.RunResult;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.jfree.chart.JFreeChart;
 import org.jfree.chart.plot.IntervalMarker;
 import org.jfree.chart.plot.XYPlot;
 import org.jfree.data.xy.XYDataset;
@@ -118,9 +117,9 @@ class AvailabilityChartTest {
 
   @Test
   void anEmptyHistory() {
-    JFreeChart chart = Drawn.availability(new SampleRun(60 * SECONDS, 60 * SECONDS).result(), "x");
+    SizedChart chart = Drawn.availability(new SampleRun(60 * SECONDS, 60 * SECONDS).result(), "x");
     assertThat(texts(chart).getLast()).isEqualTo("seed 1 · verdict: pass · no operations");
-    assertThat(plots(chart, 2).getFirst().getDataset().getItemCount(0)).isPositive();
+    assertThat(chart.isEmpty()).isTrue();
   }
 
   @Test

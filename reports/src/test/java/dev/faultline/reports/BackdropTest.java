@@ -50,7 +50,7 @@ class BackdropTest {
     Lanes lanes = new Backdrop(result, TimeScale.of(result), List.of(), NodeNames.NONE).lanes();
 
     assertThat(lanes.names())
-        .containsExactly("", "leader (term)", "inDoubt", "(most 4)", "violations");
+        .containsExactly("", "leader (term)", "inDoubt", "(max 4)", "violations");
     assertThat(lanes.levels()).singleElement().extracting(Lanes.Level::lane).isEqualTo(2);
     assertThat(lanes.levels().getFirst().curve().steps())
         .as("the peak of a moment has a column; what the recovery adds is cut off at the top")

@@ -76,13 +76,11 @@ class ChartsTest {
       violations.violation("check-" + i % 30, i * 60 * MILLIS);
     }
     return Stream.of(
-        new SampleRun(0, 0).result(),
-        new SampleRun(60 * SECONDS, 60 * SECONDS).result(),
         new SampleRun(1, 1).operation(0, 0, new Outcome.Unknown<>()).result(),
         new SampleRun(100 * MILLIS, 100 * MILLIS).load(500).result(),
         new SampleRun(5 * SECONDS, 6 * SECONDS).stall(0, 5 * SECONDS).load(20_000).result(),
         new SampleRun(5 * SECONDS, 5 * SECONDS).load(10_000).failures(0, 5 * SECONDS, 0.9).result(),
-        faults.result(),
+        faults.load(1).result(),
         violations.result(),
         levels());
   }
@@ -97,7 +95,43 @@ class ChartsTest {
     return run.level("busy", changes)
         .level("huge", SECONDS, Long.MAX_VALUE)
         .level("late", 60 * SECONDS, 1)
+        .load(1)
         .result();
+  }
+
+  @Test
+  void aRunInWhichNothingHappenedHasNoCharts() {
+    for (long length : new long[] {0, 60 * SECONDS}) {
+      RunResult result = new SampleRun(length, length).result();
+
+      assertThat(Charts.write(result, "x", directory)).isEmpty();
+      assertThat(Charts.compare("x", List.of(new Subject("a", result)), directory)).isEmpty();
+    }
+    assertThat(directory).isEmptyDirectory();
+  }
+
+  @Test
+  void aRunWithoutOperationsInItsFaultPhaseHasOnlyItsLanes() throws IOException {
+    RunResult result =
+        new SampleRun(60 * SECONDS, 62 * SECONDS)
+            .fault("crash", "crash n4", 32 * SECONDS, 33 * SECONDS)
+            .violation("one-leader", 50 * SECONDS)
+            .operation(60 * SECONDS, SECONDS, new Outcome.Unknown<>())
+            .result();
+    Charts.write(result, "x", directory);
+    Charts.compare("x", List.of(new Subject("a", result), new Subject("b", result)), directory);
+
+    for (String name : List.of("latency", "availability", "comparison")) {
+      assertThat(directory.resolve(name + ".svg"))
+          .content()
+          .contains(">crash n4<")
+          .doesNotContain(">latency", ">success share<", ">operations/s<");
+      assertThat(ImageIO.read(directory.resolve(name + ".png").toFile()).getHeight())
+          .isLessThan(200);
+    }
+    assertThat(directory.resolve("latency.svg"))
+        .content()
+        .contains(">x: no operations, 1 fault, one-leader broken<");
   }
 
   @Test

@@ -174,6 +174,56 @@ class LanesTest {
     }
   }
 
+  @Test
+  void compactLevelsShareACaptionUntilANameRepeats() {
+    Lanes lanes =
+        levels(
+            List.of(
+                level("open", ""),
+                level("utilisation", "zone a"),
+                level("utilisation", "zone b"),
+                level("queue", "zone b")));
+
+    assertThat(lanes.names())
+        .containsExactly("", "open", "utilisation", "", "utilisation", "queue");
+    assertThat(lanes.captions())
+        .containsExactly(
+            new Lanes.Caption(0, "open max 7 · utilisation max 7 (zone a)"),
+            new Lanes.Caption(3, "utilisation max 7 (zone b) · queue max 7 (zone b)"));
+  }
+
+  @Property(tries = 100, seed = "1")
+  void noCaptionCoversACurveOrLosesANote(
+      @ForAll @Size(min = 1, max = 15) List<@IntRange(min = 0, max = 100) Integer> lengths) {
+    List<LevelLane> curves = new ArrayList<>();
+    for (int length : lengths) {
+      curves.add(level("level" + length % 5, "x".repeat(length)));
+    }
+    Lanes lanes = levels(curves);
+
+    assertThat(lanes.levels()).extracting(Lanes.Level::curve).isEqualTo(curves);
+    for (Lanes.Level level : lanes.levels()) {
+      int last = level.lane() + (level.isCompact() ? 0 : Lanes.LEVEL_LANES - 1);
+      assertThat(lanes.captions())
+          .noneMatch(caption -> level.lane() <= caption.lane() && caption.lane() <= last)
+          .allMatch(caption -> width(caption.text()) <= Style.PLOT_WIDTH);
+      if (level.isCompact() || !level.curve().note().isEmpty()) {
+        List<Lanes.Caption> above =
+            lanes.captions().stream().filter(caption -> caption.lane() < level.lane()).toList();
+        assertThat(above.getLast().text())
+            .contains(level.isCompact() ? level.curve().inWords() : level.curve().note());
+      }
+    }
+  }
+
+  private static LevelLane level(String name, String note) {
+    return new LevelLane(name, "7", List.of(new LevelLane.Step(0, 9, 1)), List.of(), note);
+  }
+
+  private static Lanes levels(List<LevelLane> curves) {
+    return Lanes.of(List.of(), curves, curves.size(), LanesTest::width);
+  }
+
   @Provide
   Arbitrary<List<Span>> faults() {
     Arbitrary<Span> fault =

@@ -110,6 +110,7 @@ class LatencyChartTest {
             .fault("partition", "n1 | n2 n3", 10 * SECONDS, 25 * SECONDS)
             .fault("crash", "crash n2", 32 * SECONDS, 35 * SECONDS)
             .fault("crash", "crash leader", 40 * SECONDS, 41 * SECONDS, "no leader")
+            .load(1)
             .result();
     List<IntervalMarker> bands = backMarkers(plot(result), IntervalMarker.class);
     assertThat(bands).hasSize(2);
@@ -121,7 +122,7 @@ class LatencyChartTest {
 
   @Test
   void theRecoveryIsMarked() {
-    XYPlot plot = plot(new SampleRun(60 * SECONDS, 64 * SECONDS).result());
+    XYPlot plot = plot(new SampleRun(60 * SECONDS, 64 * SECONDS).load(1).result());
     IntervalMarker recovery = backMarkers(plot, IntervalMarker.class).getFirst();
     assertThat(recovery.getStartValue()).isEqualTo(60.0);
     assertThat(recovery.getEndValue()).isEqualTo(64.0);
@@ -130,7 +131,7 @@ class LatencyChartTest {
 
   @Test
   void aRunThatEndsEarlyHasNoRecovery() {
-    XYPlot plot = plot(new SampleRun(60 * SECONDS, 18 * SECONDS).result());
+    XYPlot plot = plot(new SampleRun(60 * SECONDS, 18 * SECONDS).load(1).result());
     assertThat(backMarkers(plot, IntervalMarker.class)).isEmpty();
     assertThat(plot.getDomainAxis().getUpperBound()).isEqualTo(18.0);
   }
@@ -142,6 +143,7 @@ class LatencyChartTest {
             .violation("raft/election-safety", 30 * SECONDS)
             .violation("raft/election-safety", 30 * SECONDS + 1)
             .violation("linearizable", 60 * SECONDS)
+            .load(1)
             .result();
     List<ValueMarker> lines = Drawn.markers(plot(result), Layer.FOREGROUND, ValueMarker.class);
     assertThat(lines).hasSize(2);

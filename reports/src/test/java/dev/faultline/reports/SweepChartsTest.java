@@ -42,11 +42,15 @@ class SweepChartsTest {
   }
 
   private static String headline(Entry... entries) {
+    return headline(3, entries);
+  }
+
+  private static String headline(int seeds, Entry... entries) {
     return SweepHeadline.of(
         new SweepView(
             "s",
             List.of(),
-            3,
+            seeds,
             Optional.empty(),
             List.of(),
             List.of(entries),
@@ -63,6 +67,29 @@ class SweepChartsTest {
     assertThat(headline(best, entry("b", true, 1)))
         .isEqualTo("Lowest p99 without a broken rule: a, 10 ms");
     assertThat(headline(entry("a", false, 1, FAILED, FAILED))).startsWith("None completes 99 %");
+  }
+
+  @Test
+  void theHeadlineOfOneLineIsItsLimit() {
+    assertThat(SweepHeadline.ofLine("rate", "up to 700/s"))
+        .isEqualTo("All checks hold with rate up to 700/s");
+    assertThat(
+            SweepHeadline.ofLine("servers", "with at least 11 servers (also at 9, but not at 10)"))
+        .isEqualTo("All checks hold with at least 11 servers");
+  }
+
+  @Test
+  void threePercentAreNoDifferenceOnAnyNumberOfSeeds() {
+    assertThat(headline(entry("a", false, 487), entry("b", false, 500)))
+        .endsWith("b is about as good");
+  }
+
+  @Test
+  void oneSeedNeedsAGreaterDifference() {
+    Entry best = entry("a", false, 10);
+
+    assertThat(headline(1, best, entry("b", false, 11))).endsWith("b is about as good");
+    assertThat(headline(1, best, entry("b", false, 13))).isEqualTo("Lowest p99: a, 10 ms");
   }
 
   @Test

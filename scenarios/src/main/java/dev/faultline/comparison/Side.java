@@ -1,8 +1,11 @@
 package dev.faultline.comparison;
 
 import dev.faultline.execution.CompletedRun;
+import dev.faultline.values.NodeId;
 import dev.faultline.values.NodeNames;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 
 /**
  * One of the runs that are compared.
@@ -16,9 +19,19 @@ public record Side(String name, CompletedRun run, Measures measures) {
     this(name, run, Measures.of(run.result()));
   }
 
-  /** The names of nodes if all sides agree on them: the same id may play another part in each. */
+  /**
+   * The names that the first side, whose faults all sides get, gives its nodes. A node that another
+   * side calls differently keeps its id: it plays another part there.
+   */
   public static NodeNames commonNames(List<Side> sides) {
-    List<NodeNames> names = sides.stream().map(side -> side.run().names()).distinct().toList();
-    return names.size() == 1 ? names.getFirst() : NodeNames.NONE;
+    Map<NodeId, String> names = new LinkedHashMap<>(sides.getFirst().run().names().byNode());
+    for (Side side : sides) {
+      Map<NodeId, String> own = side.run().names().byNode();
+      names
+          .entrySet()
+          .removeIf(
+              name -> !own.getOrDefault(name.getKey(), name.getValue()).equals(name.getValue()));
+    }
+    return new NodeNames(names);
   }
 }

@@ -118,6 +118,36 @@ class PicturesTest {
   }
 
   @Test
+  void aComparisonKeepsTheNamesThatNoSideContradicts() throws IOException {
+    String faults =
+        "--set=faults=[{ at: 1s, for: 1s, crash: { target: n1 } },"
+            + " { at: 3s, for: 1s, crash: { target: n3 } }]";
+
+    assertThat(
+            out(
+                "compare",
+                SHOP,
+                faults,
+                "--with=system.protocol=saga-by-events",
+                "--out=" + folder))
+        .contains("crash n1", "crash payment");
+    assertThat(find("comparison.svg")).content().contains(">crash n1<", ">crash payment<");
+  }
+
+  @Test
+  void aLimitThatOnlyUnansweredOperationsBreakSaysSo() throws IOException {
+    out(
+        "run",
+        API.replace("< 3s", "< 100ms").replace("attemptTimeout: 50ms", "attemptTimeout: 1s"),
+        "--out=" + folder);
+
+    assertThat(find("latency.svg"))
+        .content()
+        .contains(
+            ">api: p99 limit 100 ms missed, counting unanswered operations; p99 of successes");
+  }
+
+  @Test
   void businessOutcomesOverTimeAddUpToThoseOfTheResult() throws IOException {
     out("run", SHOP, "--out=" + folder);
 
@@ -125,6 +155,9 @@ class PicturesTest {
     assertThat(find("latency.svg")).content().contains(">refused<", ">timed out<");
     JsonNode ledger = JsonMapper.shared().readTree(find("result.json")).get("ledger");
     JsonNode page = WrittenPage.read(find("report.html")).run();
+    assertThat(page.at("/figures/refused").asLong())
+        .isPositive()
+        .isEqualTo(ledger.get("refused").asLong());
     Map<String, Long> totals = new HashMap<>();
     for (JsonNode curve : page.at("/load/outcomes")) {
       curve

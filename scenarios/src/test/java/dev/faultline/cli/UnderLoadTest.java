@@ -75,7 +75,7 @@ class UnderLoadTest {
     assertThat(files.resolve("servers.svg")).content().contains(">s3<", "warm-up");
     assertThat(files.resolve("latency.svg"))
         .content()
-        .contains("slowest", "mean 14 ms", ", not charted", "0 to 50 %");
+        .contains("slowest", "mean 14 ms", ", not charted", "max 50 %");
     JsonNode page = WrittenPage.read(files.resolve("report.html")).run();
     assertThat(page.get("events").asInt()).isGreaterThan(80_000);
     assertThat(page.at("/steps/rows").asInt()).isEqualTo(50_000);

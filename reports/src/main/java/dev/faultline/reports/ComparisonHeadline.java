@@ -1,0 +1,124 @@
+package dev.faultline.reports;
+
+import dev.faultline.metrics.Availability;
+import dev.faultline.metrics.Latency;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.DoubleFunction;
+import java.util.function.ToDoubleFunction;
+import java.util.function.ToLongFunction;
+
+/**
+ * The answer of a comparison in one sentence. Each side ran on one seed, so only a difference that
+ * another seed is unlikely to reverse names a winner: in availability, else in p99, else in p50.
+ */
+final class ComparisonHeadline {
+  private static final double STANDARD_ERRORS = 3;
+
+  /**
+   * Failures come in bursts and slow operations in groups, so sampling error understates the noise.
+   * The worse value must also be this many times the better one.
+   */
+  private static final double CLEAR_FACTOR = 1.25;
+
+  /** For a quantile that fewer than {@link #ENOUGH_BEYOND} operations exceed. */
+  private static final double CLEAR_FACTOR_OF_FEW = 2;
+
+  private static final int ENOUGH_BEYOND = 10;
+
+  private ComparisonHeadline() {}
+
+  static String of(List<Subject> subjects) {
+    if (subjects.stream().noneMatch(subject -> Timeline.hasOperations(subject.result()))) {
+      return "No operations";
+    }
+    List<Subject> served =
+        subjects.stream().filter(subject -> subject.result().latency().isPresent()).toList();
+    if (served.isEmpty()) {
+      return "No operation succeeded";
+    }
+    ToDoubleFunction<Subject> share = subject -> subject.result().availability().share();
+    Availability highest =
+        served.stream()
+            .max(Comparator.comparingDouble(share))
+            .orElseThrow()
+            .result()
+            .availability();
+    List<Subject> best =
+        served.stream()
+            .filter(subject -> !isClearlyBelow(subject.result().availability(), highest))
+            .toList();
+    String shares = range(best, share, Units::percent);
+    if (best.size() < subjects.size()) {
+      return "Highest availability, " + shares + ": " + names(best);
+    }
+    return fastest(served, 99, Latency::p99)
+        .or(() -> fastest(served, 50, Latency::p50))
+        .map(words -> "Similar availability; " + words)
+        .orElseGet(() ->
+            (subjects.size() > 1 ? "No clear difference: availability " : "Availability ")
+                + shares
+                + ", p99 "
+                + times(served, Latency::p99));
+  }
+
+  /** A two-proportion z-test with pooled variance, and a margin on the share that failed. */
+  private static boolean isClearlyBelow(Availability worse, Availability better) {
+    double pooled =
+        (double) (worse.succeeded() + better.succeeded()) / (double) (worse.due() + better.due());
+    double variance =
+        pooled * (1 - pooled) * (1 / (double) worse.due() + 1 / (double) better.due());
+    return better.share() - worse.share() > STANDARD_ERRORS * Math.sqrt(variance)
+        && 1 - worse.share() > CLEAR_FACTOR * (1 - better.share());
+  }
+
+  /** Empty where no run is clearly slower than the fastest. */
+  private static Optional<String> fastest(
+      List<Subject> subjects, int percent, ToLongFunction<Latency> quantile) {
+    List<Latency> all = subjects.stream().map(ComparisonHeadline::latency).toList();
+    boolean hasEnough =
+        all.stream().allMatch(each -> each.count() * (100 - percent) >= 100L * ENOUGH_BEYOND);
+    double limit =
+        (hasEnough ? CLEAR_FACTOR : CLEAR_FACTOR_OF_FEW)
+            * (double) all.stream().mapToLong(quantile).min().orElseThrow();
+    List<Subject> best =
+        subjects.stream()
+            .filter(subject -> (double) quantile.applyAsLong(latency(subject)) <= limit)
+            .toList();
+    String lowest = Units.duration(all.stream().mapToLong(quantile).min().orElseThrow());
+    String time = times(best, quantile).equals(lowest) ? lowest : "from " + lowest;
+    return best.size() == subjects.size()
+        ? Optional.empty()
+        : Optional.of("lowest p" + percent + ", " + time + ": " + names(best));
+  }
+
+  private static Latency latency(Subject subject) {
+    return subject.result().latency().orElseThrow();
+  }
+
+  private static String times(List<Subject> subjects, ToLongFunction<Latency> quantile) {
+    return range(
+        subjects,
+        subject -> (double) quantile.applyAsLong(latency(subject)),
+        nanos -> Units.duration((long) nanos));
+  }
+
+  private static String range(
+      List<Subject> subjects, ToDoubleFunction<Subject> value, DoubleFunction<String> print) {
+    String least = print.apply(subjects.stream().mapToDouble(value).min().orElseThrow());
+    String most = print.apply(subjects.stream().mapToDouble(value).max().orElseThrow());
+    return least.equals(most) ? least : least + " to " + most;
+  }
+
+  /** Variants of one setting name it once, so that the title has room for all of them. */
+  private static String names(List<Subject> subjects) {
+    List<String> names = subjects.stream().map(Subject::name).toList();
+    String setting = names.getFirst().substring(0, names.getFirst().lastIndexOf('=') + 1);
+    return names.stream().allMatch(name -> name.startsWith(setting))
+        ? setting.replaceFirst("^with ", "")
+            + String.join(
+                ", ", names.stream().map(name -> name.substring(setting.length())).toList())
+        : String.join(", ", names);
+  }
+}

@@ -1,0 +1,78 @@
+package dev.faultline.reports;
+
+import static dev.faultline.reports.SampleRun.MILLIS;
+import static dev.faultline.reports.SampleRun.SECONDS;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.faultline.history.Outcome;
+import dev.faultline.service.KvResult;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class ComparisonHeadlineTest {
+  /** Every tenth operation takes the slow time. */
+  private static Subject run(String name, int due, int failed, long usualMillis, long slowMillis) {
+    SampleRun run = new SampleRun(60 * SECONDS, 60 * SECONDS);
+    for (int i = 0; i < due; i++) {
+      Outcome<?> outcome =
+          i < failed ? new Outcome.Failed<>("no") : new Outcome.Ok<>(new KvResult.Written());
+      run.operation(i * MILLIS, (i % 10 == 0 ? slowMillis : usualMillis) * MILLIS, outcome);
+    }
+    return new Subject(name, run.result());
+  }
+
+  private static Subject run(String name, int due, int failed) {
+    return run(name, due, failed, 10, 10);
+  }
+
+  private static String headline(Subject... subjects) {
+    return ComparisonHeadline.of(List.of(subjects));
+  }
+
+  @Test
+  void aFewFailuresMoreNameNoWinner() {
+    assertThat(headline(run("a", 1_000, 89), run("b", 1_000, 86)))
+        .isEqualTo("No clear difference: availability 91.1 % to 91.4 %, p99 10 ms");
+    assertThat(headline(run("a", 1_000, 3), run("b", 1_000, 0))).startsWith("No clear difference");
+  }
+
+  @Test
+  void aSlightlyLongerOutageNamesNoWinnerHoweverManyOperationsItHit() {
+    assertThat(headline(run("a", 40_000, 4_400), run("b", 40_000, 4_000)))
+        .startsWith("No clear difference");
+  }
+
+  @Test
+  void allThatAreAsAvailableAsTheBestAreNamed() {
+    assertThat(headline(run("a", 1_000, 200), run("with n=2", 1_000, 2), run("with n=3", 1_000, 0)))
+        .isEqualTo("Highest availability, 99.8 % to 100 %: n=2, 3");
+    assertThat(headline(run("a", 5, 5), run("b", 5, 0)))
+        .isEqualTo("Highest availability, 100 %: b");
+  }
+
+  @Test
+  void latencyDecidesWhereAvailabilityDoesNot() {
+    Subject base = run("a", 2_000, 0, 10, 100);
+
+    assertThat(headline(base, run("b", 2_000, 0, 10, 60)))
+        .isEqualTo("Similar availability; lowest p99, 60 ms: b");
+    assertThat(headline(base, run("b", 2_000, 0, 5, 90)))
+        .isEqualTo("Similar availability; lowest p50, 5 ms: b");
+    assertThat(headline(base, run("b", 2_000, 0, 9, 90)))
+        .isEqualTo("No clear difference: availability 100 %, p99 90 ms to 100 ms");
+  }
+
+  @Test
+  void theTailOfFewOperationsNeedsAGreaterDifference() {
+    Subject base = run("a", 200, 0, 10, 100);
+
+    assertThat(headline(base, run("b", 200, 0, 10, 60))).startsWith("No clear difference");
+    assertThat(headline(base, run("b", 200, 0, 10, 40))).endsWith("lowest p99, 40 ms: b");
+  }
+
+  @Test
+  void withoutSuccessesThereIsNothingToCompare() {
+    assertThat(headline(run("a", 5, 5), run("b", 5, 5))).isEqualTo("No operation succeeded");
+    assertThat(headline(run("a", 0, 0), run("b", 0, 0))).isEqualTo("No operations");
+  }
+}
