@@ -40,7 +40,7 @@ record Timeline(Windows windows, long until) {
   /** One for each window; empty where nothing succeeded. */
   List<Optional<Latency>> latencies(RunResult result) {
     return result.hasHistory()
-        ? Latency.perWindow(result.history(), windows)
+        ? Latency.perWindow(result.readings().ledger().successes(result.history()), windows)
         : filled(result.traffic().latencyPerWindow(), Optional.empty());
   }
 

@@ -2,6 +2,7 @@ package dev.faultline.scenario;
 
 import dev.faultline.check.Validation;
 import dev.faultline.history.BusinessOutcome;
+import dev.faultline.history.OperationClass;
 import dev.faultline.metrics.OutcomeThreshold;
 import dev.faultline.metrics.ScopedThreshold;
 import dev.faultline.scenario.form.Value;
@@ -10,6 +11,7 @@ import dev.faultline.values.Durations;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Refuses gates that the rest of their scenario leaves nothing to judge. */
 final class ImpossibleGates {
@@ -37,16 +39,23 @@ final class ImpossibleGates {
   }
 
   private static void refuseUnknownOutcomes(OutcomeThreshold gate, Value keys, Service service) {
+    List<String> possible =
+        Stream.concat(
+                Stream.of(OperationClass.values())
+                    .filter(type -> type != OperationClass.REFUSED || service.refuses())
+                    .map(OperationClass::key),
+                service.businessOutcomes().stream().map(BusinessOutcome::key))
+            .distinct()
+            .toList();
     for (OutcomeThreshold.Bound bound : gate.bounds()) {
-      Optional<BusinessOutcome> outcome = bound.businessOutcome();
-      if (outcome.isPresent() && !service.businessOutcomes().contains(outcome.get())) {
+      if (!possible.contains(bound.key())) {
         throw keys.get(bound.key())
             .orElseThrow()
             .error(
                 "no operation of the service "
                     + service.name()
-                    + " ends in this way; expected"
-                    + " succeeded, failed, timedOut, neverStarted, openAtEnd or clientDied");
+                    + " ends in this way; expected one of "
+                    + String.join(", ", possible));
       }
     }
   }

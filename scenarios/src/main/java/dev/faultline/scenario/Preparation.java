@@ -150,7 +150,7 @@ final class Preparation {
         scenario.recorded().isPresent() ? List.of() : rules(scenario.faults()),
         scenario.workload(),
         scenario.operations(),
-        scenario.recorded().isPresent() && !scenario.drawsOperations(),
+        scenario.replaysOperations(),
         scenario.recovery(),
         scenario.bounds(),
         scenario.measure().map(MeasureSection::from).orElse(Duration.ZERO),

@@ -10,7 +10,9 @@ import java.util.Optional;
 public record Recording(
     @About("The program that ran it.") String version,
     @About("The fingerprint of the run, 16 hexadecimal digits.") long fingerprint,
-    @About("Its operations are not listed: the workload draws the same ones again.")
+    @About(
+            "True: its operations are not listed, and the workload draws the same ones again."
+                + " False: the scenario listed them itself.")
         Optional<Boolean> generated) {
   /** For a run whose operations are listed. */
   public Recording(String version, long fingerprint) {

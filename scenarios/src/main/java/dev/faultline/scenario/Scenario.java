@@ -178,7 +178,8 @@ public record Scenario(
 
   /** What is kept of operations; unless it says, a summary where clients draw many at once. */
   public Retention retention() {
-    boolean many = drawsOperations() && workload.filter(load -> load.open().most() > 1).isPresent();
+    boolean many =
+        drawsOperations() && workload.filter(WorkloadSettings::allowsSeveralOpen).isPresent();
     return history.orElse(many ? Retention.SUMMARY : Retention.FULL);
   }
 
@@ -186,6 +187,13 @@ public record Scenario(
   public boolean drawsOperations() {
     return operations.isEmpty()
         && recorded.map(mark -> mark.generated().orElse(false)).orElse(true);
+  }
+
+  /** Are its operations a record of what the generator drew, rather than a list of its author's? */
+  boolean replaysOperations() {
+    return recorded.isPresent()
+        && !drawsOperations()
+        && (recorded.get().generated().isEmpty() || operations.isEmpty());
   }
 
   /** The same scenario, keeping so much of its operations; it runs alike. */
@@ -207,8 +215,12 @@ public record Scenario(
    */
   public Scenario recording(RunResult result, String version) {
     boolean listed = retention() == Retention.FULL;
-    Optional<Boolean> generated =
-        !listed && drawsOperations() ? Optional.of(true) : Optional.empty();
+    Optional<Boolean> generated;
+    if (drawsOperations()) {
+      generated = listed ? Optional.empty() : Optional.of(true);
+    } else {
+      generated = replaysOperations() ? Optional.empty() : Optional.of(false);
+    }
     return edited(draft -> {
       draft.seed = result.seed();
       draft.operations = listed ? result.operations() : operations;

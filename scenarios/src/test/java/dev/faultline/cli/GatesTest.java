@@ -101,11 +101,51 @@ class GatesTest {
       strings = {
         "{ availability: { atLeast: 99% } }",
         "{ availability: { atLeast: 99%, window: 2s } }",
+        "{ availability: { atLeast: 99%, of: put } }",
+        "{ outcomes: { succeeded: \">= 99%\" } }",
         "{ requestsLost: \"<= 0\" }"
       })
-  void operationsThatOnlyTheRecoveryServedPassNoGate(String check) {
+  void operationsThatOnlyTheRecoveryServedBreakAGate(String check) {
     assertThat(verdict(BLOCKED_STORE, "workload.open=unlimited", "checks=[" + check + "]"))
-        .isEqualTo("undecided");
+        .isEqualTo("violation");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"history=full", "history=summary", "recovery=false"})
+  void requestsThatHangAtOneServerAreOpenAtTheEndWhateverTheRecoveryAnswers(String setting) {
+    JsonNode result =
+        result(
+            BRIEF_SLOWNESS,
+            setting,
+            "duration=10s",
+            "workload.timeout=30s",
+            "faults=[{ at: 4s, pause: { target: s1 } }]",
+            "checks=[{ availability: { atLeast: 99% } }]");
+
+    assertThat(result.at("/ledger/openAtEnd").asInt()).isBetween(59, 61);
+    assertThat(result.at("/operations/unknown")).isEqualTo(result.at("/ledger/openAtEnd"));
+    assertThat(result.at("/availability/share").asDouble()).isCloseTo(0.7, within(0.01));
+    assertThat(result.get("verdict").asString()).isEqualTo("violation");
+  }
+
+  @Test
+  void aBacklogThatIsWorkedOffOnlyAfterTheLoadEndsIsNotServed() {
+    JsonNode result = result(OVERLOAD, "workload.open=unlimited", "workload.timeout=60s");
+
+    assertThat(result.at("/availability/share").asDouble()).isBetween(0.5, 0.6);
+    assertThat(result.get("verdict").asString()).isEqualTo("violation");
+  }
+
+  @Test
+  void operationsThatAreAlwaysSlowSucceedInTheRecovery() {
+    assertThat(
+            verdict(
+                BRIEF_SLOWNESS,
+                "duration=20s",
+                "workload={ clients: 2, rate: 2/s, work: 3s, timeout: 20s }",
+                "faults=[{ at: 12s, slow: { target: s1, factor: 1.2x } }]",
+                "checks=[{ availability: { atLeast: 100% } }]"))
+        .isEqualTo("pass");
   }
 
   @ParameterizedTest
@@ -114,6 +154,8 @@ class GatesTest {
         "{ availability: { atLeast: 99% } }",
         "{ availability: { atLeast: 99%, during: faults } }",
         "{ latency: { p99: \"< 1s\" } }",
+        "{ outcomes: { succeeded: \">= 99%\" } }",
+        "{ outcomes: { timedOut: \"< 1%\" } }",
         "{ requestsLost: \"< 20\" }"
       })
   void aClosedLoopPassesNoGateThroughAnOutage(String check) {
@@ -133,7 +175,84 @@ class GatesTest {
     String faults =
         "[{ at: 2s, crash: { target: n2 } }, { at: 7500ms, crash: { target: [c1, c2] } }]";
 
-    assertThat(verdict(BLOCKED_STORE, "faults=" + faults)).isIn("undecided", "violation");
+    JsonNode result = result(BLOCKED_STORE, "faults=" + faults);
+
+    // Those that were due in the last second before the crash were not overdue yet.
+    assertThat(result.at("/availability/counted").asInt()).isBetween(65, 66);
+    assertThat(result.at("/availability/succeeded").asInt()).isEqualTo(20);
+    assertThat(result.get("verdict").asString()).isEqualTo("violation");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"rate: 10/s, ", "think: 7ms, ", ""})
+  void aClientThatRestartsDoesNotWaitForTheOperationThatItLost(String load) {
+    JsonNode result =
+        result(
+            BRIEF_SLOWNESS,
+            "duration=10s",
+            "workload={ clients: 1, open: 1, " + load + "work: 60ms, timeout: 20s }",
+            "faults=[{ every: 1010ms, until: 8s, for: 200ms, crash: { target: c1 } }]",
+            "checks=[{ availability: { atLeast: 100% } }, { latency: { max: \"< 1s\" } }]");
+
+    assertThat(result.at("/ledger/clientDied").asInt()).isBetween(1, 30);
+    assertThat(result.at("/ledger/succeeded").asInt()).isGreaterThan(60);
+    assertThat(result.at("/availability/outages")).isEmpty();
+    assertThat(result.get("verdict").asString()).isEqualTo("pass");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"neverStarted: \"<= 0\"", "failed: \"<= 0\", timedOut: \"<= 0\""})
+  void outcomesDoNotPassOnLoadThatWasLostWithItsClients(String bounds) {
+    assertThat(
+            verdict(
+                BRIEF_SLOWNESS,
+                "duration=10s",
+                "faults=[{ at: 1s, crash: { target: [c1, c2] } }]",
+                "checks=[{ outcomes: { " + bounds + " } }]"))
+        .isEqualTo("undecided");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"two-phase-commit, bank", "coordination, tree"})
+  void aRefusalIsNoSuccessAndCanBeBounded(String protocol, String service) {
+    JsonNode result =
+        result(
+            """
+            duration: 5s
+            system: { protocol: %s }
+            workload: { service: %s, clients: 4, rate: 40/s }
+            checks: [{ outcomes: { refused: "<= 0" } }]
+            """
+                .formatted(protocol, service));
+
+    assertThat(result.at("/ledger/refused").asInt())
+        .isPositive()
+        .isEqualTo(result.at("/answers/refused").asInt());
+    assertThat(result.at("/availability/succeeded")).isEqualTo(result.at("/answers/done"));
+    assertThat(result.get("verdict").asString()).isEqualTo("violation");
+  }
+
+  @Test
+  void aRecordingOfListedOperationsIsJudgedAsItsRunWas() {
+    Shell shell = Shell.in(folder);
+    String listed =
+        """
+        duration: 10s
+        system: { protocol: raft }
+        workload: { clients: 1, timeout: 9s }
+        operations:
+          - { at: 1s, client: c1, put: { key: a, value: one } }
+          - { at: 3s, client: c1, put: { key: a, value: two } }
+        faults: [{ at: 2s, for: 3s, crash: { target: all } }]
+        checks: [{ availability: { atLeast: 100% } }]
+        """;
+    Path out = folder.resolve("out");
+
+    assertThat(shell.run("run", shell.write("a.yaml", listed).toString(), "--out=" + out).code())
+        .isZero();
+    assertThat(
+            shell.run("run", out.resolve("a/seed-1/scenario.yaml").toString(), "--no-files").out())
+        .startsWith("PASS");
   }
 
   @Test
@@ -142,7 +261,7 @@ class GatesTest {
         "[{ at: 2s, crash: { target: n2 } }, { at: 3s, for: 50ms, crash: { target: [c1, c2] } }]";
     JsonNode result = result(BLOCKED_STORE, "faults=" + faults);
 
-    assertThat(result.at("/ledger/clientDied").asInt()).isEqualTo(2);
+    assertThat(result.at("/ledger/clientDied").asInt()).isBetween(10, 11);
     assertThat(result.get("verdict").asString()).isEqualTo("violation");
   }
 
@@ -203,7 +322,7 @@ class GatesTest {
 
     assertThat(shell.run("run", file, "--no-files").out()).doesNotContain("semantics");
     assertThat(shell.run("run", file, "--no-files", "--set=semantics=1").out())
-        .containsPattern("semantics +1, as in the first release");
+        .containsPattern("semantics +1, as in an earlier version");
   }
 
   @Test

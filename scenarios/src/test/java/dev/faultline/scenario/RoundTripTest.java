@@ -82,7 +82,7 @@ class RoundTripTest {
             """
             name: least
             about: ""
-            semantics: 2
+            semantics: 3
             seed: 1
             duration: 60s
             system:

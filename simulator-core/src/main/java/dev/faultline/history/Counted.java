@@ -10,8 +10,13 @@ public interface Counted {
   /** The kind in a few words, the same for all results that are to be counted together. */
   String countedAs();
 
-  /** How the business transaction ended, if this is the result of one; otherwise it succeeded. */
+  /** How the business transaction ended, if this is the result of one. */
   default Optional<BusinessOutcome> businessOutcome() {
     return Optional.empty();
+  }
+
+  /** How it counts for availability: as its business outcome does, or else as a success. */
+  default OperationClass operationClass() {
+    return businessOutcome().map(BusinessOutcome::operationClass).orElse(OperationClass.SUCCEEDED);
   }
 }

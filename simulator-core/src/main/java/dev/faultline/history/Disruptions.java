@@ -21,6 +21,9 @@ public record Disruptions(
     List<Tally.Span> outages,
     List<Bucket> buckets,
     Map<Long, Long> servedAfter) {
+  /** A shorter wait is no hang, however fast the system was before. */
+  private static final long LEAST_OVERDUE_AGE = 1_000_000_000;
+
   public Disruptions {
     outages = List.copyOf(outages);
     buckets = List.copyOf(buckets);
@@ -30,6 +33,11 @@ public record Disruptions(
   /** Outages alone, without buckets. */
   public Disruptions(long outageThreshold, long lastSuccess, List<Tally.Span> outages) {
     this(outageThreshold, lastSuccess, outages, List.of(), new TreeMap<>());
+  }
+
+  /** An operation that waits so long is overdue, given the outage threshold. */
+  public static long overdueAge(long outageThreshold) {
+    return Math.max(LEAST_OVERDUE_AGE, outageThreshold);
   }
 
   /**

@@ -1,6 +1,7 @@
 package dev.faultline.history;
 
 import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -28,8 +29,12 @@ public record LedgerContext(
 
   /** The entry of an operation of the run. */
   public LedgerEntry entryOf(Operation operation) {
-    LedgerEntry entry =
-        operation.outcome() instanceof Outcome.Ok<?> ? null : interrupted.get(operation.id());
+    LedgerEntry entry = interrupted.get(operation.id());
     return entry == null ? LedgerEntry.of(operation) : entry;
+  }
+
+  /** The operations of a history that count as successes. */
+  public List<Operation> successes(List<Operation> history) {
+    return history.stream().filter(operation -> entryOf(operation).succeeded()).toList();
   }
 }

@@ -7,8 +7,8 @@ import java.util.OptionalLong;
  * An operation with its class. Every figure about clients is computed from these entries.
  *
  * @param counted whether it is in the denominator of availability
- * @param cutOffAfter for an operation that the end of the load or of the run cut off: how long it,
- *     or the oldest one ahead of it at its client, had been due; nanoseconds
+ * @param cutOffAfter for an operation that the end of the load, the fault phase or the run cut off:
+ *     how long it, or the oldest one ahead of it at its client, had been due; nanoseconds
  */
 public record LedgerEntry(
     Operation operation, OperationClass type, boolean counted, OptionalLong cutOffAfter) {
@@ -25,11 +25,10 @@ public record LedgerEntry(
   }
 
   private static OperationClass classOf(Operation operation) {
-    if (operation.outcome() instanceof Outcome.Ok<?>) {
-      return operation
-          .businessOutcome()
-          .map(BusinessOutcome::operationClass)
-          .orElse(OperationClass.SUCCEEDED);
+    if (operation.outcome() instanceof Outcome.Ok<?>(Object result)) {
+      return result instanceof Counted counted
+          ? counted.operationClass()
+          : OperationClass.SUCCEEDED;
     }
     if (operation.outcome() instanceof Outcome.Failed<?>(String why)) {
       return switch (why) {
@@ -62,8 +61,8 @@ public record LedgerEntry(
     return operation.completed() - operation.intended();
   }
 
-  /** How its business transaction ended, if it is one and got an answer. */
+  /** How its business transaction ended, if it is one and got an answer that counts. */
   public Optional<BusinessOutcome> businessOutcome() {
-    return operation.businessOutcome();
+    return cutOffAfter.isPresent() ? Optional.empty() : operation.businessOutcome();
   }
 }

@@ -12,7 +12,7 @@ public enum OperationClass {
   TIMED_OUT("timedOut", "timed out"),
   /** It waited for its client until its timeout, or until the load ended. */
   NEVER_STARTED("neverStarted", "never started"),
-  /** It was within its timeout when the run stopped, and the system was still answering. */
+  /** It was within its timeout when the run stopped, or when the fault phase ended in a stall. */
   OPEN_AT_END("openAtEnd", "open at the end"),
   /** Its client crashed before it ended, or was down when it was due. */
   CLIENT_DIED("clientDied", "client died");

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * What a run measured as it went.
@@ -32,7 +33,6 @@ public record Readings(
     SortedMap<String, String> kinds,
     boolean idleBandwidth,
     LedgerContext ledger) {
-  private static final double SATURATED = 0.97;
 
   /** Of a run with a history, without a warm-up and without workers. */
   public static final Readings NONE =
@@ -83,15 +83,18 @@ public record Readings(
 
   /** The server whose workers had least time to spare; among those with none, the longest queue. */
   public Optional<ServerLoad> busiest() {
-    return servers.stream()
-        .max(
-            Comparator.comparingLong((ServerLoad server) -> Math.round(100 * server.utilisation()))
-                .thenComparingDouble(ServerLoad::meanQueue));
+    return busiestOf(servers.stream());
+  }
+
+  private static Optional<ServerLoad> busiestOf(Stream<ServerLoad> servers) {
+    return servers.max(
+        Comparator.comparingLong((ServerLoad server) -> Math.round(100 * server.utilisation()))
+            .thenComparingDouble(ServerLoad::meanQueue));
   }
 
   /** The busiest server, if it had practically no idle time: more clients would not help. */
   public Optional<ServerLoad> saturated() {
-    return busiest().filter(server -> server.utilisation() >= SATURATED);
+    return busiestOf(servers.stream().filter(ServerLoad::isSaturated));
   }
 
   /** The groups that leave out some of the servers. */

@@ -44,6 +44,8 @@ public record Tally(
    */
   public record Breakdown(
       ClassCounts classes,
+      Outcomes outcomes,
+      SortedMap<String, Long> answers,
       long clientBusy,
       boolean anyAnswered,
       OperationStats measured,
@@ -114,6 +116,8 @@ public record Tally(
         byClass,
         new Breakdown(
             new ClassCounts(),
+            outcomes,
+            answers,
             outcomes.clientBusy(),
             outcomes.ok() > 0,
             new OperationStats(new ClassCounts(), latencies, Latencies.fine()),

@@ -60,23 +60,23 @@ public record AvailabilityThreshold(Share atLeast, Optional<String> of) implemen
       reading =
           reading.saying(Measured.with(reading.words(), List.of(longestOutage(traffic, ending))));
     }
-    return BlindSpots.ofCounts(ending)
-        .limit(
-            reading.onAppliedLoad(stats, ending.readings()),
-            tolerated(),
-            BlindSpots.wholeRun(ending))
+    return ClosedLoopOutages.of(ending)
+        .limit(reading.onAppliedLoad(stats, ending.readings()), tolerated())
         .judgement(name(), expected(), ending);
   }
 
-  /** Whether an entry is of the kind that this gate is about. */
-  boolean covers(LedgerEntry entry, Readings readings) {
-    String type = entry.operation().operation().getClass().getName();
-    return of.isEmpty() || of.get().equals(readings.kinds().getOrDefault(type, type));
+  /** The same limit for any part of a run. */
+  Gate gate(Readings readings) {
+    return new Gate(
+        expected(),
+        tolerated(),
+        entry -> covers(entry, readings),
+        stats -> served(stats).map(served -> read(served).onAppliedLoad(stats, readings)));
   }
 
-  /** Judges operations that it covers; empty where none counts. */
-  Optional<GateReading> read(OperationStats stats, Readings readings) {
-    return served(stats).map(served -> read(served).onAppliedLoad(stats, readings));
+  private boolean covers(LedgerEntry entry, Readings readings) {
+    String type = entry.operation().operation().getClass().getName();
+    return of.isEmpty() || of.get().equals(readings.kinds().getOrDefault(type, type));
   }
 
   private GateReading read(Tally.Served served) {
@@ -93,11 +93,11 @@ public record AvailabilityThreshold(Share atLeast, Optional<String> of) implemen
   }
 
   /** The share of operations that may be lost. */
-  double tolerated() {
+  private double tolerated() {
     return 1 - atLeast.value();
   }
 
-  String expected() {
+  private String expected() {
     return "at least " + atLeast;
   }
 

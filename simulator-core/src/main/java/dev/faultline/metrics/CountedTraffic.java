@@ -1,9 +1,6 @@
 package dev.faultline.metrics;
 
 import dev.faultline.history.BusinessOutcome;
-import dev.faultline.history.ClassCounts;
-import dev.faultline.history.Disruptions;
-import dev.faultline.history.OperationStats;
 import dev.faultline.history.Readings;
 import dev.faultline.history.Slots;
 import dev.faultline.history.Tally;
@@ -15,38 +12,13 @@ import java.util.SortedMap;
 /** Traffic by what was counted of it. */
 record CountedTraffic(Tally tally, Readings readings) implements Traffic {
   @Override
-  public Tally.Outcomes outcomes() {
-    return tally.outcomes();
-  }
-
-  @Override
-  public boolean anySucceeded() {
-    return tally.breakdown().anyAnswered();
-  }
-
-  @Override
-  public ClassCounts classes() {
-    return tally.breakdown().classes();
-  }
-
-  @Override
-  public OperationStats measured() {
-    return tally.breakdown().measured();
-  }
-
-  @Override
-  public Disruptions disruptions() {
-    return tally.breakdown().disruptions();
+  public Tally.Breakdown breakdown() {
+    return tally.breakdown();
   }
 
   @Override
   public List<Map<BusinessOutcome, Long>> businessPerWindow() {
     return tally.breakdown().business();
-  }
-
-  @Override
-  public long clientBusy() {
-    return tally.breakdown().clientBusy();
   }
 
   @Override
@@ -57,11 +29,6 @@ record CountedTraffic(Tally tally, Readings readings) implements Traffic {
   @Override
   public SortedMap<String, Tally.Served> byKind() {
     return KindCounter.named(tally.byClass(), readings);
-  }
-
-  @Override
-  public SortedMap<String, Long> answers() {
-    return tally.answers();
   }
 
   @Override

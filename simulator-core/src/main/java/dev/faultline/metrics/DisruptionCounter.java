@@ -30,6 +30,7 @@ final class DisruptionCounter {
   private static final int RECENT_SHIFT = 28;
 
   private final FaultTimes faults;
+  private final long planned;
   private final long bucketLength;
   private final OutageFinder outages = new OutageFinder(LEAST_THRESHOLD);
   private final Latencies baseline = Latencies.fine();
@@ -60,6 +61,7 @@ final class DisruptionCounter {
   /** For a fault phase that is planned to end at a moment. */
   DisruptionCounter(FaultTimes faults, long planned) {
     this.faults = faults;
+    this.planned = planned;
     this.bucketLength = SECOND * Math.max(1, Math.ceilDiv(planned, MOST_BUCKETS * SECOND));
   }
 
@@ -98,7 +100,7 @@ final class DisruptionCounter {
     firstSuccess = Math.min(firstSuccess, success.completed());
     if (success.invoked() >= firstSuccess
         && success.completed() > firstSuccess
-        && success.completed() < faults.first()) {
+        && success.completed() < Math.min(faults.first(), planned)) {
       baseline.add(success.completed() - success.invoked());
     }
   }
@@ -107,7 +109,13 @@ final class DisruptionCounter {
     return entry.cutOffAfter().isPresent() && entry.cutOffAfter().getAsLong() < threshold();
   }
 
-  /** Asked only after the last success, when the baseline is complete. */
+  /** See {@link dev.faultline.workload.Counter#isOverdue}. */
+  boolean isOverdue(long due, long now) {
+    return faults.first() < now
+        && now - Math.max(due, faults.first()) >= Disruptions.overdueAge(threshold());
+  }
+
+  /** Asked only when the baseline is complete: after the first fault, or the fault phase. */
   private long threshold() {
     if (finalThreshold == 0) {
       finalThreshold =

@@ -23,12 +23,20 @@ record GateReading(Verdict verdict, long operations, double severity, String wor
 
   /** A gate passes only on load that was really applied. */
   GateReading onAppliedLoad(OperationStats stats, Readings readings) {
+    return onStartedLoad(stats, readings).onLiveClients(stats);
+  }
+
+  GateReading onLiveClients(OperationStats stats) {
+    long died = stats.counts().of(OperationClass.CLIENT_DIED);
+    return verdict == Verdict.PASS && died > stats.counts().counted()
+        ? undecided(died + " more were lost with their clients")
+        : this;
+  }
+
+  GateReading onStartedLoad(OperationStats stats, Readings readings) {
     long neverStarted = stats.counts().of(OperationClass.NEVER_STARTED);
     if (neverStarted == 0) {
-      long died = stats.counts().of(OperationClass.CLIENT_DIED);
-      return verdict == Verdict.PASS && died > stats.counts().counted()
-          ? undecided(died + " more were lost with their clients")
-          : this;
+      return this;
     }
     String cause =
         readings.saturated().isPresent() ? "the system is saturated" : "their clients were busy";

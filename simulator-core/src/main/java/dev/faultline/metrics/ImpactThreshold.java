@@ -38,7 +38,8 @@ public sealed interface ImpactThreshold extends Validation {
 
     @Override
     public Judgement judge(Ending ending) {
-      return times(this, ending, impact -> needed(impact, ending), "detection");
+      return times(
+          this, ending, FaultImpact.of(ending), impact -> needed(impact, ending), "detection");
     }
 
     /**
@@ -57,8 +58,6 @@ public sealed interface ImpactThreshold extends Validation {
   /** The time from the beginning of a fault until service is back, for each fault. */
   @About("The time from the beginning of a fault until service is back, for each fault.")
   record TimeToRecover(Threshold threshold) implements ImpactThreshold {
-    /** An answer that takes this long, and far longer than before the faults, is no service. */
-    private static final long HANG = 1_000_000_000;
 
     public TimeToRecover {
       threshold.require(Threshold.Unit.DURATION);
@@ -71,14 +70,15 @@ public sealed interface ImpactThreshold extends Validation {
 
     @Override
     public Judgement judge(Ending ending) {
-      Judgement judgement = times(this, ending, FaultImpact::recover, "recovery");
+      List<FaultImpact> impacts = FaultImpact.of(ending);
+      Judgement judgement = times(this, ending, impacts, FaultImpact::recover, "recovery");
       return judgement.verdict() == Verdict.PASS && threshold.admits(0)
-          ? doubt(ending).map(Measured::nothing).orElse(judgement)
+          ? doubt(ending, impacts).map(Measured::nothing).orElse(judgement)
           : judgement;
     }
 
     /** Why dips may not show a recovery that missed the limit. */
-    private Optional<String> doubt(Ending ending) {
+    private Optional<String> doubt(Ending ending, List<FaultImpact> impacts) {
       Disruptions found = Traffic.of(ending).disruptions();
       if (!threshold.admits((double) (found.outageThreshold() - 1))) {
         return Optional.of(
@@ -86,12 +86,14 @@ public sealed interface ImpactThreshold extends Validation {
                 + Measured.time(found.outageThreshold())
                 + " cannot be told from normal latency");
       }
-      for (FaultImpact impact : FaultImpact.of(ending)) {
-        for (Disruptions.Bucket bucket : found.buckets()) {
-          long back = impact.fault().from() + (long) threshold.limit();
-          if (back <= bucket.from()
-              && bucket.from() < impact.until()
-              && bucket.slowest() >= Math.max(HANG, found.outageThreshold())) {
+      List<Disruptions.Bucket> hanging =
+          found.buckets().stream()
+              .filter(bucket -> bucket.slowest() >= Disruptions.overdueAge(found.outageThreshold()))
+              .toList();
+      for (FaultImpact impact : impacts) {
+        long back = impact.fault().from() + (long) threshold.limit();
+        for (Disruptions.Bucket bucket : hanging) {
+          if (back <= bucket.from() && bucket.from() < impact.until()) {
             return Optional.of(
                 named(impact)
                     + ": an operation that was due after "
@@ -120,9 +122,9 @@ public sealed interface ImpactThreshold extends Validation {
     @Override
     public Judgement judge(Ending ending) {
       Judgement judgement = worst(ending);
-      BlindSpots blind = BlindSpots.ofCounts(ending);
-      return judgement.verdict() == Verdict.PASS && blind.exceed(0, BlindSpots.wholeRun(ending))
-          ? Measured.nothing(judgement.why().orElseThrow() + ", but " + blind.why())
+      ClosedLoopOutages outages = ClosedLoopOutages.of(ending);
+      return judgement.verdict() == Verdict.PASS && outages.exceed(0, outages.measured())
+          ? Measured.nothing(judgement.why().orElseThrow() + ", but " + ClosedLoopOutages.WHY)
           : judgement;
     }
 
@@ -173,11 +175,13 @@ public sealed interface ImpactThreshold extends Validation {
 
   /** What stayed out for less than the limit might still have come in time, and decides nothing. */
   private static Judgement times(
-      ImpactThreshold check, Ending ending, Function<FaultImpact, TimeTo> figure, String what) {
+      ImpactThreshold check,
+      Ending ending,
+      List<FaultImpact> all,
+      Function<FaultImpact, TimeTo> figure,
+      String what) {
     List<FaultImpact> impacts =
-        FaultImpact.of(ending).stream()
-            .filter(impact -> !figure.apply(impact).equals(TimeTo.UNTOLD))
-            .toList();
+        all.stream().filter(impact -> !figure.apply(impact).equals(TimeTo.UNTOLD)).toList();
     if (impacts.isEmpty()) {
       return Measured.nothing("no fault has a time of " + what);
     }

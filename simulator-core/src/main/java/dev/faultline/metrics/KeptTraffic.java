@@ -1,12 +1,9 @@
 package dev.faultline.metrics;
 
 import dev.faultline.history.BusinessOutcome;
-import dev.faultline.history.ClassCounts;
-import dev.faultline.history.Disruptions;
 import dev.faultline.history.FaultTimes;
 import dev.faultline.history.LedgerEntry;
 import dev.faultline.history.Operation;
-import dev.faultline.history.OperationStats;
 import dev.faultline.history.Readings;
 import dev.faultline.history.Slots;
 import dev.faultline.history.Tally;
@@ -36,7 +33,8 @@ record KeptTraffic(List<Operation> history, Readings readings, long until, long 
   }
 
   /** Those of the run; or for a bare history, which has no faults, counted now. */
-  private Tally.Breakdown totals() {
+  @Override
+  public Tally.Breakdown breakdown() {
     return readings.ledger().totals().orElseGet(this::countTotals);
   }
 
@@ -47,37 +45,6 @@ record KeptTraffic(List<Operation> history, Readings readings, long until, long 
         .sorted(Comparator.comparingLong(entry -> entry.operation().completed()))
         .forEachOrdered(entry -> totals.ended(entry, true));
     return totals.breakdown(until, FaultTimes.NEVER, List.of());
-  }
-
-  private OperationCounter counted() {
-    OperationCounter counter = new OperationCounter();
-    entries().forEach(counter::add);
-    return counter;
-  }
-
-  @Override
-  public ClassCounts classes() {
-    return totals().classes();
-  }
-
-  @Override
-  public Tally.Outcomes outcomes() {
-    return counted().outcomes();
-  }
-
-  @Override
-  public SortedMap<String, Long> answers() {
-    return counted().answers();
-  }
-
-  @Override
-  public long clientBusy() {
-    return totals().clientBusy();
-  }
-
-  @Override
-  public boolean anySucceeded() {
-    return totals().anyAnswered();
   }
 
   @Override
@@ -95,18 +62,8 @@ record KeptTraffic(List<Operation> history, Readings readings, long until, long 
   }
 
   @Override
-  public OperationStats measured() {
-    return totals().measured();
-  }
-
-  @Override
-  public Disruptions disruptions() {
-    return totals().disruptions();
-  }
-
-  @Override
   public Availability availability() {
-    Tally.Breakdown totals = totals();
+    Tally.Breakdown totals = breakdown();
     return Availability.of(
         totals.measured().counts(),
         Windows.of(until),
@@ -130,6 +87,8 @@ record KeptTraffic(List<Operation> history, Readings readings, long until, long 
 
   @Override
   public List<Optional<Latency>> latencyPerWindow() {
-    return Latency.perWindow(entries().map(LedgerEntry::operation).toList(), Windows.of(until));
+    return Latency.perWindow(
+        entries().filter(LedgerEntry::succeeded).map(LedgerEntry::operation).toList(),
+        Windows.of(until));
   }
 }

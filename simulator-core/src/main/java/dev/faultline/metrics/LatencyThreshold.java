@@ -71,19 +71,24 @@ public record LatencyThreshold(Quantile quantile, Threshold threshold) implement
   @Override
   public Judgement judge(Ending ending) {
     return read(Traffic.of(ending).measured(), ending.readings())
-        .map(reading ->
-            BlindSpots.ofLatency(ending).limit(reading, tolerated(), BlindSpots.wholeRun(ending)))
+        .map(reading -> ClosedLoopOutages.of(ending).limit(reading, tolerated()))
         .map(reading -> reading.judgement(name(), threshold.toString(), ending))
         .orElseGet(() -> Measured.nothing("no operation succeeded" + Measured.afterWarmUp(ending)));
   }
 
+  /** The same limit for any part of a run. */
+  Gate gate(Readings readings) {
+    return new Gate(
+        threshold.toString(), tolerated(), entry -> true, stats -> read(stats, readings));
+  }
+
   /** The share of operations that may exceed the limit; for a mean, that of a p99. */
-  double tolerated() {
+  private double tolerated() {
     return (100 - quantile.percent()) / 100.0;
   }
 
   /** Judges some operations; empty where none has a latency. */
-  Optional<GateReading> read(OperationStats stats, Readings readings) {
+  private Optional<GateReading> read(OperationStats stats, Readings readings) {
     Latencies all = Latencies.fine();
     all.addAll(stats.latencies());
     all.addAll(stats.unanswered());

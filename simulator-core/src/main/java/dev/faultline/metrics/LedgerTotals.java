@@ -44,8 +44,9 @@ public final class LedgerTotals implements Counter {
     }
   }
 
-  OperationCounter operations() {
-    return operations;
+  @Override
+  public boolean isOverdue(long due, long now) {
+    return disruptions.isOverdue(due, now);
   }
 
   /**
@@ -58,6 +59,8 @@ public final class LedgerTotals implements Counter {
       long end, long firstActed, List<Map<BusinessOutcome, Long>> business) {
     return new Tally.Breakdown(
         operations.classes(),
+        operations.outcomes(),
+        operations.answers(),
         operations.clientBusy(),
         operations.anyAnswered(),
         measured,

@@ -7,6 +7,7 @@ import dev.faultline.history.Operation;
 import dev.faultline.history.OperationClass;
 import dev.faultline.history.Outcome;
 import dev.faultline.history.Tally;
+import java.util.Collections;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -22,12 +23,12 @@ final class OperationCounter {
   void add(LedgerEntry entry) {
     classes.add(entry);
     Operation operation = entry.operation();
-    if (operation.outcome() instanceof Outcome.Ok<?> answer) {
+    if (operation.outcome() instanceof Outcome.Ok<?> answer && entry.cutOffAfter().isEmpty()) {
       anyAnswered = true;
       if (answer.result() instanceof Counted counted) {
         answers.merge(counted.countedAs(), 1L, Long::sum);
       }
-    } else if (operation.outcome() instanceof Outcome.Unknown<?>) {
+    } else if (!(operation.outcome() instanceof Outcome.Failed<?>)) {
       unknown++;
     } else if (operation.isClientBusy()) {
       clientBusy++;
@@ -47,7 +48,7 @@ final class OperationCounter {
   }
 
   SortedMap<String, Long> answers() {
-    return answers;
+    return Collections.unmodifiableSortedMap(answers);
   }
 
   long clientBusy() {

@@ -10,7 +10,6 @@ import dev.faultline.history.OperationStats;
 import dev.faultline.values.About;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -36,26 +35,35 @@ public record OutcomeThreshold(List<Bound> bounds) implements Validation {
       }
     }
 
-    /** The business outcome that it bounds, which only some services have. */
-    public Optional<BusinessOutcome> businessOutcome() {
-      return Arrays.stream(BusinessOutcome.values())
-          .filter(each -> each.key().equals(key))
-          .findAny();
+    /** Whether it asks for so many successes, so that every other class counts against it. */
+    private boolean demandsSuccess() {
+      return !threshold.admits(0)
+          && (key.equals(OperationClass.SUCCEEDED.key())
+              || key.equals(BusinessOutcome.COMPLETED.key()));
     }
 
-    /** Whether operations that never started count against it. */
-    private boolean seesUnappliedLoad() {
-      return key.equals(OperationClass.NEVER_STARTED.key()) || !threshold.admits(0);
+    private boolean sees(OperationClass type) {
+      return demandsSuccess() || key.equals(type.key());
+    }
+
+    /** The share of operations that may miss it; a number of operations is exact in any loop. */
+    private double tolerated() {
+      if (threshold.unit() != Threshold.Unit.SHARE) {
+        return 1;
+      }
+      return threshold.admits(0) ? threshold.limit() : 1 - threshold.limit();
     }
 
     private long count(ClassCounts counts) {
-      return businessOutcome()
-          .map(counts::of)
-          .orElseGet(() ->
-              Arrays.stream(OperationClass.values())
-                  .filter(type -> type.key().equals(key))
-                  .mapToLong(counts::of)
-                  .sum());
+      for (OperationClass type : OperationClass.values()) {
+        if (type.key().equals(key)) {
+          return counts.of(type);
+        }
+      }
+      return Arrays.stream(BusinessOutcome.values())
+          .filter(outcome -> outcome.key().equals(key))
+          .mapToLong(counts::of)
+          .sum();
     }
 
     private boolean holds(ClassCounts counts) {
@@ -114,9 +122,19 @@ public record OutcomeThreshold(List<Bound> bounds) implements Validation {
     GateReading reading =
         new GateReading(
             missed.isEmpty() ? Verdict.PASS : Verdict.VIOLATION, counts.total(), 0, measured);
-    if (bounds.stream().noneMatch(Bound::seesUnappliedLoad)) {
-      reading = reading.onAppliedLoad(stats, ending.readings());
+    if (!sees(OperationClass.NEVER_STARTED)) {
+      reading = reading.onStartedLoad(stats, ending.readings());
     }
-    return reading.judgement(name(), expected, ending);
+    if (!sees(OperationClass.CLIENT_DIED)) {
+      reading = reading.onLiveClients(stats);
+    }
+    double tolerated = bounds.stream().mapToDouble(Bound::tolerated).min().orElseThrow();
+    return ClosedLoopOutages.of(ending)
+        .limit(reading, tolerated)
+        .judgement(name(), expected, ending);
+  }
+
+  private boolean sees(OperationClass type) {
+    return bounds.stream().anyMatch(bound -> bound.sees(type));
   }
 }

@@ -63,22 +63,19 @@ public record ScopedThreshold(Validation gate, Optional<Duration> window) implem
                     operation -> operation.intended(),
                     TreeMap::new,
                     Collectors.mapping(readings.ledger()::entryOf, Collectors.toList())));
-    BlindSpots blind =
-        gate instanceof AvailabilityThreshold
-            ? BlindSpots.ofCounts(ending)
-            : BlindSpots.ofLatency(ending);
+    Gate limit =
+        gate instanceof AvailabilityThreshold availability
+            ? availability.gate(readings)
+            : ((LatencyThreshold) gate).gate(readings);
+    ClosedLoopOutages outages = ClosedLoopOutages.of(ending);
     return spans(ending)
         .flatMap(span ->
-            read(byDue.subMap(span.from(), span.to()).values(), readings)
-                .map(reading -> blind.limit(reading, tolerated(), span))
-                .or(() ->
-                    blind.exceed(tolerated(), span)
-                        ? Optional.of(new GateReading(Verdict.UNDECIDED, 0, 0, blind.why()))
-                        : Optional.empty())
+            limit
+                .read(stats(byDue.subMap(span.from(), span.to()).values(), limit), span, outages)
                 .map(reading -> reading.saying(words(span) + reading.words()))
                 .stream())
         .max(SEVERITY)
-        .map(worst -> worst.judgement(name(), expected(), ending))
+        .map(worst -> worst.judgement(name(), limit.expected(), ending))
         .orElseGet(() ->
             Measured.nothing(
                 window.isPresent()
@@ -102,30 +99,10 @@ public record ScopedThreshold(Validation gate, Optional<Duration> window) implem
         .mapToObj(from -> new Span(from, from + length));
   }
 
-  private Optional<GateReading> read(Collection<List<LedgerEntry>> due, Readings readings) {
-    if (due.isEmpty()) {
-      return Optional.empty();
-    }
-    Stream<LedgerEntry> entries = due.stream().flatMap(List::stream);
+  private static OperationStats stats(Collection<List<LedgerEntry>> due, Gate limit) {
     OperationStats stats = OperationStats.empty();
-    if (gate instanceof AvailabilityThreshold availability) {
-      entries.filter(entry -> availability.covers(entry, readings)).forEach(stats::add);
-      return availability.read(stats, readings);
-    }
-    entries.forEach(stats::add);
-    return ((LatencyThreshold) gate).read(stats, readings);
-  }
-
-  private double tolerated() {
-    return gate instanceof AvailabilityThreshold availability
-        ? availability.tolerated()
-        : ((LatencyThreshold) gate).tolerated();
-  }
-
-  private String expected() {
-    return gate instanceof AvailabilityThreshold availability
-        ? availability.expected()
-        : ((LatencyThreshold) gate).threshold().toString();
+    due.stream().flatMap(List::stream).filter(limit.covers()).forEach(stats::add);
+    return stats;
   }
 
   private static String words(Span span) {

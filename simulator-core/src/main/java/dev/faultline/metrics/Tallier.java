@@ -29,17 +29,17 @@ public final class Tallier implements Counter {
    * @param severalOpen has no effect: figures are defined alike for all clients
    */
   public Tallier(Period period, boolean severalOpen) {
-    this(period, new FaultTimes());
+    this(period, new LedgerTotals(period, new FaultTimes()));
   }
 
-  /** For a run that notes its faults there as they happen. */
-  public Tallier(Period period, FaultTimes faults) {
+  /** One that adds values over time and by kind to these totals. */
+  public Tallier(Period period, LedgerTotals totals) {
     int count = period.windowsBefore(period.until());
     this.period = period;
     this.windows = new WindowCounter(new Windows(period.window(), count), period.until());
     this.latencyPerWindow =
         Stream.generate(Latencies::coarse).limit(count).toArray(Latencies[]::new);
-    this.totals = new LedgerTotals(period, faults);
+    this.totals = totals;
     this.slots = new Slots(period);
   }
 
@@ -68,6 +68,11 @@ public final class Tallier implements Counter {
     slots.add(entry);
   }
 
+  @Override
+  public boolean isOverdue(long due, long now) {
+    return totals.isOverdue(due, now);
+  }
+
   /** What was counted when a run without faults is over, at a moment in virtual nanoseconds. */
   public Tally tally(long end) {
     return tally(end, FaultTimes.NEVER);
@@ -85,8 +90,8 @@ public final class Tallier implements Counter {
         totals.breakdown(end, firstActed, windows.business().subList(0, count));
     OperationStats measured = breakdown.measured();
     return new Tally(
-        totals.operations().outcomes(),
-        totals.operations().answers(),
+        breakdown.outcomes(),
+        breakdown.answers(),
         measured.counts().counted(),
         measured.latencies(),
         measured.counts().of(OperationClass.NEVER_STARTED),

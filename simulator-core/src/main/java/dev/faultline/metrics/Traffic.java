@@ -37,26 +37,41 @@ public sealed interface Traffic permits KeptTraffic, CountedTraffic {
     return of(ending.history(), ending.readings(), ending.duration(), ending.duration());
   }
 
+  /** What the run counted; the same with a history as without. */
+  Tally.Breakdown breakdown();
+
   /** How many operations are in each class; together, all that fell due. */
-  ClassCounts classes();
+  default ClassCounts classes() {
+    return breakdown().classes();
+  }
 
   /** The classes and latencies of those that were due after the warm-up. */
-  OperationStats measured();
+  default OperationStats measured() {
+    return breakdown().measured();
+  }
 
   /** When operations were not served. */
-  Disruptions disruptions();
+  default Disruptions disruptions() {
+    return breakdown().disruptions();
+  }
 
   /** The business outcomes of what was due in each of the windows of {@link #availability}. */
   List<Map<BusinessOutcome, Long>> businessPerWindow();
 
   /** How many {@linkplain Operation#isClientBusy waited behind successes} until their timeout. */
-  long clientBusy();
+  default long clientBusy() {
+    return breakdown().clientBusy();
+  }
 
   /** How the operations ended. */
-  Tally.Outcomes outcomes();
+  default Tally.Outcomes outcomes() {
+    return breakdown().outcomes();
+  }
 
   /** Did any of them get a result? */
-  boolean anySucceeded();
+  default boolean anySucceeded() {
+    return breakdown().anyAnswered();
+  }
 
   /** How they ended over time, finely. */
   Slots slots();
@@ -67,7 +82,9 @@ public sealed interface Traffic permits KeptTraffic, CountedTraffic {
   }
 
   /** How often each {@link dev.faultline.history.Counted} result came. */
-  SortedMap<String, Long> answers();
+  default SortedMap<String, Long> answers() {
+    return breakdown().answers();
+  }
 
   /** How long those took that succeeded, from when they were due. */
   default Latencies latencies() {

@@ -114,6 +114,7 @@ public final class Machine<M> implements Endpoint, Prefetchable, DiskHost, WorkH
       fail("start", thrown);
     }
     end();
+    world.hooks().started(id);
   }
 
   /** Ends this life: what is volatile is gone. Nothing happens when the machine is down. */

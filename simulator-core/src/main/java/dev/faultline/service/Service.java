@@ -75,6 +75,11 @@ public interface Service {
     return List.of();
   }
 
+  /** Whether a result can be a {@linkplain Counted#operationClass refusal}. */
+  default boolean refuses() {
+    return businessOutcomes().contains(BusinessOutcome.REFUSED);
+  }
+
   /** The share of each kind in a workload that does not say otherwise; together 100%. */
   default SortedMap<String, Share> defaultMix() {
     SortedMap<String, Share> mix = new TreeMap<>();

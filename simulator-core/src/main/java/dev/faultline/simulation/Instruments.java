@@ -33,7 +33,7 @@ final class Instruments {
   private final Period period;
   private final boolean severalOpen;
   private final Optional<Tallier> tallier;
-  private final Optional<LedgerTotals> totals;
+  private final LedgerTotals totals;
   private final boolean closedLoop;
   private final Ledger ledger;
   private final FaultInjector faults;
@@ -52,12 +52,10 @@ final class Instruments {
     this.watch = new SymptomWatch(period, hasFaults, system.detectsFailures(), system.lostWrites());
     this.system = system;
     this.service = settings.workload().map(WorkloadSettings::service);
-    this.tallier =
-        keepsHistory ? Optional.empty() : Optional.of(new Tallier(period, faults.times()));
     this.faults = faults;
-    this.totals =
-        keepsHistory ? Optional.of(new LedgerTotals(period, faults.times())) : Optional.empty();
-    this.ledger = new Ledger(end, tallier, totals);
+    this.totals = new LedgerTotals(period, faults.times());
+    this.tallier = keepsHistory ? Optional.empty() : Optional.of(new Tallier(period, totals));
+    this.ledger = new Ledger(end, keepsHistory ? Optional.of(totals) : tallier, keepsHistory);
     this.closedLoop =
         settings.workload().filter(WorkloadSettings::isClosedLoop).isPresent()
             && (settings.replayed() || settings.operations().isEmpty());
@@ -75,6 +73,13 @@ final class Instruments {
   /** For the operations of the run. */
   Ledger ledger() {
     return ledger;
+  }
+
+  /** Has an open loop left a server no idle time so far? A closed loop does so by design. */
+  boolean isSaturated(Cluster cluster) {
+    return !closedLoop
+        && cluster.servers().stream()
+            .anyMatch(server -> server.load().filter(ServerLoad::isSaturated).isPresent());
   }
 
   /** What they show when the run is over, at a moment in virtual nanoseconds. */
@@ -100,7 +105,9 @@ final class Instruments {
         network.hasIdleBandwidth(),
         new LedgerContext(
             ledger.interrupted(),
-            totals.map(counted -> counted.breakdown(end, firstActed, List.of())),
+            tallier.isPresent()
+                ? Optional.empty()
+                : Optional.of(totals.breakdown(end, firstActed, List.of())),
             closedLoop));
   }
 

@@ -23,6 +23,7 @@ import dev.faultline.trace.Level;
 import dev.faultline.trace.Recorder;
 import dev.faultline.values.Durations;
 import dev.faultline.values.NodeId;
+import dev.faultline.values.Semantics;
 import dev.faultline.workload.PlannedOperation;
 import dev.faultline.workload.SessionPool;
 import dev.faultline.workload.Workload;
@@ -171,6 +172,16 @@ public final class Simulation {
     public void stopped(NodeId node) {
       levels.stopped(node, engine.now());
       network.stopped(node);
+      if (workload != null && settings.semantics().isAtLeast(Semantics.V3)) {
+        workload.crashed(node);
+      }
+    }
+
+    @Override
+    public void started(NodeId node) {
+      if (workload != null) {
+        workload.restarted(node);
+      }
     }
   }
 

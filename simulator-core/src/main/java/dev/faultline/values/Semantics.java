@@ -8,10 +8,12 @@ public enum Semantics {
   /** The behaviour of the first release. */
   V1(1),
   /** Seeded timer phases, and the other corrections that {@code docs/scenarios.md} lists. */
-  V2(2);
+  V2(2),
+  /** The operations of a client end when it crashes. */
+  V3(3);
 
   /** That of every run that does not ask for another. */
-  public static final Semantics CURRENT = V2;
+  public static final Semantics CURRENT = V3;
 
   private final int number;
 

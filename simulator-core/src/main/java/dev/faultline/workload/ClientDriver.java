@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
@@ -53,6 +54,12 @@ final class ClientDriver {
   private @Nullable Due probe;
   private long attempts;
   private boolean progressed;
+
+  /** From a crash that ended its operations until the restart. */
+  private boolean isCrashed;
+
+  /** The loops of a closed loop that wait for the restart. */
+  private int suspended;
 
   /** When an operation last ended without success. */
   private long troubled = -1;
@@ -174,6 +181,10 @@ final class ClientDriver {
     if (engine.now() >= end) {
       return;
     }
+    if (isCrashed && source.isClosedLoop()) {
+      suspended++;
+      return;
+    }
     Due due = new Due(engine.now(), source.operation(Optional.ofNullable(last)));
     ledger.fellDue(due.time(), machine.id(), due.operation());
     if (!source.isClosedLoop()) {
@@ -204,7 +215,7 @@ final class ClientDriver {
 
   private void startNext(Event event) {
     starting = false;
-    dropExpired();
+    dropExpired(!machine.isUp());
     Due due = queue.poll();
     if (due != null) {
       start(due, event);
@@ -228,7 +239,7 @@ final class ClientDriver {
    * What waited for its client longer than the time limit never starts. Whom that speaks against
    * depends on what it waited for.
    */
-  private void dropExpired() {
+  private void dropExpired(boolean clientDied) {
     Due first = queue.peek();
     while (first != null && first != probe && first.time() + timeout < engine.now()) {
       Open expired = new Open(queue.remove());
@@ -238,7 +249,7 @@ final class ClientDriver {
         // Named only after it was hashed: fingerprints of older versions do not know it.
         ended = expired.ended(new Outcome.Failed<>(Operation.CLIENT_BUSY));
       }
-      if (!machine.isUp()) {
+      if (clientDied) {
         ledger.endWithClient(ended, false);
       } else {
         ledger.end(ended, false);
@@ -251,7 +262,7 @@ final class ClientDriver {
   private void over(Open which, Outcome<?> outcome) {
     last = close(which, outcome, false);
     Tape tape = recorder.tape();
-    if (tape != null) {
+    if (tape != null && !isCrashed) {
       tape.ended(recorder.current(), which.id);
     }
     if (!(outcome instanceof Outcome.Ok<?>)) {
@@ -285,7 +296,9 @@ final class ClientDriver {
 
   private Operation close(Open which, Outcome<?> outcome, boolean isCutOff) {
     Operation ended = which.ended(outcome);
-    if (outcome instanceof Outcome.Unknown<?> && which.hasLostItsClient()) {
+    if (isCrashed) {
+      ledger.endAtCrash(ended, which.isOpen);
+    } else if (outcome instanceof Outcome.Unknown<?> && which.hasLostItsClient()) {
       ledger.endWithClient(ended, which.isOpen);
     } else if (isCutOff) {
       ledger.cutOff(ended, true, engine.now() - which.due.time(), timeout);
@@ -346,6 +359,32 @@ final class ClientDriver {
     }
   }
 
+  /** What is open has an unknown outcome, and what is queued is lost with the process. */
+  void crashed() {
+    dropExpired(false);
+    isCrashed = true;
+    while (oldest != null) {
+      over(oldest, new Outcome.Unknown<>());
+    }
+    while (!queue.isEmpty()) {
+      over(new Open(queue.remove()), new Outcome.Failed<>(Operation.CLIENT_DOWN));
+    }
+  }
+
+  void restarted() {
+    isCrashed &= !machine.isUp();
+    for (; !isCrashed && suspended > 0; suspended--) {
+      scheduleNext(0);
+    }
+  }
+
+  /** When the oldest operation was due that a live client still waits for. */
+  OptionalLong waitingSince() {
+    return oldest == null || oldest.hasLostItsClient()
+        ? OptionalLong.empty()
+        : OptionalLong.of(oldest.due.time());
+  }
+
   /** The faults are over, and these operations follow, until {@link #endLoad}. */
   void goOn(OperationSource more) {
     source = more;
@@ -397,7 +436,7 @@ final class ClientDriver {
       return;
     }
     long behind = engine.now() - (oldest == null ? queue.element() : oldest.due).time();
-    // The recovery restarts clients at the very moment at which it ends the load.
+    // Before semantics 3 a queue outlives its client, which the recovery restarts at this moment.
     boolean clientDied = !machine.isUp() || machine.startedAt() == ledger.until();
     for (Due due : queue) {
       if (due.time() < ledger.until()) {

@@ -5,6 +5,7 @@ import dev.faultline.history.History;
 import dev.faultline.history.LedgerEntry;
 import dev.faultline.history.Operation;
 import dev.faultline.history.OperationClass;
+import dev.faultline.history.Outcome;
 import dev.faultline.values.NodeId;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -38,7 +39,7 @@ public final class Ledger {
   private final List<PlannedOperation> recording = new ArrayList<>();
   private final long end;
   private final @Nullable Counter counter;
-  private final @Nullable Counter beside;
+  private final boolean keepsHistory;
   private long due;
   private long begun;
   private @Nullable Cohorts cohorts;
@@ -47,19 +48,22 @@ public final class Ledger {
   private long successes;
   private double successNanos;
 
+  /** Did the fault phase end with an operation that only the recovery could serve? */
+  private boolean stalled;
+
   /**
    * @param end of the fault phase, virtual nanoseconds
    * @param counter sees the operations, of which none is kept then
    */
   public Ledger(long end, Optional<? extends Counter> counter) {
-    this(end, counter, Optional.empty());
+    this(end, counter, counter.isEmpty());
   }
 
-  /** The same with a counter beside the history, which sees the operations that are kept. */
-  public Ledger(long end, Optional<? extends Counter> counter, Optional<? extends Counter> beside) {
+  /** The same with a choice whether operations are also kept. */
+  public Ledger(long end, Optional<? extends Counter> counter, boolean keepsHistory) {
     this.end = end;
-    this.beside = beside.orElse(null);
     this.counter = counter.orElse(null);
+    this.keepsHistory = keepsHistory;
   }
 
   void fellDue(long time, NodeId client, Record operation) {
@@ -67,7 +71,7 @@ public final class Ledger {
     if (time < end) {
       owed++;
       dueInFaultPhase++;
-      if (counter == null) {
+      if (keepsHistory) {
         recording.add(new PlannedOperation(Duration.ofNanos(time), client, operation));
       }
     }
@@ -78,7 +82,7 @@ public final class Ledger {
 
   /** The number of an operation whose turn has come. */
   long begin(NodeId client, long process, Record operation, long intended, long now) {
-    if (counter == null) {
+    if (keepsHistory) {
       history.start(client, process, operation, intended, now);
     }
     return begun++;
@@ -93,17 +97,51 @@ public final class Ledger {
 
   /** An operation has ended by itself: with a result, an error or its timeout. */
   void end(Operation operation, boolean started) {
+    if (stalled && operation.outcome() instanceof Outcome.Ok<?>) {
+      long age = end - operation.intended();
+      if (age > 0 && age >= grace(true)) {
+        interrupt(
+            new LedgerEntry(operation, OperationClass.OPEN_AT_END, true, OptionalLong.of(age)),
+            started);
+        return;
+      }
+    }
     LedgerEntry entry = LedgerEntry.of(operation);
-    if (entry.succeeded() && operation.completed() < end / 10) {
+    if (operation.completed() < end / 10 && entry.succeeded()) {
       successes++;
       successNanos += (double) (operation.completed() - operation.invoked());
     }
     enter(entry, started);
   }
 
-  /** An operation has ended without a result because its client crashed. */
+  /**
+   * The fault phase is over. After a stall, an answer says that the recovery ended the faults or
+   * the load, and nothing of the service under them.
+   *
+   * @param oldestDue when the oldest open operation was due, virtual nanoseconds
+   * @param saturated whether an open loop left a server no idle time
+   */
+  void endFaultPhase(long oldestDue, boolean saturated) {
+    stalled = isOverdue(oldestDue, end) || (saturated && end - oldestDue >= backlogAge());
+  }
+
+  private boolean isOverdue(long dueAt, long now) {
+    return counter != null && counter.isOverdue(dueAt, now);
+  }
+
+  /** An operation has ended without a result, at some time after its client crashed. */
   void endWithClient(Operation operation, boolean started) {
     interrupt(LedgerEntry.of(operation, OperationClass.CLIENT_DIED), started);
+  }
+
+  /**
+   * The same at the moment of the crash, which does not excuse a wait that was too long by then.
+   */
+  void endAtCrash(Operation operation, boolean started) {
+    boolean counted = isOverdue(operation.intended(), operation.completed());
+    interrupt(
+        new LedgerEntry(operation, OperationClass.CLIENT_DIED, counted, OptionalLong.empty()),
+        started);
   }
 
   /**
@@ -113,21 +151,31 @@ public final class Ledger {
    * @param timeout of operations, nanoseconds
    */
   void cutOff(Operation operation, boolean started, long behind, long timeout) {
-    long usual =
-        Math.min((long) (USUAL_MEANS * successNanos / (double) Math.max(1, successes)), end / 10);
-    boolean neverStarted = !started && behind >= Math.min(Math.max(BACKLOG_AGE, usual), timeout);
-    long grace = Math.max(usual, Math.min(started ? LONGEST_GRACE : BACKLOG_AGE, end / 100));
+    boolean neverStarted = !started && behind >= Math.min(backlogAge(), timeout);
     interrupt(
         new LedgerEntry(
             operation,
             neverStarted ? OperationClass.NEVER_STARTED : OperationClass.OPEN_AT_END,
-            neverStarted || behind >= grace,
+            neverStarted || behind >= grace(started),
             OptionalLong.of(behind)),
         started);
   }
 
+  private long usualAge() {
+    return Math.min(
+        (long) (USUAL_MEANS * successNanos / (double) Math.max(1, successes)), end / 10);
+  }
+
+  private long backlogAge() {
+    return Math.max(BACKLOG_AGE, usualAge());
+  }
+
+  private long grace(boolean started) {
+    return Math.max(usualAge(), Math.min(started ? LONGEST_GRACE : BACKLOG_AGE, end / 100));
+  }
+
   private void interrupt(LedgerEntry entry, boolean started) {
-    if (counter == null) {
+    if (keepsHistory) {
       interrupted.put(entry.operation().id(), entry);
     }
     enter(entry, started);
@@ -141,12 +189,10 @@ public final class Ledger {
     if (cohorts != null) {
       cohorts.ended(operation);
     }
-    if (counter == null) {
+    if (keepsHistory) {
       history.end(operation);
-      if (beside != null) {
-        beside.ended(entry, started);
-      }
-    } else {
+    }
+    if (counter != null) {
       counter.ended(entry, started);
     }
   }

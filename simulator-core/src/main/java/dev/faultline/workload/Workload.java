@@ -10,6 +10,7 @@ import dev.faultline.values.NodeId;
 import dev.faultline.values.Rate;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -20,6 +21,10 @@ import java.util.stream.Collectors;
 public final class Workload {
   private final Service service;
   private final List<ClientDriver> drivers = new ArrayList<>();
+
+  /** Looked up, never iterated. */
+  private final Map<NodeId, ClientDriver> byClient = new HashMap<>();
+
   private final WorkloadSettings settings;
   private final Choices choices;
   private final Menu menu;
@@ -86,6 +91,7 @@ public final class Workload {
               settings,
               source,
               attempt -> probe(client.name(), attempt)));
+      byClient.put(client, drivers.getLast());
     }
   }
 
@@ -106,6 +112,34 @@ public final class Workload {
   /** Schedules the first operation of every client. */
   public void begin() {
     drivers.forEach(ClientDriver::begin);
+  }
+
+  /** A node has crashed. If it is a client, its open and queued operations end with it. */
+  public void crashed(NodeId node) {
+    ClientDriver driver = byClient.get(node);
+    if (driver != null) {
+      driver.crashed();
+    }
+  }
+
+  /** A node has started. If it is a client of a closed loop that crashed, its loop goes on. */
+  public void restarted(NodeId node) {
+    ClientDriver driver = byClient.get(node);
+    if (driver != null) {
+      driver.restarted();
+    }
+  }
+
+  /**
+   * The fault phase is over, and a recovery may follow.
+   *
+   * @param saturated whether a server had no idle time
+   */
+  public void endFaultPhase(boolean saturated) {
+    drivers.stream()
+        .flatMapToLong(driver -> driver.waitingSince().stream())
+        .min()
+        .ifPresent(due -> ledger.endFaultPhase(due, saturated));
   }
 
   /**

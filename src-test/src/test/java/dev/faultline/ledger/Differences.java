@@ -187,20 +187,14 @@ final class Differences {
   }
 
   private void gates(String scope, List<Span> spans, Case.Gates gates) {
-    List<Span> outages = reference.outages(nanos("/availability/outageThresholdMillis"));
-    long end = reference.measured().to();
-    List<Span> healed =
-        outages.stream()
-            .filter(outage -> outage.to() == end && nanos("/simulatedMillis") > end)
-            .toList();
+    List<Span> understated =
+        closedLoop ? reference.outages(nanos("/availability/outageThresholdMillis")) : List.of();
     verdict(
         "availability" + scope,
-        reference.availabilityGate(
-            spans, gates.atLeastPercent() / 100.0, closedLoop ? outages : healed));
+        reference.availabilityGate(spans, gates.atLeastPercent() / 100.0, understated));
     verdict(
         "latency.p" + gates.percentile() + scope,
-        reference.latencyGate(
-            spans, gates.percentile(), gates.below() * MILLI, closedLoop ? outages : List.of()));
+        reference.latencyGate(spans, gates.percentile(), gates.below() * MILLI, understated));
   }
 
   private void verdict(String check, String expected) {

@@ -21,7 +21,8 @@ final class Reference {
   static final long SECOND = 1_000 * MILLI;
   static final long NEVER = Long.MAX_VALUE;
   private static final Set<String> AGAINST = Set.of("failed", "timedOut", "neverStarted");
-  private static final Set<String> UNANSWERED = Set.of("timedOut", "neverStarted", "openAtEnd");
+  private static final Set<String> UNANSWERED =
+      Set.of("timedOut", "neverStarted", "openAtEnd", "clientDied");
 
   record Span(long from, long to) {
     boolean has(long time) {
@@ -49,7 +50,17 @@ final class Reference {
   /** All faults, including those that never acted. */
   private final List<FaultSpan> begun;
 
-  Reference(List<Line> lines, List<FaultSpan> begun, long duration, long warmUp, long timeout) {
+  private final long overdueAge;
+  private final boolean stalled;
+
+  /** It is {@code saturated} where an open loop left a server no idle time. */
+  Reference(
+      List<Line> lines,
+      List<FaultSpan> begun,
+      long duration,
+      long warmUp,
+      long timeout,
+      boolean saturated) {
     this.lines = lines;
     this.begun = begun;
     this.faults = begun.stream().filter(fault -> fault.skipped().isEmpty()).toList();
@@ -59,12 +70,18 @@ final class Reference {
     this.firstFault = startAfter(faults, -1);
     double mean =
         lines.stream()
-            .filter(line -> line.outcome().equals("ok") && line.end() < duration / 10)
-            .filter(line -> type(line).equals("succeeded"))
+            .filter(line -> isSuccess(line) && line.end() < duration / 10)
             .mapToLong(line -> line.end() - line.start())
             .average()
             .orElse(0);
     this.usualAge = Math.min((long) (3 * mean), duration / 10);
+    this.overdueAge = Math.max(SECOND, outageThreshold());
+    this.stalled =
+        lines.stream()
+            .filter(line -> line.start() < duration && line.end() >= duration)
+            .anyMatch(line ->
+                isOverdue(line, duration)
+                    || (saturated && duration - line.due() >= Math.max(SECOND, usualAge)));
     this.ops = lines.stream().filter(line -> line.due() < duration).map(this::op).toList();
   }
 
@@ -72,23 +89,43 @@ final class Reference {
 
   private Op op(Line line) {
     String type = type(line);
-    long grace = line.wasDropped() ? duration / 100 : Math.min(100 * MILLI, duration / 100);
-    boolean pastGrace = line.age() >= Math.max(grace, usualAge);
-    boolean lost = AGAINST.contains(type) || (type.equals("openAtEnd") && pastGrace);
+    boolean lost =
+        AGAINST.contains(type)
+            || (type.equals("openAtEnd") && line.age() >= grace(line))
+            || (type.equals("clientDied") && isOverdue(line, line.end()));
     return new Op(line, type, line.due(), line.end(), type.equals("succeeded"), lost);
+  }
+
+  private long grace(Line line) {
+    return Math.max(
+        usualAge, line.wasDropped() ? duration / 100 : Math.min(100 * MILLI, duration / 100));
+  }
+
+  private boolean isOverdue(Line line, long time) {
+    return time - Math.max(line.due(), startAfter(begun, -1)) >= overdueAge;
+  }
+
+  private static boolean isSuccess(Line line) {
+    return line.outcome().equals("ok") && answer(line).equals("succeeded");
+  }
+
+  private static String answer(Line line) {
+    return switch (line.business()) {
+      case "refused" -> "refused";
+      case "compensated" -> "timedOut";
+      case "setAside" -> "failed";
+      default ->
+          line.result().matches(".*(\"enough\":false|\"reason\":).*") ? "refused" : "succeeded";
+    };
   }
 
   private String type(Line line) {
     if (line.outcome().equals("ok")) {
-      return switch (line.business()) {
-        case "refused" -> "refused";
-        case "compensated" -> "timedOut";
-        case "setAside" -> "failed";
-        default -> "succeeded";
-      };
+      boolean late = stalled && line.end() >= duration && duration - line.due() >= grace(line);
+      return late ? "openAtEnd" : answer(line);
     }
     if (line.outcome().equals("unknown")) {
-      if (isDown(line.client(), line.start(), line.end())) {
+      if (isDown(line.client(), line.end())) {
         return "clientDied";
       }
       return line.age() >= 0 ? "openAtEnd" : "timedOut";
@@ -96,27 +133,20 @@ final class Reference {
     if (line.start() < line.end()) {
       return "failed";
     }
-    boolean down = isDown(line.client(), line.end(), line.end());
-    if (line.end() >= duration && line.wasDropped()) {
-      if (down) {
-        return "clientDied";
-      }
+    if (line.wasDropped()) {
       return line.age() >= Math.min(Math.max(SECOND, usualAge), timeout)
           ? "neverStarted"
           : "openAtEnd";
     }
     if (line.end() - line.due() > timeout) {
-      return down ? "clientDied" : "neverStarted";
+      return "neverStarted";
     }
-    return down ? "clientDied" : "failed";
+    return isDown(line.client(), line.end()) ? "clientDied" : "failed";
   }
 
-  /** Was the client down at any time between the two? */
-  private boolean isDown(String client, long from, long to) {
+  private boolean isDown(String client, long time) {
     return hitting(client, "crash")
-        .filter(crash -> crash.from() <= to)
-        .map(crash -> restart(client, crash.to()))
-        .anyMatch(restart -> from < restart || restart == duration);
+        .anyMatch(crash -> crash.from() <= time && time < restart(client, crash.to()));
   }
 
   /** A machine that is paused when its crash ends starts when the pause ends. */
@@ -168,14 +198,16 @@ final class Reference {
   // Outages
 
   long outageThreshold() {
-    long firstSuccess = ops.stream().filter(Op::served).mapToLong(Op::end).min().orElse(NEVER);
+    List<Line> early =
+        lines.stream()
+            .filter(
+                line -> isSuccess(line) && line.end() < Math.min(duration, startAfter(begun, -1)))
+            .toList();
+    long firstSuccess = early.stream().mapToLong(Line::end).min().orElse(NEVER);
     long[] sample =
-        ops.stream()
-            .filter(op ->
-                op.served()
-                    && op.end() < startAfter(begun, -1)
-                    && op.line().start() >= firstSuccess)
-            .mapToLong(op -> op.end() - op.line().start())
+        early.stream()
+            .filter(line -> line.start() >= firstSuccess)
+            .mapToLong(line -> line.end() - line.start())
             .toArray();
     return sample.length == 0 ? SECOND : Math.max(100 * MILLI, 2 * percentile(sample, 99));
   }

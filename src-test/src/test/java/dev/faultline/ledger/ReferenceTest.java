@@ -114,7 +114,8 @@ class ReferenceTest {
         run.completed().result().faults(),
         drawn.duration() * MILLI,
         drawn.warmUp() * MILLI,
-        drawn.timeout() * MILLI);
+        drawn.timeout() * MILLI,
+        run.json().path("saturated").isString() && drawn.workload().contains("rate"));
   }
 
   /** What must hold whatever the definitions say in detail. */

@@ -43,6 +43,11 @@ public final class BankService implements Service {
   }
 
   @Override
+  public boolean refuses() {
+    return true;
+  }
+
+  @Override
   public Optional<Model<?, ?, ?>> model() {
     return Optional.of(new BankModel());
   }

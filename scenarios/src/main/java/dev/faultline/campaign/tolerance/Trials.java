@@ -105,7 +105,8 @@ public final class Trials {
     return protocols.guarded(protocol).services().stream()
         .findFirst()
         .map(service -> protocols.service(service).usesUpKeys() ? MANY_KEYS : "")
-        .map(keys -> "workload: { clients: 4, rate: 50/s, timeout: 1s" + keys + " }")
+        .map(keys ->
+            "workload: { clients: 4, rate: 50/s, open: unlimited, timeout: 1s" + keys + " }")
         .orElse("");
   }
 }

@@ -66,7 +66,11 @@ public final class Summary {
     }
     if (run.scenario().semantics() != Semantics.CURRENT) {
       rows.row(
-          "semantics", "1, as in the first release; --set semantics=2 has the current behaviour");
+          "semantics",
+          run.scenario().semantics().number()
+              + ", as in an earlier version; --set semantics="
+              + Semantics.CURRENT.number()
+              + " has the current behaviour");
     }
     rows.row("places", Places.of(run));
     new Faults(rows, result, run.names()).write();

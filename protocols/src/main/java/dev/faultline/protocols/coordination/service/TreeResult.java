@@ -1,6 +1,7 @@
 package dev.faultline.protocols.coordination.service;
 
 import dev.faultline.history.Counted;
+import dev.faultline.history.OperationClass;
 import dev.faultline.protocols.coordination.Response;
 import java.util.List;
 
@@ -17,6 +18,13 @@ public sealed interface TreeResult extends Counted {
     public String countedAs() {
       return response instanceof Response.Refused ? "refused" : "done";
     }
+
+    @Override
+    public OperationClass operationClass() {
+      return response instanceof Response.Refused
+          ? OperationClass.REFUSED
+          : OperationClass.SUCCEEDED;
+    }
   }
 
   /** To a candidate: it led for its time. */
@@ -27,6 +35,11 @@ public sealed interface TreeResult extends Counted {
     @Override
     public String countedAs() {
       return "deposed";
+    }
+
+    @Override
+    public OperationClass operationClass() {
+      return OperationClass.FAILED;
     }
   }
 

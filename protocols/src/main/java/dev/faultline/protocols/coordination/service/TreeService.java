@@ -103,6 +103,11 @@ public final class TreeService implements Service {
     return KINDS;
   }
 
+  @Override
+  public boolean refuses() {
+    return true;
+  }
+
   /** None: sessions end by themselves and take entries with them, which no history shows. */
   @Override
   public Optional<Model<?, ?, ?>> model() {

@@ -1,0 +1,33 @@
+package dev.faultline.metrics;
+
+import dev.faultline.check.Verdict;
+import dev.faultline.history.LedgerEntry;
+import dev.faultline.history.OperationStats;
+import dev.faultline.history.Tally.Span;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
+
+/**
+ * A limit on the operations of some span of a run, as whole-run and scoped checks apply it.
+ *
+ * @param expected the limit in words
+ * @param tolerated the share of operations that may miss it
+ * @param covers which operations it is about
+ * @param reader judges those; empty where they have no such figure
+ */
+record Gate(
+    String expected,
+    double tolerated,
+    Predicate<LedgerEntry> covers,
+    Function<OperationStats, Optional<GateReading>> reader) {
+
+  /** Judges the operations that were due in a span; empty where there is nothing to say. */
+  Optional<GateReading> read(OperationStats stats, Span span, ClosedLoopOutages outages) {
+    Optional<GateReading> reading = reader.apply(stats);
+    if (reading.isEmpty() && outages.exceed(tolerated, span)) {
+      return Optional.of(new GateReading(Verdict.UNDECIDED, 0, 0, ClosedLoopOutages.WHY));
+    }
+    return reading.map(found -> outages.limit(found, tolerated, span));
+  }
+}
