@@ -156,7 +156,7 @@ final class SampleRun {
             none.symptoms(),
             none.kinds(),
             none.idleBandwidth(),
-            new LedgerContext(new TreeMap<>(), Optional.of(breakdown), false)));
+            new LedgerContext(new TreeMap<>(), Optional.of(breakdown), false, Optional.empty())));
   }
 
   RunResult result(Readings readings) {

@@ -137,6 +137,21 @@ class GatesTest {
   }
 
   @Test
+  void aServerThatIsBusyWithMessagesIsSaturatedToo() {
+    JsonNode result =
+        result(
+            """
+            duration: 6s
+            system: { protocol: counter, nodes: 1, config: { kind: single }, serviceTime: 20ms }
+            workload: { clients: 2, open: unlimited, rate: 100/s, timeout: 60s }
+            checks: [{ availability: { atLeast: 99% } }]
+            """);
+
+    assertThat(result.get("saturated").asString()).isEqualTo("n1");
+    assertThat(result.get("verdict").asString()).isEqualTo("violation");
+  }
+
+  @Test
   void operationsThatAreAlwaysSlowSucceedInTheRecovery() {
     assertThat(
             verdict(

@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /**
  * What a run measured as it went.
@@ -83,18 +82,15 @@ public record Readings(
 
   /** The server whose workers had least time to spare; among those with none, the longest queue. */
   public Optional<ServerLoad> busiest() {
-    return busiestOf(servers.stream());
-  }
-
-  private static Optional<ServerLoad> busiestOf(Stream<ServerLoad> servers) {
-    return servers.max(
-        Comparator.comparingLong((ServerLoad server) -> Math.round(100 * server.utilisation()))
-            .thenComparingDouble(ServerLoad::meanQueue));
+    return servers.stream()
+        .max(
+            Comparator.comparingLong((ServerLoad server) -> Math.round(100 * server.utilisation()))
+                .thenComparingDouble(ServerLoad::meanQueue));
   }
 
   /** The busiest server, if it had practically no idle time: more clients would not help. */
-  public Optional<ServerLoad> saturated() {
-    return busiestOf(servers.stream().filter(ServerLoad::isSaturated));
+  public Optional<Saturation> saturated() {
+    return ledger.saturation();
   }
 
   /** The groups that leave out some of the servers. */

@@ -36,6 +36,9 @@ final class Inbox implements Receiver {
 
   private long servedNanos;
 
+  /** The part of that time that is measured. */
+  private long busyNanos;
+
   Inbox(Machine<?> machine, Engine engine) {
     this.machine = machine;
     this.engine = engine;
@@ -70,6 +73,7 @@ final class Inbox implements Receiver {
       served++;
       servedNanos = Math.min(servedNanos, Long.MAX_VALUE - takes) + takes;
       if (takes > 0 || handled) {
+        busyNanos += machine.measured().overlap(engine.now(), engine.now() + takes);
         inService = next;
         scheduleEnd(engine.now() + takes);
         return;
@@ -101,6 +105,10 @@ final class Inbox implements Receiver {
   long backlogNanos(long arriving) {
     long each = served == 0 ? 0 : servedNanos / served;
     return (long) ((double) (waiting.size() + arriving) * each);
+  }
+
+  long busyNanos() {
+    return busyNanos;
   }
 
   int waiting() {

@@ -23,6 +23,7 @@ import dev.faultline.trace.TypeName;
 import dev.faultline.values.Drift;
 import dev.faultline.values.NodeId;
 import dev.faultline.work.LoadMeter;
+import dev.faultline.work.Period;
 import dev.faultline.work.ServerLoad;
 import dev.faultline.work.WorkHost;
 import java.util.Objects;
@@ -570,6 +571,20 @@ public final class Machine<M> implements Endpoint, Prefetchable, DiskHost, WorkH
   /** What its workers had to do; empty when it never had any. */
   public Optional<ServerLoad> load() {
     return Optional.ofNullable(meter).map(measured -> measured.load(id));
+  }
+
+  /** The share of the measured time so far in which its workers, or its inbox, were busy. */
+  public double utilisation() {
+    long elapsed = measured().overlap(0, world.engine().now());
+    double serving =
+        inbox == null || elapsed == 0
+            ? 0
+            : Math.min(1, (double) inbox.busyNanos() / (double) elapsed);
+    return Math.max(serving, load().map(ServerLoad::utilisation).orElse(0.0));
+  }
+
+  Period measured() {
+    return world.measured();
   }
 
   LoadMeter meter() {

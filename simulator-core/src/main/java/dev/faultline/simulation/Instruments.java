@@ -8,6 +8,7 @@ import dev.faultline.fault.FaultSpan;
 import dev.faultline.history.FaultTimes;
 import dev.faultline.history.LedgerContext;
 import dev.faultline.history.Readings;
+import dev.faultline.history.Saturation;
 import dev.faultline.metrics.LedgerTotals;
 import dev.faultline.metrics.SymptomWatch;
 import dev.faultline.metrics.Tallier;
@@ -20,6 +21,7 @@ import dev.faultline.work.ServerLoad;
 import dev.faultline.workload.Ledger;
 import dev.faultline.workload.WorkloadSettings;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -77,9 +79,14 @@ final class Instruments {
 
   /** Has an open loop left a server no idle time so far? A closed loop does so by design. */
   boolean isSaturated(Cluster cluster) {
-    return !closedLoop
-        && cluster.servers().stream()
-            .anyMatch(server -> server.load().filter(ServerLoad::isSaturated).isPresent());
+    return !closedLoop && saturation(cluster).isPresent();
+  }
+
+  private static Optional<Saturation> saturation(Cluster cluster) {
+    return cluster.servers().stream()
+        .map(server -> new Saturation(server.id(), server.utilisation()))
+        .filter(server -> server.utilisation() >= Saturation.THRESHOLD)
+        .max(Comparator.comparingDouble(Saturation::utilisation));
   }
 
   /** What they show when the run is over, at a moment in virtual nanoseconds. */
@@ -108,7 +115,8 @@ final class Instruments {
             tallier.isPresent()
                 ? Optional.empty()
                 : Optional.of(totals.breakdown(end, firstActed, List.of())),
-            closedLoop));
+            closedLoop,
+            saturation(cluster)));
   }
 
   private SortedMap<String, String> kinds() {

@@ -16,6 +16,11 @@ public record Period(long from, long until, long window) {
     return from <= time && time < until;
   }
 
+  /** How much of the time between two moments is measured. */
+  public long overlap(long start, long end) {
+    return Math.max(0, Math.min(end, until) - Math.max(start, from));
+  }
+
   /** How many windows have begun before a moment. */
   public int windowsBefore(long time) {
     return Math.toIntExact(Math.ceilDiv(Math.min(time, until), window));

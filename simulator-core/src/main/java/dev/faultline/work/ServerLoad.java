@@ -25,9 +25,6 @@ public record ServerLoad(
     long longestQueue,
     List<Double> atLeast,
     List<Slice> overTime) {
-
-  private static final double SATURATED = 0.97;
-
   /**
    * How often what happened to jobs.
    *
@@ -114,10 +111,5 @@ public record ServerLoad(
   /** The share of the time in which so many jobs or more were there; {@code jobs} is at most 64. */
   public double shareWithAtLeast(int jobs) {
     return jobs < atLeast.size() ? atLeast.get(jobs) : 0;
-  }
-
-  /** Whether its workers had practically no idle time. */
-  public boolean isSaturated() {
-    return utilisation >= SATURATED;
   }
 }

@@ -125,7 +125,7 @@ public final class ResultJson {
     result
         .readings()
         .saturated()
-        .ifPresent(server -> json.writeStringProperty("saturated", server.name()));
+        .ifPresent(server -> json.writeStringProperty("saturated", server.server().name()));
   }
 
   private void businessOutcomes(Traffic traffic) {

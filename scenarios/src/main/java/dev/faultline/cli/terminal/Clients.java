@@ -24,7 +24,7 @@ public final class Clients {
         .readings()
         .saturated()
         .map(server ->
-            server.name()
+            run.names().of(server.server())
                 + " is "
                 + Math.round(100 * server.utilisation())
                 + " % busy: the load is at or above its capacity, so more clients would not help");
