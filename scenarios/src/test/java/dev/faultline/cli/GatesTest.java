@@ -341,6 +341,33 @@ class GatesTest {
   }
 
   @Test
+  void theSummarySaysWhenItsLatencyLeavesOutWhatAGateCounts() {
+    Shell shell = Shell.in(folder);
+    String file = shell.write("case.yaml", BLOCKED_STORE).toString();
+    String gate = "--set=checks=[{ latency: { p99: \"< 1s\" } }]";
+
+    assertThat(shell.run("run", file, "--no-files", gate).out()).contains("successes only");
+    assertThat(shell.run("run", file, "--no-files", gate, "--set=faults=[]").out())
+        .doesNotContain("successes only");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"duration=10s", "duration=1h"})
+  void aDuplicateJustBeforeAFaultIsNotItsOwnHoweverLongTheRun(String duration) {
+    JsonNode result =
+        result(
+            """
+            system: { protocol: balancer, config: { clients: { hedging: { attempts: 2, after: 1ms } } } }
+            operations: [{ at: 950ms, client: c1, request: { work: 10ms } }]
+            faults: [{ at: 1190ms, for: 1s, slow: { target: s1, by: 1ms } }]
+            """,
+            duration);
+
+    assertThat(result.get("executedTwice").asInt()).isOne();
+    assertThat(result.at("/faults/0").get("executedTwice").asInt()).isZero();
+  }
+
+  @Test
   void aLowLimitIsNotMetOnLoadThatWasNotApplied() {
     assertThat(verdict(OVERLOAD, "checks=[{ availability: { atLeast: 30% } }]"))
         .isEqualTo("undecided");

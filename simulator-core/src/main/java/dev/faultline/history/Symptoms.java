@@ -23,8 +23,8 @@ public record Symptoms(
   public record Suspicion(long time, NodeId node, NodeId suspect) {}
 
   /**
-   * How often something happened, by the start of its {@linkplain Slots slot}; the last slot has
-   * the recovery too.
+   * How often something happened, by the start of its {@linkplain Slots slot}. Slots are also cut
+   * where a fault begins or ends, and the last has the recovery too.
    */
   public record Counts(SortedMap<Long, Long> bySlot) {
     public Counts {

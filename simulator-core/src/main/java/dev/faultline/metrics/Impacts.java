@@ -4,7 +4,6 @@ import dev.faultline.check.Ending;
 import dev.faultline.fault.FaultSpan;
 import dev.faultline.history.Disruptions;
 import dev.faultline.history.Disruptions.Bucket;
-import dev.faultline.history.Slots;
 import dev.faultline.history.Symptoms;
 import dev.faultline.metrics.Dips.Dip;
 import java.util.ArrayList;
@@ -33,7 +32,6 @@ final class Impacts {
   private final Symptoms symptoms;
   private final long measured;
   private final long planned;
-  private final long slot;
   private final long threshold;
   private final List<Availability.Outage> outages;
   private final List<Dip> dips;
@@ -50,7 +48,6 @@ final class Impacts {
                 .collect(Collectors.groupingBy(Symptoms.Suspicion::time)));
     measured = ending.duration();
     planned = Math.max(measured, ending.readings().period().until());
-    slot = Slots.lengthIn(ending.readings().period());
     Disruptions disruptions = Traffic.of(ending).disruptions();
     disruptions.buckets().forEach(bucket -> buckets.put(bucket.from(), bucket));
     servedAfter = disruptions.servedAfter();
@@ -114,7 +111,7 @@ final class Impacts {
     long limit =
         later == measured
             ? later
-            : Math.min(later, Math.max(later - threshold, fault.from() + threshold));
+            : Math.min(later, Math.max(later - threshold + 1, fault.from() + threshold));
     List<Dip> own = new ArrayList<>();
     long lastEnd = fault.spent();
     for (Dip dip : dips) {
@@ -168,8 +165,7 @@ final class Impacts {
   }
 
   private long count(Symptoms.Counts counts, long from, long next) {
-    return counts.between(
-        from - from % slot, next == measured ? Long.MAX_VALUE : next - next % slot);
+    return counts.between(from, next == measured ? Long.MAX_VALUE : next);
   }
 
   private List<Availability.Outage> outagesIn(List<Dip> own, long from, long to) {
@@ -189,8 +185,8 @@ final class Impacts {
     return suspicions.subMap(fault.from(), true, until, true).values().stream()
         .flatMap(List::stream)
         .filter(suspicion -> concerns(suspicion, fault))
-        .findFirst()
         .filter(suspicion -> !recovery.equals(TimeTo.NO_DIP) || !isOfLaterFault(suspicion, fault))
+        .findFirst()
         .map(suspicion -> TimeTo.took(suspicion.time() - fault.from()))
         .orElse(
             fault.isOrder()

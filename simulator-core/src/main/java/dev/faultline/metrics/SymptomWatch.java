@@ -2,6 +2,7 @@ package dev.faultline.metrics;
 
 import dev.faultline.check.FactObserver;
 import dev.faultline.check.LostWrites;
+import dev.faultline.history.FaultTimes;
 import dev.faultline.history.Slots;
 import dev.faultline.history.Symptoms;
 import dev.faultline.trace.Candidacy;
@@ -32,6 +33,7 @@ public final class SymptomWatch implements FactObserver {
 
   private final long until;
   private final long slot;
+  private final FaultTimes faults;
   private final Optional<LostWrites> lostWrites;
   private final RecentKeys executed;
 
@@ -54,6 +56,17 @@ public final class SymptomWatch implements FactObserver {
    */
   public SymptomWatch(
       Period period, boolean hasFaults, boolean detects, Optional<LostWrites> lostWrites) {
+    this(period, hasFaults, detects, lostWrites, new FaultTimes());
+  }
+
+  /** The same for a run that notes its faults there, so that slots are cut at each of them. */
+  public SymptomWatch(
+      Period period,
+      boolean hasFaults,
+      boolean detects,
+      Optional<LostWrites> lostWrites,
+      FaultTimes faults) {
+    this.faults = faults;
     this.until = period.until();
     this.slot = Slots.lengthIn(period);
     this.executed = new RecentKeys(hasFaults ? REMEMBERED_WITH_FAULTS : REMEMBERED);
@@ -94,7 +107,7 @@ public final class SymptomWatch implements FactObserver {
     detects = true;
     if (suspect != null
         && time < until
-        && !Objects.equals(suspected.put(suspect, time / slot), time / slot)) {
+        && !Objects.equals(suspected.put(suspect, slotOf(time)), slotOf(time))) {
       suspicions.add(new Symptoms.Suspicion(time, node, suspect));
     }
   }
@@ -109,8 +122,13 @@ public final class SymptomWatch implements FactObserver {
 
   private void add(SortedMap<Long, Long> counts, long time, long count) {
     if (count > 0) {
-      counts.merge(Math.min(time, until - 1) / slot * slot, count, Long::sum);
+      counts.merge(slotOf(Math.min(time, until - 1)), count, Long::sum);
     }
+  }
+
+  /** Slots grow with the run, so uncut ones would let its length move a fault's figures. */
+  private long slotOf(long time) {
+    return Math.max(time - time % slot, faults.changeUpTo(time));
   }
 
   /** What was seen so far. */

@@ -51,7 +51,9 @@ final class Instruments {
     this.period = new Period(settings.warmUp().toNanos(), end, Windows.of(end).length());
     this.severalOpen = settings.workload().filter(WorkloadSettings::allowsSeveralOpen).isPresent();
     boolean hasFaults = !settings.actions().isEmpty() || !settings.rules().isEmpty();
-    this.watch = new SymptomWatch(period, hasFaults, system.detectsFailures(), system.lostWrites());
+    this.watch =
+        new SymptomWatch(
+            period, hasFaults, system.detectsFailures(), system.lostWrites(), faults.times());
     this.system = system;
     this.service = settings.workload().map(WorkloadSettings::service);
     this.faults = faults;

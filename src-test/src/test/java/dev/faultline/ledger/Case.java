@@ -131,7 +131,6 @@ record Case(
     return "{ id: f%d, at: %dms, %s%s }".formatted(id, at, lasts, effect);
   }
 
-  /** The count is never reached, so the fault ends with its time, where buckets are cut. */
   private static String onMessages(SplittableRandom random, String server) {
     return pick(
             random,
@@ -140,7 +139,7 @@ record Case(
             "delay: { from: %s, count: %d, by: 300ms }",
             "duplicate: { to: %s, count: %d, after: 200ms }",
             "corrupt: { from: %s, count: %d }")
-        .formatted(server, 100_000);
+        .formatted(server, pick(random, 1, 5, 20, 100_000));
   }
 
   Case withFlaw(String id) {

@@ -268,7 +268,8 @@ final class Reference {
   private List<Span> buckets() {
     LongStream seconds = LongStream.iterate(0, time -> time < duration, time -> time + SECOND);
     TreeSet<Long> cuts = new TreeSet<>(List.of(duration));
-    LongStream.concat(seconds, edges(begun)).forEach(cuts::add);
+    seconds.forEach(cuts::add);
+    begun.forEach(fault -> cuts.addAll(List.of(fault.from(), fault.to())));
     return cuts.headSet(duration).stream()
         .map(from -> new Span(from, cuts.tailSet(from, false).first()))
         .toList();

@@ -73,10 +73,6 @@ class ReferenceTest {
       List<Reported> trace = new ArrayList<>();
       Run full = Run.traced(drawn, trace);
       List<Line> history = full.history(folder);
-      if (full.wasStopped() && history.stream().anyMatch(Line::wasDropped)) {
-        // The reference classifies a queue only at the planned end of the load.
-        continue;
-      }
       compared.add(full);
       Reference reference = reference(drawn, full, history);
       for (Run run : List.of(full, Run.summarised(drawn))) {

@@ -10,6 +10,8 @@ import dev.faultline.history.Symptoms;
 import dev.faultline.history.Tally;
 import dev.faultline.metrics.Availability;
 import dev.faultline.metrics.Latency;
+import dev.faultline.metrics.LatencyThreshold;
+import dev.faultline.metrics.ScopedThreshold;
 import dev.faultline.scenario.Expectation;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.values.Semantics;
@@ -155,11 +157,23 @@ public final class Summary {
             () -> Clients.warning(result).ifPresent(words -> rows.row("clients", words)));
     SessionPools.of(result).ifPresent(words -> rows.row("sessions", words));
     WarmUp.of(result).ifPresent(words -> rows.row("warm-up", words));
-    result.latency().ifPresent(latency -> rows.row("latency", mean() + latency(latency)));
+    result
+        .latency()
+        .ifPresent(latency -> rows.row("latency", mean() + latency(latency) + ofSuccesses()));
     if (!result.endedInWarmUp()) {
       rows.row("availability", availability(result.availability()));
       kinds(result.traffic().byKind());
     }
+  }
+
+  /** A latency gate counts the unanswered too, so its figure can be far above these. */
+  private String ofSuccesses() {
+    boolean hasGate =
+        run.scenario().thresholds().stream()
+            .anyMatch(check -> ScopedThreshold.unscoped(check) instanceof LatencyThreshold);
+    return hasGate && result.traffic().measured().unanswered().count() > 0
+        ? " · successes only"
+        : "";
   }
 
   /** Only where one kind fared so differently from the whole that it is no chance. */
