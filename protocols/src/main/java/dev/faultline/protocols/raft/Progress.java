@@ -2,6 +2,7 @@ package dev.faultline.protocols.raft;
 
 import dev.faultline.protocols.replicated.Member;
 import dev.faultline.values.NodeId;
+import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,8 +20,13 @@ final class Progress {
   /** Answers to earlier rounds were given to an earlier member on the same server. */
   private final long joinedInRound;
 
-  /** The last indexes of the batches under way, in order; {@link #inFlight} of them. */
-  private final long[] sentTo;
+  private final int pipeline;
+
+  /**
+   * The last indexes of the batches under way, in order; {@link #inFlight} of them. It grows on
+   * demand, since a pipeline may be longer than memory holds.
+   */
+  private long[] sentTo = new long[1];
 
   private int inFlight;
 
@@ -48,7 +54,7 @@ final class Progress {
     this.member = member;
     this.nextIndex = lastIndex + 1;
     this.joinedInRound = joinedInRound;
-    this.sentTo = new long[pipeline];
+    this.pipeline = pipeline;
   }
 
   Member member() {
@@ -102,7 +108,7 @@ final class Progress {
 
   /** Is as much under way as may be? */
   boolean isBusy() {
-    return snapshot != null || inFlight >= (agrees ? sentTo.length : 1);
+    return snapshot != null || inFlight >= (agrees ? pipeline : 1);
   }
 
   /** The newest round of heartbeats that the follower answered. */
@@ -123,6 +129,9 @@ final class Progress {
 
   /** Entries up to here are under way, after those that were; there is room for them. */
   void sent(long lastIndex) {
+    if (inFlight == sentTo.length) {
+      sentTo = Arrays.copyOf(sentTo, 2 * inFlight);
+    }
     sentTo[inFlight++] = lastIndex;
   }
 
@@ -193,7 +202,7 @@ final class Progress {
         inFlight--;
       }
     }
-    if (inFlight < before && ++overtakings > sentTo.length) {
+    if (inFlight < before && ++overtakings > pipeline) {
       probe();
     }
     return inFlight < before;

@@ -17,6 +17,7 @@ import dev.faultline.protocols.replicated.LeaderReads;
 import dev.faultline.protocols.replicated.Lease;
 import dev.faultline.protocols.replicated.Member;
 import dev.faultline.values.NodeId;
+import dev.faultline.values.Semantics;
 import java.time.Duration;
 import java.util.List;
 
@@ -28,6 +29,9 @@ import java.util.List;
  * that needs entries from before the log's start gets the snapshot first (section 7).
  */
 final class Replication implements LeaderReads.Leadership {
+  /** No log is longer, and adding this to a place in the log does not overflow. */
+  private static final int MOST_ENTRIES = Integer.MAX_VALUE / 2;
+
   private final Context<RaftMessage> context;
   private final RaftRules rules;
   private final Storage storage;
@@ -64,7 +68,10 @@ final class Replication implements LeaderReads.Leadership {
     this.log = storage.log();
     this.state = state;
     this.interval = rules.heartbeat(config);
-    this.entriesPerAppend = config.entriesPerAppend();
+    this.entriesPerAppend =
+        context.semantics().isAtLeast(Semantics.V2)
+            ? Math.min(config.entriesPerAppend(), MOST_ENTRIES)
+            : config.entriesPerAppend();
     this.snapshotChunk = config.snapshotChunk();
     this.farewellLasts = config.electionTimeout().max().toNanos();
     this.heartbeat = context.timer("heartbeat", this::beat);
