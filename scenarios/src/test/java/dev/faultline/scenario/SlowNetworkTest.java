@@ -142,6 +142,44 @@ class SlowNetworkTest {
             "a round trip takes 200ms, patience is at most 200ms: no ballot can succeed");
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "two-phase-commit   | transactions are aborted before their votes arrive",
+        "three-phase-commit | transactions are aborted before their votes arrive",
+        "saga               | orders time out before a step can be done",
+        "saga-by-events     | orders time out before a step can be done",
+        "try-confirm-cancel | orders time out before a step can be done"
+      })
+  @DisplayName("a coordinator's patience is named when it is over before an answer can come")
+  void impatientCoordinators(String protocol, String consequence) {
+    String system = "system: { protocol: " + protocol + ", nodes: 5";
+    assertThat(warnings(read(system + ", config: { patience: 200ms } }\n" + SLOW)))
+        .containsExactly("a round trip takes 200ms, patience is at most 200ms: " + consequence);
+    assertThat(warnings(read(system + " }\n" + SLOW))).isEmpty();
+  }
+
+  @Test
+  @DisplayName("a step's own time limit is named, unless it does not bind the step")
+  void impatientSteps() {
+    String saga =
+        """
+        system:
+          protocol: saga
+          config:
+            steps:
+              - { do: open, undo: cancel, at: orders }
+              - { do: charge, undo: refund, at: payment, within: 50ms }
+              - { do: ship, at: shipping, pivot: true, within: 50ms }
+              - { do: close, at: orders, within: 50ms }
+        """;
+    assertThat(warnings(read(saga + SLOW)))
+        .containsExactly(
+            "a round trip takes 200ms, steps[1].within is at most 50ms:"
+                + " orders time out before a step can be done");
+  }
+
   @Test
   @DisplayName("nothing is named that works now and then, or for some")
   void noFalseWarnings() {

@@ -38,6 +38,10 @@ public record Violation(
   /** Stands in the message of a violation that overload caused, before the evidence for that. */
   public static final String OVERLOADED = "; the system is overloaded: ";
 
+  /** Ends the message about clients that make no progress in a run without faults either. */
+  public static final String WITHOUT_FAULTS =
+      "; writes fail without faults too, so the cause is the protocol or a setting such as a timeout";
+
   public Violation {
     evidence = List.copyOf(evidence);
     operations = List.copyOf(operations);
@@ -90,12 +94,16 @@ public record Violation(
     return needsRecovery && message.contains(OVERLOADED);
   }
 
-  /** The message without the words for what goes on meanwhile. */
+  /**
+   * The message without the words for what goes on meanwhile, and without {@link #WITHOUT_FAULTS}.
+   */
   public String claim() {
     String tail = standstill.map(Standstill::inWords).map(words -> ": " + words).orElse("");
-    return message.endsWith(tail)
-        ? message.substring(0, message.length() - tail.length())
-        : message;
+    return without(without(message, WITHOUT_FAULTS), tail);
+  }
+
+  private static String without(String text, String suffix) {
+    return text.endsWith(suffix) ? text.substring(0, text.length() - suffix.length()) : text;
   }
 
   /**

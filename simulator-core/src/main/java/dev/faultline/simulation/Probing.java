@@ -2,16 +2,14 @@ package dev.faultline.simulation;
 
 import dev.faultline.check.Standstill;
 import dev.faultline.check.Verdict;
-import dev.faultline.network.BurstLoss;
-import dev.faultline.network.Noise;
-import dev.faultline.node.Machine;
-import dev.faultline.random.Sampler;
+import dev.faultline.check.Violation;
 import dev.faultline.values.Durations;
 import dev.faultline.values.NodeId;
-import dev.faultline.values.Share;
+import dev.faultline.values.Semantics;
 import dev.faultline.workload.Workload;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
@@ -57,23 +55,37 @@ final class Probing {
 
   /** Goes on until all have, or should have; empty where the run was stopped before. */
   Optional<Liveness> judge(Workload workload, Recovery recovery) {
+    long bound = bounds.forProbes(recovery, workload.ledger().begun());
+    LastStretch last = probe(workload, recovery, bound);
+    return simulation.isStopped()
+        ? Optional.empty()
+        : Optional.of(judgeProgress(workload, bound, recovery, last));
+  }
+
+  private LastStretch probe(Workload workload, Recovery recovery, long bound) {
     int clients = simulation.settings().workload().orElseThrow().clients();
     int wave = isCrowd(clients) ? WAVE : clients;
-    long bound = bounds.forProbes(recovery, workload.ledger().begun());
-    simulation.network().addNoise(calm(recovery));
-    Sampler syncs = recovery.sync().sampler();
-    for (Machine<?> machine : simulation.cluster().servers()) {
-      machine.disk().syncsTake(syncs);
-      machine.hasten();
-    }
+    Calm.of(simulation, recovery).begin(simulation);
     workload.rest();
     LastStretch last = probeWave(workload, bound, 0, wave);
     for (int first = wave; first < clients && !workload.awaitsProgress(); first += wave) {
       last = probeWave(workload, bound, first, wave);
     }
-    return simulation.isStopped()
-        ? Optional.empty()
-        : Optional.of(judgeProgress(workload, bound, recovery, last));
+    return last;
+  }
+
+  /**
+   * Do probes also fail in a new system that has had neither faults nor load? That tells a
+   * configuration that cannot work from a failed recovery, whatever the protocol.
+   */
+  private boolean failsWithoutFaults(Recovery recovery, long bound) {
+    if (!simulation.settings().semantics().isAtLeast(Semantics.V2)) {
+      return false;
+    }
+    Simulation fresh = simulation.withoutFaults();
+    Workload workload = Objects.requireNonNull(fresh.workload());
+    new Probing(fresh, List.of()).probe(workload, recovery, bound);
+    return !fresh.isStopped() && workload.awaitsProgress();
   }
 
   /** Would so many probes at once be an overload of the run's own making? */
@@ -101,17 +113,6 @@ final class Probing {
     }
   }
 
-  private static Noise calm(Recovery recovery) {
-    BurstLoss none = new BurstLoss(Duration.ofSeconds(1), Duration.ofSeconds(1), Share.NONE);
-    return new Noise(
-        (from, to) -> true,
-        Optional.of(recovery.latency()),
-        Optional.of(Share.NONE),
-        Optional.of(Share.NONE),
-        Optional.of(Share.NONE),
-        Optional.of(none));
-  }
-
   /** Did the clients show that the system works? */
   private Liveness judgeProgress(
       Workload workload, long bound, Recovery recovery, LastStretch last) {
@@ -130,7 +131,8 @@ final class Probing {
               + Durations.format(bound)
               + ended()
               + Overload.remark(simulation, Overload.backlog(simulation))
-              + (words.isEmpty() ? "" : ": " + words),
+              + (words.isEmpty() ? "" : ": " + words)
+              + (failsWithoutFaults(recovery, bound) ? Violation.WITHOUT_FAULTS : ""),
           Optional.of(standstill));
     }
     String progress = "progress " + Durations.format(sinceHeal()) + ended();

@@ -16,7 +16,9 @@ import dev.faultline.node.Context;
 import dev.faultline.node.Timer;
 import dev.faultline.values.NodeId;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -45,9 +47,15 @@ class CoreRecoveryTest {
             .recovering(Healing.CORE)
             .faults(List.of(faults));
     AtomicReference<Simulation> simulation = new AtomicReference<>();
-    stage.opening((id, context) -> beat(context));
+    // No probe succeeds, so a run without faults follows, in which the client starts again.
+    List<NodeId> started = new ArrayList<>();
+    stage.opening((id, context) -> {
+      started.add(id);
+      beat(context);
+    });
     stage.reacting((context, from, message) -> {
-      if (simulation.get().now().toNanos() > END + BEAT.toNanos()) {
+      boolean isFirstRun = Collections.frequency(started, NodeId.of("c1")) == 1;
+      if (isFirstRun && simulation.get().now().toNanos() > END + BEAT.toNanos()) {
         heard.add(from + ">" + context.self());
       }
     });

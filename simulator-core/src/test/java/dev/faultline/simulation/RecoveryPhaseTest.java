@@ -28,6 +28,7 @@ import dev.faultline.workload.PlannedOperation;
 import dev.faultline.workload.WorkloadSettings;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -209,7 +210,32 @@ class RecoveryPhaseTest {
     assertThat(result.verdict()).isEqualTo(Verdict.VIOLATION);
     assertThat(result.violations()).extracting(Violation::check).containsExactly("liveness");
     assertThat(result.violations().get(0).message())
-        .isEqualTo("no write of c2 succeeded within 1.7s after the faults ended");
+        .isEqualTo(
+            "no write of c2 succeeded within 1.7s after the faults ended"
+                + Violation.WITHOUT_FAULTS);
+  }
+
+  @Test
+  @DisplayName("the settings are not blamed where writes succeed without faults")
+  void failedRecovery() {
+    stage.recovering(3, Duration.ofMillis(700));
+    Set<Context<Stage.Message>> confused = new HashSet<>();
+    stage.reacting((context, from, message) -> confused.add(context));
+    stage.serving((context, operation, done) -> {
+      if (!confused.contains(context)) {
+        done.accept(new Outcome.Ok<>("done"));
+      }
+    });
+    Simulation simulation =
+        stage.play(
+            new Runs()
+                .lasting(Duration.ofSeconds(1))
+                .workload(Runs.kv(1, Optional.of(new Rate(50))))
+                .recovering());
+    stage.say("n1", "c1", "stop");
+    assertThat(simulation.run().violations())
+        .extracting(Violation::message)
+        .containsExactly("no write of c1 succeeded within 1.7s after the faults ended");
   }
 
   @Test
@@ -259,7 +285,8 @@ class RecoveryPhaseTest {
     assertThat(violation.claim())
         .isEqualTo("no write of c1 succeeded within 1.7s after the faults ended");
     assertThat(violation.message())
-        .isEqualTo(violation.claim() + ": n2 leads, servers keep sending Even");
+        .isEqualTo(
+            violation.claim() + ": n2 leads, servers keep sending Even" + Violation.WITHOUT_FAULTS);
   }
 
   @Test
@@ -284,7 +311,9 @@ class RecoveryPhaseTest {
                     .recovering(Healing.CORE))
             .run();
     assertThat(result.violations().getFirst().message())
-        .endsWith("after the faults ended for n1, n3: nobody leads, servers keep sending Even");
+        .endsWith(
+            "after the faults ended for n1, n3: nobody leads, servers keep sending Even"
+                + Violation.WITHOUT_FAULTS);
   }
 
   /** Tells the first server something so many times, every 30 milliseconds. */

@@ -14,39 +14,38 @@ import dev.faultline.scenario.ScenarioLoader;
 import dev.faultline.scenario.budget.NetworkOutlook;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.RunResult;
-import dev.faultline.values.Capacity;
-import dev.faultline.values.DurationRange;
+import dev.faultline.values.NodeId;
 import dev.faultline.values.Semantics;
-import dev.faultline.values.Share;
-import java.lang.reflect.ParameterizedType;
-import java.lang.reflect.RecordComponent;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
-import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * A correct protocol recovers within its bounds, whatever its settings. They are found by
- * reflection, so a new one is drawn too. {@code -Dfaultline.draws=N} draws more.
+ * A correct protocol recovers within its bounds, whatever its settings, or the user is told that
+ * they cannot work. They are found by reflection, so a new one is drawn too. {@code
+ * -Dfaultline.draws=N} draws more.
  */
 class RecoveryBoundsTest {
   private static final Protocols PROTOCOLS = Protocols.installed();
   private static final int DRAWS = Integer.getInteger("faultline.draws", 8);
 
   /** A timeout below a round trip and a sync lets nothing succeed, however long the bound is. */
-  private static final long LEAST_MILLIS = 10;
+  private static final Pattern BELOW_10_MS = Pattern.compile("\\b\\d{1,7}ns");
+
+  /** Servers with the same election timeout split their votes forever. */
+  private static final Pattern FIXED_ELECTIONS =
+      Pattern.compile("electionTimeout=(\\d+ns)\\.\\.\\1");
 
   private static final String STICKING = "saga/nobody-can-undo";
-  private static final long DAY_MILLIS = Duration.ofDays(1).toMillis();
 
   /** The last of each is still in force when the recovery begins. */
   private static final List<String> FAULTS =
@@ -78,13 +77,70 @@ class RecoveryBoundsTest {
       List<String> overrides = draw(subject, seed);
       RunResult result = run(load(subject, overrides));
 
-      assertThat(result.violations()).as("%s", overrides).noneMatch(Violation::needsRecovery);
+      assertThat(result.violations())
+          .as("%s", overrides)
+          .filteredOn(each -> !isExplained(each, overrides))
+          .noneMatch(each -> each.needsRecovery() || each.stack().isPresent());
       if (result.checks().stream()
           .anyMatch(check -> check.name().equals("liveness") && check.verdict() == Verdict.PASS)) {
         recovered++;
       }
     }
     assertThat(recovered).as("runs that recovered within their events").isPositive();
+  }
+
+  /** A bound that is too short fails without faults too, so the message alone is no excuse. */
+  private static boolean isExplained(Violation violation, List<String> overrides) {
+    String all = String.join(" ", overrides);
+    return violation.message().endsWith(Violation.WITHOUT_FAULTS)
+        && (BELOW_10_MS.matcher(all).find() || FIXED_ELECTIONS.matcher(all).find());
+  }
+
+  /** Longer than a round trip, so that there is no warning, but without time for a sync. */
+  @ParameterizedTest
+  @ValueSource(strings = {"two-phase-commit", "three-phase-commit"})
+  void settingsThatCannotWorkAreToldFromAFailedRecovery(String protocol) {
+    Scenario scenario = calm(protocol, "network.latency=1ms", "system.config.patience=2.1ms");
+
+    Violation violation = run(scenario).violations().getFirst();
+
+    assertThat(violation.message()).endsWith(Violation.WITHOUT_FAULTS);
+    assertThat(violation.claim()).endsWith("after the faults ended");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "two-phase-commit, patience=2ms, 500us",
+    "three-phase-commit, patience=2ms, 500us",
+    "two-phase-commit, patience=200us, 10us"
+  })
+  void timeoutsThatSuitAFastNetworkSuitTheRecovery(String protocol, String setting, String sync) {
+    Scenario scenario =
+        calm(protocol, "network.latency=20us", "disk.sync=" + sync, "system.config." + setting);
+
+    assertThat(run(scenario).verdict()).isEqualTo(Verdict.PASS);
+  }
+
+  @Test
+  void theFirstSemanticsKeepTheirCalmAndTheirMessage() {
+    Scenario scenario =
+        calm(
+            "two-phase-commit",
+            "semantics=1",
+            "network.latency=20us",
+            "system.config.patience=2ms");
+
+    assertThat(run(scenario).violations().getFirst().message())
+        .startsWith("no write of")
+        .doesNotContain(Violation.WITHOUT_FAULTS);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"pipeline", "entriesPerAppend"})
+  void raftWorksWithTheLargestLimits(String setting) {
+    Scenario scenario = calm("raft", "system.config." + setting + "=" + Integer.MAX_VALUE);
+
+    assertThat(run(scenario).verdict()).isEqualTo(Verdict.PASS);
   }
 
   @ParameterizedTest
@@ -124,6 +180,14 @@ class RecoveryBoundsTest {
     return new Execution(scenario, PROTOCOLS, false).run(Progress.NONE).result();
   }
 
+  private static Scenario calm(String protocol, String... settings) {
+    List<String> overrides =
+        new ArrayList<>(
+            List.of("duration=1s", "bounds.events=300000", "checks=[" + protocol + "]"));
+    overrides.addAll(List.of(settings));
+    return load(new Subject(protocol, protocol + "/calm"), overrides);
+  }
+
   private static Path file(String scenario) {
     return Path.of(System.getProperty("faultline.root", "."), "scenarios/library")
         .resolve(scenario + ".yaml");
@@ -144,92 +208,28 @@ class RecoveryBoundsTest {
                 "duration=3s",
                 "workload.rate=" + (subject.protocol().equals("balancer") ? 100 : 20) + "/s",
                 "bounds.events=30000",
-                "network.latency=1ms",
+                "network.latency=" + (random.nextInt(4) == 0 ? "20us" : "1ms"),
                 "faults=" + FAULTS.get(seed % FAULTS.size()),
                 "seed=" + seed));
-    List<String> drawn = new ArrayList<>();
-    draw(
-        PROTOCOLS.require(subject.protocol()).defaults().getClass(),
-        "system.config",
-        random,
-        drawn);
-    if (PROTOCOLS.require(subject.protocol()).services().contains("orders")
-        && random.nextBoolean()) {
-      drawn.add("system.config.steps[0].within=" + millis(random) + "ms");
-    }
-    for (String setting : drawn) {
-      overrides.add(setting);
-      if (!canWork(subject, overrides)) {
-        overrides.removeLast();
-      }
-    }
+    List<NodeId> servers = load(subject, overrides).prepare(PROTOCOLS).settings().nodes();
+    List<String> drawn =
+        new SettingDraws(random, servers).of(PROTOCOLS.require(subject.protocol()).defaults());
+    // A setting may be valid only together with a later one, such as a shorter heartbeat.
+    addThoseThatWork(subject, addThoseThatWork(subject, drawn, overrides), overrides);
     return overrides;
   }
 
-  private static void draw(
-      Class<?> section, String path, SplittableRandom random, List<String> to) {
-    for (RecordComponent setting : section.getRecordComponents()) {
-      Class<?> type = setting.getType();
-      if (type == Optional.class
-          && setting.getGenericType() instanceof ParameterizedType generic
-          && generic.getActualTypeArguments()[0] instanceof Class<?> inner) {
-        type = inner;
-      }
-      String name = path + "." + setting.getName();
-      // A deadline for the recovery is a demand of the user's, which a correct system may miss.
-      if (random.nextBoolean() || setting.getName().equals("recoverWithin")) {
-        continue;
-      }
-      Optional<String> value = value(type, random);
-      if (value.isPresent()) {
-        to.add(name + "=" + value.get());
-      } else if (type.isRecord() && type.getPackageName().contains(".protocols.")) {
-        draw(type, name, random, to);
+  /** Returns the others. */
+  private static List<String> addThoseThatWork(
+      Subject subject, List<String> settings, List<String> overrides) {
+    List<String> others = new ArrayList<>();
+    for (String setting : settings) {
+      overrides.add(setting);
+      if (!canWork(subject, overrides)) {
+        others.add(overrides.removeLast());
       }
     }
-  }
-
-  private static Optional<String> value(Class<?> type, SplittableRandom random) {
-    if (type == Duration.class) {
-      return Optional.of(millis(random) + "ms");
-    }
-    if (type == DurationRange.class) {
-      long one = millis(random);
-      long other = millis(random);
-      return Optional.of(Math.min(one, other) + "ms.." + Math.max(one, other) + "ms");
-    }
-    if (type == int.class
-        || type == long.class
-        || type == Integer.class
-        || type == Capacity.class) {
-      return Optional.of(Long.toString(upTo(random.nextBoolean() ? 100 : 1_000_000, random) - 1));
-    }
-    if (type == double.class) {
-      return Optional.of(Double.toString((double) upTo(1000, random) / 10));
-    }
-    if (type == Share.class) {
-      return Optional.of(random.nextInt(101) + "%");
-    }
-    if (type == boolean.class) {
-      return Optional.of(Boolean.toString(random.nextBoolean()));
-    }
-    if (type.isEnum()) {
-      Object[] all = type.getEnumConstants();
-      String name = ((Enum<?>) all[random.nextInt(all.length)]).name();
-      return Optional.of(name.toLowerCase(Locale.ROOT).replace('_', '-'));
-    }
-    return Optional.empty();
-  }
-
-  /** Mostly a short time: beside a short period, a long one takes more events than a run has. */
-  private static long millis(SplittableRandom random) {
-    return LEAST_MILLIS
-        * upTo((random.nextInt(4) == 0 ? DAY_MILLIS : 60_000) / LEAST_MILLIS, random);
-  }
-
-  /** Log-uniform, from 1. */
-  private static long upTo(long most, SplittableRandom random) {
-    return Math.round(StrictMath.pow((double) most, random.nextDouble()));
+    return others;
   }
 
   /** Is the scenario accepted, without a warning that a setting cannot work with its network? */

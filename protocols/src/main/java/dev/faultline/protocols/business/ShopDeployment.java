@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.function.BinaryOperator;
+import java.util.stream.Stream;
 
 /**
  * A server that all orders depend on, and others that run the services.
@@ -96,6 +97,29 @@ public abstract class ShopDeployment<M> implements Deployment<M> {
   @Override
   public List<Timeout> timeouts() {
     return List.of(Waits.ofClients(clientRetry), Waits.ofRequests(retry));
+  }
+
+  /**
+   * Other timeouts, followed by the time limits of the steps before the pivot, which give an order
+   * up.
+   *
+   * @param timekeeper the server that waits for steps; its own need no round trip
+   */
+  protected final List<Timeout> withStepLimits(
+      List<Timeout> others, Plan plan, Duration patience, NodeId timekeeper) {
+    Stream<Timeout> limits =
+        plan.steps().stream()
+            .filter(step -> !plan.isPivot(step) && !plan.isBehindPivot(step))
+            .filter(step -> !places.of(step.at()).equals(timekeeper))
+            .map(step -> stepLimit(plan, step, patience));
+    return Stream.concat(others.stream(), limits).distinct().toList();
+  }
+
+  private static Timeout stepLimit(Plan plan, Step step, Duration patience) {
+    String setting =
+        step.within().isPresent() ? "steps[" + plan.steps().indexOf(step) + "].within" : "patience";
+    return Waits.ofPeer(
+        setting, plan.limit(step, patience), "orders time out before a step can be done");
   }
 
   /** The longest time that a step may take, which its {@code within} can make exceed patience. */

@@ -54,6 +54,21 @@ public final class Waits {
   }
 
   /**
+   * A time that a server waits for another, be it the nearest.
+   *
+   * @param otherwise as in {@link Timeout}
+   */
+  public static Timeout ofPeer(String setting, Duration longest, String otherwise) {
+    // The server's own answer counts as one.
+    return new Timeout(setting, longest, Waiting.SERVERS, 2, otherwise);
+  }
+
+  /** What {@code patience} means where a coordinator collects votes. */
+  public static Timeout ofVotes(Duration patience) {
+    return ofPeer("patience", patience, "transactions are aborted before their votes arrive");
+  }
+
+  /**
    * What {@code patience} means where proposers compete.
    *
    * @param quorum how many servers have to answer at least

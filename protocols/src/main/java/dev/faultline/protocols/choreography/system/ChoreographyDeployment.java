@@ -20,6 +20,7 @@ import dev.faultline.protocols.choreography.ChoreographyRules;
 import dev.faultline.protocols.choreography.ChoreographyWire;
 import dev.faultline.protocols.choreography.invariants.SafeBeforeTold;
 import dev.faultline.simulation.Recovery;
+import dev.faultline.simulation.Timeout;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.Semantics;
 import dev.faultline.workload.Client;
@@ -51,7 +52,7 @@ final class ChoreographyDeployment extends ShopDeployment<ChoreographyMessage> {
   @Override
   public Client<ChoreographyMessage, ?, ?> client(
       String service, Context<ChoreographyMessage> context) {
-    NodeId home = places().of(plan.steps().getFirst().at());
+    NodeId home = home();
     return new OrdersClient<>(context, home, new ChoreographyWire(), config.clientRetry());
   }
 
@@ -73,6 +74,16 @@ final class ChoreographyDeployment extends ShopDeployment<ChoreographyMessage> {
             ChoreographyProtocol.NAME + "/undone", false, Ended.class, it -> !it.completed()),
         new Sign<>(ChoreographyProtocol.NAME + "/set-aside", CannotUndo.class),
         new Sign<>(ChoreographyProtocol.NAME + "/resumed", Resumed.class));
+  }
+
+  /** The server of the first step, which follows each order to its end. */
+  private NodeId home() {
+    return places().of(plan.steps().getFirst().at());
+  }
+
+  @Override
+  public List<Timeout> timeouts() {
+    return withStepLimits(super.timeouts(), plan, config.patience(), home());
   }
 
   @Override

@@ -18,6 +18,7 @@ import dev.faultline.protocols.saga.SagaNode;
 import dev.faultline.protocols.saga.SagaRules;
 import dev.faultline.protocols.saga.SagaWire;
 import dev.faultline.simulation.Recovery;
+import dev.faultline.simulation.Timeout;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.Semantics;
 import dev.faultline.workload.Client;
@@ -62,6 +63,11 @@ final class SagaDeployment extends ShopDeployment<SagaMessage> {
         new Sign<>(SagaProtocol.NAME + "/undone", false, Ended.class, it -> !it.completed()),
         new Sign<>(SagaProtocol.NAME + "/set-aside", CannotUndo.class),
         new Sign<>(SagaProtocol.NAME + "/resumed", Resumed.class));
+  }
+
+  @Override
+  public List<Timeout> timeouts() {
+    return withStepLimits(super.timeouts(), plan, config.patience(), first());
   }
 
   @Override

@@ -17,6 +17,7 @@ import dev.faultline.protocols.tcc.TccRules;
 import dev.faultline.protocols.tcc.TccWire;
 import dev.faultline.protocols.tcc.invariants.TccInvariants;
 import dev.faultline.simulation.Recovery;
+import dev.faultline.simulation.Timeout;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.Semantics;
 import dev.faultline.workload.Client;
@@ -61,6 +62,11 @@ final class TccDeployment extends ShopDeployment<TccMessage> {
         new Sign<>(TccProtocol.NAME + "/cancelled", false, Ended.class, it -> !it.completed()),
         new Sign<>(
             TccProtocol.NAME + "/empty-cancel", false, Undone.class, it -> it.shift().isEmpty()));
+  }
+
+  @Override
+  public List<Timeout> timeouts() {
+    return withStepLimits(super.timeouts(), plan, config.patience(), first());
   }
 
   @Override

@@ -109,7 +109,7 @@ final class ThreePhaseDeployment implements Deployment<ThreePhaseMessage> {
 
   @Override
   public List<Timeout> timeouts() {
-    return List.of(Waits.ofClients(config.clientRetry()));
+    return List.of(Waits.ofClients(config.clientRetry()), Waits.ofVotes(config.patience()));
   }
 
   /**

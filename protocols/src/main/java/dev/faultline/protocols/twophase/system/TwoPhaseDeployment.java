@@ -133,6 +133,7 @@ final class TwoPhaseDeployment implements Deployment<TwoPhaseMessage> {
   @Override
   public List<Timeout> timeouts() {
     List<Timeout> timeouts = new ArrayList<>(List.of(Waits.ofClients(config.clientRetry())));
+    timeouts.add(Waits.ofVotes(config.patience()));
     log.ifPresent(kept ->
         kept.system().timeouts().stream()
             .filter(timeout -> timeout.waiting() == Timeout.Waiting.SERVERS)
