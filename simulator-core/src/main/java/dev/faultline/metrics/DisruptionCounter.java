@@ -33,7 +33,7 @@ final class DisruptionCounter {
   private final long planned;
   private final long bucketLength;
   private final OutageFinder outages = new OutageFinder(LEAST_THRESHOLD);
-  private final Latencies baseline = Latencies.fine();
+  private final Latencies baseline = Latencies.coarse();
   private final NavigableMap<Long, Count> buckets = new TreeMap<>();
   private final NavigableMap<Long, Long> servedAfter = new TreeMap<>();
   private long lastResumed;
@@ -127,7 +127,7 @@ final class DisruptionCounter {
   }
 
   private Count bucketOf(long due) {
-    long from = Math.max(due - due % bucketLength, faults.changeUpTo(due));
+    long from = Math.max(roundDown(due), faults.changeUpTo(due));
     int place = (int) (from >>> RECENT_SHIFT) & (recent.length - 1);
     Count bucket = recent[place];
     if (bucket == null || bucket.from != from) {
@@ -135,6 +135,11 @@ final class DisruptionCounter {
       recent[place] = bucket;
     }
     return bucket;
+  }
+
+  /** The remainder by a constant needs no division, which would show in every operation. */
+  private long roundDown(long time) {
+    return time - (bucketLength == SECOND ? time % SECOND : time % bucketLength);
   }
 
   /**
@@ -153,7 +158,7 @@ final class DisruptionCounter {
   }
 
   private Disruptions.Bucket bucket(Count count, long until) {
-    long to = count.from - count.from % bucketLength + bucketLength;
+    long to = roundDown(count.from) + bucketLength;
     return new Disruptions.Bucket(
         count.from,
         Math.min(Math.min(to, faults.changeAfter(count.from)), until),
