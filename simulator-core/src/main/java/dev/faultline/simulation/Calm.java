@@ -27,7 +27,7 @@ record Calm(Distribution latency, Distribution sync) {
   static Calm of(Simulation simulation, Recovery recovery) {
     Calm declared = new Calm(recovery.latency(), recovery.sync());
     RunSettings settings = simulation.settings();
-    if (!settings.semantics().isAtLeast(Semantics.V2)
+    if (!settings.semantics().isAtLeast(Semantics.V3)
         || simulation.deployment().timeouts().stream().allMatch(declared::suits)) {
       return declared;
     }

@@ -79,7 +79,7 @@ final class Probing {
    * configuration that cannot work from a failed recovery, whatever the protocol.
    */
   private boolean failsWithoutFaults(Recovery recovery, long bound) {
-    if (!simulation.settings().semantics().isAtLeast(Semantics.V2)) {
+    if (!simulation.settings().semantics().isAtLeast(Semantics.V3)) {
       return false;
     }
     Simulation fresh = simulation.withoutFaults();

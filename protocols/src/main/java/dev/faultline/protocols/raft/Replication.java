@@ -69,7 +69,7 @@ final class Replication implements LeaderReads.Leadership {
     this.state = state;
     this.interval = rules.heartbeat(config);
     this.entriesPerAppend =
-        context.semantics().isAtLeast(Semantics.V2)
+        context.semantics().isAtLeast(Semantics.V3)
             ? Math.min(config.entriesPerAppend(), MOST_ENTRIES)
             : config.entriesPerAppend();
     this.snapshotChunk = config.snapshotChunk();
