@@ -580,7 +580,7 @@ public final class Machine<M> implements Endpoint, Prefetchable, DiskHost, WorkH
         inbox == null || elapsed == 0
             ? 0
             : Math.min(1, (double) inbox.busyNanos() / (double) elapsed);
-    return Math.max(serving, load().map(ServerLoad::utilisation).orElse(0.0));
+    return Math.max(serving, meter == null ? 0 : meter.utilisation());
   }
 
   Period measured() {

@@ -107,6 +107,12 @@ public final class LoadMeter {
     return busyNanos() / workers;
   }
 
+  /** The share of the measured time so far in which an average worker was busy. */
+  public double utilisation() {
+    catchUp();
+    return utilisedNanos / Math.max(1, period.overlap(0, engine.now()));
+  }
+
   private void catchUp() {
     long now = engine.now();
     long until = Math.min(now, period.until());
@@ -169,7 +175,7 @@ public final class LoadMeter {
         server.name(),
         workers,
         new ServerLoad.Requests(arrived, served, shed, lost, begun, delayed, waitedNanos),
-        utilisedNanos / length,
+        utilisation(),
         waitingNanos / length,
         longestQueue,
         atLeast(length),

@@ -85,6 +85,8 @@ final class RequestsConserved implements Invariant {
   }
 
   private long[] executions(NodeId node) {
-    return executions.computeIfAbsent(node, first -> new long[1]);
+    // Asked twice for each request; computeIfAbsent is too large to be inlined.
+    long[] count = executions.get(node);
+    return count != null ? count : executions.computeIfAbsent(node, first -> new long[1]);
   }
 }
