@@ -55,7 +55,16 @@ class OutsideCallTest {
         .contains(FINDING, "n1 has its timer call fire, and reaches out of the simulation");
     assertThat(command("compare", "--with", "network.latency=20ms", "--no-files").out())
         .containsPattern("guest .* VIOLATION");
-    assertThat(command("fuzz", "--seeds", "3", "--no-canary", "--no-shrink", "--out", folder.resolve("out").toString()).out())
+    assertThat(
+            command(
+                    "fuzz",
+                    "--seeds",
+                    "3",
+                    "--no-canary",
+                    "--no-shrink",
+                    "--out",
+                    folder.resolve("out").toString())
+                .out())
         .contains(FINDING, "seeds         1, 2, 3");
     shell = shell.typing("step");
     assertThat(command("debug").out())

@@ -33,7 +33,7 @@ final class DisruptionCounter {
   private final long planned;
   private final long bucketLength;
   private final OutageFinder outages = new OutageFinder(LEAST_THRESHOLD);
-  private final Latencies baseline = Latencies.coarse();
+  private final Latencies baseline = Latencies.fine();
   private final NavigableMap<Long, Count> buckets = new TreeMap<>();
   private final NavigableMap<Long, Long> servedAfter = new TreeMap<>();
   private long lastResumed;

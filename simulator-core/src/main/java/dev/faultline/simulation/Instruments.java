@@ -36,6 +36,7 @@ final class Instruments {
   private final boolean severalOpen;
   private final Optional<Tallier> tallier;
   private final LedgerTotals totals;
+  private final BatchingCounter counter;
   private final boolean closedLoop;
   private final Ledger ledger;
   private final FaultInjector faults;
@@ -59,7 +60,8 @@ final class Instruments {
     this.faults = faults;
     this.totals = new LedgerTotals(period, faults.times());
     this.tallier = keepsHistory ? Optional.empty() : Optional.of(new Tallier(period, totals));
-    this.ledger = new Ledger(end, keepsHistory ? Optional.of(totals) : tallier, keepsHistory);
+    this.counter = new BatchingCounter(tallier.isPresent() ? tallier.get() : totals);
+    this.ledger = new Ledger(end, Optional.of(counter), keepsHistory);
     this.closedLoop =
         settings.workload().filter(WorkloadSettings::isClosedLoop).isPresent()
             && (settings.replayed() || settings.operations().isEmpty());
@@ -93,6 +95,7 @@ final class Instruments {
 
   /** What they show when the run is over, at a moment in virtual nanoseconds. */
   Readings read(Cluster cluster, Network network, long end) {
+    counter.flush();
     SequencedMap<NodeId, ServerLoad> servers = new LinkedHashMap<>();
     cluster
         .servers()

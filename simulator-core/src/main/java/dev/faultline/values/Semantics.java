@@ -9,7 +9,7 @@ public enum Semantics {
   V1(1),
   /** Seeded timer phases, and the other corrections that {@code docs/scenarios.md} lists. */
   V2(2),
-  /** The operations of a client end when it crashes. */
+  /** The operations of a client end when it crashes; corrections of the recovery. */
   V3(3);
 
   /** That of every run that does not ask for another. */
