@@ -144,7 +144,7 @@ final class SampleRun {
     LedgerTotals totals = new LedgerTotals(new Period(0, duration, 1), times);
     history.stream()
         .sorted(Comparator.comparingLong(Operation::completed))
-        .forEachOrdered(operation -> totals.ended(LedgerEntry.of(operation), true));
+        .forEachOrdered(operation -> totals.add(LedgerEntry.of(operation)));
     Tally.Breakdown breakdown = totals.breakdown(end, times.first(), List.of());
     return result(
         new Readings(

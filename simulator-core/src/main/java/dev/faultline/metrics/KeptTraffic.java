@@ -43,7 +43,7 @@ record KeptTraffic(List<Operation> history, Readings readings, long until, long 
     LedgerTotals totals = new LedgerTotals(period, new FaultTimes());
     entries()
         .sorted(Comparator.comparingLong(entry -> entry.operation().completed()))
-        .forEachOrdered(entry -> totals.ended(entry, true));
+        .forEachOrdered(totals::add);
     return totals.breakdown(until, FaultTimes.NEVER, List.of());
   }
 

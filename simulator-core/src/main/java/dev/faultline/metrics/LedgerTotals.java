@@ -3,16 +3,14 @@ package dev.faultline.metrics;
 import dev.faultline.history.BusinessOutcome;
 import dev.faultline.history.FaultTimes;
 import dev.faultline.history.LedgerEntry;
-import dev.faultline.history.Operation;
 import dev.faultline.history.OperationStats;
 import dev.faultline.history.Tally;
 import dev.faultline.work.Period;
-import dev.faultline.workload.Counter;
 import java.util.List;
 import java.util.Map;
 
 /** Counts what gates need as operations end, whether or not a history is kept. */
-public final class LedgerTotals implements Counter {
+public final class LedgerTotals {
   private final Period period;
   private final OperationCounter operations = new OperationCounter();
   private final OperationStats measured = OperationStats.empty();
@@ -24,16 +22,8 @@ public final class LedgerTotals implements Counter {
     this.disruptions = new DisruptionCounter(faults, period.until());
   }
 
-  @Override
-  public void started(long now) {}
-
-  @Override
-  public void ended(Operation operation, boolean started) {
-    ended(LedgerEntry.of(operation), started);
-  }
-
-  @Override
-  public void ended(LedgerEntry entry, boolean started) {
+  /** Counts an entry; they come in the order in which they ended. */
+  public void add(LedgerEntry entry) {
     long due = entry.operation().intended();
     if (due < period.until()) {
       operations.add(entry);
@@ -44,7 +34,7 @@ public final class LedgerTotals implements Counter {
     }
   }
 
-  @Override
+  /** See {@link dev.faultline.workload.Counter#isOverdue}. */
   public boolean isOverdue(long due, long now) {
     return disruptions.isOverdue(due, now);
   }

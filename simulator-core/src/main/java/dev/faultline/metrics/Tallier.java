@@ -48,16 +48,21 @@ public final class Tallier implements Counter {
 
   @Override
   public void ended(Operation operation, boolean started) {
-    ended(LedgerEntry.of(operation), started);
+    add(LedgerEntry.of(operation));
   }
 
   @Override
   public void ended(LedgerEntry entry, boolean started) {
+    add(entry);
+  }
+
+  /** Counts an entry; they come in the order in which they ended. */
+  public void add(LedgerEntry entry) {
     long due = entry.operation().intended();
     if (due >= period.until()) {
       return;
     }
-    totals.ended(entry, started);
+    totals.add(entry);
     int window = windows.add(entry);
     if (entry.succeeded()) {
       latencyPerWindow[window].add(entry.latency());
@@ -66,11 +71,6 @@ public final class Tallier implements Counter {
       kinds.add(entry);
     }
     slots.add(entry);
-  }
-
-  @Override
-  public boolean isOverdue(long due, long now) {
-    return totals.isOverdue(due, now);
   }
 
   /** What was counted when a run without faults is over, at a moment in virtual nanoseconds. */

@@ -2,10 +2,11 @@ package dev.faultline.simulation;
 
 import dev.faultline.history.LedgerEntry;
 import dev.faultline.history.Operation;
+import dev.faultline.metrics.LedgerTotals;
 import dev.faultline.workload.Counter;
 import java.util.ArrayList;
-import java.util.BitSet;
 import java.util.List;
+import java.util.function.Consumer;
 
 /**
  * Hands entries to a counter in batches, in their order. One at a time, between the handlers of a
@@ -15,13 +16,14 @@ final class BatchingCounter implements Counter {
 
   private static final int BATCH = 512;
 
-  private final Counter target;
+  private final Consumer<LedgerEntry> target;
+  private final LedgerTotals totals;
   private final List<LedgerEntry> batch = new ArrayList<>();
-  private final BitSet wasStarted = new BitSet();
 
-  /** For a counter that needs nothing but the entries. */
-  BatchingCounter(Counter target) {
+  /** The target feeds the totals. */
+  BatchingCounter(Consumer<LedgerEntry> target, LedgerTotals totals) {
     this.target = target;
+    this.totals = totals;
   }
 
   @Override
@@ -39,21 +41,18 @@ final class BatchingCounter implements Counter {
         && batch.getLast().operation().completed() < entry.operation().completed()) {
       flush();
     }
-    wasStarted.set(batch.size(), started);
     batch.add(entry);
   }
 
   @Override
   public boolean isOverdue(long due, long now) {
     flush();
-    return target.isOverdue(due, now);
+    return totals.isOverdue(due, now);
   }
 
   /** Brings the counter up to date. */
   void flush() {
-    for (int i = 0; i < batch.size(); i++) {
-      target.ended(batch.get(i), wasStarted.get(i));
-    }
+    batch.forEach(target);
     batch.clear();
   }
 }

@@ -60,7 +60,8 @@ final class Instruments {
     this.faults = faults;
     this.totals = new LedgerTotals(period, faults.times());
     this.tallier = keepsHistory ? Optional.empty() : Optional.of(new Tallier(period, totals));
-    this.counter = new BatchingCounter(tallier.isPresent() ? tallier.get() : totals);
+    this.counter =
+        new BatchingCounter(tallier.isPresent() ? tallier.get()::add : totals::add, totals);
     this.ledger = new Ledger(end, Optional.of(counter), keepsHistory);
     this.closedLoop =
         settings.workload().filter(WorkloadSettings::isClosedLoop).isPresent()
