@@ -151,16 +151,53 @@ class GatesTest {
     assertThat(result.get("verdict").asString()).isEqualTo("violation");
   }
 
-  @Test
-  void operationsThatAreAlwaysSlowSucceedInTheRecovery() {
+  @ParameterizedTest
+  @CsvSource({"12s, true", "5s, true", "1s, true", "5s, false"})
+  void operationsThatAreAlwaysSlowAreNotOverdue(String at, boolean recovery) {
     assertThat(
             verdict(
                 BRIEF_SLOWNESS,
                 "duration=20s",
+                "recovery=" + recovery,
                 "workload={ clients: 2, rate: 2/s, work: 3s, timeout: 20s }",
-                "faults=[{ at: 12s, slow: { target: s1, factor: 1.2x } }]",
+                "faults=[{ at: " + at + ", slow: { target: s1, factor: 1.2x } }]",
                 "checks=[{ availability: { atLeast: 100% } }]"))
         .isEqualTo("pass");
+  }
+
+  @Test
+  void aLimitOnTimeoutsIsNotMetByOperationsThatNeverEnded() {
+    String open = "workload.open=unlimited";
+    String limits = "checks=[{ outcomes: { failed: \"<= 0\", timedOut: \"<= 0\" } }]";
+
+    assertThat(verdict(BLOCKED_STORE, open, limits)).isEqualTo("undecided");
+    assertThat(verdict(BLOCKED_STORE, open, limits, "faults=[]")).isEqualTo("pass");
+  }
+
+  @Test
+  void aClosedLoopWhoseClientsWereMostlyDownPassesNoGate() {
+    assertThat(
+            verdict(
+                BRIEF_SLOWNESS,
+                "duration=10s",
+                "workload={ clients: 2, work: 10ms }",
+                "faults=[{ at: 1s, for: 8s, crash: { target: [c1, c2] } }]",
+                "checks=[{ availability: { atLeast: 99% } }]"))
+        .isEqualTo("undecided");
+  }
+
+  @Test
+  void aFollowerThatAFaultSlowsDownIsNotCalledSaturated() {
+    JsonNode result =
+        result(
+            """
+            duration: 3s
+            system: { protocol: raft }
+            workload: { clients: 4, rate: 100/s }
+            faults: [{ at: 0s, slow: { target: n2, by: 50ms } }]
+            """);
+
+    assertThat(result.has("saturated")).isFalse();
   }
 
   @ParameterizedTest
@@ -209,7 +246,7 @@ class GatesTest {
             "faults=[{ every: 1010ms, until: 8s, for: 200ms, crash: { target: c1 } }]",
             "checks=[{ availability: { atLeast: 100% } }, { latency: { max: \"< 1s\" } }]");
 
-    assertThat(result.at("/ledger/clientDied").asInt()).isBetween(1, 30);
+    assertThat(result.at("/ledger/clientDied").asInt()).isPositive();
     assertThat(result.at("/ledger/succeeded").asInt()).isGreaterThan(60);
     assertThat(result.at("/availability/outages")).isEmpty();
     assertThat(result.get("verdict").asString()).isEqualTo("pass");

@@ -9,12 +9,12 @@ import org.jspecify.annotations.Nullable;
 public final class ClassCounts {
   private final long[] byClass = new long[OperationClass.values().length];
   private final long[] byOutcome = new long[BusinessOutcome.values().length];
-  private long counted;
+  private final long[] countedByClass = new long[byClass.length];
 
   /** Counts one more entry. */
   public void add(LedgerEntry entry) {
     byClass[entry.type().ordinal()]++;
-    counted += entry.counted() ? 1 : 0;
+    countedByClass[entry.type().ordinal()] += entry.counted() ? 1 : 0;
     Optional<BusinessOutcome> outcome = entry.businessOutcome();
     if (outcome.isPresent()) {
       byOutcome[outcome.get().ordinal()]++;
@@ -38,7 +38,12 @@ public final class ClassCounts {
 
   /** The denominator of availability. */
   public long counted() {
-    return counted;
+    return Arrays.stream(countedByClass).sum();
+  }
+
+  /** The part of it that is in a class. */
+  public long counted(OperationClass type) {
+    return countedByClass[type.ordinal()];
   }
 
   /** Whether any operation has a business outcome. */
@@ -49,7 +54,7 @@ public final class ClassCounts {
   @Override
   public boolean equals(@Nullable Object other) {
     return other instanceof ClassCounts that
-        && counted == that.counted
+        && Arrays.equals(countedByClass, that.countedByClass)
         && Arrays.equals(byClass, that.byClass)
         && Arrays.equals(byOutcome, that.byOutcome);
   }

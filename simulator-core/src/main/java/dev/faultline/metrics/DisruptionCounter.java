@@ -31,6 +31,7 @@ final class DisruptionCounter {
 
   private final FaultTimes faults;
   private final long planned;
+  private final long timeout;
   private final long bucketLength;
   private final OutageFinder outages = new OutageFinder(LEAST_THRESHOLD);
   private final Latencies baseline = Latencies.fine();
@@ -42,6 +43,7 @@ final class DisruptionCounter {
   private final @Nullable Count[] recent = new Count[64];
 
   private long firstSuccess = Long.MAX_VALUE;
+  private long fastestAtStart;
   private long finalThreshold;
 
   private static final class Count {
@@ -58,8 +60,9 @@ final class DisruptionCounter {
     }
   }
 
-  /** For a fault phase that is planned to end at a moment. */
-  DisruptionCounter(FaultTimes faults, long planned) {
+  /** For a fault phase that is planned to end at a moment, and operations with a timeout. */
+  DisruptionCounter(FaultTimes faults, long planned, long timeout) {
+    this.timeout = Math.min(timeout, planned);
     this.faults = faults;
     this.planned = planned;
     this.bucketLength = SECOND * Math.max(1, Math.ceilDiv(planned, MOST_BUCKETS * SECOND));
@@ -74,6 +77,9 @@ final class DisruptionCounter {
     if (outages.add(entry, faults.first())) {
       lastResumed = operation.completed();
       servedAfter.put(lastResumed, 0L);
+      // An operation ends within two timeouts: one in its client's queue, and one from its start.
+      long settled = Math.min(lastResumed, planned) - timeout - timeout;
+      outages.forgetShort(settled, threshold(), servedAfter::remove);
     }
     if (entry.succeeded()) {
       learn(operation);
@@ -98,10 +104,14 @@ final class DisruptionCounter {
   /** Operations that began before the first success waited for the system to start. */
   private void learn(Operation success) {
     firstSuccess = Math.min(firstSuccess, success.completed());
-    if (success.invoked() >= firstSuccess
-        && success.completed() > firstSuccess
-        && success.completed() < Math.min(faults.first(), planned)) {
-      baseline.add(success.completed() - success.invoked());
+    if (success.completed() >= Math.min(faults.first(), planned)) {
+      return;
+    }
+    long took = success.completed() - success.invoked();
+    if (success.invoked() >= firstSuccess && success.completed() > firstSuccess) {
+      baseline.add(took);
+    } else {
+      fastestAtStart = fastestAtStart == 0 ? took : Math.min(fastestAtStart, took);
     }
   }
 
@@ -120,7 +130,7 @@ final class DisruptionCounter {
     if (finalThreshold == 0) {
       finalThreshold =
           baseline.count() == 0
-              ? THRESHOLD_WITHOUT_BASELINE
+              ? Math.max(THRESHOLD_WITHOUT_BASELINE, 2 * fastestAtStart)
               : Math.max(LEAST_THRESHOLD, 2 * baseline.percentile(99));
     }
     return finalThreshold;

@@ -18,8 +18,13 @@ public final class LedgerTotals {
 
   /** For a run that notes its faults there as they happen. */
   public LedgerTotals(Period period, FaultTimes faults) {
+    this(period, faults, Long.MAX_VALUE);
+  }
+
+  /** The same in bounded memory, given the timeout of operations in nanoseconds. */
+  public LedgerTotals(Period period, FaultTimes faults, long timeout) {
     this.period = period;
-    this.disruptions = new DisruptionCounter(faults, period.until());
+    this.disruptions = new DisruptionCounter(faults, period.until(), timeout);
   }
 
   /** Counts an entry; they come in the order in which they ended. */

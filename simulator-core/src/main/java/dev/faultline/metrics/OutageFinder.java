@@ -2,8 +2,11 @@ package dev.faultline.metrics;
 
 import dev.faultline.history.LedgerEntry;
 import dev.faultline.history.Tally;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
+import java.util.function.LongConsumer;
 
 /**
  * Finds the {@linkplain Availability.Outage outages} in entries that arrive in the order in which
@@ -14,7 +17,11 @@ final class OutageFinder {
   private static final long IDLE = 1_000_000_000;
 
   private final long shortest;
-  private final List<Gap> gaps = new ArrayList<>();
+
+  /** Those that no operation can reach any more. */
+  private final List<Gap> settled = new ArrayList<>();
+
+  private final Deque<Gap> gaps = new ArrayDeque<>();
   private Gap open = new Gap();
 
   /** The time between two successes, and the operations that waited or failed in it. */
@@ -59,8 +66,13 @@ final class OutageFinder {
     int before = gaps.size();
     long due = entry.operation().intended();
     long end = entry.operation().completed();
-    for (int i = gaps.size() - 1; i >= 0 && due < gaps.get(i).to; i--) {
-      gaps.get(i).add(due, end);
+    if (before > 0 && due < gaps.getLast().to) {
+      for (Gap gap : gaps.reversed()) {
+        if (due >= gap.to) {
+          break;
+        }
+        gap.add(due, end);
+      }
     }
     if (!entry.succeeded()) {
       open.add(due, end);
@@ -83,6 +95,23 @@ final class OutageFinder {
     return gaps.size() > before;
   }
 
+  /**
+   * Bounds the memory under a sparse load, where nearly every success ends a gap.
+   *
+   * @param time every operation that was due before it has ended
+   * @param forgotten gets the end of each gap that is no outage
+   */
+  void forgetShort(long time, long threshold, LongConsumer forgotten) {
+    while (!gaps.isEmpty() && gaps.getFirst().to < time) {
+      Gap gap = gaps.removeFirst();
+      if (gap.to - threshold >= Math.max(gap.from, gap.firstDue)) {
+        settled.add(gap);
+      } else {
+        forgotten.accept(gap.to);
+      }
+    }
+  }
+
   long lastSuccess() {
     return open.from;
   }
@@ -90,7 +119,8 @@ final class OutageFinder {
   /** Those between two moments that last at least a threshold, in order. */
   List<Tally.Span> outages(long from, long until, long threshold) {
     List<Tally.Span> outages = new ArrayList<>();
-    List<Gap> all = new ArrayList<>(gaps);
+    List<Gap> all = new ArrayList<>(settled);
+    all.addAll(gaps);
     all.add(open);
     for (Gap gap : all) {
       long start = Math.max(Math.max(gap.from, gap.firstDue), from);

@@ -66,9 +66,19 @@ public record OutcomeThreshold(List<Bound> bounds) implements Validation {
           .sum();
     }
 
-    private boolean holds(ClassCounts counts) {
+    /** Whether an operation that was cut off without an answer might have ended in this way. */
+    private boolean isAboutLoss() {
+      return Stream.of(
+              OperationClass.FAILED.key(),
+              OperationClass.TIMED_OUT.key(),
+              BusinessOutcome.COMPENSATED.key(),
+              BusinessOutcome.SET_ASIDE.key())
+          .anyMatch(key::equals);
+    }
+
+    private boolean holds(ClassCounts counts, long more) {
       double divisor = threshold.unit() == Threshold.Unit.SHARE ? (double) counts.total() : 1;
-      return threshold.admits((double) count(counts) / divisor);
+      return threshold.admits((double) (count(counts) + more) / divisor);
     }
   }
 
@@ -105,7 +115,7 @@ public record OutcomeThreshold(List<Bound> bounds) implements Validation {
     if (counts.total() == 0) {
       return Measured.nothing("no operation was due" + Measured.afterWarmUp(ending));
     }
-    List<Bound> missed = bounds.stream().filter(bound -> !bound.holds(counts)).toList();
+    List<Bound> missed = bounds.stream().filter(bound -> !bound.holds(counts, 0)).toList();
     List<Bound> shown = missed.isEmpty() ? bounds : missed;
     String measured =
         shown.stream()
@@ -122,6 +132,16 @@ public record OutcomeThreshold(List<Bound> bounds) implements Validation {
     GateReading reading =
         new GateReading(
             missed.isEmpty() ? Verdict.PASS : Verdict.VIOLATION, counts.total(), 0, measured);
+    long unresolved =
+        Stream.of(OperationClass.OPEN_AT_END, OperationClass.CLIENT_DIED)
+            .filter(type -> !sees(type))
+            .mapToLong(counts::counted)
+            .sum();
+    if (missed.isEmpty()
+        && bounds.stream()
+            .anyMatch(bound -> bound.isAboutLoss() && !bound.holds(counts, unresolved))) {
+      reading = reading.undecided(unresolved + " more had waited long when they were cut off");
+    }
     if (!sees(OperationClass.NEVER_STARTED)) {
       reading = reading.onStartedLoad(stats, ending.readings());
     }

@@ -115,7 +115,6 @@ public final class Machine<M> implements Endpoint, Prefetchable, DiskHost, WorkH
       fail("start", thrown);
     }
     end();
-    world.hooks().started(id);
   }
 
   /** Ends this life: what is volatile is gone. Nothing happens when the machine is down. */
@@ -573,11 +572,14 @@ public final class Machine<M> implements Endpoint, Prefetchable, DiskHost, WorkH
     return Optional.ofNullable(meter).map(measured -> measured.load(id));
   }
 
-  /** The share of the measured time so far in which its workers, or its inbox, were busy. */
+  /**
+   * The share of the measured time so far in which its workers were busy, or its inbox if messages
+   * have a service time.
+   */
   public double utilisation() {
     long elapsed = measured().overlap(0, world.engine().now());
     double serving =
-        inbox == null || elapsed == 0
+        inbox == null || serviceTime == null || elapsed == 0
             ? 0
             : Math.min(1, (double) inbox.busyNanos() / (double) elapsed);
     return Math.max(serving, meter == null ? 0 : meter.utilisation());

@@ -40,9 +40,6 @@ public final class World {
 
     /** A node went down, for whatever reason. */
     default void stopped(NodeId node) {}
-
-    /** A node came up, and its first handler has returned. */
-    default void started(NodeId node) {}
   }
 
   /** A world in which nobody looks on which thread nodes act. */

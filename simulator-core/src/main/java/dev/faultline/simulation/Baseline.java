@@ -26,7 +26,7 @@ final class Baseline {
   private final boolean isStrict;
 
   /** The same seed without faults; run only when it is needed. */
-  private @Nullable Aftermath twin;
+  private @Nullable Aftermath faultFree;
 
   /**
    * @param clients those whose load goes on
@@ -42,7 +42,7 @@ final class Baseline {
   }
 
   /** A closed loop asks less of a slow system, so there a share says nothing. */
-  boolean isPlainlyBack(Cohort cohort) {
+  boolean servesNearlyAll(Cohort cohort) {
     return !load.isClosedLoop()
         && cohort.succeeded() > 0
         && cohort.succeeded() >= BACK * cohort.due();
@@ -51,47 +51,47 @@ final class Baseline {
   /**
    * A system that sheds load, or has a lossy network, is not to blame for doing so after faults.
    */
-  boolean isBack(Stretch stretch) {
+  boolean isBack(Interval stretch) {
     long succeeded = stretch.cohort().succeeded();
-    return isPlainlyBack(stretch.cohort())
+    return servesNearlyAll(stretch.cohort())
         || (succeeded > 0 && succeeded >= BACK * withoutFaults(stretch).succeeded());
   }
 
-  Cohort withoutFaults(Stretch stretch) {
-    return twin().settled(stretch.from(), stretch.to(), cohort -> false);
+  Cohort withoutFaults(Interval stretch) {
+    return faultFree().settled(stretch.from(), stretch.to(), cohort -> false);
   }
 
   /** The run without faults, from the end of its fault phase. */
-  Aftermath twin() {
-    if (twin == null) {
-      Simulation unharmed = simulation.withoutFaults();
-      unharmed.runFaultPhase();
-      twin = new Aftermath(unharmed, clients, interval);
+  Aftermath faultFree() {
+    if (faultFree == null) {
+      Simulation fresh = simulation.withoutFaults();
+      fresh.runFaultPhase();
+      faultFree = new Aftermath(fresh, clients, interval);
     }
-    return twin;
+    return faultFree;
   }
 
   /** The verdict where the load is too much without faults too. */
-  Optional<Liveness> excuse(Stretch last) {
+  Optional<Liveness> undecidedByLoad(Interval last) {
     if (withoutFaults(last).succeeded() == 0) {
       return Optional.of(undecided("without faults nothing succeeds by then either"));
     }
-    return twin()
+    return faultFree()
         .busierThan(SATURATED)
         .filter(server -> !isStrict && !load.isClosedLoop())
         .map(server ->
             undecided(server + " is so busy without faults that it has no time to catch up"));
   }
 
-  boolean mayBeChance(Stretch last) {
+  boolean mayBeChance(Interval last) {
     long succeeded = last.cohort().succeeded();
     long usual = withoutFaults(last).succeeded();
     return usual - succeeded < DEVIATIONS * deviation(succeeded + usual, last.cohort().due());
   }
 
-  String counts(Stretch last) {
+  String counts(Interval last) {
     return "in "
-        + Stretch.time(last.to() - last.from())
+        + Interval.time(last.to() - last.from())
         + " then, "
         + last.cohort().succeeded()
         + " operations succeed, and "

@@ -36,7 +36,7 @@ final class BatchingCounter implements Counter {
 
   @Override
   public void ended(LedgerEntry entry, boolean started) {
-    // Never within an instant: a fault may yet begin at it, and the size would move a figure.
+    // A fault may yet begin at this instant, so the size of a batch must not cut one.
     if (batch.size() >= BATCH
         && batch.getLast().operation().completed() < entry.operation().completed()) {
       flush();

@@ -47,11 +47,11 @@ final class Collapse {
   /**
    * Tests each sample of the backlog from now on, and ends the run at a collapse.
    *
-   * @param promised the slot until which servers may still be ejected or cold
+   * @param settledBy the slot until which servers may still be ejected or cold
    */
-  void watch(long promised) {
+  void watch(long settledBy) {
     run.endWhen(() -> {
-      verdict = find(promised);
+      verdict = find(settledBy);
       return verdict.isPresent();
     });
   }
@@ -61,7 +61,7 @@ final class Collapse {
     return verdict;
   }
 
-  private Optional<Liveness> find(long promised) {
+  private Optional<Liveness> find(long settledBy) {
     int now = run.samples() - 1;
     if (now < 2 || (now + 1) * interval <= phase(simulation) || !onlyGrows(now)) {
       return Optional.empty();
@@ -70,14 +70,14 @@ final class Collapse {
     Backlog last = run.sample(now);
     // What was due in the earlier interval has had the later one to succeed.
     long middle = run.sample(now - 1).slot();
-    Stretch stretch = new Stretch(first.slot(), middle, run.soFar(first.slot(), middle));
+    Interval stretch = new Interval(first.slot(), middle, run.soFar(first.slot(), middle));
     if (baseline.isBack(stretch)) {
       return Optional.empty();
     }
-    if (first.slot() < promised && mayGainCapacity(now)) {
+    if (first.slot() < settledBy && mayGainCapacity(now)) {
       return Optional.empty();
     }
-    if (baseline.twin().sample(now).hasGrownSince(baseline.twin().sample(now - 2))) {
+    if (baseline.faultFree().sample(now).hasGrownSince(baseline.faultFree().sample(now - 2))) {
       return Optional.of(Baseline.undecided("the system is overloaded without faults too"));
     }
     if (baseline.mayBeChance(stretch)) {
@@ -89,11 +89,11 @@ final class Collapse {
             + " to "
             + last.waiting()
             + " requests in the "
-            + Stretch.time(now * interval)
+            + Interval.time(now * interval)
             + " after the fault phase";
     return Optional.of(
         baseline
-            .excuse(stretch)
+            .undecidedByLoad(stretch)
             .orElseGet(() ->
                 new Liveness(
                     Verdict.VIOLATION,
@@ -110,8 +110,8 @@ final class Collapse {
   private boolean mayGainCapacity(int now) {
     Backlog first = run.sample(now - 2);
     Backlog last = run.sample(now);
-    Backlog usualFirst = baseline.twin().sample(now - 2);
-    Backlog usualLast = baseline.twin().sample(now);
+    Backlog usualFirst = baseline.faultFree().sample(now - 2);
+    Backlog usualLast = baseline.faultFree().sample(now);
     return last.hasSpedUp(run.sample(0), run.sample(now / 2))
         || (last.servedLessThan(first, usualLast, usualFirst)
             && (double) last.arrivedSince(first) < usualLast.capacitySince(usualFirst));

@@ -1,7 +1,7 @@
 package dev.faultline.simulation;
 
-import static dev.faultline.simulation.Stretch.slots;
-import static dev.faultline.simulation.Stretch.time;
+import static dev.faultline.simulation.Interval.slots;
+import static dev.faultline.simulation.Interval.time;
 
 import dev.faultline.check.Verdict;
 import dev.faultline.fault.FaultSpan;
@@ -115,11 +115,11 @@ final class Goodput {
     return awaitGoodput(bound, backlog);
   }
 
-  private Liveness awaitGoodput(long promised, LongSupplier backlog) {
-    long bound = promised;
-    Stretch last =
-        await(bound, stretch -> load.isClosedLoop() || baseline.isPlainlyBack(stretch.cohort()));
-    if (!hasCollapsed() && !baseline.isPlainlyBack(last.cohort())) {
+  private Liveness awaitGoodput(long settledBy, LongSupplier backlog) {
+    long bound = settledBy;
+    Interval last =
+        await(bound, stretch -> load.isClosedLoop() || baseline.servesNearlyAll(stretch.cohort()));
+    if (!hasCollapsed() && !baseline.servesNearlyAll(last.cohort())) {
       last = await(bound, baseline::isBack);
     }
     if (!hasCollapsed() && !isStrict && !baseline.isBack(last)) {
@@ -150,8 +150,8 @@ final class Goodput {
   }
 
   /** The first stretch that decides, or else the one that begins at the bound. */
-  private Stretch await(long bound, Predicate<Stretch> decides) {
-    Stretch stretch = stretchFrom(calm);
+  private Interval await(long bound, Predicate<Interval> decides) {
+    Interval stretch = stretchFrom(calm);
     for (int seen = 1; !run.isOver() && !decides.test(stretch); seen++) {
       if (stretch.from() >= bound && (isStrict || seen >= LEAST_STRETCHES)) {
         break;
@@ -161,13 +161,13 @@ final class Goodput {
     return stretch;
   }
 
-  private Stretch stretchFrom(long from) {
+  private Interval stretchFrom(long from) {
     long to = from;
     long due = 0;
     while (!isStretch(to - from, due) && !run.isOver()) {
       due += run.dueIn(to++);
     }
-    return new Stretch(from, to, run.settled(from, to, baseline::isPlainlyBack));
+    return new Interval(from, to, run.settled(from, to, baseline::servesNearlyAll));
   }
 
   private boolean isStretch(long slots, long operations) {
@@ -176,8 +176,8 @@ final class Goodput {
         && operations >= (slots >= longEnough ? 1 : OPERATIONS_PER_STRETCH);
   }
 
-  private Liveness notBack(Stretch last, long bound) {
-    Optional<Liveness> excused = baseline.excuse(last);
+  private Liveness notBack(Interval last, long bound) {
+    Optional<Liveness> excused = baseline.undecidedByLoad(last);
     if (excused.isPresent()) {
       return excused.get();
     }
@@ -196,7 +196,7 @@ final class Goodput {
             + Overload.remark(simulation, overload));
   }
 
-  private Liveness passed(Stretch back) {
+  private Liveness passed(Interval back) {
     String when = back.from() == calm ? "as soon as" : time(back.from() - calm) + " after";
     return new Liveness(Verdict.PASS, "goodput was back " + when + " the faults ended");
   }

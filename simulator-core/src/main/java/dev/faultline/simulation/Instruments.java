@@ -58,7 +58,8 @@ final class Instruments {
     this.system = system;
     this.service = settings.workload().map(WorkloadSettings::service);
     this.faults = faults;
-    this.totals = new LedgerTotals(period, faults.times());
+    long timeout = settings.workload().map(load -> load.timeout().toNanos()).orElse(0L);
+    this.totals = new LedgerTotals(period, faults.times(), timeout);
     this.tallier = keepsHistory ? Optional.empty() : Optional.of(new Tallier(period, totals));
     this.counter =
         new BatchingCounter(tallier.isPresent() ? tallier.get()::add : totals::add, totals);

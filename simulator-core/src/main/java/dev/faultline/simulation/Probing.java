@@ -65,7 +65,7 @@ final class Probing {
   private LastStretch probe(Workload workload, Recovery recovery, long bound) {
     int clients = simulation.settings().workload().orElseThrow().clients();
     int wave = isCrowd(clients) ? WAVE : clients;
-    Calm.of(simulation, recovery).begin(simulation);
+    RecoveryEnvironment.of(simulation, recovery).begin(simulation);
     workload.rest();
     LastStretch last = probeWave(workload, bound, 0, wave);
     for (int first = wave; first < clients && !workload.awaitsProgress(); first += wave) {

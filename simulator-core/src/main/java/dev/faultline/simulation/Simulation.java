@@ -176,13 +176,6 @@ public final class Simulation {
         workload.crashed(node);
       }
     }
-
-    @Override
-    public void started(NodeId node) {
-      if (workload != null) {
-        workload.restarted(node);
-      }
-    }
   }
 
   private <M> void addServers(Deployment<M> system, World world) {

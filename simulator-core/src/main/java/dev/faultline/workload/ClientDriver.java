@@ -55,11 +55,11 @@ final class ClientDriver {
   private long attempts;
   private boolean progressed;
 
-  /** From a crash that ended its operations until the restart. */
-  private boolean isCrashed;
+  /** Has a crash ended its operations? */
+  private boolean hasCrashed;
 
-  /** The loops of a closed loop that wait for the restart. */
-  private int suspended;
+  private long answers;
+  private long answerNanos;
 
   /** When an operation last ended without success. */
   private long troubled = -1;
@@ -181,10 +181,6 @@ final class ClientDriver {
     if (engine.now() >= end) {
       return;
     }
-    if (isCrashed && source.isClosedLoop()) {
-      suspended++;
-      return;
-    }
     Due due = new Due(engine.now(), source.operation(Optional.ofNullable(last)));
     ledger.fellDue(due.time(), machine.id(), due.operation());
     if (!source.isClosedLoop()) {
@@ -262,10 +258,13 @@ final class ClientDriver {
   private void over(Open which, Outcome<?> outcome) {
     last = close(which, outcome, false);
     Tape tape = recorder.tape();
-    if (tape != null && !isCrashed) {
+    if (tape != null && !isDead()) {
       tape.ended(recorder.current(), which.id);
     }
-    if (!(outcome instanceof Outcome.Ok<?>)) {
+    if (outcome instanceof Outcome.Ok<?>) {
+      answers++;
+      answerNanos += engine.now() - which.invoked;
+    } else {
       troubled = engine.now();
     }
     if (!(outcome instanceof Outcome.Unknown<?>)) {
@@ -288,6 +287,10 @@ final class ClientDriver {
    * later.
    */
   private long pauseAfter(Outcome<?> outcome) {
+    if (isDead()) {
+      // At its usual pace, so that the ledger shows how much load was lost with the client.
+      return Math.max(PAUSE_AFTER_FAILURE, answerNanos / Math.max(1, answers));
+    }
     if (outcome instanceof Outcome.Failed<?>) {
       return PAUSE_AFTER_FAILURE;
     }
@@ -296,7 +299,7 @@ final class ClientDriver {
 
   private Operation close(Open which, Outcome<?> outcome, boolean isCutOff) {
     Operation ended = which.ended(outcome);
-    if (isCrashed) {
+    if (isDead()) {
       ledger.endAtCrash(ended, which.isOpen);
     } else if (outcome instanceof Outcome.Unknown<?> && which.hasLostItsClient()) {
       ledger.endWithClient(ended, which.isOpen);
@@ -362,7 +365,7 @@ final class ClientDriver {
   /** What is open has an unknown outcome, and what is queued is lost with the process. */
   void crashed() {
     dropExpired(false);
-    isCrashed = true;
+    hasCrashed = true;
     while (oldest != null) {
       over(oldest, new Outcome.Unknown<>());
     }
@@ -371,11 +374,8 @@ final class ClientDriver {
     }
   }
 
-  void restarted() {
-    isCrashed &= !machine.isUp();
-    for (; !isCrashed && suspended > 0; suspended--) {
-      scheduleNext(0);
-    }
+  private boolean isDead() {
+    return hasCrashed && !machine.isUp();
   }
 
   /** When the oldest operation was due that a live client still waits for. */

@@ -3,7 +3,7 @@ package dev.faultline.workload;
 import dev.faultline.history.LedgerEntry;
 import dev.faultline.history.Operation;
 
-/** Counts operations as they come and go, in the place of a history. */
+/** Counts operations as they come and go, beside a history or in its place. */
 public interface Counter {
   /** A client that is up starts an operation now, virtual nanoseconds. */
   void started(long now);

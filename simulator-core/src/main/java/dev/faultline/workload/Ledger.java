@@ -47,6 +47,7 @@ public final class Ledger {
   private long dueInFaultPhase;
   private long successes;
   private double successNanos;
+  private long fastestSuccess = Long.MAX_VALUE;
 
   /** Did the fault phase end with an operation that only the recovery could serve? */
   private boolean stalled;
@@ -107,11 +108,24 @@ public final class Ledger {
       }
     }
     LedgerEntry entry = LedgerEntry.of(operation);
-    if (operation.completed() < end / 10 && entry.succeeded()) {
-      successes++;
-      successNanos += (double) (operation.completed() - operation.invoked());
+    if (entry.succeeded() && operation.completed() < end) {
+      learn(operation);
     }
     enter(entry, started);
+  }
+
+  private void learn(Operation success) {
+    long took = success.completed() - success.invoked();
+    fastestSuccess = Math.min(fastestSuccess, took);
+    if (success.completed() < end / 10) {
+      successes++;
+      successNanos += (double) took;
+    }
+  }
+
+  /** Where every operation is slow, there may be no early one to go by; no younger one is late. */
+  private long leastAge() {
+    return fastestSuccess == Long.MAX_VALUE ? 0 : 2 * fastestSuccess;
   }
 
   /**
@@ -126,7 +140,7 @@ public final class Ledger {
   }
 
   private boolean isOverdue(long dueAt, long now) {
-    return counter != null && counter.isOverdue(dueAt, now);
+    return now - dueAt >= leastAge() && counter != null && counter.isOverdue(dueAt, now);
   }
 
   /** An operation has ended without a result, at some time after its client crashed. */
@@ -162,8 +176,8 @@ public final class Ledger {
   }
 
   private long usualAge() {
-    return Math.min(
-        (long) (USUAL_MEANS * successNanos / (double) Math.max(1, successes)), end / 10);
+    long early = (long) (USUAL_MEANS * successNanos / (double) Math.max(1, successes));
+    return Math.max(leastAge(), Math.min(early, end / 10));
   }
 
   private long backlogAge() {

@@ -122,14 +122,6 @@ public final class Workload {
     }
   }
 
-  /** A node has started. If it is a client of a closed loop that crashed, its loop goes on. */
-  public void restarted(NodeId node) {
-    ClientDriver driver = byClient.get(node);
-    if (driver != null) {
-      driver.restarted();
-    }
-  }
-
   /**
    * The fault phase is over, and a recovery may follow.
    *

@@ -74,7 +74,7 @@ final class Reference {
             .mapToLong(line -> line.end() - line.start())
             .average()
             .orElse(0);
-    this.usualAge = Math.min((long) (3 * mean), duration / 10);
+    this.usualAge = Math.max(Math.min((long) (3 * mean), duration / 10), 2 * fastest(duration));
     this.overdueAge = Math.max(SECOND, outageThreshold());
     this.stalled =
         lines.stream()
@@ -102,7 +102,17 @@ final class Reference {
   }
 
   private boolean isOverdue(Line line, long time) {
-    return time - Math.max(line.due(), startAfter(begun, -1)) >= overdueAge;
+    return time - Math.max(line.due(), startAfter(begun, -1)) >= overdueAge
+        && time - line.due() >= 2 * fastest(time);
+  }
+
+  /** The shortest time from start to success before a moment; 0 without a success. */
+  private long fastest(long before) {
+    return lines.stream()
+        .filter(line -> isSuccess(line) && line.end() < before)
+        .mapToLong(line -> line.end() - line.start())
+        .min()
+        .orElse(0);
   }
 
   private static boolean isSuccess(Line line) {
@@ -209,7 +219,9 @@ final class Reference {
             .filter(line -> line.start() >= firstSuccess)
             .mapToLong(line -> line.end() - line.start())
             .toArray();
-    return sample.length == 0 ? SECOND : Math.max(100 * MILLI, 2 * percentile(sample, 99));
+    return sample.length == 0
+        ? Math.max(SECOND, 2 * fastest(Math.min(duration, startAfter(begun, -1))))
+        : Math.max(100 * MILLI, 2 * percentile(sample, 99));
   }
 
   /** Includes those of the warm-up. */

@@ -16,7 +16,7 @@ import java.util.Optional;
  * @param latency one way; nothing is lost, duplicated or corrupted
  * @param sync how long a disk takes to sync
  */
-record Calm(Distribution latency, Distribution sync) {
+record RecoveryEnvironment(Distribution latency, Distribution sync) {
   /** Of all 64-bit numbers, which are the quantiles of a distribution, half are below. */
   private static final long MEDIAN = 1L << 63;
 
@@ -24,14 +24,14 @@ record Calm(Distribution latency, Distribution sync) {
    * What the protocol declares. Timeouts that are too short for that may suit the faster network or
    * disks of the scenario, which then keep their speed: the recovery must not itself be the fault.
    */
-  static Calm of(Simulation simulation, Recovery recovery) {
-    Calm declared = new Calm(recovery.latency(), recovery.sync());
+  static RecoveryEnvironment of(Simulation simulation, Recovery recovery) {
+    RecoveryEnvironment declared = new RecoveryEnvironment(recovery.latency(), recovery.sync());
     RunSettings settings = simulation.settings();
     if (!settings.semantics().isAtLeast(Semantics.V3)
         || simulation.deployment().timeouts().stream().allMatch(declared::suits)) {
       return declared;
     }
-    return new Calm(
+    return new RecoveryEnvironment(
         faster(declared.latency, settings.network().link().latency()),
         faster(declared.sync, settings.disk().sync()));
   }
