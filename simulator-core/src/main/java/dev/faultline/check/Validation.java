@@ -29,7 +29,23 @@ public interface Validation {
    * @param evaluations how many operations or samples it judged
    * @param why one sentence: what was measured, what is wrong, or why it gave up
    * @param violation the broken rule in full, when the verdict is a violation
+   * @param worst of a gate with {@code window} or {@code during}
    */
   record Judgement(
-      Verdict verdict, long evaluations, Optional<String> why, Optional<Violation> violation) {}
+      Verdict verdict,
+      long evaluations,
+      Optional<String> why,
+      Optional<Violation> violation,
+      Optional<WorstSpan> worst) {
+    /** Of a check that has no worst span. */
+    public Judgement(
+        Verdict verdict, long evaluations, Optional<String> why, Optional<Violation> violation) {
+      this(verdict, evaluations, why, violation, Optional.empty());
+    }
+
+    /** The same, with the span that decided it. */
+    public Judgement in(WorstSpan span) {
+      return new Judgement(verdict, evaluations, why, violation, Optional.of(span));
+    }
+  }
 }

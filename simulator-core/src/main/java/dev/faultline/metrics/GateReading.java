@@ -11,14 +11,21 @@ import dev.faultline.history.Readings;
  * What a gate on availability or latency measured of a set of operations.
  *
  * @param severity of two with the same verdict, the greater is the worse
+ * @param isLowerBound is the figure that of operations which were not awaited to their end?
  */
-record GateReading(Verdict verdict, long operations, double severity, String words) {
+record GateReading(
+    Verdict verdict, long operations, double severity, String words, boolean isLowerBound) {
+  GateReading(Verdict verdict, long operations, double severity, String words) {
+    this(verdict, operations, severity, words, false);
+  }
+
   GateReading saying(String other) {
-    return new GateReading(verdict, operations, severity, other);
+    return new GateReading(verdict, operations, severity, other, isLowerBound);
   }
 
   GateReading undecided(String why) {
-    return new GateReading(Verdict.UNDECIDED, operations, severity, words + ", but " + why);
+    return new GateReading(
+        Verdict.UNDECIDED, operations, severity, words + ", but " + why, isLowerBound);
   }
 
   /** A gate passes only on load that was really applied. */
@@ -44,7 +51,8 @@ record GateReading(Verdict verdict, long operations, double severity, String wor
         verdict == Verdict.PASS ? Verdict.UNDECIDED : verdict,
         operations,
         severity,
-        words + ", " + neverStarted + " never started because " + cause);
+        words + ", " + neverStarted + " never started because " + cause,
+        isLowerBound);
   }
 
   Validation.Judgement judgement(String check, String expected, Ending ending) {

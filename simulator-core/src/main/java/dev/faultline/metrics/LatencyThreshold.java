@@ -110,7 +110,8 @@ public record LatencyThreshold(Quantile quantile, Threshold threshold) implement
     }
     double severity = threshold.admits(0) ? (double) nanos : (double) -nanos;
     return Optional.of(
-        new GateReading(verdict, all.count(), severity, words).onAppliedLoad(stats, readings));
+        new GateReading(verdict, all.count(), severity, words, isLowerBound)
+            .onAppliedLoad(stats, readings));
   }
 
   /**

@@ -3,6 +3,7 @@ package dev.faultline.metrics;
 import dev.faultline.check.Ending;
 import dev.faultline.check.Validation;
 import dev.faultline.check.Verdict;
+import dev.faultline.check.WorstSpan;
 import dev.faultline.history.LedgerEntry;
 import dev.faultline.history.OperationStats;
 import dev.faultline.history.Readings;
@@ -12,6 +13,7 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -72,15 +74,34 @@ public record ScopedThreshold(Validation gate, Optional<Duration> window) implem
         .flatMap(span ->
             limit
                 .read(stats(byDue.subMap(span.from(), span.to()).values(), limit), span, outages)
-                .map(reading -> reading.saying(words(span) + reading.words()))
+                .map(reading -> Map.entry(span, reading.saying(words(span) + reading.words())))
                 .stream())
-        .max(SEVERITY)
-        .map(worst -> worst.judgement(name(), limit.expected(), ending))
+        .max(Map.Entry.comparingByValue(SEVERITY))
+        .map(worst -> judgement(worst.getKey(), worst.getValue(), limit, ending))
         .orElseGet(() ->
             Measured.nothing(
                 window.isPresent()
                     ? "no window has an operation to judge"
                     : "no fault met an operation"));
+  }
+
+  private Judgement judgement(Span span, GateReading reading, Gate limit, Ending ending) {
+    Judgement judgement = reading.judgement(name(), limit.expected(), ending);
+    if (reading.operations() == 0) {
+      return judgement;
+    }
+    // The severity is the share that was lost, or the latency with a sign.
+    long succeeded = Math.round((1 - reading.severity()) * (double) reading.operations());
+    boolean isShare = gate instanceof AvailabilityThreshold;
+    return judgement.in(
+        new WorstSpan(
+            span.from(),
+            span.to(),
+            isShare ? WorstSpan.Measure.AVAILABILITY : WorstSpan.Measure.LATENCY,
+            isShare
+                ? (double) succeeded / (double) reading.operations()
+                : Math.abs(reading.severity()),
+            reading.isLowerBound()));
   }
 
   private Stream<Span> spans(Ending ending) {

@@ -110,7 +110,11 @@ final class Course {
     judgement.violation().ifPresent(judges::add);
     checks.add(
         new CheckResult(
-            validation.name(), judgement.verdict(), judgement.evaluations(), judgement.why()));
+            validation.name(),
+            judgement.verdict(),
+            judgement.evaluations(),
+            judgement.why(),
+            judgement.worst()));
   }
 
   private void judgeCourse(@Nullable Workload workload, Ending ending) {
