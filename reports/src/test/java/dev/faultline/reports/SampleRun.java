@@ -156,7 +156,7 @@ final class SampleRun {
             none.symptoms(),
             none.kinds(),
             none.idleBandwidth(),
-            new LedgerContext(new TreeMap<>(), Optional.of(breakdown), false, Optional.empty())));
+            new LedgerContext(new TreeMap<>(), Optional.of(breakdown), 0, Optional.empty())));
   }
 
   RunResult result(Readings readings) {

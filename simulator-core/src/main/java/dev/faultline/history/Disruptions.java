@@ -4,6 +4,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.ToLongFunction;
 
 /**
  * When operations were not served: the input of the figures of each fault. Times are virtual
@@ -14,15 +15,20 @@ import java.util.TreeMap;
  * @param outages in order, the warm-up included
  * @param buckets in order, without those in which nothing was due
  * @param servedAfter by the end of an outage, the successes that were due in the rest of its bucket
+ * @param blocked what a closed loop waited for instead of sending
  */
 public record Disruptions(
     long outageThreshold,
     long lastSuccess,
     List<Tally.Span> outages,
     List<Bucket> buckets,
-    Map<Long, Long> servedAfter) {
+    Map<Long, Long> servedAfter,
+    BlockedTime blocked) {
+  /** What begins so long after a fault and its last effect is not its doing. */
+  public static final long QUIET = 5_000_000_000L;
+
   /** A shorter wait is no hang, however fast the system was before. */
-  private static final long LEAST_OVERDUE_AGE = 1_000_000_000;
+  private static final long SHORTEST_HANG = 1_000_000_000;
 
   public Disruptions {
     outages = List.copyOf(outages);
@@ -32,12 +38,12 @@ public record Disruptions(
 
   /** Outages alone, without buckets. */
   public Disruptions(long outageThreshold, long lastSuccess, List<Tally.Span> outages) {
-    this(outageThreshold, lastSuccess, outages, List.of(), new TreeMap<>());
+    this(outageThreshold, lastSuccess, outages, List.of(), new TreeMap<>(), BlockedTime.NONE);
   }
 
-  /** An operation that waits so long is overdue, given the outage threshold. */
-  public static long overdueAge(long outageThreshold) {
-    return Math.max(LEAST_OVERDUE_AGE, outageThreshold);
+  /** An operation that takes so long hangs, given the outage threshold. */
+  public static long hang(long outageThreshold) {
+    return Math.max(SHORTEST_HANG, outageThreshold);
   }
 
   /**
@@ -47,6 +53,8 @@ public record Disruptions(
    * @param interrupted those of {@code lost} that were still open when the next fault began
    * @param firstLost when the first lost one was due
    * @param lastLost when the last lost one was due
+   * @param slow those of {@code succeeded} whose latency, after a fault, was the outage threshold
+   *     or more
    * @param slowest the longest time from start to success
    */
   public record Bucket(
@@ -57,5 +65,25 @@ public record Disruptions(
       long interrupted,
       long firstLost,
       long lastLost,
+      long slow,
       long slowest) {}
+
+  /**
+   * When the slow buckets end that follow a moment and begin before a limit, as a backlog or a cold
+   * start leaves them. In such a bucket more than a tenth of the successes were slow.
+   *
+   * @param slow how many were
+   */
+  public long slowUntil(long from, long limit, ToLongFunction<Bucket> slow) {
+    long until = from;
+    for (Bucket bucket : buckets) {
+      if (bucket.from() >= Math.min(limit, until + QUIET)) {
+        break;
+      }
+      if (bucket.to() > until && slow.applyAsLong(bucket) * 10 > bucket.succeeded()) {
+        until = bucket.to();
+      }
+    }
+    return until;
+  }
 }

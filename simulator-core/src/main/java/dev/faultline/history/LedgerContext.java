@@ -11,13 +11,14 @@ import java.util.TreeMap;
  *
  * @param interrupted by operation id, the entries whose class does not follow from their outcome
  * @param totals what was counted as the run went; empty for a history without its run
- * @param closedLoop whether each client waited for one operation to end before the next fell due
+ * @param closedLoops how many loops waited for one operation to end before the next fell due; 0 in
+ *     an open loop
  * @param saturation the busiest server, if it limited the load
  */
 public record LedgerContext(
     SortedMap<Long, LedgerEntry> interrupted,
     Optional<Tally.Breakdown> totals,
-    boolean closedLoop,
+    int closedLoops,
     Optional<Saturation> saturation) {
 
   public LedgerContext {
@@ -26,7 +27,7 @@ public record LedgerContext(
 
   /** That of a run without faults in which every operation ended by itself. */
   public static LedgerContext none() {
-    return new LedgerContext(new TreeMap<>(), Optional.empty(), false, Optional.empty());
+    return new LedgerContext(new TreeMap<>(), Optional.empty(), 0, Optional.empty());
   }
 
   /** The entry of an operation of the run. */

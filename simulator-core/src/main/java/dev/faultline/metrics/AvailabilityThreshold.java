@@ -60,7 +60,7 @@ public record AvailabilityThreshold(Share atLeast, Optional<String> of) implemen
       reading =
           reading.saying(Measured.with(reading.words(), List.of(longestOutage(traffic, ending))));
     }
-    return ClosedLoopOutages.of(ending)
+    return OmittedLoad.of(ending)
         .limit(reading.onAppliedLoad(stats, ending.readings()), tolerated())
         .judgement(name(), expected(), ending);
   }

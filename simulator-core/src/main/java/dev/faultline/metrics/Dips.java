@@ -19,39 +19,60 @@ final class Dips {
   static final long UNENDED = Long.MAX_VALUE;
 
   /** One dead server of a hundred shows; a stray failure under heavy load does not. */
-  private static final double MARGIN = 0.005;
+  static final double MARGIN = 0.005;
 
   /** Where operations are lost without faults, a smaller excess may be random. */
   private static final int DEVIATIONS = 4;
 
-  /** A time in which service was degraded. */
-  record Dip(long from, long to, boolean hasOutage) {}
+  /** A time in which service was degraded, and what its degraded buckets lost. */
+  record Dip(long from, long to, boolean hasOutage, long lost) {}
 
   private final Disruptions disruptions;
   private final NavigableMap<Long, Long> outageEnds = new TreeMap<>();
   private final double background;
 
-  private Dips(Disruptions disruptions, long firstFault) {
+  private Dips(Disruptions disruptions, long warmUp, long firstFault) {
     this.disruptions = disruptions;
     disruptions.outages().forEach(outage -> outageEnds.put(outage.from(), outage.to()));
-    long lost = 0;
-    long succeeded = 0;
     // The first half of the time before the fault has the start of the system.
-    for (Bucket bucket : disruptions.buckets()) {
-      if (bucket.from() >= firstFault / 2 && bucket.to() <= firstFault) {
-        lost += bucket.lost() - bucket.interrupted();
-        succeeded += bucket.succeeded();
-      }
-    }
-    this.background = (double) lost / Math.max(1, lost + succeeded);
+    List<Bucket> calm = between(firstFault / 2, firstFault);
+    List<Bucket> warm = between(Math.max(warmUp, firstFault / 2), firstFault);
+    this.background = background(warm.isEmpty() ? calm : warm);
+  }
+
+  private List<Bucket> between(long from, long to) {
+    return disruptions.buckets().stream()
+        .filter(bucket -> bucket.from() >= from && bucket.to() <= to)
+        .filter(bucket -> bucket.succeeded() + ownLosses(bucket) > 0)
+        .toList();
+  }
+
+  /** Without the buckets that stand out from the median: a spike must not hide a later loss. */
+  private static double background(List<Bucket> buckets) {
+    double[] shares =
+        buckets.stream().mapToDouble(bucket -> lostShare(List.of(bucket))).sorted().toArray();
+    double median = shares.length == 0 ? 0 : shares[(shares.length - 1) / 2];
+    return lostShare(
+        buckets.stream()
+            .filter(bucket -> !exceedsNoise(ownLosses(bucket), bucket.succeeded(), median))
+            .toList());
+  }
+
+  private static long ownLosses(Bucket bucket) {
+    return bucket.lost() - bucket.interrupted();
+  }
+
+  private static double lostShare(List<Bucket> buckets) {
+    long lost = buckets.stream().mapToLong(Dips::ownLosses).sum();
+    return (double) lost / Math.max(1, lost + buckets.stream().mapToLong(Bucket::succeeded).sum());
   }
 
   /** In order; dips that touch are merged. */
-  static List<Dip> of(Disruptions disruptions, long firstFault, long until) {
-    List<Dip> dips = new Dips(disruptions, firstFault).losses(firstFault);
+  static List<Dip> of(Disruptions disruptions, long warmUp, long firstFault, long until) {
+    List<Dip> dips = new Dips(disruptions, warmUp, firstFault).losses(firstFault);
     for (Tally.Span outage : disruptions.outages()) {
       boolean ended = outage.to() < until && outage.to() <= disruptions.lastSuccess();
-      dips.add(new Dip(outage.from(), ended ? outage.to() : UNENDED, true));
+      dips.add(new Dip(outage.from(), ended ? outage.to() : UNENDED, true, 0));
     }
     return merged(dips);
   }
@@ -73,16 +94,20 @@ final class Dips {
           to = buckets.get(i + 1).firstLost();
         }
       }
-      dips.add(new Dip(bucket.firstLost(), to, false));
+      dips.add(new Dip(bucket.firstLost(), to, false, bucket.lost()));
     }
     return dips;
   }
 
   private boolean isDegraded(Bucket bucket) {
     long due = bucket.succeeded() + bucket.lost();
-    double noise =
-        background == 0 ? 0 : 1 + DEVIATIONS * StrictMath.sqrt(due * background * (1 - background));
-    return bucket.lost() > due * background + Math.max(noise, due * MARGIN);
+    return bucket.lost() > due * background + due * MARGIN
+        && (background == 0 || exceedsNoise(bucket.lost(), bucket.succeeded(), background));
+  }
+
+  private static boolean exceedsNoise(long lost, long succeeded, double share) {
+    long due = lost + succeeded;
+    return lost > due * share + 1 + DEVIATIONS * StrictMath.sqrt(due * share * (1 - share));
   }
 
   private boolean isInOutage(long time) {
@@ -100,7 +125,10 @@ final class Dips {
         Dip last = merged.removeLast();
         merged.add(
             new Dip(
-                last.from(), Math.max(last.to(), dip.to()), last.hasOutage() || dip.hasOutage()));
+                last.from(),
+                Math.max(last.to(), dip.to()),
+                last.hasOutage() || dip.hasOutage(),
+                last.lost() + dip.lost()));
       }
     }
     return merged;

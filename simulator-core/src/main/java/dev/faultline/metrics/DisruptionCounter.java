@@ -1,5 +1,6 @@
 package dev.faultline.metrics;
 
+import dev.faultline.history.BlockedTime;
 import dev.faultline.history.Disruptions;
 import dev.faultline.history.FaultTimes;
 import dev.faultline.history.Latencies;
@@ -32,6 +33,8 @@ final class DisruptionCounter {
   private final FaultTimes faults;
   private final long planned;
   private final long timeout;
+  private final boolean closedLoop;
+  private final NavigableMap<Long, Long> blocking = new TreeMap<>();
   private final long bucketLength;
   private final OutageFinder outages = new OutageFinder(LEAST_THRESHOLD);
   private final Latencies baseline = Latencies.fine();
@@ -53,6 +56,7 @@ final class DisruptionCounter {
     private long interrupted;
     private long firstLost = Long.MAX_VALUE;
     private long lastLost;
+    private long slow;
     private long slowest;
 
     Count(long from) {
@@ -61,7 +65,8 @@ final class DisruptionCounter {
   }
 
   /** For a fault phase that is planned to end at a moment, and operations with a timeout. */
-  DisruptionCounter(FaultTimes faults, long planned, long timeout) {
+  DisruptionCounter(FaultTimes faults, long planned, long timeout, boolean closedLoop) {
+    this.closedLoop = closedLoop;
     this.timeout = Math.min(timeout, planned);
     this.faults = faults;
     this.planned = planned;
@@ -81,6 +86,9 @@ final class DisruptionCounter {
       long settled = Math.min(lastResumed, planned) - timeout - timeout;
       outages.forgetShort(settled, threshold(), servedAfter::remove);
     }
+    if (closedLoop) {
+      noteBlocking(entry);
+    }
     if (entry.succeeded()) {
       learn(operation);
       Count bucket = bucketOf(operation.intended());
@@ -89,6 +97,9 @@ final class DisruptionCounter {
         servedAfter
             .subMap(bucket.from, false, operation.intended(), true)
             .replaceAll((time, count) -> count + 1);
+      }
+      if (operation.intended() >= faults.first() && entry.latency() >= threshold()) {
+        bucket.slow++;
       }
       bucket.slowest = Math.max(bucket.slowest, operation.completed() - operation.invoked());
     } else if (!wasMerelyInProgress(entry)) {
@@ -119,10 +130,19 @@ final class DisruptionCounter {
     return entry.cutOffAfter().isPresent() && entry.cutOffAfter().getAsLong() < threshold();
   }
 
-  /** See {@link dev.faultline.workload.Counter#isOverdue}. */
-  boolean isOverdue(long due, long now) {
-    return faults.first() < now
-        && now - Math.max(due, faults.first()) >= Disruptions.overdueAge(threshold());
+  /** Times are rounded down to a hundredth of a bucket, which bounds the memory. */
+  private void noteBlocking(LedgerEntry entry) {
+    long from = Math.max(entry.operation().intended(), faults.first());
+    long to = Math.min(entry.operation().completed(), planned);
+    if (from < to && (entry.isLost() || to - from >= Disruptions.hang(threshold()))) {
+      long step = bucketLength / 100;
+      blocking.merge(from - from % step, 1L, DisruptionCounter::sumOrNone);
+      blocking.merge(to - to % step, -1L, DisruptionCounter::sumOrNone);
+    }
+  }
+
+  private static @Nullable Long sumOrNone(Long one, Long other) {
+    return one + other == 0 ? null : one + other;
   }
 
   /** Asked only when the baseline is complete: after the first fault, or the fault phase. */
@@ -164,7 +184,8 @@ final class DisruptionCounter {
     List<Tally.Span> found = outages.outages(firstActed, until, threshold());
     Map<Long, Long> afterOutages = new TreeMap<>(servedAfter);
     afterOutages.keySet().retainAll(found.stream().map(Tally.Span::to).collect(Collectors.toSet()));
-    return new Disruptions(threshold(), outages.lastSuccess(), found, all, afterOutages);
+    return new Disruptions(
+        threshold(), outages.lastSuccess(), found, all, afterOutages, BlockedTime.of(blocking));
   }
 
   private Disruptions.Bucket bucket(Count count, long until) {
@@ -177,6 +198,7 @@ final class DisruptionCounter {
         count.interrupted,
         count.firstLost,
         count.lastLost,
+        count.slow,
         count.slowest);
   }
 }

@@ -56,4 +56,13 @@ public record FaultImpact(
   public TimeTo neededToDetect() {
     return detect.stayedOut() && recover.equals(TimeTo.NO_DIP) ? TimeTo.NO_DIP : detect;
   }
+
+  /** When the first fault begins after the stretch of one, or else the fault phase ends. */
+  static long nextFault(FaultImpact impact, List<FaultImpact> all, Ending ending) {
+    return all.stream()
+        .mapToLong(other -> other.fault().from())
+        .filter(from -> from >= impact.until())
+        .findFirst()
+        .orElse(ending.duration());
+  }
 }

@@ -23,11 +23,11 @@ record Gate(
     Function<OperationStats, Optional<GateReading>> reader) {
 
   /** Judges the operations that were due in a span; empty where there is nothing to say. */
-  Optional<GateReading> read(OperationStats stats, Span span, ClosedLoopOutages outages) {
+  Optional<GateReading> read(OperationStats stats, Span span, OmittedLoad omitted) {
     Optional<GateReading> reading = reader.apply(stats);
-    if (reading.isEmpty() && outages.exceed(tolerated, span)) {
-      return Optional.of(new GateReading(Verdict.UNDECIDED, 0, 0, ClosedLoopOutages.WHY));
+    if (reading.isEmpty() && omitted.exceeds(tolerated, span)) {
+      return Optional.of(new GateReading(Verdict.UNDECIDED, 0, 0, OmittedLoad.WHY));
     }
-    return reading.map(found -> outages.limit(found, tolerated, span));
+    return reading.map(found -> omitted.limit(found, tolerated, span));
   }
 }

@@ -5,6 +5,7 @@ import dev.faultline.check.Validation;
 import dev.faultline.check.Verdict;
 import dev.faultline.history.Disruptions;
 import dev.faultline.history.Symptoms;
+import dev.faultline.history.Tally;
 import dev.faultline.values.About;
 import java.util.Collections;
 import java.util.Comparator;
@@ -59,6 +60,8 @@ public sealed interface ImpactThreshold extends Validation {
   @About("The time from the beginning of a fault until service is back, for each fault.")
   record TimeToRecover(Threshold threshold) implements ImpactThreshold {
 
+    private static final long SECOND = 1_000_000_000;
+
     public TimeToRecover {
       threshold.require(Threshold.Unit.DURATION);
     }
@@ -86,14 +89,21 @@ public sealed interface ImpactThreshold extends Validation {
                 + Measured.time(found.outageThreshold())
                 + " cannot be told from normal latency");
       }
+      OmittedLoad omitted = OmittedLoad.of(ending);
       List<Disruptions.Bucket> hanging =
           found.buckets().stream()
-              .filter(bucket -> bucket.slowest() >= Disruptions.overdueAge(found.outageThreshold()))
+              .filter(bucket -> bucket.slowest() >= Disruptions.hang(found.outageThreshold()))
               .toList();
       for (FaultImpact impact : impacts) {
         long back = impact.fault().from() + (long) threshold.limit();
+        long next = FaultImpact.nextFault(impact, impacts, ending);
+        if (omitted.exceeds(0, new Tally.Span(back, Math.min(back + SECOND, next)))) {
+          return Optional.of(
+              named(impact) + ": clients still waited at the limit, and " + OmittedLoad.WHY);
+        }
+        long until = found.slowUntil(impact.until(), next, Disruptions.Bucket::slow);
         for (Disruptions.Bucket bucket : hanging) {
-          if (back <= bucket.from() && bucket.from() < impact.until()) {
+          if (back <= bucket.from() && bucket.from() < until) {
             return Optional.of(
                 named(impact)
                     + ": an operation that was due after "
@@ -122,9 +132,9 @@ public sealed interface ImpactThreshold extends Validation {
     @Override
     public Judgement judge(Ending ending) {
       Judgement judgement = worst(ending);
-      ClosedLoopOutages outages = ClosedLoopOutages.of(ending);
-      return judgement.verdict() == Verdict.PASS && outages.exceed(0, outages.measured())
-          ? Measured.nothing(judgement.why().orElseThrow() + ", but " + ClosedLoopOutages.WHY)
+      OmittedLoad omitted = OmittedLoad.of(ending);
+      return judgement.verdict() == Verdict.PASS && omitted.exceeds(0, omitted.measured())
+          ? Measured.nothing(judgement.why().orElseThrow() + ", but " + OmittedLoad.WHY)
           : judgement;
     }
 

@@ -20,8 +20,8 @@ import java.util.stream.Collectors;
  * Says which part of a run belongs to each fault, and measures it. Times are virtual nanoseconds.
  */
 final class Impacts {
-  /** Losses that begin so long after the last fault and the last dip are not a fault's doing. */
-  private static final long QUIET = 5_000_000_000L;
+  /** So many lost operations at most are stray errors. */
+  private static final int STRAY = 2;
 
   private final List<FaultSpan> faults;
   private final NavigableMap<Long, List<FaultSpan>> byStart;
@@ -53,7 +53,7 @@ final class Impacts {
     servedAfter = disruptions.servedAfter();
     threshold = disruptions.outageThreshold();
     outages = Availability.outagesAfter(ending.readings().period().from(), disruptions);
-    dips = Dips.of(disruptions, byStart.firstKey(), measured);
+    dips = Dips.of(disruptions, ending.readings().period().from(), byStart.firstKey(), measured);
   }
 
   List<FaultImpact> all() {
@@ -117,12 +117,25 @@ final class Impacts {
     for (Dip dip : dips) {
       if (dip.to() > fault.from()
           && dip.from() < limit
-          && (dip.hasOutage() || dip.from() - QUIET < Math.max(lastEnd, changeUpTo(dip.from())))) {
+          && (dip.hasOutage()
+              || (dip.from() - Disruptions.QUIET < Math.max(lastEnd, changeUpTo(dip.from()))
+                  && !isStray(dip, own.isEmpty() ? fault.from() : own.getLast().to())))) {
         own.add(dip);
         lastEnd = Math.max(lastEnd, dip.to());
       }
     }
     return own;
+  }
+
+  /** A rare error may be absent before the first fault by chance, and is still no dip. */
+  private boolean isStray(Dip dip, long previous) {
+    long since = Math.max(previous, changeUpTo(dip.from()));
+    if (dip.lost() > STRAY || since >= dip.from()) {
+      return false;
+    }
+    long succeeded =
+        buckets.subMap(since, dip.from()).values().stream().mapToLong(Bucket::succeeded).sum();
+    return dip.lost() <= Dips.MARGIN * succeeded;
   }
 
   /**

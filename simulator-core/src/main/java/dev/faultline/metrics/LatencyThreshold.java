@@ -71,7 +71,7 @@ public record LatencyThreshold(Quantile quantile, Threshold threshold) implement
   @Override
   public Judgement judge(Ending ending) {
     return read(Traffic.of(ending).measured(), ending.readings())
-        .map(reading -> ClosedLoopOutages.of(ending).limit(reading, tolerated()))
+        .map(reading -> OmittedLoad.of(ending).limit(reading, tolerated()))
         .map(reading -> reading.judgement(name(), threshold.toString(), ending))
         .orElseGet(() -> Measured.nothing("no operation succeeded" + Measured.afterWarmUp(ending)));
   }

@@ -18,13 +18,17 @@ public final class LedgerTotals {
 
   /** For a run that notes its faults there as they happen. */
   public LedgerTotals(Period period, FaultTimes faults) {
-    this(period, faults, Long.MAX_VALUE);
+    this(period, faults, Long.MAX_VALUE, false);
   }
 
-  /** The same in bounded memory, given the timeout of operations in nanoseconds. */
-  public LedgerTotals(Period period, FaultTimes faults, long timeout) {
+  /**
+   * The same for a known workload.
+   *
+   * @param timeout of operations, nanoseconds; it bounds the memory
+   */
+  public LedgerTotals(Period period, FaultTimes faults, long timeout, boolean closedLoop) {
     this.period = period;
-    this.disruptions = new DisruptionCounter(faults, period.until(), timeout);
+    this.disruptions = new DisruptionCounter(faults, period.until(), timeout, closedLoop);
   }
 
   /** Counts an entry; they come in the order in which they ended. */
@@ -37,11 +41,6 @@ public final class LedgerTotals {
         measured.add(entry);
       }
     }
-  }
-
-  /** See {@link dev.faultline.workload.Counter#isOverdue}. */
-  public boolean isOverdue(long due, long now) {
-    return disruptions.isOverdue(due, now);
   }
 
   /**

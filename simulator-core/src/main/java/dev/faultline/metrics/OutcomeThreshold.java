@@ -68,12 +68,14 @@ public record OutcomeThreshold(List<Bound> bounds) implements Validation {
 
     /** Whether an operation that was cut off without an answer might have ended in this way. */
     private boolean isAboutLoss() {
-      return Stream.of(
-              OperationClass.FAILED.key(),
-              OperationClass.TIMED_OUT.key(),
-              BusinessOutcome.COMPENSATED.key(),
-              BusinessOutcome.SET_ASIDE.key())
-          .anyMatch(key::equals);
+      return isBusinessLoss()
+          || key.equals(OperationClass.FAILED.key())
+          || key.equals(OperationClass.TIMED_OUT.key());
+    }
+
+    private boolean isBusinessLoss() {
+      return key.equals(BusinessOutcome.COMPENSATED.key())
+          || key.equals(BusinessOutcome.SET_ASIDE.key());
     }
 
     private boolean holds(ClassCounts counts, long more) {
@@ -132,15 +134,11 @@ public record OutcomeThreshold(List<Bound> bounds) implements Validation {
     GateReading reading =
         new GateReading(
             missed.isEmpty() ? Verdict.PASS : Verdict.VIOLATION, counts.total(), 0, measured);
-    long unresolved =
-        Stream.of(OperationClass.OPEN_AT_END, OperationClass.CLIENT_DIED)
-            .filter(type -> !sees(type))
-            .mapToLong(counts::counted)
-            .sum();
-    if (missed.isEmpty()
-        && bounds.stream()
-            .anyMatch(bound -> bound.isAboutLoss() && !bound.holds(counts, unresolved))) {
-      reading = reading.undecided(unresolved + " more had waited long when they were cut off");
+    for (Bound bound : bounds) {
+      long unresolved = unresolved(bound, counts);
+      if (reading.verdict() == Verdict.PASS && !bound.holds(counts, unresolved)) {
+        reading = reading.undecided(unresolved + " more got no answer, and may be " + bound.key());
+      }
     }
     if (!sees(OperationClass.NEVER_STARTED)) {
       reading = reading.onStartedLoad(stats, ending.readings());
@@ -149,9 +147,22 @@ public record OutcomeThreshold(List<Bound> bounds) implements Validation {
       reading = reading.onLiveClients(stats);
     }
     double tolerated = bounds.stream().mapToDouble(Bound::tolerated).min().orElseThrow();
-    return ClosedLoopOutages.of(ending)
-        .limit(reading, tolerated)
-        .judgement(name(), expected, ending);
+    return OmittedLoad.of(ending).limit(reading, tolerated).judgement(name(), expected, ending);
+  }
+
+  /** The operations without an answer that might break a bound, and that no other one covers. */
+  private long unresolved(Bound bound, ClassCounts counts) {
+    if (!bound.isAboutLoss()) {
+      return 0;
+    }
+    long cutOff =
+        Stream.of(OperationClass.OPEN_AT_END, OperationClass.CLIENT_DIED)
+            .filter(type -> !sees(type))
+            .mapToLong(counts::counted)
+            .sum();
+    // An order goes on when its client has given up, and its outcome is in no entry.
+    long unheard = counts.of(OperationClass.TIMED_OUT) - counts.of(BusinessOutcome.COMPENSATED);
+    return cutOff + (bound.isBusinessLoss() && !sees(OperationClass.TIMED_OUT) ? unheard : 0);
   }
 
   private boolean sees(OperationClass type) {

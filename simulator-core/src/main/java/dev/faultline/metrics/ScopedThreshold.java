@@ -4,6 +4,7 @@ import dev.faultline.check.Ending;
 import dev.faultline.check.Validation;
 import dev.faultline.check.Verdict;
 import dev.faultline.check.WorstSpan;
+import dev.faultline.history.Disruptions;
 import dev.faultline.history.LedgerEntry;
 import dev.faultline.history.OperationStats;
 import dev.faultline.history.Readings;
@@ -17,6 +18,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -69,11 +71,11 @@ public record ScopedThreshold(Validation gate, Optional<Duration> window) implem
         gate instanceof AvailabilityThreshold availability
             ? availability.gate(readings)
             : ((LatencyThreshold) gate).gate(readings);
-    ClosedLoopOutages outages = ClosedLoopOutages.of(ending);
-    return spans(ending)
+    OmittedLoad omitted = OmittedLoad.of(ending);
+    return spans(ending, byDue)
         .flatMap(span ->
             limit
-                .read(stats(byDue.subMap(span.from(), span.to()).values(), limit), span, outages)
+                .read(stats(byDue.subMap(span.from(), span.to()).values(), limit), span, omitted)
                 .map(reading -> Map.entry(span, reading.saying(words(span) + reading.words())))
                 .stream())
         .max(Map.Entry.comparingByValue(SEVERITY))
@@ -104,12 +106,15 @@ public record ScopedThreshold(Validation gate, Optional<Duration> window) implem
             reading.isLowerBound()));
   }
 
-  private Stream<Span> spans(Ending ending) {
+  private Stream<Span> spans(Ending ending, NavigableMap<Long, List<LedgerEntry>> byDue) {
     long first = ending.readings().period().from();
     if (window.isEmpty()) {
-      return FaultImpact.of(ending).stream()
-          .map(impact ->
-              new Span(Math.max(first, impact.fault().from()), Math.max(first, impact.until())));
+      List<FaultImpact> impacts = FaultImpact.of(ending);
+      return impacts.stream()
+          .flatMap(impact ->
+              ends(impact, impacts, ending, byDue)
+                  .mapToObj(
+                      to -> new Span(Math.max(first, impact.fault().from()), Math.max(first, to))));
     }
     long length = window.get().toNanos();
     long last = Math.max(first, ending.duration() - length);
@@ -118,6 +123,27 @@ public record ScopedThreshold(Validation gate, Optional<Duration> window) implem
             LongStream.iterate(first, from -> from < last, from -> from + step),
             LongStream.of(last))
         .mapToObj(from -> new Span(from, from + length));
+  }
+
+  /** Slow answers are no dip, so latency is also judged up to the end of those that follow. */
+  private LongStream ends(
+      FaultImpact impact,
+      List<FaultImpact> all,
+      Ending ending,
+      NavigableMap<Long, List<LedgerEntry>> byDue) {
+    if (!(gate instanceof LatencyThreshold latency)) {
+      return LongStream.of(impact.until());
+    }
+    ToLongFunction<Disruptions.Bucket> slow =
+        bucket ->
+            byDue.subMap(bucket.from(), bucket.to()).values().stream()
+                .flatMap(List::stream)
+                .filter(entry ->
+                    entry.succeeded() && !latency.threshold().admits((double) entry.latency()))
+                .count();
+    long next = FaultImpact.nextFault(impact, all, ending);
+    long slowUntil = Traffic.of(ending).disruptions().slowUntil(impact.until(), next, slow);
+    return LongStream.of(impact.until(), slowUntil).distinct();
   }
 
   private static OperationStats stats(Collection<List<LedgerEntry>> due, Gate limit) {

@@ -2,7 +2,6 @@ package dev.faultline.simulation;
 
 import dev.faultline.history.LedgerEntry;
 import dev.faultline.history.Operation;
-import dev.faultline.metrics.LedgerTotals;
 import dev.faultline.workload.Counter;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,13 +16,10 @@ final class BatchingCounter implements Counter {
   private static final int BATCH = 512;
 
   private final Consumer<LedgerEntry> target;
-  private final LedgerTotals totals;
   private final List<LedgerEntry> batch = new ArrayList<>();
 
-  /** The target feeds the totals. */
-  BatchingCounter(Consumer<LedgerEntry> target, LedgerTotals totals) {
+  BatchingCounter(Consumer<LedgerEntry> target) {
     this.target = target;
-    this.totals = totals;
   }
 
   @Override
@@ -42,12 +38,6 @@ final class BatchingCounter implements Counter {
       flush();
     }
     batch.add(entry);
-  }
-
-  @Override
-  public boolean isOverdue(long due, long now) {
-    flush();
-    return totals.isOverdue(due, now);
   }
 
   /** Brings the counter up to date. */

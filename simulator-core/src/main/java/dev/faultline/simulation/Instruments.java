@@ -37,7 +37,7 @@ final class Instruments {
   private final Optional<Tallier> tallier;
   private final LedgerTotals totals;
   private final BatchingCounter counter;
-  private final boolean closedLoop;
+  private final int closedLoops;
   private final Ledger ledger;
   private final FaultInjector faults;
   private final SymptomWatch watch;
@@ -58,15 +58,17 @@ final class Instruments {
     this.system = system;
     this.service = settings.workload().map(WorkloadSettings::service);
     this.faults = faults;
+    this.closedLoops =
+        settings
+            .workload()
+            .filter(load -> settings.replayed() || settings.operations().isEmpty())
+            .map(WorkloadSettings::closedLoops)
+            .orElse(0);
     long timeout = settings.workload().map(load -> load.timeout().toNanos()).orElse(0L);
-    this.totals = new LedgerTotals(period, faults.times(), timeout);
+    this.totals = new LedgerTotals(period, faults.times(), timeout, closedLoops > 0);
     this.tallier = keepsHistory ? Optional.empty() : Optional.of(new Tallier(period, totals));
-    this.counter =
-        new BatchingCounter(tallier.isPresent() ? tallier.get()::add : totals::add, totals);
-    this.ledger = new Ledger(end, Optional.of(counter), keepsHistory);
-    this.closedLoop =
-        settings.workload().filter(WorkloadSettings::isClosedLoop).isPresent()
-            && (settings.replayed() || settings.operations().isEmpty());
+    this.counter = new BatchingCounter(tallier.isPresent() ? tallier.get()::add : totals::add);
+    this.ledger = new Ledger(end, Optional.of(counter), keepsHistory, faults.times());
   }
 
   Period period() {
@@ -81,11 +83,6 @@ final class Instruments {
   /** For the operations of the run. */
   Ledger ledger() {
     return ledger;
-  }
-
-  /** Has an open loop left a server no idle time so far? A closed loop does so by design. */
-  boolean isSaturated(Cluster cluster) {
-    return !closedLoop && saturation(cluster).isPresent();
   }
 
   private static Optional<Saturation> saturation(Cluster cluster) {
@@ -122,7 +119,7 @@ final class Instruments {
             tallier.isPresent()
                 ? Optional.empty()
                 : Optional.of(totals.breakdown(end, firstActed, List.of())),
-            closedLoop,
+            closedLoops,
             saturation(cluster)));
   }
 

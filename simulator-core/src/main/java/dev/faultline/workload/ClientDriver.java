@@ -15,15 +15,18 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /** Makes one client perform its operations, so many at a time, each within the time limit. */
 final class ClientDriver {
   /** A closed loop whose operations fail at once must not stop time. */
   private static final long PAUSE_AFTER_FAILURE = 1_000_000;
+
+  /** Between the operations of a closed loop whose client crashed before its first answer. */
+  private static final long UNKNOWN_PACE = 100_000_000;
 
   private final Engine engine;
   private final Recorder recorder;
@@ -289,7 +292,7 @@ final class ClientDriver {
   private long pauseAfter(Outcome<?> outcome) {
     if (isDead()) {
       // At its usual pace, so that the ledger shows how much load was lost with the client.
-      return Math.max(PAUSE_AFTER_FAILURE, answerNanos / Math.max(1, answers));
+      return answers == 0 ? UNKNOWN_PACE : Math.max(PAUSE_AFTER_FAILURE, answerNanos / answers);
     }
     if (outcome instanceof Outcome.Failed<?>) {
       return PAUSE_AFTER_FAILURE;
@@ -378,11 +381,15 @@ final class ClientDriver {
     return hasCrashed && !machine.isUp();
   }
 
-  /** When the oldest operation was due that a live client still waits for. */
-  OptionalLong waitingSince() {
-    return oldest == null || oldest.hasLostItsClient()
-        ? OptionalLong.empty()
-        : OptionalLong.of(oldest.due.time());
+  /** When the open operations were due that a live client waits for. */
+  LongStream openSince() {
+    LongStream.Builder times = LongStream.builder();
+    for (Open each = oldest; each != null; each = each.newer) {
+      if (!each.hasLostItsClient()) {
+        times.add(each.due.time());
+      }
+    }
+    return times.build();
   }
 
   /** The faults are over, and these operations follow, until {@link #endLoad}. */

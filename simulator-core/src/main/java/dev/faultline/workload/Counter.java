@@ -19,12 +19,4 @@ public interface Counter {
   default void ended(LedgerEntry entry, boolean started) {
     ended(entry.operation(), started);
   }
-
-  /**
-   * Whether an operation that is still waiting has been held up by faults for far longer than
-   * operations took before them. Times are virtual nanoseconds.
-   */
-  default boolean isOverdue(long due, long now) {
-    return false;
-  }
 }

@@ -1,6 +1,7 @@
 package dev.faultline.workload;
 
 import dev.faultline.history.ClassCounts;
+import dev.faultline.history.FaultTimes;
 import dev.faultline.history.History;
 import dev.faultline.history.LedgerEntry;
 import dev.faultline.history.Operation;
@@ -9,6 +10,7 @@ import dev.faultline.history.Outcome;
 import dev.faultline.values.NodeId;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -22,17 +24,8 @@ import org.jspecify.annotations.Nullable;
  * which is kept in the history or counted.
  */
 public final class Ledger {
-  /** A run always ends with some operations in progress; these say nothing of availability. */
-  private static final long LONGEST_GRACE = 100_000_000;
-
-  /** A queue that is younger when the load ends is no backlog. */
-  private static final long BACKLOG_AGE = 1_000_000_000;
-
-  /**
-   * Both allow for an operation that takes so many times the mean of the early successes; later
-   * ones grow with the very backlog that is to be found.
-   */
-  private static final int USUAL_MEANS = 3;
+  /** The tail of a healthy system has a few overdue operations; a stall has one in so many. */
+  private static final int STALLED_ONE_IN = 4;
 
   private final SortedMap<Long, LedgerEntry> interrupted = new TreeMap<>();
   private final History history = new History();
@@ -40,16 +33,15 @@ public final class Ledger {
   private final long end;
   private final @Nullable Counter counter;
   private final boolean keepsHistory;
+  private final FaultTimes faults;
+  private final AgeLimits ages;
   private long due;
   private long begun;
   private @Nullable Cohorts cohorts;
   private long owed;
   private long dueInFaultPhase;
-  private long successes;
-  private double successNanos;
-  private long fastestSuccess = Long.MAX_VALUE;
 
-  /** Did the fault phase end with an operation that only the recovery could serve? */
+  /** Did the fault phase end in a stall? */
   private boolean stalled;
 
   /**
@@ -57,14 +49,17 @@ public final class Ledger {
    * @param counter sees the operations, of which none is kept then
    */
   public Ledger(long end, Optional<? extends Counter> counter) {
-    this(end, counter, counter.isEmpty());
+    this(end, counter, counter.isEmpty(), new FaultTimes());
   }
 
-  /** The same with a choice whether operations are also kept. */
-  public Ledger(long end, Optional<? extends Counter> counter, boolean keepsHistory) {
+  /** The same with a choice whether operations are also kept, for a run that notes its faults. */
+  public Ledger(
+      long end, Optional<? extends Counter> counter, boolean keepsHistory, FaultTimes faults) {
     this.end = end;
     this.counter = counter.orElse(null);
     this.keepsHistory = keepsHistory;
+    this.faults = faults;
+    this.ages = new AgeLimits(end);
   }
 
   void fellDue(long time, NodeId client, Record operation) {
@@ -100,7 +95,7 @@ public final class Ledger {
   void end(Operation operation, boolean started) {
     if (stalled && operation.outcome() instanceof Outcome.Ok<?>) {
       long age = end - operation.intended();
-      if (age > 0 && age >= grace(true)) {
+      if (age > 0 && age >= ages.grace(true)) {
         interrupt(
             new LedgerEntry(operation, OperationClass.OPEN_AT_END, true, OptionalLong.of(age)),
             started);
@@ -108,39 +103,22 @@ public final class Ledger {
       }
     }
     LedgerEntry entry = LedgerEntry.of(operation);
-    if (entry.succeeded() && operation.completed() < end) {
-      learn(operation);
+    if (entry.succeeded()) {
+      ages.learn(operation, faults.first());
     }
     enter(entry, started);
-  }
-
-  private void learn(Operation success) {
-    long took = success.completed() - success.invoked();
-    fastestSuccess = Math.min(fastestSuccess, took);
-    if (success.completed() < end / 10) {
-      successes++;
-      successNanos += (double) took;
-    }
-  }
-
-  /** Where every operation is slow, there may be no early one to go by; no younger one is late. */
-  private long leastAge() {
-    return fastestSuccess == Long.MAX_VALUE ? 0 : 2 * fastestSuccess;
   }
 
   /**
    * The fault phase is over. After a stall, an answer says that the recovery ended the faults or
    * the load, and nothing of the service under them.
    *
-   * @param oldestDue when the oldest open operation was due, virtual nanoseconds
-   * @param saturated whether an open loop left a server no idle time
+   * @param dueTimes of the operations that are open, virtual nanoseconds
    */
-  void endFaultPhase(long oldestDue, boolean saturated) {
-    stalled = isOverdue(oldestDue, end) || (saturated && end - oldestDue >= backlogAge());
-  }
-
-  private boolean isOverdue(long dueAt, long now) {
-    return now - dueAt >= leastAge() && counter != null && counter.isOverdue(dueAt, now);
+  void endFaultPhase(long[] dueTimes) {
+    long limit = ages.overdue();
+    long overdue = Arrays.stream(dueTimes).filter(time -> end - time >= limit).count();
+    stalled = overdue > 0 && overdue * STALLED_ONE_IN >= dueTimes.length;
   }
 
   /** An operation has ended without a result, at some time after its client crashed. */
@@ -152,7 +130,8 @@ public final class Ledger {
    * The same at the moment of the crash, which does not excuse a wait that was too long by then.
    */
   void endAtCrash(Operation operation, boolean started) {
-    boolean counted = isOverdue(operation.intended(), operation.completed());
+    boolean counted =
+        operation.completed() - Math.max(operation.intended(), faults.first()) >= ages.overdue();
     interrupt(
         new LedgerEntry(operation, OperationClass.CLIENT_DIED, counted, OptionalLong.empty()),
         started);
@@ -165,27 +144,14 @@ public final class Ledger {
    * @param timeout of operations, nanoseconds
    */
   void cutOff(Operation operation, boolean started, long behind, long timeout) {
-    boolean neverStarted = !started && behind >= Math.min(backlogAge(), timeout);
+    boolean neverStarted = !started && behind >= Math.min(ages.backlog(), timeout);
     interrupt(
         new LedgerEntry(
             operation,
             neverStarted ? OperationClass.NEVER_STARTED : OperationClass.OPEN_AT_END,
-            neverStarted || behind >= grace(started),
+            neverStarted || behind >= ages.grace(started),
             OptionalLong.of(behind)),
         started);
-  }
-
-  private long usualAge() {
-    long early = (long) (USUAL_MEANS * successNanos / (double) Math.max(1, successes));
-    return Math.max(leastAge(), Math.min(early, end / 10));
-  }
-
-  private long backlogAge() {
-    return Math.max(BACKLOG_AGE, usualAge());
-  }
-
-  private long grace(boolean started) {
-    return Math.max(usualAge(), Math.min(started ? LONGEST_GRACE : BACKLOG_AGE, end / 100));
   }
 
   private void interrupt(LedgerEntry entry, boolean started) {

@@ -122,16 +122,9 @@ public final class Workload {
     }
   }
 
-  /**
-   * The fault phase is over, and a recovery may follow.
-   *
-   * @param saturated whether a server had no idle time
-   */
-  public void endFaultPhase(boolean saturated) {
-    drivers.stream()
-        .flatMapToLong(driver -> driver.waitingSince().stream())
-        .min()
-        .ifPresent(due -> ledger.endFaultPhase(due, saturated));
+  /** The fault phase is over, and a recovery follows. */
+  public void endFaultPhase() {
+    ledger.endFaultPhase(drivers.stream().flatMapToLong(ClientDriver::openSince).toArray());
   }
 
   /**

@@ -107,6 +107,11 @@ public record WorkloadSettings(
     return rate.isEmpty() && arrivals.isEmpty();
   }
 
+  /** How many operations all clients of a closed loop keep open together; 0 for an open loop. */
+  public int closedLoops() {
+    return isClosedLoop() ? clients * (open.isUnlimited() ? 1 : open.most()) : 0;
+  }
+
   /** May a client have several operations open? */
   public boolean allowsSeveralOpen() {
     return open.most() > 1;

@@ -62,7 +62,7 @@ class InstrumentsTest {
   void aFaultInterruptsWhatEndsAtItsInstantWhateverTheSizeOfABatch() {
     FaultTimes faults = new FaultTimes();
     LedgerTotals totals = new LedgerTotals(new Period(0, 10 * SECOND, SECOND), faults);
-    BatchingCounter counter = new BatchingCounter(totals);
+    BatchingCounter counter = new BatchingCounter(totals::add);
     Record request = new Stage.Note("request");
     Outcome<Object> timeout = new Outcome.Unknown<>();
     for (int id = 0; id < 2000; id++) {

@@ -77,6 +77,7 @@ class CutOffTest {
   @CsvSource({"9999, false", "10000, true"})
   void slowSuccessesExcuseAtMostATenthOfTheFaultPhase(long age, boolean counted) {
     due(0, 9_000);
+    due(9_500, 1);
     due(100_000 - age, FOREVER);
 
     assertThat(entries(60_000).getLast().counted()).isEqualTo(counted);
@@ -95,6 +96,7 @@ class CutOffTest {
 
   @Test
   void theAgeOfAnOpenOperationIncludesItsWaitForTheClient() {
+    due(0, 1);
     due(95_000, 4_990);
     due(96_000, FOREVER);
 
@@ -107,20 +109,33 @@ class CutOffTest {
   @Test
   void anOperationThatIsOverdueFromItsWaitForTheClientIsAStall() {
     runs.fault(fault("a", 90_000, crash("n1"))).recovering();
+    due(0, 1);
     due(95_000, 4_900);
     due(96_000, 500);
 
     assertThat(entries(60_000))
         .extracting(LedgerEntry::type)
-        .containsExactly(SUCCEEDED, OPEN_AT_END);
+        .containsExactly(SUCCEEDED, SUCCEEDED, OPEN_AT_END);
   }
 
-  @Test
-  void aWaitBeforeTheFirstFaultMakesNoOperationOverdue() {
-    runs.fault(fault("a", 99_500, crash("n1"))).recovering();
-    due(95_000, 5_500);
+  @ParameterizedTest
+  @CsvSource({"9001, false", "9000, true"})
+  void aCrashExcusesAWaitUnlessItWasOverdueSinceTheFirstFault(long firstFault, boolean counted) {
+    runs.fault(fault("a", firstFault, crash("n1"))).fault(fault("b", 10_000, crash("c1")));
+    due(1_000, FOREVER);
 
-    assertThat(entries(60_000)).extracting(LedgerEntry::type).containsExactly(SUCCEEDED);
+    assertThat(entries(60_000).getFirst())
+        .returns(CLIENT_DIED, LedgerEntry::type)
+        .returns(counted, LedgerEntry::counted);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"23999, false", "24000, true"})
+  void whereEveryOperationIsSlowTwiceTheFastestIsUsual(long age, boolean counted) {
+    due(20_000, 12_000);
+    due(100_000 - age, FOREVER);
+
+    assertThat(entries(60_000).getLast().counted()).isEqualTo(counted);
   }
 
   @Test

@@ -26,7 +26,6 @@ final class Differences {
   private final Reference reference;
   private final FactReference facts;
   private final JsonNode json;
-  private final boolean closedLoop;
 
   /** Ends early where a violation stopped the run. */
   private final Span measured;
@@ -36,7 +35,6 @@ final class Differences {
     this.reference = reference;
     this.json = run.json();
     this.measured = new Span(reference.measured().from(), run.measured());
-    this.closedLoop = run.completed().scenario().workload().orElseThrow().isClosedLoop();
   }
 
   static List<String> of(Reference reference, FactReference facts, Run run, Case.Gates gates) {
@@ -63,6 +61,11 @@ final class Differences {
         .filter(op -> !op.type().equals(op.line().claimed()))
         .findFirst()
         .ifPresent(op -> found.add("class: expected " + op.type() + " of " + op.line()));
+    ops.stream()
+        .filter(op -> reference.age(op.line()) != op.line().age())
+        .findFirst()
+        .ifPresent(
+            op -> found.add("age: expected " + reference.age(op.line()) + " of " + op.line()));
     number("/ledger/due", ops.size());
     for (String type :
         List.of(
@@ -187,14 +190,18 @@ final class Differences {
   }
 
   private void gates(String scope, List<Span> spans, Case.Gates gates) {
-    List<Span> understated =
-        closedLoop ? reference.outages(nanos("/availability/outageThresholdMillis")) : List.of();
+    long threshold = nanos("/availability/outageThresholdMillis");
+    List<Span> withSlow = new ArrayList<>(spans);
+    if (scope.equals(".faults")) {
+      spans.forEach(stretch ->
+          withSlow.add(reference.withSlowBuckets(stretch, gates.below() * MILLI, threshold)));
+    }
     verdict(
         "availability" + scope,
-        reference.availabilityGate(spans, gates.atLeastPercent() / 100.0, understated));
+        reference.availabilityGate(spans, gates.atLeastPercent() / 100.0, threshold));
     verdict(
         "latency.p" + gates.percentile() + scope,
-        reference.latencyGate(spans, gates.percentile(), gates.below() * MILLI, understated));
+        reference.latencyGate(withSlow, gates.percentile(), gates.below() * MILLI, threshold));
   }
 
   private void verdict(String check, String expected) {

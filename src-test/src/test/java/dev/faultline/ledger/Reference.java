@@ -36,7 +36,7 @@ final class Reference {
   record Impact(
       long until, long served, long lost, List<Span> outages, String recover, long recoverNanos) {}
 
-  private record Dip(long from, long to, List<Span> outages) {}
+  private record Dip(long from, long to, List<Span> outages, long lost) {}
 
   final List<Op> ops;
   private final List<Line> lines;
@@ -50,18 +50,19 @@ final class Reference {
   /** All faults, including those that never acted. */
   private final List<FaultSpan> begun;
 
-  private final long overdueAge;
+  private final int loops;
   private final boolean stalled;
 
-  /** It is {@code saturated} where an open loop left a server no idle time. */
+  /** A closed loop has so many {@code loops}, an open one 0. */
   Reference(
       List<Line> lines,
       List<FaultSpan> begun,
       long duration,
       long warmUp,
       long timeout,
-      boolean saturated) {
+      int loops) {
     this.lines = lines;
+    this.loops = loops;
     this.begun = begun;
     this.faults = begun.stream().filter(fault -> fault.skipped().isEmpty()).toList();
     this.duration = duration;
@@ -75,13 +76,11 @@ final class Reference {
             .average()
             .orElse(0);
     this.usualAge = Math.max(Math.min((long) (3 * mean), duration / 10), 2 * fastest(duration));
-    this.overdueAge = Math.max(SECOND, outageThreshold());
-    this.stalled =
-        lines.stream()
-            .filter(line -> line.start() < duration && line.end() >= duration)
-            .anyMatch(line ->
-                isOverdue(line, duration)
-                    || (saturated && duration - line.due() >= Math.max(SECOND, usualAge)));
+    List<Line> open =
+        lines.stream().filter(line -> line.start() < duration && line.end() >= duration).toList();
+    long limit = overdueAge(duration);
+    long overdue = open.stream().filter(line -> duration - line.due() >= limit).count();
+    this.stalled = overdue > 0 && 4 * overdue >= open.size();
     this.ops = lines.stream().filter(line -> line.due() < duration).map(this::op).toList();
   }
 
@@ -92,7 +91,7 @@ final class Reference {
     boolean lost =
         AGAINST.contains(type)
             || (type.equals("openAtEnd") && line.age() >= grace(line))
-            || (type.equals("clientDied") && isOverdue(line, line.end()));
+            || (type.equals("clientDied") && wasOverdue(line));
     return new Op(line, type, line.due(), line.end(), type.equals("succeeded"), lost);
   }
 
@@ -101,9 +100,39 @@ final class Reference {
         usualAge, line.wasDropped() ? duration / 100 : Math.min(100 * MILLI, duration / 100));
   }
 
-  private boolean isOverdue(Line line, long time) {
-    return time - Math.max(line.due(), startAfter(begun, -1)) >= overdueAge
-        && time - line.due() >= 2 * fastest(time);
+  private boolean wasOverdue(Line line) {
+    long waited = line.end() - Math.max(line.due(), startAfter(begun, -1));
+    return waited >= SECOND && waited >= overdueAge(line.end());
+  }
+
+  private long overdueAge(long time) {
+    long[] early =
+        lines.stream()
+            .filter(line -> isSuccess(line) && line.end() < duration / 4)
+            .filter(line -> line.end() < startAfter(begun, -1))
+            .mapToLong(line -> line.end() - line.start())
+            .toArray();
+    return Math.max(
+        SECOND, 2 * Math.max(early.length == 0 ? 0 : percentile(early, 99), fastest(time)));
+  }
+
+  /** The age of an operation that was cut off; -1 for others. */
+  long age(Line line) {
+    if (line.wasDropped()) {
+      return lines.stream()
+          .filter(other -> other.client().equals(line.client()) && other.start() <= line.end())
+          .filter(other ->
+              other.end() > line.end()
+                  || (other.end() == line.end() && other.age() >= 0)
+                  || (other.end() == duration && line.end() == duration))
+          .mapToLong(other -> line.end() - other.due())
+          .max()
+          .orElseThrow();
+    }
+    if (!type(line).equals("openAtEnd")) {
+      return -1;
+    }
+    return (line.outcome().equals("ok") ? duration : line.end()) - line.due();
   }
 
   /** The shortest time from start to success before a moment; 0 without a success. */
@@ -302,19 +331,46 @@ final class Reference {
     return startAfter(begun, op.due()) <= op.end();
   }
 
+  private List<List<Op>> calmBuckets(long from, long threshold) {
+    return buckets().stream()
+        .filter(calm -> calm.from() >= from && calm.to() <= firstFault)
+        .map(calm ->
+            inBucket(calm, threshold).stream()
+                .filter(op -> op.served() || !isInterrupted(op))
+                .toList())
+        .filter(calm -> !calm.isEmpty())
+        .toList();
+  }
+
+  private static double lostShare(List<Op> ops) {
+    return (double) count(ops, Op::lost) / Math.max(1, ops.size());
+  }
+
+  private static boolean exceedsNoise(List<Op> ops, double b) {
+    double n = ops.size();
+    return (double) count(ops, Op::lost) > n * b + 1 + 4 * Math.sqrt(n * b * (1 - b));
+  }
+
+  private double background(long threshold) {
+    List<List<Op>> warm = calmBuckets(Math.max(warmUp, firstFault / 2), threshold);
+    List<List<Op>> calm = warm.isEmpty() ? calmBuckets(firstFault / 2, threshold) : warm;
+    double median =
+        calm.stream()
+            .mapToDouble(Reference::lostShare)
+            .sorted()
+            .skip(Math.max(0, calm.size() - 1) / 2)
+            .findFirst()
+            .orElse(0);
+    return lostShare(
+        calm.stream().filter(each -> !exceedsNoise(each, median)).flatMap(List::stream).toList());
+  }
+
   private boolean isDegraded(Span bucket, long threshold) {
-    List<Op> before =
-        buckets().stream()
-            .filter(calm -> calm.from() >= firstFault / 2 && calm.to() <= firstFault)
-            .flatMap(calm -> inBucket(calm, threshold).stream())
-            .filter(op -> op.served() || !isInterrupted(op))
-            .toList();
-    double b = 1 - share(before);
-    double n = inBucket(bucket, threshold).size();
-    double lost = (double) count(inBucket(bucket, threshold), Op::lost);
+    double b = background(threshold);
+    List<Op> due = inBucket(bucket, threshold);
     return bucket.from() >= firstFault
-        && lost > n * b + 0.005 * n
-        && (b == 0 || lost > n * b + 1 + 4 * Math.sqrt(n * b * (1 - b)));
+        && (double) count(due, Op::lost) > due.size() * b + due.size() * 0.005
+        && (b == 0 || exceedsNoise(due, b));
   }
 
   private List<Dip> dips(long threshold) {
@@ -322,7 +378,7 @@ final class Reference {
     List<Dip> parts = new ArrayList<>();
     for (Span outage : outages) {
       boolean ends = ops.stream().anyMatch(op -> op.served() && op.end() == outage.to());
-      parts.add(new Dip(outage.from(), ends ? outage.to() : NEVER, List.of(outage)));
+      parts.add(new Dip(outage.from(), ends ? outage.to() : NEVER, List.of(outage), 0));
     }
     List<Span> used = usedBuckets(threshold);
     for (int i = 0; i < used.size(); i++) {
@@ -336,7 +392,7 @@ final class Reference {
             to = lostAt(used.get(i + 1), threshold)[0];
           }
         }
-        parts.add(new Dip(lost[0], to, List.of()));
+        parts.add(new Dip(lost[0], to, List.of(), lost.length));
       }
     }
     parts.sort(comparingLong(Dip::from));
@@ -347,7 +403,8 @@ final class Reference {
       } else {
         Dip last = dips.removeLast();
         List<Span> both = Stream.concat(last.outages().stream(), part.outages().stream()).toList();
-        dips.add(new Dip(last.from(), Math.max(last.to(), part.to()), both));
+        dips.add(
+            new Dip(last.from(), Math.max(last.to(), part.to()), both, last.lost() + part.lost()));
       }
     }
     return dips;
@@ -378,7 +435,14 @@ final class Reference {
       long previous = own.isEmpty() ? 0 : own.getLast().to();
       long quiet = dip.from() - Math.max(Math.max(fault.spent(), previous), lastEdge(dip.from()));
       boolean ofLater = dip.from() > later - threshold && dip.from() - fault.from() >= threshold;
-      boolean unrelated = dip.outages().isEmpty() && quiet >= 5 * SECOND;
+      long since = Math.max(Math.max(fault.from(), previous), lastEdge(dip.from()));
+      long served =
+          buckets().stream()
+              .filter(bucket -> new Span(since, dip.from()).has(bucket.from()))
+              .mapToLong(bucket -> count(dueIn(bucket), Op::served))
+              .sum();
+      boolean stray = dip.lost() <= 2 && (double) dip.lost() <= 0.005 * (double) served;
+      boolean unrelated = dip.outages().isEmpty() && (quiet >= 5 * SECOND || stray);
       if (dip.to() > fault.from() && dip.from() < later && !ofLater && !unrelated) {
         own.add(dip);
       }
@@ -452,16 +516,16 @@ final class Reference {
         .toList();
   }
 
-  String availabilityGate(List<Span> spans, double atLeast, List<Span> understated) {
+  String availabilityGate(List<Span> spans, double atLeast, long threshold) {
     List<List<Op>> parts =
         spans.stream().map(this::dueIn).filter(part -> counted(part) > 0).toList();
     return verdict(
         spans,
         parts.stream().anyMatch(part -> share(part) < atLeast),
-        parts.isEmpty() || exceed(understated, 1 - atLeast, spans));
+        parts.isEmpty() || omits(1 - atLeast, spans, threshold));
   }
 
-  String latencyGate(List<Span> spans, int percent, long below, List<Span> understated) {
+  String latencyGate(List<Span> spans, int percent, long below, long threshold) {
     boolean broken = false;
     boolean open = false;
     boolean any = false;
@@ -479,18 +543,47 @@ final class Reference {
         open |= percentile(most, percent) >= below;
       }
     }
-    return verdict(
-        spans, broken, open || !any || exceed(understated, (100 - percent) / 100.0, spans));
+    return verdict(spans, broken, open || !any || omits((100 - percent) / 100.0, spans, threshold));
   }
 
-  private static boolean exceed(List<Span> outages, double share, List<Span> spans) {
-    return spans.stream()
-        .anyMatch(span ->
-            (double)
-                    within(outages, span.from(), span.to()).stream()
-                        .mapToLong(part -> part.to() - part.from())
-                        .sum()
-                > share * (double) Math.max(0, span.to() - span.from()));
+  /** Did a closed loop wait for more than a share of any span, all of it or its average client? */
+  private boolean omits(double share, List<Span> spans, long threshold) {
+    long step = 10 * MILLI;
+    List<Span> blocked = new ArrayList<>();
+    for (Op op : ops) {
+      long from = Math.max(op.due(), startAfter(begun, -1));
+      long to = Math.min(op.end(), duration);
+      if (from < to && (op.lost() || (op.served() && to - from >= Math.max(SECOND, threshold)))) {
+        blocked.add(new Span(from / step * step, to / step * step));
+      }
+    }
+    List<Span> outages = outages(threshold);
+    return loops > 0
+        && spans.stream()
+            .filter(span -> span.from() < span.to())
+            .anyMatch(span -> cover(outages, span) > share || cover(blocked, span) / loops > share);
+  }
+
+  private static double cover(List<Span> parts, Span span) {
+    long sum =
+        within(parts, span.from(), span.to()).stream()
+            .mapToLong(part -> part.to() - part.from())
+            .sum();
+    return (double) sum / (double) (span.to() - span.from());
+  }
+
+  /** A stretch, and the buckets after it in which more than a tenth of the successes were slow. */
+  Span withSlowBuckets(Span stretch, long below, long threshold) {
+    long next = startAfter(faults, stretch.to() - 1);
+    long until = stretch.to();
+    for (Span bucket : usedBuckets(threshold)) {
+      List<Op> served = dueIn(bucket).stream().filter(Op::served).toList();
+      long slow = count(served, op -> op.due() >= warmUp && op.end() - op.due() >= below);
+      if (bucket.from() < Math.min(next, until + 5 * SECOND) && 10 * slow > served.size()) {
+        until = Math.max(until, bucket.to());
+      }
+    }
+    return new Span(stretch.from(), until);
   }
 
   private String verdict(List<Span> spans, boolean broken, boolean open) {

@@ -111,7 +111,7 @@ class ReferenceTest {
         drawn.duration() * MILLI,
         drawn.warmUp() * MILLI,
         drawn.timeout() * MILLI,
-        run.json().path("saturated").isString() && drawn.workload().contains("rate"));
+        run.completed().scenario().workload().orElseThrow().closedLoops());
   }
 
   /** What must hold whatever the definitions say in detail. */

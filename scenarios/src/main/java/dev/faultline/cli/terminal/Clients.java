@@ -2,8 +2,10 @@ package dev.faultline.cli.terminal;
 
 import dev.faultline.execution.CompletedRun;
 import dev.faultline.history.OperationClass;
+import dev.faultline.history.Tally.Span;
 import dev.faultline.metrics.ClientLoad;
 import dev.faultline.simulation.RunResult;
+import dev.faultline.work.Period;
 import dev.faultline.workload.WorkloadSettings;
 import java.math.BigDecimal;
 import java.math.MathContext;
@@ -12,6 +14,8 @@ import java.util.Optional;
 /** Says when the offered load was not applied or not served, and what the limit was. */
 public final class Clients {
   private static final String ADVICE = "Set workload.open to unlimited to apply the whole load";
+
+  private static final double NOTABLE_WAIT = 0.05;
 
   private Clients() {}
 
@@ -28,6 +32,23 @@ public final class Clients {
                 + " is "
                 + Math.round(100 * server.utilisation())
                 + " % busy: the load is at or above its capacity, so more clients would not help");
+  }
+
+  /** Where some clients of a closed loop waited through a fault, which no outage shows. */
+  static Optional<String> closedLoop(RunResult result) {
+    int loops = result.readings().ledger().closedLoops();
+    Period period = result.readings().period();
+    Span measured = new Span(period.from(), period.until());
+    double share = loops == 0 ? 0 : result.traffic().disruptions().blocked().share(measured, loops);
+    long outages =
+        result.availability().outages().stream().mapToLong(each -> each.to() - each.from()).sum();
+    return share - (double) outages / (double) (measured.to() - measured.from()) >= NOTABLE_WAIT
+        ? Optional.of(
+            "the closed loop waited "
+                + Math.round(100 * share)
+                + " % of its time for operations that hung or were lost, so these figures understate"
+                + " the faults. Set workload.rate")
+        : Optional.empty();
   }
 
   /**

@@ -155,6 +155,7 @@ public final class Summary {
         .ifPresentOrElse(
             words -> rows.row("saturated", words),
             () -> Clients.warning(result).ifPresent(words -> rows.row("clients", words)));
+    Clients.closedLoop(result).ifPresent(words -> rows.row("clients", words));
     SessionPools.of(result).ifPresent(words -> rows.row("sessions", words));
     WarmUp.of(result).ifPresent(words -> rows.row("warm-up", words));
     result

@@ -1,0 +1,173 @@
+package dev.faultline.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Harm that leaves some operations succeeding is told from the noise of a healthy system. */
+class PartialFailureTest {
+
+  /** Three clients of four reach no server for 6 s. */
+  private static final String CLIENTS_CUT_OFF =
+      """
+      duration: 8s
+      system: { protocol: balancer, nodes: { servers: 2, balancers: 0 } }
+      workload: { clients: 4, work: 10ms, timeout: 20s }
+      faults: [{ at: 1s, for: 6s, partition: [[c1, c2, c3], [s1, s2]] }]
+      """;
+
+  /** A spike at 5 s is shed. From 8 s on, a third of the requests go to a dead server. */
+  private static final String SPIKE_THEN_CRASH =
+      """
+      duration: 14s
+      system: { protocol: balancer, nodes: 3, config: { policy: round-robin, queue: 4 } }
+      workload:
+        clients: 3
+        work: 10ms
+        arrivals:
+          curve: [{ at: 0s, rate: 90/s }, { at: 5s, rate: 90/s }, { at: 5s, rate: 1200/s },
+                  { at: 6s, rate: 1200/s }, { at: 6s, rate: 90/s }]
+      faults: [{ at: 8s, crash: { target: s1 } }]
+      checks: [{ timeToRecover: "< 1s" }]
+      """;
+
+  /** The fault does no harm. */
+  private static final String HEALTHY =
+      """
+      duration: 20s
+      system: { protocol: balancer, nodes: 3, config: { workers: 100 } }
+      workload: { clients: 3, rate: 100/s, work: 10ms, timeout: 30s }
+      faults: [{ at: 3s, slow: { target: s1, factor: 1.1x } }]
+      """;
+
+  @TempDir private Path folder;
+
+  private String run(String scenario, String... settings) {
+    Shell shell = Shell.in(folder);
+    Stream<String> first =
+        Stream.of("run", shell.write("case.yaml", scenario).toString(), "--no-files");
+    return shell
+        .run(
+            Stream.concat(first, Stream.of(settings).map(each -> "--set=" + each))
+                .toArray(String[]::new))
+        .out();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "{ availability: { atLeast: 95% } }",
+        "{ latency: { p90: \"< 50ms\", during: faults } }",
+        "{ timeToRecover: \"< 4s\" }",
+        "{ requestsLost: \"< 20\" }"
+      })
+  void aClosedLoopPassesNoGateWhileMostOfItsClientsWait(String check) {
+    assertThat(run(CLIENTS_CUT_OFF, "checks=[" + check + "]"))
+        .startsWith("UNDECIDED")
+        .contains("the closed loop waited 66 % of its time");
+  }
+
+  @Test
+  void aClosedLoopThatNoFaultHoldsUpPasses() {
+    assertThat(
+            run(
+                CLIENTS_CUT_OFF,
+                "faults=[{ at: 1s, slow: { target: s1, factor: 1.1x } }]",
+                "checks=[{ availability: { atLeast: 100% } }, { timeToRecover: \"< 1s\" }]"))
+        .startsWith("PASS")
+        .doesNotContain("closed loop");
+  }
+
+  @Test
+  void aSpikeBeforeAFaultDoesNotHideItsLosses() {
+    assertThat(run(SPIKE_THEN_CRASH)).startsWith("VIOLATION").contains("no recovery");
+  }
+
+  @Test
+  void lossesInTheWarmUpAreNoBackground() {
+    String heavy = "[{ at: 0s, rate: 900/s }, { at: 7s, rate: 900/s }, { at: 7s, rate: 90/s }]";
+
+    assertThat(run(SPIKE_THEN_CRASH, "workload.arrivals.curve=" + heavy, "measure.from=7s"))
+        .startsWith("VIOLATION")
+        .contains("no recovery");
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2, 3, 4})
+  void aRareErrorLongIntoAFaultIsNoDip(int seed) {
+    assertThat(
+            run(
+                HEALTHY,
+                "seed=" + seed,
+                "system.config.errors={ s1: 0.2% }",
+                "checks=[{ timeToRecover: \"< 5s\" }]"))
+        .startsWith("PASS");
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2, 3, 4})
+  void theTailOfAHealthySystemIsNoStall(int seed) {
+    assertThat(
+            run(
+                HEALTHY,
+                "seed=" + seed,
+                "workload.rate=300/s",
+                "workload.work={ lognormal: { median: 30ms, p99: 700ms } }",
+                "checks=[{ availability: { atLeast: 100% } }]"))
+        .startsWith("PASS");
+  }
+
+  @Test
+  void theBacklogThatAFaultLeavesIsNoRecovery() {
+    String backlog =
+        """
+        duration: 20s
+        system: { protocol: balancer, nodes: { servers: 1, balancers: 0 } }
+        workload: { clients: 2, rate: 95/s, arrivals: constant, work: 10ms, timeout: 30s }
+        faults: [{ at: 4s, for: 2s, slow: { target: s1, factor: 8x } }]
+        """;
+
+    assertThat(run(backlog, "checks=[{ timeToRecover: \"< 3s\" }]")).startsWith("UNDECIDED");
+  }
+
+  @Test
+  void latencyDuringAFaultIncludesTheColdStartAfterIt() {
+    String coldStart =
+        """
+        duration: 30s
+        system:
+          protocol: balancer
+          nodes: 2
+          config:
+            policy: round-robin
+            coldStart: 10s
+            health: { check: { interval: 100ms, timeout: 50ms } }
+        workload: { clients: 2, rate: 80/s, arrivals: constant, work: 10ms, timeout: 1s }
+        faults: [{ at: 15s, for: 3s, crash: { target: s1 } }]
+        checks: [{ latency: { p90: "< 200ms", during: faults } }]
+        """;
+
+    assertThat(run(coldStart, "system.config.coldStart=0s")).startsWith("PASS");
+    assertThat(run(coldStart)).startsWith("VIOLATION").containsPattern("in 15s..2[0-9]s");
+  }
+
+  @Test
+  void aLoadThatExceedsTheCapacityOnlyInItsSecondHalfEndsInAStall() {
+    String curve = "[{ at: 0s, rate: 20/s }, { at: 6s, rate: 20/s }, { at: 6s, rate: 900/s }]";
+
+    assertThat(
+            run(
+                SPIKE_THEN_CRASH,
+                "faults=[]",
+                "system.config.queue=100000",
+                "workload.timeout=60s",
+                "workload.arrivals.curve=" + curve,
+                "checks=[{ availability: { atLeast: 99% } }]"))
+        .startsWith("VIOLATION");
+  }
+}

@@ -1,0 +1,56 @@
+package dev.faultline.history;
+
+import java.util.Collections;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * The time for which the loops of a closed loop waited for operations that hung or were lost, and
+ * so sent nothing else. Times are virtual nanoseconds.
+ *
+ * @param steps by the moment at which the number of such loops changes
+ */
+public record BlockedTime(NavigableMap<Long, Step> steps) {
+
+  /** Of an open loop, or a run without faults. */
+  public static final BlockedTime NONE = of(new TreeMap<>());
+
+  /**
+   * One change.
+   *
+   * @param loops how many are blocked from then on
+   * @param before the blocked time of all loops until then
+   */
+  public record Step(long loops, double before) {}
+
+  public BlockedTime {
+    steps = Collections.unmodifiableNavigableMap(new TreeMap<>(steps));
+  }
+
+  /** From the number of loops that become blocked at each moment, less those that go on. */
+  public static BlockedTime of(SortedMap<Long, Long> changes) {
+    NavigableMap<Long, Step> steps = new TreeMap<>();
+    long loops = 0;
+    for (Map.Entry<Long, Long> change : changes.entrySet()) {
+      loops += change.getValue();
+      steps.put(change.getKey(), new Step(loops, until(steps, change.getKey())));
+    }
+    return new BlockedTime(steps);
+  }
+
+  /** The share of a span for which an average one of so many loops was blocked. */
+  public double share(Tally.Span span, int loops) {
+    double blocked = until(steps, span.to()) - until(steps, span.from());
+    return blocked <= 0 ? 0 : blocked / loops / (double) (span.to() - span.from());
+  }
+
+  private static double until(NavigableMap<Long, Step> steps, long time) {
+    Map.Entry<Long, Step> last = steps.floorEntry(time);
+    return last == null
+        ? 0
+        : last.getValue().before()
+            + (double) last.getValue().loops() * (double) (time - last.getKey());
+  }
+}
