@@ -10,6 +10,7 @@ import java.awt.geom.Rectangle2D;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jfree.chart.LegendItem;
 import org.jfree.chart.axis.NumberAxis;
@@ -53,7 +54,7 @@ final class AvailabilityChart {
             Timeline.hasOperations(result)
                 ? List.of(chart.share(limits.availability()), chart.rates())
                 : List.of(),
-            chart.legend());
+            chart.legend(limits.availability()));
   }
 
   private XYPlot share(List<Thresholds.Line> limits) {
@@ -64,7 +65,12 @@ final class AvailabilityChart {
             new Steps(timeline, scale).add("success share", window -> axis.at(counts.get(window))),
             SHARE);
     LimitLines.add(plot, limits, axis::at);
+    judged(limits).ifPresent(figure -> WorstMark.add(plot, figure, scale, axis::at));
     return plot;
+  }
+
+  private Optional<JudgedFigure> judged(List<Thresholds.Line> limits) {
+    return Thresholds.worst(limits, result).flatMap(Thresholds.Judged::figure);
   }
 
   private String answer(Thresholds limits) {
@@ -74,12 +80,14 @@ final class AvailabilityChart {
     if (!Timeline.hasOperations(result)) {
       return Frame.withoutOperations(result);
     }
-    return "availability "
-        + Units.percent(result.availability().share())
-        + ", "
-        + Thresholds.worst(limits.availability(), result)
-            .map(Thresholds.Judged::inWords)
-            .orElseGet(this::outagesInWords);
+    Optional<Thresholds.Judged> worst = Thresholds.worst(limits.availability(), result);
+    return worst
+        .flatMap(Thresholds.Judged::ofWorstSpan)
+        .orElseGet(() ->
+            "availability "
+                + Units.percent(result.availability().share())
+                + ", "
+                + worst.map(Thresholds.Judged::inWords).orElseGet(this::outagesInWords));
   }
 
   private XYPlot rates() {
@@ -210,7 +218,7 @@ final class AvailabilityChart {
     };
   }
 
-  private List<LegendItem> legend() {
+  private List<LegendItem> legend(List<Thresholds.Line> limits) {
     if (!Timeline.hasOperations(result)) {
       return List.of();
     }
@@ -226,6 +234,7 @@ final class AvailabilityChart {
     } else {
       legend.add(Frame.line("throughput" + windows, THROUGHPUT.color(), 2.5));
     }
+    judged(limits).ifPresent(figure -> legend.add(WorstMark.legend()));
     if (!outages.isEmpty()) {
       legend.add(Frame.area("outage", Style.OUTAGE_BAR));
     }

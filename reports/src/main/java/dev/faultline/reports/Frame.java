@@ -102,9 +102,9 @@ final class Frame {
             .orElse("");
   }
 
-  /** The height of a picture of which the lanes take a quarter, pixels. */
+  /** The height of a picture in which the lanes take a quarter of what is not text, pixels. */
   int leastHeight() {
-    return 4 * (lanesHeight() + GAP);
+    return Style.HEIGHT - PLOTS_HEIGHT + 4 * (lanesHeight() + GAP);
   }
 
   /** A long name gives way to the answer. */

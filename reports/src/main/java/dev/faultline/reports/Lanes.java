@@ -4,9 +4,11 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.ToDoubleFunction;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -36,7 +38,7 @@ record Lanes(List<String> names, List<Bar> bars, List<Level> levels, List<Captio
   static final int MOST_LEVELS = 5;
 
   /** So many lanes take a quarter of a chart of the usual height. */
-  static final int QUARTER = 8;
+  static final int QUARTER = 6;
 
   /** Within the label of a level, in lanes. */
   private static final double LINE_SPACING = 0.72;
@@ -48,6 +50,7 @@ record Lanes(List<String> names, List<Bar> bars, List<Level> levels, List<Captio
   private static final double MOST_CAPTION_WIDTH = Style.PLOT_WIDTH - 2 * GAP;
   private static final double MOST_LABEL_WIDTH = 230;
   private static final double LEAST_LABEL_WIDTH = 40;
+  private static final Pattern PER = Pattern.compile("Per([A-Z])");
 
   /** What a bar stands for. */
   enum Meaning {
@@ -210,7 +213,7 @@ record Lanes(List<String> names, List<Bar> bars, List<Level> levels, List<Captio
         addCaption(curve.note(), names, captions, widthOf);
       }
       levels.add(new Level(names.size(), curve, false));
-      names.add(Labels.shorten(curve.name(), MOST_NAME_WIDTH, widthOf));
+      names.add(name(curve, widthOf));
       names.add("(max " + curve.greatest() + ")");
     }
     return levels;
@@ -232,11 +235,20 @@ record Lanes(List<String> names, List<Bar> bars, List<Level> levels, List<Captio
       addCaption(caption(curves.subList(from, to)), names, captions, widthOf);
       for (LevelLane curve : curves.subList(from, to)) {
         levels.add(new Level(names.size(), curve, true));
-        names.add(Labels.shorten(curve.name(), MOST_NAME_WIDTH, widthOf));
+        names.add(name(curve, widthOf));
       }
       from = to;
     }
     return levels;
+  }
+
+  /** Where {@code sessionsPerClient} is too wide, {@code sessions/client} loses nothing. */
+  private static String name(LevelLane curve, ToDoubleFunction<String> widthOf) {
+    String name = curve.name();
+    if (widthOf.applyAsDouble(name) > MOST_NAME_WIDTH) {
+      name = PER.matcher(name).replaceAll(per -> "/" + per.group(1).toLowerCase(Locale.ROOT));
+    }
+    return Labels.shorten(name, MOST_NAME_WIDTH, widthOf);
   }
 
   private static boolean canShareCaption(List<LevelLane> curves, ToDoubleFunction<String> widthOf) {

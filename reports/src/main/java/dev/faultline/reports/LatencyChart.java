@@ -125,14 +125,19 @@ final class LatencyChart {
     plot.setRenderer(FAILURES, new MarkRenderer(UNSUCCESSFUL.stream().map(Ending::look).toList()));
     LimitLines.add(plot, limits.latency(), nanos -> Math.max(latencies.from(), nanos));
 
+    Optional<JudgedFigure> judged =
+        Thresholds.worst(limits.latency(), result).flatMap(Thresholds.Judged::figure);
+    judged.ifPresent(figure ->
+        WorstMark.add(
+            plot, figure, scale, nanos -> Math.clamp(nanos, latencies.from(), latencies.to())));
+    List<LegendItem> legend = legend(points, result.hasHistory(), timeline.windows());
+    judged.ifPresent(figure -> legend.add(WorstMark.legend()));
     Backdrop backdrop = new Backdrop(result, scale, List.of(), names);
     return new Frame(result, scenario, answer(result, limits), backdrop)
         .chart(
             numbers(result),
             Timeline.hasOperations(result) ? List.of(plot) : List.of(),
-            Timeline.hasOperations(result)
-                ? legend(points, result.hasHistory(), timeline.windows())
-                : List.of());
+            Timeline.hasOperations(result) ? legend : List.of());
   }
 
   /** Time from when the operation was due; 0 is drawn as the least that the axis can show. */
@@ -222,11 +227,15 @@ final class LatencyChart {
     if (!result.endedInWarmUp() && !Timeline.hasOperations(result)) {
       return Frame.withoutOperations(result);
     }
+    Optional<Thresholds.Judged> worst = Thresholds.worst(limits.latency(), result);
+    Optional<String> scoped = worst.flatMap(Thresholds.Judged::ofWorstSpan);
+    if (scoped.isPresent()) {
+      return scoped.get();
+    }
     if (result.endedInWarmUp() || latency.isEmpty()) {
       return numbers(result);
     }
     String p99 = Units.duration(latency.get().p99());
-    Optional<Thresholds.Judged> worst = Thresholds.worst(limits.latency(), result);
     // A check counts the unanswered too. Unless the title says so, it contradicts itself.
     if (worst.isPresent()
         && worst.get().verdict() == Verdict.VIOLATION

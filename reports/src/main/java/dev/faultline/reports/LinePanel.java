@@ -75,7 +75,7 @@ final class LinePanel {
     drawScale();
     drawStops();
     curves.forEach(this::drawBand);
-    limit.ifPresent(this::drawLimit);
+    limit.ifPresent(tick -> drawLimit(tick, heading));
     curves.reversed().forEach(this::drawLine);
     double gap = (area.getWidth() - 2 * INSET) / (along.stops().size() - 1);
     double stagger = Math.min(STAGGER, Math.min(gap / 2, 2.0 * INSET) / curves.size());
@@ -145,12 +145,16 @@ final class LinePanel {
             bottom + (hasRemarks ? 44 : 32));
   }
 
-  private void drawLimit(Ticks.Tick limit) {
+  private void drawLimit(Ticks.Tick limit, String heading) {
     pen.dashes(area.getX(), y(limit.value()), area.getMaxX(), y(limit.value()));
-    // Its name stands above the plot, where no line crosses it.
+    // Its name stands above the plot, where no line crosses it, unless the heading needs the room.
     Pen small = pen.in(Style.LABEL_FONT);
     String name = "limit " + limit.label();
     double left = area.getMaxX() - small.width(name);
+    if (left - 33 < area.getX() + pen.bold().width(heading)) {
+      small.text(name, left, y(limit.value()) + (scale.at(limit.value()) > 0.5 ? 9 : -9));
+      return;
+    }
     small.text(name, left, headingY());
     small.dashes(left - 29, headingY(), left - 6, headingY());
   }

@@ -1,12 +1,16 @@
 package dev.faultline.reports;
 
 import dev.faultline.history.BusinessOutcome;
+import dev.faultline.history.ClassCounts;
+import dev.faultline.history.OperationClass;
 import dev.faultline.metrics.Availability;
 import dev.faultline.metrics.Traffic;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.function.IntToLongFunction;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** How business transactions ended over time, by the window in which they were due. */
@@ -45,7 +49,7 @@ public final class OutcomeCurves {
     curves.add(
         new Curve(
             "unanswered",
-            "no outcome in time",
+            withoutOutcome(traffic.classes()),
             each(
                 windows.size(),
                 i ->
@@ -54,6 +58,32 @@ public final class OutcomeCurves {
                         - windows.get(i).getOrDefault(BusinessOutcome.COMPENSATED, 0L)
                         - windows.get(i).getOrDefault(BusinessOutcome.SET_ASIDE, 0L))));
     return curves.stream().filter(curve -> curve.total() > 0).toList();
+  }
+
+  /** Named by their classes, as in the summary: {@code timed out or never started}. */
+  private static String withoutOutcome(ClassCounts counts) {
+    String classes =
+        Arrays.stream(OperationClass.values())
+            .filter(type ->
+                type != OperationClass.SUCCEEDED
+                    && counts.counted(type) > withOutcome(type, counts))
+            .map(OperationClass::label)
+            .collect(Collectors.joining(" or "));
+    if (classes.isEmpty()) {
+      return "no outcome";
+    }
+    // Compensated orders are timed out too, and those set aside are failed.
+    boolean isAmbiguous =
+        counts.of(BusinessOutcome.COMPENSATED) + counts.of(BusinessOutcome.SET_ASIDE) > 0;
+    return isAmbiguous ? classes + " without an outcome" : classes;
+  }
+
+  private static long withOutcome(OperationClass type, ClassCounts counts) {
+    return switch (type) {
+      case TIMED_OUT -> counts.of(BusinessOutcome.COMPENSATED);
+      case FAILED -> counts.of(BusinessOutcome.SET_ASIDE);
+      default -> 0;
+    };
   }
 
   private static List<Long> each(int windows, IntToLongFunction count) {

@@ -2,6 +2,7 @@ package dev.faultline.reports;
 
 import dev.faultline.reports.SweepView.Entry;
 import dev.faultline.reports.SweepView.Measured;
+import java.util.function.Predicate;
 import java.util.stream.DoubleStream;
 
 /** The charts of a sweep that have a row and a bar for each compared point. */
@@ -23,7 +24,7 @@ record SweepBars(SweepView view) {
     return new SweepSheet(
         view,
         SweepHeadline.of(view),
-        SweepSheet.aboutLatency(view, "whiskers"),
+        SweepSheet.aboutRanking(view, SweepMeasure.latency(view), "whiskers"),
         EntryTable.bottom(view.compared()) + 36,
         this::drawRanking);
   }
@@ -33,26 +34,36 @@ record SweepBars(SweepView view) {
     double left = drawNames(table);
     double checks = SweepSheet.RIGHT - Math.max(NUMBER, table.width(Entry::checks, 210));
     double right = checks - GAP - 5 * NUMBER;
-    MeasureScale scale = MeasureScale.duration(reach());
-    table.bars(
-        "p99 latency", left, right - left, scale, point -> point.percentile(99), Measured::holds);
-    view.limit(99)
+    SweepMeasure latency = SweepMeasure.latency(view);
+    MeasureScale scale = MeasureScale.duration(reach(latency));
+    table.bars(latency.heading(), left, right - left, scale, latency::at, Measured::holds);
+    latency
+        .limit()
         .filter(limit -> scale.at(limit) <= 1)
         .ifPresent(limit ->
             table.mark(
                 "limit " + MeasureScale.time(limit), left + (right - left) * scale.at(limit)));
-    table.percentile(99, right + NUMBER);
-    table.numbers("ratio", right + 2 * NUMBER, pen, this::ratio);
+    if (latency.isScoped()) {
+      table.numbers(
+          "worst",
+          right + NUMBER,
+          pen.bold(),
+          point -> MeasureScale.time(latency.at(point).middle()));
+      table.percentile(99, right + 2 * NUMBER);
+    } else {
+      table.percentile(99, right + NUMBER);
+      table.numbers("ratio", right + 2 * NUMBER, pen, this::ratio);
+    }
     table.percentile(50, right + 3 * NUMBER);
     table.percentile(99.9, right + 4 * NUMBER);
     table.availability(right + 5 * NUMBER);
     table.checks("checks", checks);
   }
 
-  private double reach() {
+  private double reach(SweepMeasure latency) {
     double[] values =
         view.compared().stream()
-            .map(entry -> entry.point().percentile(99))
+            .map(entry -> latency.at(entry.point()))
             .flatMapToDouble(p99 -> DoubleStream.of(p99.middle(), p99.high()))
             .filter(Double::isFinite)
             .sorted()
@@ -64,7 +75,8 @@ record SweepBars(SweepView view) {
         Math.max(
             values[values.length - 1],
             PAST_LIMIT
-                * view.limit(99)
+                * latency
+                    .limit()
                     .filter(limit -> limit < 3 * values[values.length - 1])
                     .orElse(0.0));
     return Math.min(greatest, Math.max(OUTLIER * values[0], values[values.length / 2]));
@@ -78,19 +90,20 @@ record SweepBars(SweepView view) {
 
   /** The share that succeeded, beside the time in which nothing did. */
   SweepSheet availability() {
+    SweepMeasure share = SweepMeasure.availability(view);
     return new SweepSheet(
         view,
-        "Availability"
+        share.title()
             + view.where()
             + ": "
             + SweepView.range(
-                view.compared().stream().map(Entry::point), Measured::availability, Units::percent),
-        SweepSheet.aboutSeeds(view, "Mean", "whiskers")
-            + (view.availabilityLimit().isPresent()
+                view.compared().stream().map(Entry::point), share::at, Units::percent),
+        SweepSheet.aboutSeeds(view, share.isScoped() ? "Worst" : "Mean", "whiskers")
+            + (share.limit().isPresent()
                 ? " Orange: a seed is below the limit."
                 : " Orange: some operations failed.")
             + (longestOutage() == 0 ? " No run had an outage." : ""),
-        EntryTable.bottom(view.compared()) + (view.availabilityLimit().isPresent() ? 36 : 24),
+        EntryTable.bottom(view.compared()) + (share.limit().isPresent() ? 36 : 24),
         this::drawAvailability);
   }
 
@@ -100,16 +113,20 @@ record SweepBars(SweepView view) {
     double longest = longestOutage();
     double room = SweepSheet.RIGHT - left;
     double width = (longest == 0 ? room : room / 2 - GAP) - NUMBER;
+    SweepMeasure share = SweepMeasure.availability(view);
+    Predicate<Measured> isAvailable = point -> share.at(point).low() >= share.limit().orElse(1.0);
     MeasureScale scale =
         MeasureScale.availability(
-            view.compared().stream().map(entry -> entry.point().availability()).toList(),
-            view.availabilityLimit(),
+            view.compared().stream().map(entry -> share.at(entry.point())).toList(),
+            share.limit(),
             0);
-    table.bars(SweepLines.SUCCEEDED, left, width, scale, Measured::availability, this::isAvailable);
-    view.availabilityLimit()
+    table.bars(share.heading(), left, width, scale, share::at, isAvailable);
+    share
+        .limit()
         .ifPresent(
             limit -> table.mark("limit " + Nines.label(limit), left + width * scale.at(limit)));
-    table.availability(left + width + NUMBER);
+    table.numbers(
+        "available", left + width + NUMBER, pen, point -> Units.percent(share.at(point).middle()));
     if (longest == 0) {
       return;
     }
@@ -119,7 +136,7 @@ record SweepBars(SweepView view) {
         width,
         MeasureScale.duration(longest),
         Measured::outage,
-        this::isAvailable);
+        isAvailable);
     table.numbers(
         "outages", SweepSheet.RIGHT, pen, point -> MeasureScale.time(point.outage().middle()));
   }
@@ -129,10 +146,6 @@ record SweepBars(SweepView view) {
         .mapToDouble(entry -> entry.point().outage().high())
         .max()
         .orElse(0);
-  }
-
-  private boolean isAvailable(Measured point) {
-    return point.availability().low() >= view.availabilityLimit().orElse(1.0);
   }
 
   /** Tells where the next column begins. */

@@ -18,6 +18,13 @@ final class SweepHeadline {
       return ofLine(view.along().orElseThrow().name(), view.lines().getFirst().holding())
           + (view.seeds() == 1 ? ", on one seed" : "");
     }
+    if (view.along().isEmpty()
+        && view.compared().size() == 1
+        && view.compared().getFirst().name().equals(view.scenario())) {
+      Entry only = view.compared().getFirst();
+      return (only.point().holds() ? "All checks hold on " : "Not all checks hold, tried on ")
+          + Units.count(view.seeds(), "seed");
+    }
     List<Entry> sound =
         view.compared().stream().filter(entry -> !entry.point().isBroken()).toList();
     if (sound.isEmpty()) {

@@ -9,10 +9,11 @@ import java.awt.geom.Rectangle2D;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** The charts of a sweep that draw measures against a setting. */
 record SweepLines(SweepView view, Along along) {
-  static final String SUCCEEDED = "operations that succeeded";
+
   static final String OUTAGES = "outage time of a run";
 
   private static final List<Double> PERCENTILES = List.of(50.0, 99.0, 99.9);
@@ -29,14 +30,23 @@ record SweepLines(SweepView view, Along along) {
     return new SweepSheet(
         view,
         SweepHeadline.of(view),
-        SweepSheet.aboutLatency(view, "bands") + HOLLOW,
+        overviewFootnote() + HOLLOW,
         SweepSheet.TOP + HEIGHT,
         view.isOneLine() ? this::drawOnlyLine : this::drawRanked);
   }
 
+  private String overviewFootnote() {
+    SweepMeasure latency = SweepMeasure.latency(view);
+    if (view.isOneLine()) {
+      return SweepSheet.about(view, latency, SweepMeasure.availability(view), "bands");
+    }
+    return SweepSheet.aboutRanking(view, latency, "bands");
+  }
+
   private void drawOnlyLine(Pen pen) {
     int panels = longestOutage() > 0 ? 3 : 2;
-    drawPercentile(new LinePanel(pen, room(0, panels), along, scale(List.of(99.0))), 99);
+    SweepMeasure latency = SweepMeasure.latency(view);
+    draw(new LinePanel(pen, room(0, panels), along, scale(List.of(latency))), latency);
     drawAvailability(pen, room(1, panels));
     if (longestOutage() > 0) {
       drawOutages(pen, room(2, panels));
@@ -52,10 +62,11 @@ record SweepLines(SweepView view, Along along) {
     Rectangle2D room =
         new Rectangle2D.Double(
             SweepSheet.LEFT, SweepSheet.TOP, left - 2 * GAP - SweepSheet.LEFT, HEIGHT);
-    LinePanel panel = new LinePanel(pen, room, along, scale(List.of(99.0)));
+    SweepMeasure latency = SweepMeasure.latency(view);
+    LinePanel panel = new LinePanel(pen, room, along, scale(List.of(latency)));
     panel.highlight(view.compared().getFirst().point().place());
-    drawPercentile(panel, 99);
-    panel.number(Curve.of(view, point -> point.percentile(99)));
+    draw(panel, latency);
+    panel.number(Curve.of(view, latency::at));
     pen.bold().text(view.where().strip(), left, EntryTable.headY(), numbers + NUMBER / 2.0 - left);
     table.rules(left);
     table.ranks(left + GAP - 8);
@@ -66,20 +77,31 @@ record SweepLines(SweepView view, Along along) {
     table.checks("all checks hold", checks);
   }
 
-  /** Three percentiles on one scale. */
+  /** Three percentiles on one scale, and the figure of a scoped gate if that decides. */
   SweepSheet latency() {
+    SweepMeasure judged = SweepMeasure.latency(view);
+    List<SweepMeasure> measures =
+        Stream.concat(
+                PERCENTILES.stream().map(percent -> SweepMeasure.percentile(view, percent)),
+                Stream.of(judged).filter(SweepMeasure::isScoped))
+            .toList();
     return withLegend(
         "Latency against "
             + along.name()
-            + ": p99 "
-            + SweepView.range(
-                view.pointsOfLines(), point -> point.percentile(99), MeasureScale::time),
-        SweepSheet.aboutLatency(view, "bands"),
+            + ": "
+            + (judged.isScoped() ? judged.heading() : "p99")
+            + " "
+            + SweepView.range(view.pointsOfLines(), judged::at, MeasureScale::time),
+        judged.isScoped() && view.seeds() > 1
+            ? "Of "
+                + Units.count(view.seeds(), "seed")
+                + ": the median, in the last panel the worst; bands cover all seeds."
+            : SweepSheet.aboutLatency(view, "bands"),
         pen -> {
-          for (int i = 0; i < PERCENTILES.size(); i++) {
-            drawPercentile(
-                new LinePanel(pen, room(i, PERCENTILES.size()), along, scale(PERCENTILES)),
-                PERCENTILES.get(i));
+          for (int i = 0; i < measures.size(); i++) {
+            draw(
+                new LinePanel(pen, room(i, measures.size()), along, scale(measures)),
+                measures.get(i));
           }
         });
   }
@@ -90,12 +112,14 @@ record SweepLines(SweepView view, Along along) {
   }
 
   SweepSheet availability() {
+    SweepMeasure share = SweepMeasure.availability(view);
     return withLegend(
-        "Availability against "
+        share.title()
+            + " against "
             + along.name()
             + ": "
-            + SweepView.range(view.pointsOfLines(), Measured::availability, Units::percent),
-        SweepSheet.aboutSeeds(view, "Mean", "bands"),
+            + SweepView.range(view.pointsOfLines(), share::at, Units::percent),
+        SweepSheet.aboutSeeds(view, share.isScoped() ? "Worst" : "Mean", "bands"),
         pen -> {
           drawAvailability(pen, room(0, longestOutage() > 0 ? 2 : 1));
           if (longestOutage() > 0) {
@@ -104,28 +128,23 @@ record SweepLines(SweepView view, Along along) {
         });
   }
 
-  private MeasureScale scale(List<Double> percents) {
+  private MeasureScale scale(List<SweepMeasure> measures) {
     return MeasureScale.latency(
-        view.pointsOfLines().flatMap(point -> percents.stream().map(point::percentile)),
-        percents.stream().flatMap(percent -> view.limit(percent).stream()).toList());
+        view.pointsOfLines().flatMap(point -> measures.stream().map(each -> each.at(point))),
+        measures.stream().flatMap(each -> each.limit().stream()).toList());
   }
 
-  private void drawPercentile(LinePanel panel, double percent) {
-    panel.draw(
-        "p" + Units.plain(percent) + " latency",
-        Curve.of(view, point -> point.percentile(percent)),
-        view.limit(percent).map(nanos -> new Ticks.Tick(nanos, MeasureScale.time(nanos))));
+  private void draw(LinePanel panel, SweepMeasure measure) {
+    panel.draw(measure.heading(), Curve.of(view, measure::at), measure.tick());
   }
 
   private void drawAvailability(Pen pen, Rectangle2D room) {
 
-    Optional<Double> limit = view.availabilityLimit();
-    List<SeedSpread> shares = view.pointsOfLines().map(Measured::availability).toList();
-    new LinePanel(pen, room, along, MeasureScale.availability(shares, limit, 1))
-        .draw(
-            limit.isPresent() ? "availability" : SUCCEEDED,
-            Curve.of(view, Measured::availability),
-            limit.map(share -> new Ticks.Tick(share, Nines.label(share))));
+    SweepMeasure share = SweepMeasure.availability(view);
+    List<SeedSpread> shares = view.pointsOfLines().map(share::at).toList();
+    draw(
+        new LinePanel(pen, room, along, MeasureScale.availability(shares, share.limit(), 1)),
+        share);
   }
 
   private void drawOutages(Pen pen, Rectangle2D room) {

@@ -31,6 +31,42 @@ record SweepSheet(
         + aboutSeeds(view, "Median", spread);
   }
 
+  /** The footnote of a chart of latency beside availability, which sum up seeds differently. */
+  static String about(
+      SweepView view, SweepMeasure latency, SweepMeasure availability, String spread) {
+    String failed =
+        latency.isScoped()
+            ? "Unanswered operations count with the time they waited. "
+            : "In percentiles a failed operation is the slowest. ";
+    if (view.seeds() == 1) {
+      return failed + aboutSeeds(view, "", spread);
+    }
+    return failed
+        + "Of "
+        + Units.count(view.seeds(), "seed")
+        + ": "
+        + latency.middle()
+        + " latency, "
+        + availability.middle()
+        + " availability; "
+        + spread
+        + " cover all seeds.";
+  }
+
+  /** The footnote of a chart of latency beside a table of percentiles and availability. */
+  static String aboutRanking(SweepView view, SweepMeasure latency, String spread) {
+    if (view.seeds() == 1) {
+      return aboutLatency(view, spread);
+    }
+    return "In percentiles a failed operation is the slowest. Of "
+        + Units.count(view.seeds(), "seed")
+        + ": "
+        + (latency.isScoped() ? "the worst is plotted, and the table has " : "")
+        + "median latency, mean availability; "
+        + spread
+        + " cover all seeds.";
+  }
+
   static String aboutSeeds(SweepView view, String middle, String spread) {
     return view.seeds() == 1
         ? "One seed: small differences may be luck."

@@ -1,5 +1,6 @@
 package dev.faultline.reports;
 
+import dev.faultline.check.WorstSpan;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +21,7 @@ import java.util.stream.Stream;
  * @param at that value with its setting, or how busy servers are at all points
  * @param limits what checks allow, by percentile
  * @param availabilityLimit the least share of all operations that checks allow
+ * @param gates those of which every point has a figure
  */
 public record SweepView(
     String scenario,
@@ -30,7 +32,22 @@ public record SweepView(
     List<Entry> compared,
     Optional<String> at,
     Map<Double, Double> limits,
-    Optional<Double> availabilityLimit) {
+    Optional<Double> availabilityLimit,
+    List<Gate> gates) {
+
+  /** One without scoped gates. */
+  public SweepView(
+      String scenario,
+      List<String> facts,
+      long seeds,
+      Optional<Along> along,
+      List<Line> lines,
+      List<Entry> compared,
+      Optional<String> at,
+      Map<Double, Double> limits,
+      Optional<Double> availabilityLimit) {
+    this(scenario, facts, seeds, along, lines, compared, at, limits, availabilityLimit, List.of());
+  }
 
   /** One without a limit of availability. */
   public SweepView(
@@ -44,6 +61,15 @@ public record SweepView(
       Map<Double, Double> limits) {
     this(scenario, facts, seeds, along, lines, compared, at, limits, Optional.empty());
   }
+
+  /**
+   * A gate with {@code window} or {@code during}.
+   *
+   * @param key see {@link JudgedFigure#key}
+   * @param heading {@code p99 in the worst 10 s}
+   * @param limit a share in [0, 1], or nanoseconds
+   */
+  public record Gate(String key, WorstSpan.Measure measure, String heading, double limit) {}
 
   /** A setting with at least two values, ascending. */
   public record Along(String name, List<Stop> stops) {}
@@ -91,6 +117,7 @@ public record SweepView(
    * @param operations of the run that had the fewest
    * @param holds did no check fail or stay undecided?
    * @param isBroken did a rule fail that is no threshold?
+   * @param judged by the key of each gate, around the worst seed
    */
   public record Measured(
       int place,
@@ -99,7 +126,20 @@ public record SweepView(
       SeedSpread availability,
       SeedSpread outage,
       boolean holds,
-      boolean isBroken) {
+      boolean isBroken,
+      Map<String, SeedSpread> judged) {
+    /** One without scoped gates. */
+    public Measured(
+        int place,
+        SortedMap<Double, SeedSpread> latency,
+        long operations,
+        SeedSpread availability,
+        SeedSpread outage,
+        boolean holds,
+        boolean isBroken) {
+      this(place, latency, operations, availability, outage, holds, isBroken, Map.of());
+    }
+
     SeedSpread percentile(double percent) {
       return Objects.requireNonNull(latency.get(percent));
     }
@@ -139,6 +179,9 @@ public record SweepView(
     String most = print.apply(all.getMax());
     if (Double.isInfinite(all.getMax())) {
       return least.equals(most) ? "is reached by none" : "from " + least + ", not reached by all";
+    }
+    if (all.getCount() == 1) {
+      return least;
     }
     return least.equals(most) ? least + " throughout" : "from " + least + " to " + most;
   }

@@ -3,6 +3,7 @@ package dev.faultline.reports;
 import dev.faultline.check.CheckResult;
 import dev.faultline.check.Validation;
 import dev.faultline.check.Verdict;
+import dev.faultline.check.WorstSpan;
 import dev.faultline.metrics.AvailabilityThreshold;
 import dev.faultline.metrics.LatencyThreshold;
 import dev.faultline.metrics.ScopedThreshold;
@@ -51,6 +52,39 @@ public record Thresholds(List<Line> availability, List<Line> latency) {
     return new Thresholds(availability, latency);
   }
 
+  /**
+   * The gates with {@code window} or {@code during} among some checks, as the charts of a sweep
+   * show them.
+   */
+  public static List<SweepView.Gate> scoped(List<Validation> checks) {
+    List<String> keys = JudgedFigure.keys(checks.stream().map(Validation::name).toList());
+    List<SweepView.Gate> gates = new ArrayList<>();
+    for (int i = 0; i < checks.size(); i++) {
+      if (checks.get(i) instanceof ScopedThreshold scoped) {
+        String where =
+            scoped
+                .window()
+                .map(length -> " in the worst " + Units.duration(length.toNanos()))
+                .orElse(" during the worst fault");
+        if (scoped.gate() instanceof AvailabilityThreshold least) {
+          String heading =
+              "availability" + least.of().map(name -> " of " + name).orElse("") + where;
+          gates.add(
+              new SweepView.Gate(
+                  keys.get(i), WorstSpan.Measure.AVAILABILITY, heading, least.atLeast().value()));
+        } else if (scoped.gate() instanceof LatencyThreshold most) {
+          gates.add(
+              new SweepView.Gate(
+                  keys.get(i),
+                  WorstSpan.Measure.LATENCY,
+                  most.quantile().key() + where,
+                  most.threshold().limit()));
+        }
+      }
+    }
+    return gates;
+  }
+
   private static String scope(Validation check) {
     if (!(check instanceof ScopedThreshold scoped)) {
       return "";
@@ -67,19 +101,35 @@ public record Thresholds(List<Line> availability, List<Line> latency) {
    */
   static Optional<Judged> worst(List<Line> lines, RunResult result) {
     List<Judged> judged = new ArrayList<>();
-    for (Line line : lines) {
-      for (CheckResult check : result.checks()) {
-        if (check.name().equals(line.check())) {
-          judged.add(new Judged(line, check.verdict()));
-        }
+    List<String> checks =
+        JudgedFigure.keys(result.checks().stream().map(CheckResult::name).toList());
+    List<String> keys = JudgedFigure.keys(lines.stream().map(Line::check).toList());
+    for (int i = 0; i < lines.size(); i++) {
+      String key = keys.get(i);
+      if (checks.contains(key)) {
+        CheckResult check = result.checks().get(checks.indexOf(key));
+        judged.add(
+            new Judged(
+                lines.get(i),
+                check.verdict(),
+                check.worst().map(span -> new JudgedFigure(key, span))));
       }
     }
     List<Verdict> worstFirst = List.of(Verdict.VIOLATION, Verdict.UNDECIDED, Verdict.PASS);
-    return judged.stream().min(Comparator.comparingInt(each -> worstFirst.indexOf(each.verdict())));
+    return judged.stream()
+        .min(
+            Comparator.comparingInt((Judged each) -> worstFirst.indexOf(each.verdict()))
+                .thenComparing(each -> each.figure().isEmpty()));
   }
 
-  /** A limit and the verdict of its check. */
-  record Judged(Line line, Verdict verdict) {
+  /** A limit, the verdict of its check, and for a scoped gate the figure that it judged. */
+  record Judged(Line line, Verdict verdict, Optional<JudgedFigure> figure) {
+    /** {@code p99 526 ms in the worst 10 s, limit 250 ms missed}; empty for a whole-run gate. */
+    Optional<String> ofWorstSpan() {
+      String limit = line.label().replaceFirst(".*?(limit .*) (in any .*|during faults)", "$1");
+      return figure.map(it -> it.inWords() + ", " + limit + " " + word(verdict));
+    }
+
     String inWords() {
       return line.label() + " " + word(verdict);
     }

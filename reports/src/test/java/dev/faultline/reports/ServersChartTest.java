@@ -164,8 +164,19 @@ class ServersChartTest {
       chart.createBufferedImage(Style.WIDTH, chart.height(), drawn);
 
       assertThat(drawn.getPlotInfo().getSubplotInfo(0).getDataArea().getHeight())
-          .isBetween(100.0, chart.height() / 4.0);
+          .as("of the plots, without titles and legend")
+          .isBetween(100.0, drawn.getPlotInfo().getDataArea().getHeight() / 4);
     }
+  }
+
+  @Test
+  void theNameOfALaneIsShortenedWithoutLoss() {
+    RunResult result =
+        new SampleRun(60 * SECOND, 60 * SECOND).load(100).level("sessionsPerClient", 0, 3).result();
+
+    Lanes lanes = new Backdrop(result, TimeScale.of(result), List.of(), NodeNames.NONE).lanes();
+
+    assertThat(lanes.names()).contains("sessions/client");
   }
 
   @Test

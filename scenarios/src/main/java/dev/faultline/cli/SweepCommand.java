@@ -31,9 +31,10 @@ import picocli.CommandLine.Spec;
     name = "sweep",
     description = {
       "Runs a scenario over a grid of settings; tables, charts, a ranking.",
-      "Every combination of the values runs under the same seeds. For each line, such as a policy,",
-      "it names the highest load at which all checks hold. A threshold that is missed is an answer",
-      "(exit code 0); a rule that is broken is a failure (1). Ctrl-C leaves what is done (2), and",
+      "Every combination of the values runs under the same seeds; without --vary, the scenario as",
+      "it is. For each line, such as a policy, it says where all checks hold: up to which load, or",
+      "from how many servers. A broken rule exits with 1. A missed threshold is an answer and exits",
+      "with 0, unless --fail-on-miss is given. An undecided run exits with 2, and so does Ctrl-C;",
       "the same command goes on from there, also with more values or seeds."
     },
     footer = {
@@ -42,7 +43,8 @@ import picocli.CommandLine.Spec;
       "  faultline sweep balancer/hundred-servers --vary system.config.policy=random,round-robin,p2c",
       "  faultline sweep balancer/hundred-servers --vary system.config.policy=random,p2c \\",
       "      --vary workload.rate=100/s..900/s:9 --seeds 10",
-      "  faultline sweep raft/leader-crashes --vary system.config.electionTimeout=150ms..300ms,1s..2s"
+      "  faultline sweep raft/leader-crashes --vary system.config.electionTimeout=150ms..300ms,1s..2s",
+      "  faultline sweep raft/leader-crashes --seeds 20 --fail-on-miss"
     })
 final class SweepCommand implements Callable<Integer> {
   private static final int MOST_JOBS = 1000;
@@ -73,6 +75,11 @@ final class SweepCommand implements Callable<Integer> {
 
   @Option(names = "--json", description = "prints the result as one JSON object")
   private boolean json;
+
+  @Option(
+      names = "--fail-on-miss",
+      description = "exits with 1 when any run misses a threshold, as run does; for CI")
+  private boolean failOnMiss;
 
   @Mixin private PatienceOption patience;
 
@@ -116,7 +123,11 @@ final class SweepCommand implements Callable<Integer> {
       for (String warning : ScenarioSource.warnings(point.scenario(), protocols)) {
         if (told.size() < MOST_WARNINGS && told.add(warning)) {
           surroundings.complain(
-              "faultline: warning: with " + String.join(", ", point.values()) + ": " + warning);
+              "faultline: warning: "
+                  + (point.values().isEmpty()
+                      ? ""
+                      : "with " + String.join(", ", point.values()) + ": ")
+                  + warning);
         }
       }
     }
@@ -130,7 +141,10 @@ final class SweepCommand implements Callable<Integer> {
             surroundings.version().toString(),
             options.command(surroundings.command()),
             this::replay);
-    print(json ? SweepJson.of(report) : SweepSummary.of(report, surroundings.ink()).toString());
+    print(
+        json
+            ? SweepJson.of(report)
+            : SweepSummary.of(report, surroundings.ink(), failOnMiss).toString());
     if (folder.isPresent()) {
       String files = write(report, work, folder.get());
       print(json ? "" : files);
@@ -164,8 +178,8 @@ final class SweepCommand implements Callable<Integer> {
     return options.replay(surroundings.command(), run);
   }
 
-  private static int code(SweepResult result) {
-    if (result.hasUnexpected(Standing.BROKEN)) {
+  private int code(SweepResult result) {
+    if (result.hasUnexpected(Standing.BROKEN) || (failOnMiss && result.failures() > 0)) {
       return ExitCode.NOT_AS_EXPECTED;
     }
     return result.isComplete() && !result.hasUnexpected(Standing.UNDECIDED)

@@ -43,16 +43,15 @@ final class SweepLog {
   synchronized void finished(Sweep sweep, Sweep.Run run, RunSummary summary) {
     done++;
     if (done * MOST_LINES / total > (done - 1) * MOST_LINES / total) {
-      print(
-          "; " + settings(sweep, run) + ", seed " + run.seed() + ": " + summary.standing().word());
+      print("; " + settings(sweep, run) + "seed " + run.seed() + ": " + summary.standing().word());
     }
   }
 
   private static String settings(Sweep sweep, Sweep.Run run) {
     List<Axis> axes = sweep.grid().axes();
     return IntStream.range(0, axes.size())
-        .mapToObj(i -> sweep.grid().name(axes.get(i)) + " " + run.point().values().get(i))
-        .collect(Collectors.joining(", "));
+        .mapToObj(i -> sweep.grid().name(axes.get(i)) + " " + run.point().values().get(i) + ", ")
+        .collect(Collectors.joining());
   }
 
   private void print(String detail) {

@@ -39,13 +39,13 @@ final class SweepOptions {
 
   @Option(
       names = "--vary",
-      required = true,
       paramLabel = "PATH=VALUES",
       description = {
         "a setting and its values: a,b,c, or FROM..TO:N for N evenly",
-        "spaced ones; can be repeated, and every combination runs"
+        "spaced ones; can be repeated, and every combination runs",
+        "(default: the scenario as it is)"
       })
-  private List<String> varied;
+  private List<String> varied = List.of();
 
   @Option(
       names = "--seeds",

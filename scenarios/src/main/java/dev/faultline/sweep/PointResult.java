@@ -1,8 +1,14 @@
 package dev.faultline.sweep;
 
+import dev.faultline.check.WorstSpan;
+import dev.faultline.reports.JudgedFigure;
 import dev.faultline.reports.SeedSpread;
 import java.util.Comparator;
+import java.util.DoubleSummaryStatistics;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -64,6 +70,28 @@ public record PointResult(Point point, List<RunSummary> runs, long seeds) {
     return Harm.worst(runs.stream().map(RunSummary::harm).toList());
   }
 
+  /** What a scoped gate judged under the worst seed, which decides whether the point holds. */
+  public Optional<JudgedFigure> worst(String gate) {
+    return judged(gate)
+        .max(
+            Comparator.comparingDouble(figure ->
+                figure.span().measure() == WorstSpan.Measure.LATENCY
+                    ? figure.span().value()
+                    : -figure.span().value()));
+  }
+
+  /** The same with the range of all seeds. */
+  public Optional<SeedSpread> aroundWorst(String gate) {
+    DoubleSummaryStatistics all =
+        judged(gate).mapToDouble(figure -> figure.span().value()).summaryStatistics();
+    return worst(gate)
+        .map(figure -> new SeedSpread(all.getMin(), figure.span().value(), all.getMax()));
+  }
+
+  private Stream<JudgedFigure> judged(String gate) {
+    return runs.stream().flatMap(run -> run.judgedBy(gate).stream());
+  }
+
   private Stream<RunSummary> withTraffic() {
     return runs.stream().filter(run -> run.offered() > 0);
   }
@@ -75,14 +103,24 @@ public record PointResult(Point point, List<RunSummary> runs, long seeds) {
     }
     Standing standing = standing();
     List<RunSummary> gravest = runs.stream().filter(run -> run.standing() == standing).toList();
-    String names =
+    Map<String, Long> misses =
         gravest.stream()
             .flatMap(run ->
                 run.failed().stream().limit(standing == Standing.BROKEN ? 1 : Long.MAX_VALUE))
-            .distinct()
-            .collect(Collectors.joining(", "));
-    return standing.word()
-        + (names.isEmpty() ? "" : ": " + names)
-        + (gravest.size() == seeds ? "" : " (" + gravest.size() + " of " + seeds + " seeds)");
+            .collect(
+                Collectors.groupingBy(name -> name, LinkedHashMap::new, Collectors.counting()));
+    if (misses.values().stream().allMatch(count -> count == gravest.size())) {
+      String names = String.join(", ", misses.keySet());
+      return standing.word()
+          + (names.isEmpty() ? "" : ": " + names)
+          + (gravest.size() == seeds ? "" : ofSeeds(gravest.size()));
+    }
+    return misses.entrySet().stream()
+        .map(each -> each.getKey() + ofSeeds(each.getValue()))
+        .collect(Collectors.joining(", ", standing.word() + ": ", ""));
+  }
+
+  private String ofSeeds(long count) {
+    return " (" + count + " of " + seeds + " seeds)";
   }
 }

@@ -89,7 +89,8 @@ public final class Points {
         .filter(each -> message.startsWith("--set " + each + ":"))
         .findFirst()
         .map(refused -> message.replaceFirst("--set", "--vary") + rangeHint(refused))
-        .orElseGet(() -> message + " (with " + String.join(" ", shown) + ")");
+        .orElseGet(
+            () -> shown.isEmpty() ? message : message + " (with " + String.join(" ", shown) + ")");
   }
 
   private static String rangeHint(String refused) {

@@ -3,9 +3,11 @@ package dev.faultline.sweep;
 import dev.faultline.execution.CompletedRun;
 import dev.faultline.history.Latencies;
 import dev.faultline.metrics.Availability;
+import dev.faultline.reports.JudgedFigure;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.work.ServerLoad;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -21,6 +23,7 @@ import java.util.Optional;
  * @param tail the latency of all that were due at {@link #PERCENTILES}, as far as they succeeded
  * @param outage all outages together
  * @param servers empty where none has workers
+ * @param judged by the gates with {@code window} or {@code during}
  */
 public record RunSummary(
     long seed,
@@ -39,7 +42,8 @@ public record RunSummary(
     long longestOutage,
     long messages,
     Optional<Servers> servers,
-    Harm harm) {
+    Harm harm,
+    List<JudgedFigure> judged) {
 
   /** Where the distribution of latency is kept. */
   public static final List<Double> PERCENTILES =
@@ -74,6 +78,51 @@ public record RunSummary(
       return new Servers(
           each.size(), all.utilisation(), busiest, all.meanQueue(), all.longestQueue());
     }
+  }
+
+  public RunSummary {
+    // The journals of earlier versions lack the list.
+    judged = List.copyOf(Objects.requireNonNullElse(judged, List.of()));
+  }
+
+  /** That of a run without scoped gates. */
+  public RunSummary(
+      long seed,
+      long fingerprint,
+      Standing standing,
+      boolean isExpected,
+      List<String> failed,
+      String why,
+      long due,
+      long succeeded,
+      long neverStarted,
+      long measured,
+      Optional<Successes> latency,
+      List<Long> tail,
+      long outage,
+      long longestOutage,
+      long messages,
+      Optional<Servers> servers,
+      Harm harm) {
+    this(
+        seed,
+        fingerprint,
+        standing,
+        isExpected,
+        failed,
+        why,
+        due,
+        succeeded,
+        neverStarted,
+        measured,
+        latency,
+        tail,
+        outage,
+        longestOutage,
+        messages,
+        servers,
+        harm,
+        List.of());
   }
 
   /** That of a run without faults. */
@@ -140,7 +189,13 @@ public record RunSummary(
         Math.max(0, outages.getMax()),
         result.messages(),
         Optional.of(result.readings().servers()).filter(all -> !all.isEmpty()).map(Servers::of),
-        Harm.of(result.impacts(), result.readings().symptoms()));
+        Harm.of(result.impacts(), result.readings().symptoms()),
+        JudgedFigure.of(result));
+  }
+
+  /** What the gate with this {@linkplain JudgedFigure#key key} judged, if anything. */
+  public Optional<JudgedFigure> judgedBy(String gate) {
+    return judged.stream().filter(figure -> figure.key().equals(gate)).findFirst();
   }
 
   /** The share of the whole load that succeeded, what never started included. */

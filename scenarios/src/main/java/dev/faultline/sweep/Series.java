@@ -15,6 +15,14 @@ public record Series(String name, List<PointResult> points) {
     return points.reversed().stream().filter(PointResult::holds).findFirst().map(Series::value);
   }
 
+  /** The lowest value from which all checks hold on all seeds up to the highest value tried. */
+  public Optional<String> holdsFrom() {
+    return points.reversed().stream()
+        .takeWhile(PointResult::holds)
+        .reduce((higher, lower) -> lower)
+        .map(Series::value);
+  }
+
   /** Do the checks hold at every value below one at which they do? */
   public boolean isMonotone() {
     return points.stream()

@@ -65,7 +65,7 @@ public record Sweep(Grid grid, List<Point> points, Seeds seeds, Optional<Integer
       List<Point> line = points.subList(first, first + grid.pointsPerLine());
       lines.add(
           new Series(
-              grid.lineName(line.getFirst().values()),
+              grid.axes().isEmpty() ? name() : grid.lineName(line.getFirst().values()),
               line.stream().map(point -> result(point, done)).toList()));
     }
     return new SweepResult(this, lines);

@@ -1,14 +1,46 @@
 package dev.faultline.sweep;
 
+import dev.faultline.reports.SweepView;
+import dev.faultline.reports.Thresholds;
+import dev.faultline.scenario.Expectation;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /** What came of a sweep, as far as it is done; everything is in the order of its grid. */
 public record SweepResult(Sweep sweep, List<Series> lines) {
   /** A run that is done. */
-  public record Row(Point point, RunSummary run) {}
+  public record Row(Point point, RunSummary run) {
+    /** Did it end as its scenario expects, where a missed threshold counts as a violation? */
+    public boolean meetsExpectation() {
+      return switch (point.scenario().expect()) {
+        case Expectation.Pass pass -> run.standing() == Standing.HOLD;
+        case Expectation.Undecided undecided -> run.standing() == Standing.UNDECIDED;
+        case Expectation.Broken broken ->
+            run.standing() != Standing.UNDECIDED && run.failed().stream().anyMatch(broken::covers);
+      };
+    }
+  }
+
+  /** How many runs were decided against what their scenario expects, missed thresholds included. */
+  public long failures() {
+    return rows()
+        .filter(row -> row.run().standing() != Standing.UNDECIDED && !row.meetsExpectation())
+        .count();
+  }
+
+  /** The gates with {@code window} or {@code during} of any point, each key once. */
+  public List<SweepView.Gate> gates() {
+    Map<String, SweepView.Gate> gates = new LinkedHashMap<>();
+    for (Point point : sweep.points()) {
+      Thresholds.scoped(point.scenario().thresholds())
+          .forEach(gate -> gates.putIfAbsent(gate.key(), gate));
+    }
+    return List.copyOf(gates.values());
+  }
 
   public Stream<PointResult> points() {
     return lines.stream().flatMap(line -> line.points().stream());

@@ -172,6 +172,20 @@ class PicturesTest {
   }
 
   @Test
+  void ordersWithoutAnOutcomeAreNamedAsInTheSummary() throws IOException {
+    String summary =
+        out(
+            "run",
+            SHOP,
+            "--set=workload.timeout=500ms",
+            "--set=workload.open=unlimited",
+            "--out=" + folder);
+
+    assertThat(summary).contains(" timed out");
+    assertThat(find("availability.svg")).content().contains(">timed out<");
+  }
+
+  @Test
   void theLimitOfAWindowSaysSo() throws IOException {
     out("run", API, "--set=checks=[{ latency: { p99: '< 3s', window: 2s } }]", "--out=" + folder);
 

@@ -54,6 +54,37 @@ class SeriesTest {
   }
 
   @Test
+  void eachMissedCheckHasItsOwnCountOfSeeds() {
+    Point point = new Point(List.of(), 0, List.of(), ANY, "");
+
+    assertThat(
+            new PointResult(point, List.of(missing("a", "b"), missing("a"), run('+')), 3).checks())
+        .isEqualTo("missed: a (2 of 3 seeds), b (1 of 3 seeds)");
+    assertThat(new PointResult(point, List.of(missing("a", "b"), run('+')), 2).checks())
+        .isEqualTo("missed: a, b (1 of 2 seeds)");
+  }
+
+  private static RunSummary missing(String... checks) {
+    return new RunSummary(
+        1,
+        0,
+        Standing.MISSED,
+        true,
+        List.of(checks),
+        "",
+        1,
+        1,
+        0,
+        1,
+        Optional.empty(),
+        List.of(),
+        0,
+        0,
+        0,
+        Optional.empty());
+  }
+
+  @Test
   void operationsThatFailedAreTheSlowest() {
     Latencies latencies = Latencies.fine();
     LongStream.rangeClosed(1, 900).forEach(latencies::add);

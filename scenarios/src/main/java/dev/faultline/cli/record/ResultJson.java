@@ -3,6 +3,7 @@ package dev.faultline.cli.record;
 import dev.faultline.check.CheckResult;
 import dev.faultline.check.Verdict;
 import dev.faultline.check.Violation;
+import dev.faultline.check.WorstSpan;
 import dev.faultline.execution.CompletedRun;
 import dev.faultline.execution.Fingerprints;
 import dev.faultline.fault.IdleFault;
@@ -252,8 +253,22 @@ public final class ResultJson {
       json.writeStringProperty("name", check.name());
       json.writeStringProperty("verdict", word(check.verdict()));
       json.writeNumberProperty("evaluations", check.evaluations());
+      check.worst().ifPresent(this::worst);
       json.writeEndObject();
     }
     json.writeEndArray();
+  }
+
+  private void worst(WorstSpan span) {
+    json.writeObjectPropertyStart("worst");
+    json.writeNumberProperty("fromMillis", JsonValues.millis(span.from()));
+    json.writeNumberProperty("toMillis", JsonValues.millis(span.to()));
+    if (span.measure() == WorstSpan.Measure.AVAILABILITY) {
+      json.writeNumberProperty("share", JsonText.fine(span.value()));
+    } else {
+      json.writeNumberProperty("latencyMillis", JsonValues.millis((long) span.value()));
+      json.writeBooleanProperty("lowerBound", span.isLowerBound());
+    }
+    json.writeEndObject();
   }
 }

@@ -1,7 +1,9 @@
 package dev.faultline.cli.sweep;
 
 import dev.faultline.cli.terminal.Figures;
+import dev.faultline.reports.JudgedFigure;
 import dev.faultline.reports.SeedSpread;
+import dev.faultline.reports.SweepView;
 import dev.faultline.sweep.Grid;
 import dev.faultline.sweep.Harm;
 import dev.faultline.sweep.PointResult;
@@ -55,7 +57,10 @@ record PointTable(List<List<String>> rows) {
     List<List<String>> rows = new ArrayList<>();
     rows.add(
         row(
-            result.focusName().map(at -> "at " + at).orElse(names),
+            result
+                .focusName()
+                .map(at -> "at " + at)
+                .orElse(grid.axes().isEmpty() ? "scenario" : names),
             MEASURES,
             grid.along().isPresent() ? "all checks hold" : "checks"));
     for (Series line : result.ranking()) {
@@ -74,16 +79,7 @@ record PointTable(List<List<String>> rows) {
    * nothing to tell.
    */
   static Optional<PointTable> harm(SweepResult result) {
-    SequencedMap<String, PointResult> points = new LinkedHashMap<>();
-    if (result.sweep().isOneLine()) {
-      result
-          .lines()
-          .getFirst()
-          .points()
-          .forEach(point -> points.put(point.point().values().getLast(), point));
-    } else {
-      result.ranking().forEach(line -> points.put(line.name(), result.focus(line)));
-    }
+    SequencedMap<String, PointResult> points = ofOverview(result);
     if (points.values().stream().noneMatch(point -> point.harm().share().isPresent())) {
       return Optional.empty();
     }
@@ -100,6 +96,43 @@ record PointTable(List<List<String>> rows) {
                 columns.stream().map(column -> column.of(point)).toList(),
                 point.harm().recover().inWords(Figures::duration))));
     return Optional.of(new PointTable(rows));
+  }
+
+  /**
+   * What the gates with {@code window} or {@code during} judged at the points of the overview,
+   * under the worst seed; empty without such gates.
+   */
+  static Optional<PointTable> judged(SweepResult result) {
+    List<String> gates = result.gates().stream().map(SweepView.Gate::key).toList();
+    if (gates.isEmpty()) {
+      return Optional.empty();
+    }
+    List<List<String>> rows = new ArrayList<>();
+    rows.add(row("worst span", gates, ""));
+    ofOverview(result)
+        .forEach((name, point) ->
+            rows.add(
+                row(
+                    name,
+                    gates.stream()
+                        .map(gate -> point.worst(gate).map(JudgedFigure::value).orElse(NONE))
+                        .toList(),
+                    "")));
+    return Optional.of(new PointTable(rows));
+  }
+
+  private static SequencedMap<String, PointResult> ofOverview(SweepResult result) {
+    SequencedMap<String, PointResult> points = new LinkedHashMap<>();
+    if (result.sweep().isOneLine()) {
+      result
+          .lines()
+          .getFirst()
+          .points()
+          .forEach(point -> points.put(point.point().values().getLast(), point));
+    } else {
+      result.ranking().forEach(line -> points.put(line.name(), result.focus(line)));
+    }
+    return points;
   }
 
   /** The points of a line along an axis. */
@@ -150,6 +183,6 @@ record PointTable(List<List<String>> rows) {
       String room = " ".repeat(widths[i] - row.get(i).length());
       line.append(i == 0 ? row.get(i) + room : room + row.get(i)).append("  ");
     }
-    return line + row.getLast();
+    return (line + row.getLast()).stripTrailing();
   }
 }

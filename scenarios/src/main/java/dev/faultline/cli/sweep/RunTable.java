@@ -1,7 +1,9 @@
 package dev.faultline.cli.sweep;
 
+import dev.faultline.check.WorstSpan;
 import dev.faultline.execution.Fingerprints;
 import dev.faultline.metrics.TimeTo;
+import dev.faultline.reports.SweepView;
 import dev.faultline.sweep.Axis;
 import dev.faultline.sweep.Harm;
 import dev.faultline.sweep.RunSummary;
@@ -52,6 +54,28 @@ final class RunTable {
     count("messages", RunSummary::messages);
     text("fingerprint", run -> Fingerprints.text(run.fingerprint()));
     harm();
+    result.gates().forEach(this::gate);
+  }
+
+  private void gate(SweepView.Gate gate) {
+    String name = gate.key().replace('.', '_');
+    if (gate.measure() == WorstSpan.Measure.AVAILABILITY) {
+      // Rounded first, or 0.999 would be cut to 99.899999.
+      judged(name + "_percent", gate, span -> Math.rint(1e12 * span.value()) / 1e10);
+    } else {
+      judged(name + "_ms", gate, span -> span.value() / 1e6);
+    }
+    judged(name + "_from_ms", gate, span -> span.from() / 1e6);
+    judged(name + "_to_ms", gate, span -> span.to() / 1e6);
+  }
+
+  private void judged(String heading, SweepView.Gate gate, ToDoubleFunction<WorstSpan> measure) {
+    number(
+        heading,
+        run ->
+            run.judgedBy(gate.key())
+                .map(it -> measure.applyAsDouble(it.span()))
+                .orElse(Double.NaN));
   }
 
   private void harm() {

@@ -32,10 +32,12 @@ public final class SweepFolder {
   /** Named after what is varied, so that more values and seeds find what is there. */
   public SweepFolder(Path out, Sweep sweep) {
     String name =
-        sweep.grid().axes().stream()
-            .map(Axis::key)
-            .sorted()
-            .collect(Collectors.joining("-", "sweep-", ""));
+        sweep.grid().axes().isEmpty()
+            ? "sweep"
+            : sweep.grid().axes().stream()
+                .map(Axis::key)
+                .sorted()
+                .collect(Collectors.joining("-", "sweep-", ""));
 
     this.path =
         RunFolder.ofScenario(

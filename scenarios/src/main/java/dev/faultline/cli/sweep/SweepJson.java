@@ -66,7 +66,10 @@ public final class SweepJson {
     if (grid.along().isPresent()) {
       json.writeStringProperty("highestHolding", line.highestHolding().orElse(null));
       json.writeBooleanProperty("monotone", line.isMonotone());
+      json.writeStringProperty("holdsFrom", line.holdsFrom().orElse(null));
     }
+    json.writeStringProperty(
+        "answer", grid.along().map(line::holding).orElseGet(result.focus(line)::checks));
     json.writeEndObject();
   }
 

@@ -13,7 +13,8 @@ final class SweepMarkdown {
   private static final String MEASURES =
       """
       Percentiles are of all operations that were due, and medians over the seeds; "failed" says that \
-      too few succeeded to reach one. Availability and the outages of a run are means over the seeds.\
+      too few succeeded to reach one. Availability and the outages of a run are means over the seeds. \
+      The worst span and the worst fault are those of the worst seed.\
       """;
 
   private SweepMarkdown() {}
@@ -31,6 +32,7 @@ final class SweepMarkdown {
       blocks.add(table(PointTable.overview(result)));
     }
     blocks.add(MEASURES);
+    PointTable.judged(result).ifPresent(judged -> blocks.add(table(judged)));
     PointTable.harm(result).ifPresent(harm -> blocks.add(table(harm)));
     report.notes().forEach(note -> blocks.add("Note: " + note + "."));
     charts.forEach(chart -> blocks.add("![" + chart + "](" + chart + ".png)"));

@@ -49,6 +49,8 @@ final class SweepPictures {
   /** The best first. */
   private final List<Series> shown;
 
+  private final List<SweepView.Gate> gates;
+
   SweepPictures(SweepReport report) {
     this.report = report;
     this.result = report.result();
@@ -58,6 +60,7 @@ final class SweepPictures {
             .filter(line -> !compared(line).isEmpty())
             .limit(SweepCharts.MOST_LINES)
             .toList();
+    this.gates = commonGates();
   }
 
   /**
@@ -97,7 +100,22 @@ final class SweepPictures {
         entries(journal.read(firstRuns, LoadMaps.class), flows.read(firstRuns, Flow.class)),
         at(),
         limits(),
-        common(scenarios().map(SweepPictures::availabilityLimit)).flatMap(limit -> limit));
+        common(scenarios().map(SweepPictures::availabilityLimit)).flatMap(limit -> limit),
+        gates);
+  }
+
+  /** Those that all points are held to, and that judged something at each. */
+  private List<SweepView.Gate> commonGates() {
+    List<PointResult> points =
+        shown.stream()
+            .flatMap(line -> line.points().stream())
+            .filter(PointResult::hasTraffic)
+            .toList();
+    return result.gates().stream()
+        .filter(gate ->
+            scenarios().allMatch(each -> Thresholds.scoped(each.thresholds()).contains(gate)))
+        .filter(gate -> points.stream().allMatch(point -> point.worst(gate.key()).isPresent()))
+        .toList();
   }
 
   private Optional<String> at() {
@@ -136,10 +154,7 @@ final class SweepPictures {
 
   private Line line(Series line, Axis along) {
     List<Measured> points =
-        line.points().stream()
-            .filter(PointResult::hasTraffic)
-            .map(SweepPictures::measured)
-            .toList();
+        line.points().stream().filter(PointResult::hasTraffic).map(this::measured).toList();
     return new Line(line.name(), number(line), points, line.holding(along));
   }
 
@@ -148,7 +163,9 @@ final class SweepPictures {
     return result.lines().stream().filter(shown::contains).toList().indexOf(line);
   }
 
-  private static Measured measured(PointResult point) {
+  private Measured measured(PointResult point) {
+    Map<String, SeedSpread> judged = new TreeMap<>();
+    gates.forEach(gate -> judged.put(gate.key(), point.aroundWorst(gate.key()).orElseThrow()));
     SortedMap<Double, SeedSpread> latency = new TreeMap<>();
     RunSummary.PERCENTILES.forEach(percent -> latency.put(percent, point.latency(percent)));
     return new Measured(
@@ -158,7 +175,8 @@ final class SweepPictures {
         point.availability(),
         point.outage(),
         point.standing() == Standing.HOLD,
-        point.standing() == Standing.BROKEN);
+        point.standing() == Standing.BROKEN,
+        judged);
   }
 
   private Along along(Axis axis) {

@@ -15,14 +15,24 @@ public final class SweepSummary {
 
   /** The summary, to which more can be added. */
   public static Rows of(SweepReport report, Ink ink) {
+    return of(report, ink, false);
+  }
+
+  /** The same, for a sweep that may fail on a missed threshold. */
+  public static Rows of(SweepReport report, Ink ink, boolean failsOnMiss) {
     SweepResult result = report.result();
     Rows rows = new Rows(ink);
     rows.line(
             0,
-            word(result, ink) + "  " + ink.strong(result.sweep().name()) + "  " + report.extent())
+            word(result, ink, failsOnMiss)
+                + "  "
+                + ink.strong(result.sweep().name())
+                + "  "
+                + report.extent())
         .gap();
     PointTable overview = PointTable.overview(result);
     table(overview, rows, ink);
+    PointTable.judged(result).ifPresent(judged -> table(judged, rows, ink));
     PointTable.harm(result).ifPresent(harm -> table(harm, rows, ink));
     if (overview.rows().stream().anyMatch(row -> row.contains(PointTable.FAILED))) {
       rows.row(PointTable.FAILED, "too few operations succeeded to reach this percentile");
@@ -31,6 +41,14 @@ public final class SweepSummary {
       rows.row(
           "checks hold",
           result.lines().getFirst().holding(result.sweep().grid().along().orElseThrow()));
+    }
+    if (failsOnMiss && result.failures() > 0) {
+      rows.row(
+          "fail on miss",
+          Figures.count(result.failures())
+              + " of "
+              + Figures.count(result.sweep().size(), "run")
+              + " did not end as expected");
     }
     report.notes().forEach(note -> rows.row("note", note));
     for (SweepResult.Row example : result.examples()) {
@@ -50,9 +68,12 @@ public final class SweepSummary {
     rows.gap();
   }
 
-  private static String word(SweepResult result, Ink ink) {
+  private static String word(SweepResult result, Ink ink, boolean failsOnMiss) {
     if (result.hasUnexpected(Standing.BROKEN)) {
       return ink.bad("VIOLATION");
+    }
+    if (failsOnMiss && result.failures() > 0) {
+      return ink.bad("FAILED");
     }
     if (!result.isComplete()) {
       return ink.doubtful("UNFINISHED");

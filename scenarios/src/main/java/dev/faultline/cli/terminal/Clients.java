@@ -73,7 +73,11 @@ public final class Clients {
   }
 
   /** The same in a few words, for one of several runs. */
-  static Optional<String> briefly(ClientLoad load) {
+  static Optional<String> briefly(RunResult result) {
+    if (result.readings().saturated().isPresent()) {
+      return Optional.empty();
+    }
+    ClientLoad load = result.clientLoad();
     return load.isTooMuch()
         ? Optional.of("the clients did not keep up; set workload.open to unlimited")
         : inAll(load.neverStarted());

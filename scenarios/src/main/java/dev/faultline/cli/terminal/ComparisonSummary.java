@@ -37,6 +37,7 @@ public final class ComparisonSummary {
       rows.row("not the same", notes);
     }
     new Faults(rows, first, Side.commonNames(sides)).write();
+    rows.row("saturated", sides.stream().flatMap(side -> saturation(side).stream()).toList());
     rows.row("clients", sides.stream().flatMap(side -> clients(side).stream()).toList());
     rows.row("broken", sides.stream().flatMap(side -> broken(side).stream()).toList());
     return ComparisonTable.of(sides, ink) + rows;
@@ -56,9 +57,15 @@ public final class ComparisonSummary {
     return counts.size() == 1 ? Figures.count(counts.getFirst(), "operation") : "the workload";
   }
 
+  private static List<String> saturation(Side side) {
+    return Clients.saturation(side.run())
+        .map(words -> Rows.wrap(side.name() + ": " + words, Rows.VALUE_WIDTH))
+        .orElse(List.of());
+  }
+
   /** Says so when the clients of a run had no time for their operations. */
   private static Optional<String> clients(Side side) {
-    return Clients.briefly(side.run().result().clientLoad()).map(busy -> side.name() + ": " + busy);
+    return Clients.briefly(side.run().result()).map(busy -> side.name() + ": " + busy);
   }
 
   /** The checks that a run broke, if it did. */

@@ -9,7 +9,7 @@ public final class Rows {
   static final int WIDTH = 96;
   static final int NAME = 14;
   private static final String INDENT = "  ";
-  private static final int VALUE_WIDTH = WIDTH - INDENT.length() - NAME;
+  static final int VALUE_WIDTH = WIDTH - INDENT.length() - NAME;
   private static final String SEPARATOR = " · ";
 
   private final Ink ink;

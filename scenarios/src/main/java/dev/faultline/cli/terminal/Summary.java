@@ -12,6 +12,7 @@ import dev.faultline.metrics.Availability;
 import dev.faultline.metrics.Latency;
 import dev.faultline.metrics.LatencyThreshold;
 import dev.faultline.metrics.ScopedThreshold;
+import dev.faultline.reports.JudgedFigure;
 import dev.faultline.scenario.Expectation;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.values.Semantics;
@@ -259,6 +260,15 @@ public final class Summary {
       lines.add("none");
     }
     rows.row("checks", lines);
+    rows.row("worst span", JudgedFigure.of(result).stream().map(Summary::worstSpan).toList());
+  }
+
+  private static String worstSpan(JudgedFigure figure) {
+    return figure.key()
+        + ": "
+        + figure.value()
+        + " in "
+        + Figures.stretch(figure.span().from(), figure.span().to());
   }
 
   private static String group(String check) {

@@ -1,0 +1,62 @@
+package dev.faultline.reports;
+
+import dev.faultline.check.CheckResult;
+import dev.faultline.check.WorstSpan;
+import dev.faultline.simulation.RunResult;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The figure that a gate with {@code window} or {@code during} judged in a run.
+ *
+ * @param key the name of its check, numbered from the second check of that name on
+ */
+public record JudgedFigure(String key, WorstSpan span) {
+  /** Those of a run, in the order of its checks. */
+  public static List<JudgedFigure> of(RunResult result) {
+    List<String> keys = keys(result.checks().stream().map(CheckResult::name).toList());
+    List<JudgedFigure> figures = new ArrayList<>();
+    for (int i = 0; i < keys.size(); i++) {
+      String key = keys.get(i);
+      result.checks().get(i).worst().ifPresent(span -> figures.add(new JudgedFigure(key, span)));
+    }
+    return figures;
+  }
+
+  /** Tells apart checks of one name, such as two windows of different lengths. */
+  public static List<String> keys(List<String> checks) {
+    Map<String, Integer> seen = new HashMap<>();
+    List<String> keys = new ArrayList<>();
+    for (String check : checks) {
+      int number = seen.merge(check, 1, Integer::sum);
+      keys.add(number == 1 ? check : check + "." + number);
+    }
+    return keys;
+  }
+
+  /** {@code 99.5 %}, {@code 526 ms}, {@code at least 1 s}. */
+  public String value() {
+    return switch (span.measure()) {
+      case AVAILABILITY -> Units.percent(span.value());
+      case LATENCY ->
+          (span.isLowerBound() ? "at least " : "") + Units.duration((long) span.value());
+    };
+  }
+
+  /** {@code p99 526 ms in the worst 10 s}. */
+  String inWords() {
+    return (span.measure() == WorstSpan.Measure.LATENCY ? key.split("\\.", -1)[1] : "availability")
+        + " "
+        + value()
+        + " "
+        + where();
+  }
+
+  private String where() {
+    return key.matches(".*\\.window(\\.[0-9]+)?")
+        ? "in the worst " + Units.duration(span.to() - span.from())
+        : "during the worst fault";
+  }
+}
