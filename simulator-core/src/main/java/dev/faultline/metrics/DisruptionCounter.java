@@ -37,7 +37,7 @@ final class DisruptionCounter {
   private final NavigableMap<Long, Long> blocking = new TreeMap<>();
   private final long bucketLength;
   private final OutageFinder outages = new OutageFinder(LEAST_THRESHOLD);
-  private final Latencies baseline = Latencies.fine();
+  private final Latencies baseline = Latencies.coarse();
   private final NavigableMap<Long, Count> buckets = new TreeMap<>();
   private final NavigableMap<Long, Long> servedAfter = new TreeMap<>();
   private long lastResumed;

@@ -42,7 +42,9 @@ final class BatchingCounter implements Counter {
 
   /** Brings the counter up to date. */
   void flush() {
-    batch.forEach(target);
+    for (int i = 0; i < batch.size(); i++) {
+      target.accept(batch.get(i));
+    }
     batch.clear();
   }
 }

@@ -105,7 +105,11 @@ public record ServerLoad(
 
   /** Added in order: how a stream adds doubles is left to each JDK. */
   private static <T> double mean(List<T> all, ToDoubleFunction<T> measure) {
-    return all.stream().mapToDouble(measure).reduce(0, Double::sum) / all.size();
+    double sum = 0;
+    for (T each : all) {
+      sum += measure.applyAsDouble(each);
+    }
+    return sum / all.size();
   }
 
   /** The share of the time in which so many jobs or more were there; {@code jobs} is at most 64. */

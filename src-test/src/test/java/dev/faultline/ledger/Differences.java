@@ -116,7 +116,8 @@ final class Differences {
 
   /** Compares outages and what each fault did, and returns the stretches. */
   private List<Span> faults(Run run) {
-    quantile("/availability/outageThresholdMillis", reference.outageThreshold());
+    double millis = (double) reference.outageThreshold() / 1e6;
+    near("/availability/outageThresholdMillis", millis, millis / 100);
     // With the threshold as the product rounded it, everything else must agree to the nanosecond.
     long threshold = nanos("/availability/outageThresholdMillis");
     outages(

@@ -20,11 +20,13 @@ import java.util.Set;
  */
 final class RequestsConserved implements Invariant {
   /** Executions by each server and for each client; looked up, never iterated. */
-  private final Map<NodeId, long[]> executions = new HashMap<>();
+  private final Map<NodeId, long[]> executions;
 
   private final Set<NodeId> servers;
 
   RequestsConserved(List<NodeId> servers) {
+    // Sparse, because a collision is a mispredicted branch in every request.
+    this.executions = new HashMap<>(16 * servers.size());
     this.servers = Set.copyOf(servers);
   }
 
