@@ -149,12 +149,11 @@ final class Reference {
   }
 
   private static String answer(Line line) {
-    return switch (line.business()) {
+    return switch (line.business().isEmpty() ? line.answer() : line.business()) {
       case "refused" -> "refused";
       case "compensated" -> "timedOut";
-      case "setAside" -> "failed";
-      default ->
-          line.result().matches(".*(\"enough\":false|\"reason\":).*") ? "refused" : "succeeded";
+      case "setAside", "deposed" -> "failed";
+      default -> "succeeded";
     };
   }
 
@@ -245,7 +244,7 @@ final class Reference {
     long firstSuccess = early.stream().mapToLong(Line::end).min().orElse(NEVER);
     long[] sample =
         early.stream()
-            .filter(line -> line.start() >= firstSuccess)
+            .filter(line -> line.start() >= firstSuccess && line.end() > firstSuccess)
             .mapToLong(line -> line.end() - line.start())
             .toArray();
     return sample.length == 0

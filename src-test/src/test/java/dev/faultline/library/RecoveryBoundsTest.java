@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -34,6 +35,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * they cannot work. They are found by reflection, so a new one is drawn too. {@code
  * -Dfaultline.draws=N} draws more.
  */
+@Tag("system")
 class RecoveryBoundsTest {
   private static final Protocols PROTOCOLS = Protocols.installed();
   private static final int DRAWS = Integer.getInteger("faultline.draws", 8);

@@ -1,5 +1,6 @@
 package dev.faultline.cli.record;
 
+import dev.faultline.history.Counted;
 import dev.faultline.history.LedgerEntry;
 import dev.faultline.history.Operation;
 import dev.faultline.history.Outcome;
@@ -61,6 +62,9 @@ final class HistoryFile {
         json.writeStringProperty("outcome", "ok");
         json.writeName("result");
         JsonValues.value(json, ok.result());
+        if (ok.result() instanceof Counted counted) {
+          json.writeStringProperty("answer", counted.countedAs());
+        }
       }
       case Outcome.Failed<?> failed -> {
         json.writeStringProperty("outcome", "failed");
