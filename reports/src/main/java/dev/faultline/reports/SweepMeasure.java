@@ -97,9 +97,9 @@ record SweepMeasure(
 
   /** To begin a title. */
   String title() {
-    if (isScoped) {
-      return measure == Measure.LATENCY ? heading : "A" + heading.substring(1);
+    if (measure == Measure.LATENCY) {
+      return heading;
     }
-    return measure == Measure.LATENCY ? heading : "Availability";
+    return isScoped ? "A" + heading.substring(1) : "Availability";
   }
 }

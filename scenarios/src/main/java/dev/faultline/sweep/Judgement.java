@@ -64,6 +64,11 @@ final class Judgement {
     };
   }
 
+  /** Is one of those that {@linkplain #failed failed} a check, rather than a limit of the load? */
+  static boolean isCheck(String name) {
+    return !name.equals(TOO_FEW_CLIENTS) && !name.equals(SATURATED);
+  }
+
   List<String> failed() {
     Stream<String> clients = neverStarted == 0 ? Stream.empty() : Stream.of(limit);
     return Stream.concat(violations().map(Violation::check).distinct(), clients).toList();

@@ -20,7 +20,8 @@ public record SweepResult(Sweep sweep, List<Series> lines) {
         case Expectation.Pass pass -> run.standing() == Standing.HOLD;
         case Expectation.Undecided undecided -> run.standing() == Standing.UNDECIDED;
         case Expectation.Broken broken ->
-            run.standing() != Standing.UNDECIDED && run.failed().stream().anyMatch(broken::covers);
+            run.standing() != Standing.UNDECIDED
+                && run.failed().stream().filter(Judgement::isCheck).anyMatch(broken::covers);
       };
     }
   }

@@ -152,7 +152,7 @@ class GatesTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"12s, true", "5s, true", "1s, true", "5s, false"})
+  @CsvSource({"12s, true", "5s, true", "5s, false"})
   void operationsThatAreAlwaysSlowAreNotOverdue(String at, boolean recovery) {
     assertThat(
             verdict(

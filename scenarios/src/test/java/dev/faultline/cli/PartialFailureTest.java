@@ -3,10 +3,13 @@ package dev.faultline.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Harm that leaves some operations succeeding is told from the noise of a healthy system. */
@@ -154,6 +157,80 @@ class PartialFailureTest {
 
     assertThat(run(coldStart, "system.config.coldStart=0s")).startsWith("PASS");
     assertThat(run(coldStart)).startsWith("VIOLATION").containsPattern("in 15s..2[0-9]s");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "faults=[{ at: 0s, for: 5s, pause: { target: s1 } }]",
+        "workload.arrivals={ curve: [{ at: 0s, rate: 100/s }, { at: 5s, rate: 100/s },"
+            + " { at: 5s, rate: 48/s }] }"
+      })
+  void anEarlyBacklogDoesNotMakeALateOneUsual(String setting) {
+    String overload =
+        """
+        duration: 20s
+        system: { protocol: balancer, nodes: { servers: 1, balancers: 0 } }
+        workload: { clients: 1, work: 20ms, timeout: 60s, arrivals: { curve: [{ at: 0s, rate: 70/s }] } }
+        checks: [{ availability: { atLeast: 99% } }]
+        """;
+
+    assertThat(run(overload, setting)).startsWith("VIOLATION");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"100, 0%, 30/s", "10, 5%, 60/s"})
+  void aServerThatStaysDeadIsNoRecoveryThoughNoSecondStandsOut(
+      int servers, String errors, String rate) {
+    String dead =
+        """
+        duration: 120s
+        system: { protocol: balancer, nodes: %d, config: { policy: random, errors: { s2..s9: %s } } }
+        workload: { clients: 2, rate: %s, work: 5ms, timeout: 300ms }
+        faults: [{ at: 20s, crash: { target: s1 } }]
+        checks: [{ timeToRecover: "< 20s" }]
+        """
+            .formatted(servers, errors, rate);
+
+    for (int seed = 1; seed <= 4; seed++) {
+      assertThat(run(dead, "seed=" + seed)).containsPattern("(broken|undecided) +timeToRecover");
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"{ p90: \"< 100ms\" }", "{ mean: \"< 60ms\" }"})
+  void aClosedLoopDoesNotHideABrownoutBySendingLess(String limit) {
+    String check = "checks=[{ latency: " + limit + " }]";
+    String brownout = "faults=[{ at: 2s, for: 4s, slow: { target: all, factor: 30x } }]";
+
+    assertThat(run(CLIENTS_CUT_OFF, check, brownout)).startsWith("UNDECIDED");
+    assertThat(run(CLIENTS_CUT_OFF, check, "faults=[]")).startsWith("PASS");
+  }
+
+  @Test
+  void aClosedLoopDoesNotHideTimeoutsInARunWithoutFaults() {
+    assertThat(
+            run(
+                CLIENTS_CUT_OFF,
+                "faults=[]",
+                "network.loss=0.5%",
+                "workload.timeout=2s",
+                "checks=[{ availability: { atLeast: 95% } }]"))
+        .startsWith("UNDECIDED");
+  }
+
+  @Test
+  void oneSlowRequestLongAfterAFaultIsNoOutage() {
+    String request = "{ at: %dms, client: c1, request: { work: %dms } }";
+    List<String> operations =
+        IntStream.range(0, 40)
+            .mapToObj(i -> request.formatted(500 * i, i == 30 ? 300 : 10))
+            .toList();
+    String listed = "operations=" + operations;
+
+    assertThat(run(HEALTHY, "workload={ clients: 1 }", listed)).contains("no outage", "no dip");
+    assertThat(run(HEALTHY, "workload={ clients: 1 }", listed, "faults[0].at=12s"))
+        .contains("outage 15–15.3");
   }
 
   @Test

@@ -1,6 +1,7 @@
 package dev.faultline.history;
 
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -68,6 +69,17 @@ public record Disruptions(
       long slow,
       long slowest) {}
 
+  /** The buckets that begin from one moment on and before another. */
+  public List<Bucket> bucketsIn(long from, long to) {
+    return buckets.subList(firstFrom(from), firstFrom(Math.max(from, to)));
+  }
+
+  private int firstFrom(long time) {
+    Bucket key = new Bucket(time, time, 0, 0, 0, 0, 0, 0, 0);
+    int place = Collections.binarySearch(buckets, key, Comparator.comparingLong(Bucket::from));
+    return place < 0 ? -place - 1 : place;
+  }
+
   /**
    * When the slow buckets end that follow a moment and begin before a limit, as a backlog or a cold
    * start leaves them. In such a bucket more than a tenth of the successes were slow.
@@ -76,7 +88,7 @@ public record Disruptions(
    */
   public long slowUntil(long from, long limit, ToLongFunction<Bucket> slow) {
     long until = from;
-    for (Bucket bucket : buckets) {
+    for (Bucket bucket : buckets.subList(Math.max(0, firstFrom(from) - 1), buckets.size())) {
       if (bucket.from() >= Math.min(limit, until + QUIET)) {
         break;
       }

@@ -1,6 +1,8 @@
 package dev.faultline.history;
 
+import java.util.function.DoubleUnaryOperator;
 import org.HdrHistogram.Histogram;
+import org.HdrHistogram.HistogramIterationValue;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -65,6 +67,17 @@ public final class Latencies {
    */
   public long percentile(double percent) {
     return Math.min(max, histogram.getValueAtPercentile(percent));
+  }
+
+  /** The sum of a function of each of them, as far as they are known. */
+  public double sum(DoubleUnaryOperator function) {
+    double total = 0;
+    for (HistogramIterationValue step : histogram.recordedValues()) {
+      double nanos =
+          (double) Math.min(max, histogram.medianEquivalentValue(step.getValueIteratedTo()));
+      total += function.applyAsDouble(nanos) * (double) step.getCountAtValueIteratedTo();
+    }
+    return total;
   }
 
   @Override

@@ -71,7 +71,7 @@ public record AvailabilityThreshold(Share atLeast, Optional<String> of) implemen
         expected(),
         tolerated(),
         entry -> covers(entry, readings),
-        stats -> served(stats).map(served -> read(served).onAppliedLoad(stats, readings)));
+        (stats, span) -> served(stats).map(served -> read(served).onAppliedLoad(stats, readings)));
   }
 
   private boolean covers(LedgerEntry entry, Readings readings) {

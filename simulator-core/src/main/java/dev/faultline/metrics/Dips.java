@@ -21,9 +21,6 @@ final class Dips {
   /** One dead server of a hundred shows; a stray failure under heavy load does not. */
   static final double MARGIN = 0.005;
 
-  /** Where operations are lost without faults, a smaller excess may be random. */
-  private static final int DEVIATIONS = 4;
-
   /** A time in which service was degraded, and what its degraded buckets lost. */
   record Dip(long from, long to, boolean hasOutage, long lost) {}
 
@@ -34,37 +31,7 @@ final class Dips {
   private Dips(Disruptions disruptions, long warmUp, long firstFault) {
     this.disruptions = disruptions;
     disruptions.outages().forEach(outage -> outageEnds.put(outage.from(), outage.to()));
-    // The first half of the time before the fault has the start of the system.
-    List<Bucket> calm = between(firstFault / 2, firstFault);
-    List<Bucket> warm = between(Math.max(warmUp, firstFault / 2), firstFault);
-    this.background = background(warm.isEmpty() ? calm : warm);
-  }
-
-  private List<Bucket> between(long from, long to) {
-    return disruptions.buckets().stream()
-        .filter(bucket -> bucket.from() >= from && bucket.to() <= to)
-        .filter(bucket -> bucket.succeeded() + ownLosses(bucket) > 0)
-        .toList();
-  }
-
-  /** Without the buckets that stand out from the median: a spike must not hide a later loss. */
-  private static double background(List<Bucket> buckets) {
-    double[] shares =
-        buckets.stream().mapToDouble(bucket -> lostShare(List.of(bucket))).sorted().toArray();
-    double median = shares.length == 0 ? 0 : shares[(shares.length - 1) / 2];
-    return lostShare(
-        buckets.stream()
-            .filter(bucket -> !exceedsNoise(ownLosses(bucket), bucket.succeeded(), median))
-            .toList());
-  }
-
-  private static long ownLosses(Bucket bucket) {
-    return bucket.lost() - bucket.interrupted();
-  }
-
-  private static double lostShare(List<Bucket> buckets) {
-    long lost = buckets.stream().mapToLong(Dips::ownLosses).sum();
-    return (double) lost / Math.max(1, lost + buckets.stream().mapToLong(Bucket::succeeded).sum());
+    this.background = Background.of(disruptions, warmUp, firstFault).share();
   }
 
   /** In order; dips that touch are merged. */
@@ -102,12 +69,7 @@ final class Dips {
   private boolean isDegraded(Bucket bucket) {
     long due = bucket.succeeded() + bucket.lost();
     return bucket.lost() > due * background + due * MARGIN
-        && (background == 0 || exceedsNoise(bucket.lost(), bucket.succeeded(), background));
-  }
-
-  private static boolean exceedsNoise(long lost, long succeeded, double share) {
-    long due = lost + succeeded;
-    return lost > due * share + 1 + DEVIATIONS * StrictMath.sqrt(due * share * (1 - share));
+        && (background == 0 || Background.standsOut(bucket.lost(), bucket.succeeded(), background));
   }
 
   private boolean isInOutage(long time) {

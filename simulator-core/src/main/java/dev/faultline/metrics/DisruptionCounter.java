@@ -132,9 +132,10 @@ final class DisruptionCounter {
 
   /** Times are rounded down to a hundredth of a bucket, which bounds the memory. */
   private void noteBlocking(LedgerEntry entry) {
-    long from = Math.max(entry.operation().intended(), faults.first());
+    long due = entry.operation().intended();
+    long from = entry.isUnanswered() ? due : Math.max(due, faults.first());
     long to = Math.min(entry.operation().completed(), planned);
-    if (from < to && (entry.isLost() || to - from >= Disruptions.hang(threshold()))) {
+    if (from < to && (entry.isUnanswered() || to - from >= Disruptions.hang(threshold()))) {
       long step = bucketLength / 100;
       blocking.merge(from - from % step, 1L, DisruptionCounter::sumOrNone);
       blocking.merge(to - to % step, -1L, DisruptionCounter::sumOrNone);
@@ -181,7 +182,12 @@ final class DisruptionCounter {
   Disruptions disruptions(long firstActed, long until) {
     List<Disruptions.Bucket> all =
         buckets.values().stream().map(count -> bucket(count, until)).toList();
-    List<Tally.Span> found = outages.outages(firstActed, until, threshold());
+    List<Tally.Span> found =
+        outages.outages(
+            firstActed,
+            until,
+            threshold(),
+            time -> time - faults.changeUpTo(time) >= Disruptions.QUIET);
     Map<Long, Long> afterOutages = new TreeMap<>(servedAfter);
     afterOutages.keySet().retainAll(found.stream().map(Tally.Span::to).collect(Collectors.toSet()));
     return new Disruptions(

@@ -65,4 +65,9 @@ public record FaultImpact(
         .findFirst()
         .orElse(ending.duration());
   }
+
+  /** How a judgement names its fault. */
+  String inWords() {
+    return "the " + fault.kind() + " fault at " + Measured.time(fault.from());
+  }
 }

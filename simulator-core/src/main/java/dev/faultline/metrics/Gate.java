@@ -5,7 +5,7 @@ import dev.faultline.history.LedgerEntry;
 import dev.faultline.history.OperationStats;
 import dev.faultline.history.Tally.Span;
 import java.util.Optional;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 import java.util.function.Predicate;
 
 /**
@@ -20,11 +20,11 @@ record Gate(
     String expected,
     double tolerated,
     Predicate<LedgerEntry> covers,
-    Function<OperationStats, Optional<GateReading>> reader) {
+    BiFunction<OperationStats, Span, Optional<GateReading>> reader) {
 
   /** Judges the operations that were due in a span; empty where there is nothing to say. */
   Optional<GateReading> read(OperationStats stats, Span span, OmittedLoad omitted) {
-    Optional<GateReading> reading = reader.apply(stats);
+    Optional<GateReading> reading = reader.apply(stats, span);
     if (reading.isEmpty() && omitted.exceeds(tolerated, span)) {
       return Optional.of(new GateReading(Verdict.UNDECIDED, 0, 0, OmittedLoad.WHY));
     }

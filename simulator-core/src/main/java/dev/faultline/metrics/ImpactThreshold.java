@@ -3,9 +3,7 @@ package dev.faultline.metrics;
 import dev.faultline.check.Ending;
 import dev.faultline.check.Validation;
 import dev.faultline.check.Verdict;
-import dev.faultline.history.Disruptions;
 import dev.faultline.history.Symptoms;
-import dev.faultline.history.Tally;
 import dev.faultline.values.About;
 import java.util.Collections;
 import java.util.Comparator;
@@ -60,8 +58,6 @@ public sealed interface ImpactThreshold extends Validation {
   @About("The time from the beginning of a fault until service is back, for each fault.")
   record TimeToRecover(Threshold threshold) implements ImpactThreshold {
 
-    private static final long SECOND = 1_000_000_000;
-
     public TimeToRecover {
       threshold.require(Threshold.Unit.DURATION);
     }
@@ -76,44 +72,11 @@ public sealed interface ImpactThreshold extends Validation {
       List<FaultImpact> impacts = FaultImpact.of(ending);
       Judgement judgement = times(this, ending, impacts, FaultImpact::recover, "recovery");
       return judgement.verdict() == Verdict.PASS && threshold.admits(0)
-          ? doubt(ending, impacts).map(Measured::nothing).orElse(judgement)
+          ? new UnseenDips(threshold, impacts, ending)
+              .doubt()
+              .map(Measured::nothing)
+              .orElse(judgement)
           : judgement;
-    }
-
-    /** Why dips may not show a recovery that missed the limit. */
-    private Optional<String> doubt(Ending ending, List<FaultImpact> impacts) {
-      Disruptions found = Traffic.of(ending).disruptions();
-      if (!threshold.admits((double) (found.outageThreshold() - 1))) {
-        return Optional.of(
-            "a stall of less than "
-                + Measured.time(found.outageThreshold())
-                + " cannot be told from normal latency");
-      }
-      OmittedLoad omitted = OmittedLoad.of(ending);
-      List<Disruptions.Bucket> hanging =
-          found.buckets().stream()
-              .filter(bucket -> bucket.slowest() >= Disruptions.hang(found.outageThreshold()))
-              .toList();
-      for (FaultImpact impact : impacts) {
-        long back = impact.fault().from() + (long) threshold.limit();
-        long next = FaultImpact.nextFault(impact, impacts, ending);
-        if (omitted.exceeds(0, new Tally.Span(back, Math.min(back + SECOND, next)))) {
-          return Optional.of(
-              named(impact) + ": clients still waited at the limit, and " + OmittedLoad.WHY);
-        }
-        long until = found.slowUntil(impact.until(), next, Disruptions.Bucket::slow);
-        for (Disruptions.Bucket bucket : hanging) {
-          if (back <= bucket.from() && bucket.from() < until) {
-            return Optional.of(
-                named(impact)
-                    + ": an operation that was due after "
-                    + Measured.time(bucket.from())
-                    + " still took "
-                    + Measured.time(bucket.slowest()));
-          }
-        }
-      }
-      return Optional.empty();
     }
   }
 
@@ -142,7 +105,7 @@ public sealed interface ImpactThreshold extends Validation {
       return FaultImpact.of(ending).stream()
           .filter(impact -> impact.share().isPresent())
           .max(Comparator.comparingLong(FaultImpact::lost))
-          .map(worst -> count(this, ending, worst.lost(), "requests lost to " + named(worst)))
+          .map(worst -> count(this, ending, worst.lost(), "requests lost to " + worst.inWords()))
           .orElse(Measured.nothing("no fault met an operation"));
     }
   }
@@ -203,7 +166,7 @@ public sealed interface ImpactThreshold extends Validation {
     FaultImpact worst = Collections.max(impacts, Comparator.comparing(figure, gravity));
     TimeTo time = figure.apply(worst);
     String words =
-        named(worst)
+        worst.inWords()
             + ": "
             + (time.stayedOut() ? "no " + what + " within " : what + " after ")
             + Measured.time(time.nanos());
@@ -215,7 +178,7 @@ public sealed interface ImpactThreshold extends Validation {
         check.name(),
         !misses(limit, time),
         impacts.size(),
-        time.equals(TimeTo.NO_DIP) ? named(worst) + ": no dip" : words,
+        time.equals(TimeTo.NO_DIP) ? worst.inWords() + ": no dip" : words,
         limit.toString(),
         ending);
   }
@@ -244,9 +207,5 @@ public sealed interface ImpactThreshold extends Validation {
         what + ": " + count,
         limit.toString(),
         ending);
-  }
-
-  private static String named(FaultImpact impact) {
-    return "the " + impact.fault().kind() + " fault at " + Measured.time(impact.fault().from());
   }
 }

@@ -7,6 +7,7 @@ import dev.faultline.history.Disruptions.Bucket;
 import dev.faultline.history.Symptoms;
 import dev.faultline.metrics.Dips.Dip;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -133,9 +134,10 @@ final class Impacts {
     if (dip.lost() > STRAY || since >= dip.from()) {
       return false;
     }
-    long succeeded =
-        buckets.subMap(since, dip.from()).values().stream().mapToLong(Bucket::succeeded).sum();
-    return dip.lost() <= Dips.MARGIN * succeeded;
+    Collection<Bucket> all = buckets.subMap(since, true, dip.from(), true).values();
+    return all.stream().mapToLong(Bucket::lost).sum()
+            <= Dips.MARGIN * all.stream().mapToLong(Bucket::succeeded).sum()
+        && !all.isEmpty();
   }
 
   /**

@@ -6,6 +6,7 @@ import dev.faultline.check.Verdict;
 import dev.faultline.history.Latencies;
 import dev.faultline.history.OperationStats;
 import dev.faultline.history.Readings;
+import dev.faultline.history.Tally.Span;
 import dev.faultline.values.About;
 import java.util.Locale;
 import java.util.Optional;
@@ -70,8 +71,9 @@ public record LatencyThreshold(Quantile quantile, Threshold threshold) implement
 
   @Override
   public Judgement judge(Ending ending) {
-    return read(Traffic.of(ending).measured(), ending.readings())
-        .map(reading -> OmittedLoad.of(ending).limit(reading, tolerated()))
+    OmittedLoad omitted = OmittedLoad.of(ending);
+    return read(Traffic.of(ending).measured(), omitted.measured(), ending.readings())
+        .map(reading -> omitted.limit(reading, tolerated()))
         .map(reading -> reading.judgement(name(), threshold.toString(), ending))
         .orElseGet(() -> Measured.nothing("no operation succeeded" + Measured.afterWarmUp(ending)));
   }
@@ -79,7 +81,10 @@ public record LatencyThreshold(Quantile quantile, Threshold threshold) implement
   /** The same limit for any part of a run. */
   Gate gate(Readings readings) {
     return new Gate(
-        threshold.toString(), tolerated(), entry -> true, stats -> read(stats, readings));
+        threshold.toString(),
+        tolerated(),
+        entry -> true,
+        (stats, span) -> read(stats, span, readings));
   }
 
   /** The share of operations that may exceed the limit; for a mean, that of a p99. */
@@ -88,7 +93,7 @@ public record LatencyThreshold(Quantile quantile, Threshold threshold) implement
   }
 
   /** Judges some operations; empty where none has a latency. */
-  private Optional<GateReading> read(OperationStats stats, Readings readings) {
+  private Optional<GateReading> read(OperationStats stats, Span span, Readings readings) {
     Latencies all = Latencies.fine();
     all.addAll(stats.latencies());
     all.addAll(stats.unanswered());
@@ -109,9 +114,30 @@ public record LatencyThreshold(Quantile quantile, Threshold threshold) implement
       verdict = Verdict.UNDECIDED;
     }
     double severity = threshold.admits(0) ? (double) nanos : (double) -nanos;
-    return Optional.of(
+    GateReading reading =
         new GateReading(verdict, all.count(), severity, words, isLowerBound)
-            .onAppliedLoad(stats, readings));
+            .onAppliedLoad(stats, readings);
+    double loopNanos =
+        (double) readings.ledger().closedLoops() * (double) (span.to() - span.from());
+    return Optional.of(
+        reading.verdict() == Verdict.PASS && loopNanos > 0 && isMissedByOmitted(all, loopNanos)
+            ? reading.undecided(OmittedLoad.WHY)
+            : reading);
+  }
+
+  /**
+   * A closed loop sends few operations while they are slow. Would the limit be missed by operations
+   * that are due at a steady rate, and end with the one in progress then?
+   *
+   * @param loopNanos the time of all loops together
+   */
+  private boolean isMissedByOmitted(Latencies all, double loopNanos) {
+    if (!threshold.admits(0)) {
+      return false;
+    }
+    return quantile == Quantile.MEAN
+        ? !threshold.admits(all.sum(nanos -> nanos * nanos / 2) / loopNanos)
+        : all.sum(nanos -> Math.max(0, nanos - threshold.limit())) > tolerated() * loopNanos;
   }
 
   /**

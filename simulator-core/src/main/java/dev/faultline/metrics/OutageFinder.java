@@ -1,5 +1,6 @@
 package dev.faultline.metrics;
 
+import dev.faultline.history.Disruptions;
 import dev.faultline.history.LedgerEntry;
 import dev.faultline.history.Tally;
 import java.util.ArrayDeque;
@@ -7,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.function.LongConsumer;
+import java.util.function.LongPredicate;
 
 /**
  * Finds the {@linkplain Availability.Outage outages} in entries that arrive in the order in which
@@ -15,6 +17,9 @@ import java.util.function.LongConsumer;
 final class OutageFinder {
   /** After so long without an operation, nothing shows that the outage went on. */
   private static final long IDLE = 1_000_000_000;
+
+  /** Under a light load so many slow operations leave a gap without any fault. */
+  private static final int FEW = 2;
 
   private final long shortest;
 
@@ -34,6 +39,7 @@ final class OutageFinder {
 
     private long firstDue = Long.MAX_VALUE;
     private long lastEnd;
+    private int waiting;
 
     /** When the success was due that ends it. */
     private long endedByDue;
@@ -42,6 +48,7 @@ final class OutageFinder {
       if (due >= newestServed && due < to && end > from) {
         firstDue = Math.min(firstDue, due);
         lastEnd = Math.max(lastEnd, end);
+        waiting++;
       }
     }
 
@@ -83,6 +90,7 @@ final class OutageFinder {
         open.endedByDue = due;
         if (due >= open.newestServed) {
           open.firstDue = Math.min(open.firstDue, due);
+          open.waiting++;
         }
         gaps.add(open);
         open = new Gap();
@@ -91,6 +99,7 @@ final class OutageFinder {
       open.newestServed = newestServed;
       open.firstDue = Long.MAX_VALUE;
       open.lastEnd = 0;
+      open.waiting = 0;
     }
     return gaps.size() > before;
   }
@@ -116,8 +125,12 @@ final class OutageFinder {
     return open.from;
   }
 
-  /** Those between two moments that last at least a threshold, in order. */
-  List<Tally.Span> outages(long from, long until, long threshold) {
+  /**
+   * Those between two moments that last at least a threshold, in order.
+   *
+   * @param isQuiet is a moment long after the last start or end of a fault?
+   */
+  List<Tally.Span> outages(long from, long until, long threshold, LongPredicate isQuiet) {
     List<Tally.Span> outages = new ArrayList<>();
     List<Gap> all = new ArrayList<>(settled);
     all.addAll(gaps);
@@ -125,7 +138,9 @@ final class OutageFinder {
     for (Gap gap : all) {
       long start = Math.max(Math.max(gap.from, gap.firstDue), from);
       long end = Math.min(gap.outageEnd(threshold), until);
-      if (start < end && end - start >= threshold) {
+      boolean isTail =
+          gap.waiting <= FEW && end - start < Disruptions.hang(threshold) && isQuiet.test(start);
+      if (start < end && end - start >= threshold && !isTail) {
         outages.add(new Tally.Span(start, end));
       }
     }

@@ -51,14 +51,14 @@ final class Baseline {
   /**
    * A system that sheds load, or has a lossy network, is not to blame for doing so after faults.
    */
-  boolean isBack(Interval stretch) {
-    long succeeded = stretch.cohort().succeeded();
-    return servesNearlyAll(stretch.cohort())
-        || (succeeded > 0 && succeeded >= BACK * withoutFaults(stretch).succeeded());
+  boolean isBack(Window window) {
+    long succeeded = window.cohort().succeeded();
+    return servesNearlyAll(window.cohort())
+        || (succeeded > 0 && succeeded >= BACK * withoutFaults(window).succeeded());
   }
 
-  Cohort withoutFaults(Interval stretch) {
-    return faultFree().settled(stretch.from(), stretch.to(), cohort -> false);
+  Cohort withoutFaults(Window window) {
+    return faultFree().settled(window.from(), window.to(), cohort -> false);
   }
 
   /** The run without faults, from the end of its fault phase. */
@@ -72,7 +72,7 @@ final class Baseline {
   }
 
   /** The verdict where the load is too much without faults too. */
-  Optional<Liveness> undecidedByLoad(Interval last) {
+  Optional<Liveness> undecidedByLoad(Window last) {
     if (withoutFaults(last).succeeded() == 0) {
       return Optional.of(undecided("without faults nothing succeeds by then either"));
     }
@@ -83,15 +83,15 @@ final class Baseline {
             undecided(server + " is so busy without faults that it has no time to catch up"));
   }
 
-  boolean mayBeChance(Interval last) {
+  boolean mayBeChance(Window last) {
     long succeeded = last.cohort().succeeded();
     long usual = withoutFaults(last).succeeded();
     return usual - succeeded < DEVIATIONS * deviation(succeeded + usual, last.cohort().due());
   }
 
-  String counts(Interval last) {
+  String counts(Window last) {
     return "in "
-        + Interval.time(last.to() - last.from())
+        + Window.time(last.to() - last.from())
         + " then, "
         + last.cohort().succeeded()
         + " operations succeed, and "

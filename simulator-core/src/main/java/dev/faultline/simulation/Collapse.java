@@ -70,8 +70,8 @@ final class Collapse {
     Backlog last = run.sample(now);
     // What was due in the earlier interval has had the later one to succeed.
     long middle = run.sample(now - 1).slot();
-    Interval stretch = new Interval(first.slot(), middle, run.soFar(first.slot(), middle));
-    if (baseline.isBack(stretch)) {
+    Window window = new Window(first.slot(), middle, run.soFar(first.slot(), middle));
+    if (baseline.isBack(window)) {
       return Optional.empty();
     }
     if (first.slot() < settledBy && mayGainCapacity(now)) {
@@ -80,7 +80,7 @@ final class Collapse {
     if (baseline.faultFree().sample(now).hasGrownSince(baseline.faultFree().sample(now - 2))) {
       return Optional.of(Baseline.undecided("the system is overloaded without faults too"));
     }
-    if (baseline.mayBeChance(stretch)) {
+    if (baseline.mayBeChance(window)) {
       return Optional.empty();
     }
     String growth =
@@ -89,18 +89,18 @@ final class Collapse {
             + " to "
             + last.waiting()
             + " requests in the "
-            + Interval.time(now * interval)
+            + Window.time(now * interval)
             + " after the fault phase";
     return Optional.of(
         baseline
-            .undecidedByLoad(stretch)
+            .undecidedByLoad(window)
             .orElseGet(() ->
                 new Liveness(
                     Verdict.VIOLATION,
                     "goodput did not come back"
                         + Overload.remark(simulation, Optional.of(growth))
                         + "; "
-                        + baseline.counts(stretch))));
+                        + baseline.counts(window))));
   }
 
   /**

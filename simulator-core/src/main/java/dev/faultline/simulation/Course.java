@@ -35,7 +35,7 @@ final class Course {
     if (!simulation.isStopped()
         && simulation.settings().recovery() != Healing.NONE
         && workload != null) {
-      workload.endFaultPhase();
+      workload.endFaultPhase(simulation.instruments().isSaturated(simulation.cluster()));
       checks.addAll(new RecoveryPhase(simulation).run(workload));
     }
     return result();

@@ -1,7 +1,7 @@
 package dev.faultline.simulation;
 
-import static dev.faultline.simulation.Interval.slots;
-import static dev.faultline.simulation.Interval.time;
+import static dev.faultline.simulation.Window.slots;
+import static dev.faultline.simulation.Window.time;
 
 import dev.faultline.check.Verdict;
 import dev.faultline.fault.FaultSpan;
@@ -27,10 +27,10 @@ import java.util.function.Predicate;
  */
 final class Goodput {
   /** Of so many operations, 95 % do not succeed by luck where one server of ten is dead. */
-  private static final int OPERATIONS_PER_STRETCH = 1000;
+  private static final int OPERATIONS_PER_WINDOW = 1000;
 
   /** Unless the bound is strict, no system is blamed after fewer. */
-  private static final int LEAST_STRETCHES = 10;
+  private static final int LEAST_WINDOWS = 10;
 
   /**
    * A server that is nearly saturated takes 14 times as long to get rid of a backlog; with bad luck
@@ -49,13 +49,13 @@ final class Goodput {
   /** The slot from which the bound counts. */
   private final long calm;
 
-  /** The length of a stretch is a multiple of this, so that it has whole bursts; slots. */
+  /** The length of a window is a multiple of this, so that it has whole bursts; slots. */
   private final long cycle;
 
-  /** However many operations come, a stretch has so many slots. */
+  /** However many operations come, a window has so many slots. */
   private final long shortest;
 
-  /** Where operations are rare, a stretch has those that come in so many slots. */
+  /** Where operations are rare, a window has those that come in so many slots. */
   private final long longEnough;
 
   /** Lets the load go on from now. */
@@ -75,7 +75,7 @@ final class Goodput {
     this.collapse = new Collapse(simulation, run, baseline, interval);
     this.shortest =
         Math.min(
-            slots(recovery.bound().toNanos()) / LEAST_STRETCHES, slots(simulation.engine().now()));
+            slots(recovery.bound().toNanos()) / LEAST_WINDOWS, slots(simulation.engine().now()));
     this.longEnough = slots(Math.max(simulation.engine().now(), recovery.bound().toNanos()));
   }
 
@@ -117,8 +117,8 @@ final class Goodput {
 
   private Liveness awaitGoodput(long settledBy, LongSupplier backlog) {
     long bound = settledBy;
-    Interval last =
-        await(bound, stretch -> load.isClosedLoop() || baseline.servesNearlyAll(stretch.cohort()));
+    Window last =
+        await(bound, window -> load.isClosedLoop() || baseline.servesNearlyAll(window.cohort()));
     if (!hasCollapsed() && !baseline.servesNearlyAll(last.cohort())) {
       last = await(bound, baseline::isBack);
     }
@@ -128,10 +128,10 @@ final class Goodput {
       last =
           await(
               bound,
-              stretch ->
-                  baseline.isBack(stretch)
-                      || (stretch.from() >= seen
-                          && baseline.withoutFaults(stretch).succeeded() == 0));
+              window ->
+                  baseline.isBack(window)
+                      || (window.from() >= seen
+                          && baseline.withoutFaults(window).succeeded() == 0));
     }
     if (hasCollapsed()) {
       return collapse.verdict().orElseThrow();
@@ -149,34 +149,34 @@ final class Goodput {
     run.drain();
   }
 
-  /** The first stretch that decides, or else the one that begins at the bound. */
-  private Interval await(long bound, Predicate<Interval> decides) {
-    Interval stretch = stretchFrom(calm);
-    for (int seen = 1; !run.isOver() && !decides.test(stretch); seen++) {
-      if (stretch.from() >= bound && (isStrict || seen >= LEAST_STRETCHES)) {
+  /** The first window that decides, or else the one that begins at the bound. */
+  private Window await(long bound, Predicate<Window> decides) {
+    Window window = windowFrom(calm);
+    for (int seen = 1; !run.isOver() && !decides.test(window); seen++) {
+      if (window.from() >= bound && (isStrict || seen >= LEAST_WINDOWS)) {
         break;
       }
-      stretch = stretchFrom(isStrict ? Math.min(stretch.to(), bound) : stretch.to());
+      window = windowFrom(isStrict ? Math.min(window.to(), bound) : window.to());
     }
-    return stretch;
+    return window;
   }
 
-  private Interval stretchFrom(long from) {
+  private Window windowFrom(long from) {
     long to = from;
     long due = 0;
-    while (!isStretch(to - from, due) && !run.isOver()) {
+    while (!isWindow(to - from, due) && !run.isOver()) {
       due += run.dueIn(to++);
     }
-    return new Interval(from, to, run.settled(from, to, baseline::servesNearlyAll));
+    return new Window(from, to, run.settled(from, to, baseline::servesNearlyAll));
   }
 
-  private boolean isStretch(long slots, long operations) {
+  private boolean isWindow(long slots, long operations) {
     return slots >= shortest
         && slots % cycle == 0
-        && operations >= (slots >= longEnough ? 1 : OPERATIONS_PER_STRETCH);
+        && operations >= (slots >= longEnough ? 1 : OPERATIONS_PER_WINDOW);
   }
 
-  private Liveness notBack(Interval last, long bound) {
+  private Liveness notBack(Window last, long bound) {
     Optional<Liveness> excused = baseline.undecidedByLoad(last);
     if (excused.isPresent()) {
       return excused.get();
@@ -196,7 +196,7 @@ final class Goodput {
             + Overload.remark(simulation, overload));
   }
 
-  private Liveness passed(Interval back) {
+  private Liveness passed(Window back) {
     String when = back.from() == calm ? "as soon as" : time(back.from() - calm) + " after";
     return new Liveness(Verdict.PASS, "goodput was back " + when + " the faults ended");
   }

@@ -85,6 +85,11 @@ final class Instruments {
     return ledger;
   }
 
+  /** Has an open loop left a server no idle time so far? A closed loop does so by design. */
+  boolean isSaturated(Cluster cluster) {
+    return closedLoops == 0 && saturation(cluster).isPresent();
+  }
+
   private static Optional<Saturation> saturation(Cluster cluster) {
     return cluster.servers().stream()
         .map(server -> new Saturation(server.id(), server.utilisation()))

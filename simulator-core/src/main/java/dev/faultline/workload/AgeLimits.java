@@ -33,7 +33,7 @@ final class AgeLimits {
   void learn(Operation success, long firstFault) {
     long now = success.completed();
     long took = now - success.invoked();
-    if (now < end) {
+    if (now < end && now < firstFault) {
       fastest = Math.min(fastest, took);
     }
     if (now < end / 4 && now < firstFault) {
@@ -67,6 +67,6 @@ final class AgeLimits {
 
   /** Where every operation is slow, there may be no early one to go by. */
   private long least() {
-    return fastest == Long.MAX_VALUE ? 0 : 2 * fastest;
+    return fastest == Long.MAX_VALUE ? 0 : fastest + Math.min(fastest, end / 10);
   }
 }

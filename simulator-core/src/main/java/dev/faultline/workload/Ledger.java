@@ -114,9 +114,11 @@ public final class Ledger {
    * the load, and nothing of the service under them.
    *
    * @param dueTimes of the operations that are open, virtual nanoseconds
+   * @param saturated whether an open loop left a server no idle time, so that even early successes
+   *     were late
    */
-  void endFaultPhase(long[] dueTimes) {
-    long limit = ages.overdue();
+  void endFaultPhase(long[] dueTimes, boolean saturated) {
+    long limit = saturated ? Math.min(ages.backlog(), ages.overdue()) : ages.overdue();
     long overdue = Arrays.stream(dueTimes).filter(time -> end - time >= limit).count();
     stalled = overdue > 0 && overdue * STALLED_ONE_IN >= dueTimes.length;
   }

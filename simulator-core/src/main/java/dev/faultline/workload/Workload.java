@@ -122,9 +122,14 @@ public final class Workload {
     }
   }
 
-  /** The fault phase is over, and a recovery follows. */
-  public void endFaultPhase() {
-    ledger.endFaultPhase(drivers.stream().flatMapToLong(ClientDriver::openSince).toArray());
+  /**
+   * The fault phase is over, and a recovery follows.
+   *
+   * @param saturated whether an open loop left a server no idle time
+   */
+  public void endFaultPhase(boolean saturated) {
+    ledger.endFaultPhase(
+        drivers.stream().flatMapToLong(ClientDriver::openSince).toArray(), saturated);
   }
 
   /**

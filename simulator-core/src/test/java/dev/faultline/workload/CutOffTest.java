@@ -130,8 +130,8 @@ class CutOffTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"23999, false", "24000, true"})
-  void whereEveryOperationIsSlowTwiceTheFastestIsUsual(long age, boolean counted) {
+  @CsvSource({"21999, false", "22000, true"})
+  void whereEveryOperationIsSlowTheFastestSetsTheUsualAge(long age, boolean counted) {
     due(20_000, 12_000);
     due(100_000 - age, FOREVER);
 

@@ -60,7 +60,8 @@ final class Reference {
       long duration,
       long warmUp,
       long timeout,
-      int loops) {
+      int loops,
+      boolean saturated) {
     this.lines = lines;
     this.loops = loops;
     this.begun = begun;
@@ -75,10 +76,12 @@ final class Reference {
             .mapToLong(line -> line.end() - line.start())
             .average()
             .orElse(0);
-    this.usualAge = Math.max(Math.min((long) (3 * mean), duration / 10), 2 * fastest(duration));
+    this.usualAge = Math.max(Math.min((long) (3 * mean), duration / 10), leastAge(duration));
     List<Line> open =
         lines.stream().filter(line -> line.start() < duration && line.end() >= duration).toList();
-    long limit = overdueAge(duration);
+    long limit =
+        Math.min(
+            overdueAge(duration), saturated && loops == 0 ? Math.max(SECOND, usualAge) : NEVER);
     long overdue = open.stream().filter(line -> duration - line.due() >= limit).count();
     this.stalled = overdue > 0 && 4 * overdue >= open.size();
     this.ops = lines.stream().filter(line -> line.due() < duration).map(this::op).toList();
@@ -113,7 +116,12 @@ final class Reference {
             .mapToLong(line -> line.end() - line.start())
             .toArray();
     return Math.max(
-        SECOND, 2 * Math.max(early.length == 0 ? 0 : percentile(early, 99), fastest(time)));
+        SECOND, Math.max(early.length == 0 ? 0 : 2 * percentile(early, 99), leastAge(time)));
+  }
+
+  private long leastAge(long time) {
+    long fastest = fastest(Math.min(time, startAfter(begun, -1)));
+    return fastest + Math.min(fastest, duration / 10);
   }
 
   /** The age of an operation that was cut off; -1 for others. */
@@ -285,7 +293,17 @@ final class Reference {
       boolean nobodyTried =
           ending.map(op -> op.due() - lastEnd > SECOND && next - op.due() < threshold).orElse(true);
       long to = Math.min(nobodyTried ? lastEnd : next, duration);
-      if (to - threshold >= from) {
+      long change =
+          begun.stream()
+              .flatMapToLong(fault -> LongStream.of(fault.from(), fault.to()))
+              .filter(at -> at <= from)
+              .max()
+              .orElse(0);
+      boolean tail =
+          waiting.size() <= 2
+              && to - from < Math.max(SECOND, threshold)
+              && from - change >= 5 * SECOND;
+      if (to - threshold >= from && !tail) {
         outages.add(new Span(from, to));
       }
     }
@@ -353,15 +371,15 @@ final class Reference {
   private double background(long threshold) {
     List<List<Op>> warm = calmBuckets(Math.max(warmUp, firstFault / 2), threshold);
     List<List<Op>> calm = warm.isEmpty() ? calmBuckets(firstFault / 2, threshold) : warm;
-    double median =
-        calm.stream()
-            .mapToDouble(Reference::lostShare)
-            .sorted()
-            .skip(Math.max(0, calm.size() - 1) / 2)
-            .findFirst()
-            .orElse(0);
-    return lostShare(
-        calm.stream().filter(each -> !exceedsNoise(each, median)).flatMap(List::stream).toList());
+    List<Op> usual = new ArrayList<>();
+    for (List<Op> bucket : calm) {
+      List<Op> others =
+          calm.stream().filter(other -> !other.equals(bucket)).flatMap(List::stream).toList();
+      if (others.isEmpty() || !exceedsNoise(bucket, Math.max(0.005, lostShare(others)))) {
+        usual.addAll(bucket);
+      }
+    }
+    return lostShare(usual);
   }
 
   private boolean isDegraded(Span bucket, long threshold) {
@@ -435,12 +453,16 @@ final class Reference {
       long quiet = dip.from() - Math.max(Math.max(fault.spent(), previous), lastEdge(dip.from()));
       boolean ofLater = dip.from() > later - threshold && dip.from() - fault.from() >= threshold;
       long since = Math.max(Math.max(fault.from(), previous), lastEdge(dip.from()));
-      long served =
+      List<Op> lately =
           buckets().stream()
-              .filter(bucket -> new Span(since, dip.from()).has(bucket.from()))
-              .mapToLong(bucket -> count(dueIn(bucket), Op::served))
-              .sum();
-      boolean stray = dip.lost() <= 2 && (double) dip.lost() <= 0.005 * (double) served;
+              .filter(bucket ->
+                  since < dip.from() && new Span(since, dip.from() + 1).has(bucket.from()))
+              .flatMap(bucket -> inBucket(bucket, threshold).stream())
+              .toList();
+      boolean stray =
+          dip.lost() <= 2
+              && !lately.isEmpty()
+              && (double) count(lately, Op::lost) <= 0.005 * (double) count(lately, Op::served);
       boolean unrelated = dip.outages().isEmpty() && (quiet >= 5 * SECOND || stray);
       if (dip.to() > fault.from() && dip.from() < later && !ofLater && !unrelated) {
         own.add(dip);
@@ -540,6 +562,8 @@ final class Reference {
         any = true;
         broken |= percentile(least, percent) >= below;
         open |= percentile(most, percent) >= below;
+        long excess = LongStream.of(least).map(each -> Math.max(0, each - below)).sum();
+        open |= loops > 0 && excess > (100 - percent) / 100.0 * loops * (span.to() - span.from());
       }
     }
     return verdict(spans, broken, open || !any || omits((100 - percent) / 100.0, spans, threshold));
@@ -550,9 +574,12 @@ final class Reference {
     long step = 10 * MILLI;
     List<Span> blocked = new ArrayList<>();
     for (Op op : ops) {
-      long from = Math.max(op.due(), startAfter(begun, -1));
+      boolean unanswered = op.lost() && UNANSWERED.contains(op.type());
+      long from = unanswered ? op.due() : Math.max(op.due(), startAfter(begun, -1));
       long to = Math.min(op.end(), duration);
-      if (from < to && (op.lost() || (op.served() && to - from >= Math.max(SECOND, threshold)))) {
+      if (from < to
+          && (unanswered
+              || ((op.served() || op.lost()) && to - from >= Math.max(SECOND, threshold)))) {
         blocked.add(new Span(from / step * step, to / step * step));
       }
     }

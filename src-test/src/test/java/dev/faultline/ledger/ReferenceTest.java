@@ -111,7 +111,8 @@ class ReferenceTest {
         drawn.duration() * MILLI,
         drawn.warmUp() * MILLI,
         drawn.timeout() * MILLI,
-        run.completed().scenario().workload().orElseThrow().closedLoops());
+        run.completed().scenario().workload().orElseThrow().closedLoops(),
+        run.json().path("saturated").isString());
   }
 
   /** What must hold whatever the definitions say in detail. */

@@ -38,7 +38,7 @@ public final class Clients {
   static Optional<String> closedLoop(RunResult result) {
     int loops = result.readings().ledger().closedLoops();
     Period period = result.readings().period();
-    Span measured = new Span(period.from(), period.until());
+    Span measured = new Span(period.from(), Math.min(period.until(), result.end()));
     double share = loops == 0 ? 0 : result.traffic().disruptions().blocked().share(measured, loops);
     long outages =
         result.availability().outages().stream().mapToLong(each -> each.to() - each.from()).sum();

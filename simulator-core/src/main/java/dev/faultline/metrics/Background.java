@@ -1,0 +1,69 @@
+package dev.faultline.metrics;
+
+import dev.faultline.history.Disruptions;
+import dev.faultline.history.Disruptions.Bucket;
+import java.util.List;
+
+/** The operations that a system loses without faults, as seen shortly before the first one. */
+record Background(long lost, long succeeded) {
+
+  /** Of the many buckets of a run, one may exceed the background by less through chance. */
+  private static final double DEVIATIONS_OF_A_BUCKET = 4;
+
+  /** A single test of all of them together needs fewer. */
+  private static final double DEVIATIONS_OF_A_STRETCH = 2.5;
+
+  /** Without buckets that stand out from the others: a spike must not hide a later loss. */
+  static Background of(Disruptions found, long warmUp, long firstFault) {
+    // The first half of the time before the fault has the start of the system.
+    List<Background> warm = between(found, Math.max(warmUp, firstFault / 2), firstFault);
+    List<Background> calm = warm.isEmpty() ? between(found, firstFault / 2, firstFault) : warm;
+    Background all = sum(calm);
+    return sum(calm.stream().filter(each -> !each.isSpikeIn(all)).toList());
+  }
+
+  private static List<Background> between(Disruptions found, long from, long to) {
+    return found.buckets().stream()
+        .filter(bucket -> bucket.from() >= from && bucket.to() <= to)
+        .map(bucket -> new Background(bucket.lost() - bucket.interrupted(), bucket.succeeded()))
+        .filter(each -> each.due() > 0)
+        .toList();
+  }
+
+  private static Background sum(List<Background> parts) {
+    return new Background(
+        parts.stream().mapToLong(Background::lost).sum(),
+        parts.stream().mapToLong(Background::succeeded).sum());
+  }
+
+  private boolean isSpikeIn(Background all) {
+    Background others = new Background(all.lost - lost, all.succeeded - succeeded);
+    return others.due() > 0 && standsOut(lost, succeeded, Math.max(Dips.MARGIN, others.share()));
+  }
+
+  private long due() {
+    return lost + succeeded;
+  }
+
+  double share() {
+    return (double) lost / (double) Math.max(1, due());
+  }
+
+  /** Whether the losses of a bucket are too many to be a share by chance. */
+  static boolean standsOut(long lost, long succeeded, double share) {
+    double expected = (double) (lost + succeeded) * share;
+    return lost > expected + 1 + DEVIATIONS_OF_A_BUCKET * StrictMath.sqrt(expected * (1 - share));
+  }
+
+  /** Whether some buckets together lose more, by a two-proportion z-test. */
+  boolean isExceededBy(List<Bucket> buckets) {
+    Background later =
+        sum(buckets.stream().map(each -> new Background(each.lost(), each.succeeded())).toList());
+    if (due() == 0 || later.due() == 0) {
+      return false;
+    }
+    double pooled = sum(List.of(this, later)).share();
+    double variance = pooled * (1 - pooled) * (1 / (double) due() + 1 / (double) later.due());
+    return later.share() - share() > DEVIATIONS_OF_A_STRETCH * StrictMath.sqrt(variance);
+  }
+}

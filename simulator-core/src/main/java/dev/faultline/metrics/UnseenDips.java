@@ -1,0 +1,85 @@
+package dev.faultline.metrics;
+
+import dev.faultline.check.Ending;
+import dev.faultline.history.Disruptions;
+import dev.faultline.history.Disruptions.Bucket;
+import dev.faultline.history.Tally.Span;
+import java.util.List;
+import java.util.Optional;
+
+/** Signs that service was not back within a limit, although no dip shows it. */
+final class UnseenDips {
+
+  private static final long SECOND = 1_000_000_000;
+
+  private final Threshold limit;
+  private final List<FaultImpact> impacts;
+  private final Ending ending;
+  private final Disruptions found;
+  private final OmittedLoad omitted;
+  private final Background background;
+
+  /** For at least one fault, in the order of their beginnings. */
+  UnseenDips(Threshold limit, List<FaultImpact> impacts, Ending ending) {
+    this.limit = limit;
+    this.impacts = impacts;
+    this.ending = ending;
+    this.omitted = OmittedLoad.of(ending);
+    this.found = omitted.found();
+    this.background =
+        Background.of(found, omitted.measured().from(), impacts.getFirst().fault().from());
+  }
+
+  /** The first such sign, in words. */
+  Optional<String> doubt() {
+    if (!limit.admits((double) (found.outageThreshold() - 1))) {
+      return Optional.of(
+          "a stall of less than "
+              + Measured.time(found.outageThreshold())
+              + " cannot be told from normal latency");
+    }
+    return impacts.stream()
+        .flatMap(impact -> doubt(impact).map(why -> impact.inWords() + ": " + why).stream())
+        .findFirst();
+  }
+
+  private Optional<String> doubt(FaultImpact impact) {
+    long back = impact.fault().from() + (long) limit.limit();
+    long next = FaultImpact.nextFault(impact, impacts, ending);
+    // The next fault also holds up the operations that are in progress when it begins.
+    long own = next == ending.duration() ? next : next - found.outageThreshold();
+    if (omitted.exceeds(0, new Span(back, Math.min(back + SECOND, own)))) {
+      return Optional.of("clients still waited at the limit, and " + OmittedLoad.WHY);
+    }
+    return hang(back, found.slowUntil(impact.until(), next, Bucket::slow))
+        .or(() -> lastingLoss(impact, back));
+  }
+
+  private Optional<String> hang(long from, long to) {
+    return found.bucketsIn(from, to).stream()
+        .filter(bucket -> bucket.slowest() >= Disruptions.hang(found.outageThreshold()))
+        .findFirst()
+        .map(bucket ->
+            "an operation that was due after "
+                + Measured.time(bucket.from())
+                + " still took "
+                + Measured.time(bucket.slowest()));
+  }
+
+  /** A loss can be too small to show in any one bucket. Later faults answer for their own. */
+  private Optional<String> lastingLoss(FaultImpact impact, long back) {
+    long later =
+        impacts.stream()
+            .mapToLong(other -> other.fault().from())
+            .filter(from -> from > impact.fault().from())
+            .findFirst()
+            .orElse(Long.MAX_VALUE);
+    List<Bucket> buckets =
+        found.bucketsIn(back, impact.until()).stream()
+            .filter(bucket -> bucket.to() < later && bucket.interrupted() == 0)
+            .toList();
+    return background.isExceededBy(buckets)
+        ? Optional.of("after the limit more operations were still lost than before the faults")
+        : Optional.empty();
+  }
+}
