@@ -187,7 +187,9 @@ class PartialFailureTest {
         duration: 120s
         system: { protocol: balancer, nodes: %d, config: { policy: random, errors: { s2..s9: %s } } }
         workload: { clients: 2, rate: %s, work: 5ms, timeout: 300ms }
-        faults: [{ at: 20s, crash: { target: s1 } }]
+        faults:
+          - { at: 20s, crash: { target: s1 } }
+          - { at: 25s, for: 100ms, slow: { target: s2, factor: 1.1x } }
         checks: [{ timeToRecover: "< 20s" }]
         """
             .formatted(servers, errors, rate);
@@ -231,6 +233,18 @@ class PartialFailureTest {
     assertThat(run(HEALTHY, "workload={ clients: 1 }", listed)).contains("no outage", "no dip");
     assertThat(run(HEALTHY, "workload={ clients: 1 }", listed, "faults[0].at=12s"))
         .contains("outage 15–15.3");
+  }
+
+  @Test
+  void aSecondFaultIsNoTailThoughItsOutageBeginsJustBeforeIt() {
+    assertThat(
+            run(
+                HEALTHY,
+                "workload={ clients: 1, rate: 2/s, arrivals: constant, work: 30ms }",
+                "faults=[{ at: 3s, for: 1ms, slow: { target: s1, factor: 1.1x } },"
+                    + " { at: 15010ms, for: 400ms, pause: { target: all } }]",
+                "checks=[{ timeToRecover: \"< 300ms\" }]"))
+        .startsWith("VIOLATION");
   }
 
   @Test

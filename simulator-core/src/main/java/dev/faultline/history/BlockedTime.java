@@ -14,7 +14,7 @@ import java.util.TreeMap;
  */
 public record BlockedTime(NavigableMap<Long, Step> steps) {
 
-  /** Of an open loop, or a run without faults. */
+  /** That of an open loop. */
   public static final BlockedTime NONE = of(new TreeMap<>());
 
   /**

@@ -55,15 +55,23 @@ record Background(long lost, long succeeded) {
     return lost > expected + 1 + DEVIATIONS_OF_A_BUCKET * StrictMath.sqrt(expected * (1 - share));
   }
 
-  /** Whether some buckets together lose more, by a two-proportion z-test. */
-  boolean isExceededBy(List<Bucket> buckets) {
+  /**
+   * Whether some buckets together lose more, by a two-proportion z-test.
+   *
+   * @param tests how many the run makes; the bar rises so that false alarms do not
+   */
+  boolean isExceededBy(List<Bucket> buckets, int tests) {
     Background later =
         sum(buckets.stream().map(each -> new Background(each.lost(), each.succeeded())).toList());
-    if (due() == 0 || later.due() == 0) {
+    if (due() == 0 || later.lost <= Dips.STRAY) {
       return false;
+    }
+    if (lost == 0 && later.share() > Dips.MARGIN) {
+      return true; // As for a single bucket, no noise is assumed where none was seen.
     }
     double pooled = sum(List.of(this, later)).share();
     double variance = pooled * (1 - pooled) * (1 / (double) due() + 1 / (double) later.due());
-    return later.share() - share() > DEVIATIONS_OF_A_STRETCH * StrictMath.sqrt(variance);
+    double squared = DEVIATIONS_OF_A_STRETCH * DEVIATIONS_OF_A_STRETCH + 2 * StrictMath.log(tests);
+    return later.share() - share() > StrictMath.sqrt(squared * variance);
   }
 }

@@ -21,6 +21,9 @@ final class Dips {
   /** One dead server of a hundred shows; a stray failure under heavy load does not. */
   static final double MARGIN = 0.005;
 
+  /** So many lost operations at most are stray errors. */
+  static final int STRAY = 2;
+
   /** A time in which service was degraded, and what its degraded buckets lost. */
   record Dip(long from, long to, boolean hasOutage, long lost) {}
 

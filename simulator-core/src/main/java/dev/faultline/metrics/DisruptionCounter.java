@@ -135,11 +135,16 @@ final class DisruptionCounter {
     long due = entry.operation().intended();
     long from = entry.isUnanswered() ? due : Math.max(due, faults.first());
     long to = Math.min(entry.operation().completed(), planned);
-    if (from < to && (entry.isUnanswered() || to - from >= Disruptions.hang(threshold()))) {
+    if (from < to && (entry.isUnanswered() || to - from >= longWait(entry))) {
       long step = bucketLength / 100;
       blocking.merge(from - from % step, 1L, DisruptionCounter::sumOrNone);
       blocking.merge(to - to % step, -1L, DisruptionCounter::sumOrNone);
     }
+  }
+
+  /** An error may come sooner than a hang, and still keep its client from sending. */
+  private long longWait(LedgerEntry answered) {
+    return answered.isLost() ? threshold() : Disruptions.hang(threshold());
   }
 
   private static @Nullable Long sumOrNone(Long one, Long other) {
@@ -182,16 +187,16 @@ final class DisruptionCounter {
   Disruptions disruptions(long firstActed, long until) {
     List<Disruptions.Bucket> all =
         buckets.values().stream().map(count -> bucket(count, until)).toList();
-    List<Tally.Span> found =
-        outages.outages(
-            firstActed,
-            until,
-            threshold(),
-            time -> time - faults.changeUpTo(time) >= Disruptions.QUIET);
+    List<Tally.Span> found = outages.outages(firstActed, until, threshold(), this::mayBeTail);
     Map<Long, Long> afterOutages = new TreeMap<>(servedAfter);
     afterOutages.keySet().retainAll(found.stream().map(Tally.Span::to).collect(Collectors.toSet()));
     return new Disruptions(
         threshold(), outages.lastSuccess(), found, all, afterOutages, BlockedTime.of(blocking));
+  }
+
+  /** In a closed loop few operations wait in any outage, so their number tells nothing. */
+  private boolean mayBeTail(Tally.Span gap) {
+    return !closedLoop && gap.from() - faults.changeUpTo(gap.to()) >= Disruptions.QUIET;
   }
 
   private Disruptions.Bucket bucket(Count count, long until) {

@@ -21,9 +21,6 @@ import java.util.stream.Collectors;
  * Says which part of a run belongs to each fault, and measures it. Times are virtual nanoseconds.
  */
 final class Impacts {
-  /** So many lost operations at most are stray errors. */
-  private static final int STRAY = 2;
-
   private final List<FaultSpan> faults;
   private final NavigableMap<Long, List<FaultSpan>> byStart;
   private final NavigableSet<Long> changes = new TreeSet<>();
@@ -131,7 +128,7 @@ final class Impacts {
   /** A rare error may be absent before the first fault by chance, and is still no dip. */
   private boolean isStray(Dip dip, long previous) {
     long since = Math.max(previous, changeUpTo(dip.from()));
-    if (dip.lost() > STRAY || since >= dip.from()) {
+    if (dip.lost() > Dips.STRAY || since >= dip.from()) {
       return false;
     }
     Collection<Bucket> all = buckets.subMap(since, true, dip.from(), true).values();

@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.function.LongConsumer;
-import java.util.function.LongPredicate;
+import java.util.function.Predicate;
 
 /**
  * Finds the {@linkplain Availability.Outage outages} in entries that arrive in the order in which
@@ -40,15 +40,17 @@ final class OutageFinder {
     private long firstDue = Long.MAX_VALUE;
     private long lastEnd;
     private int waiting;
+    private boolean hasLoss;
 
     /** When the success was due that ends it. */
     private long endedByDue;
 
-    void add(long due, long end) {
+    void add(long due, long end, boolean isLost) {
       if (due >= newestServed && due < to && end > from) {
         firstDue = Math.min(firstDue, due);
         lastEnd = Math.max(lastEnd, end);
         waiting++;
+        hasLoss |= isLost;
       }
     }
 
@@ -78,11 +80,11 @@ final class OutageFinder {
         if (due >= gap.to) {
           break;
         }
-        gap.add(due, end);
+        gap.add(due, end, entry.isLost());
       }
     }
     if (!entry.succeeded()) {
-      open.add(due, end);
+      open.add(due, end, true);
     } else {
       long newestServed = Math.max(open.newestServed, due);
       if (end - Math.max(open.from, from) >= shortest) {
@@ -100,6 +102,7 @@ final class OutageFinder {
       open.firstDue = Long.MAX_VALUE;
       open.lastEnd = 0;
       open.waiting = 0;
+      open.hasLoss = false;
     }
     return gaps.size() > before;
   }
@@ -128,9 +131,9 @@ final class OutageFinder {
   /**
    * Those between two moments that last at least a threshold, in order.
    *
-   * @param isQuiet is a moment long after the last start or end of a fault?
+   * @param mayBeTail can ordinary slow operations explain a gap at such a time?
    */
-  List<Tally.Span> outages(long from, long until, long threshold, LongPredicate isQuiet) {
+  List<Tally.Span> outages(long from, long until, long threshold, Predicate<Tally.Span> mayBeTail) {
     List<Tally.Span> outages = new ArrayList<>();
     List<Gap> all = new ArrayList<>(settled);
     all.addAll(gaps);
@@ -139,7 +142,10 @@ final class OutageFinder {
       long start = Math.max(Math.max(gap.from, gap.firstDue), from);
       long end = Math.min(gap.outageEnd(threshold), until);
       boolean isTail =
-          gap.waiting <= FEW && end - start < Disruptions.hang(threshold) && isQuiet.test(start);
+          gap.waiting <= FEW
+              && !gap.hasLoss
+              && end - start < Disruptions.hang(threshold)
+              && mayBeTail.test(new Tally.Span(start, end));
       if (start < end && end - start >= threshold && !isTail) {
         outages.add(new Tally.Span(start, end));
       }

@@ -5,7 +5,11 @@ import dev.faultline.history.Disruptions;
 import dev.faultline.history.Disruptions.Bucket;
 import dev.faultline.history.Tally.Span;
 import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /** Signs that service was not back within a limit, although no dip shows it. */
 final class UnseenDips {
@@ -14,6 +18,7 @@ final class UnseenDips {
 
   private final Threshold limit;
   private final List<FaultImpact> impacts;
+  private final NavigableMap<Long, Long> stretches = new TreeMap<>();
   private final Ending ending;
   private final Disruptions found;
   private final OmittedLoad omitted;
@@ -23,6 +28,7 @@ final class UnseenDips {
   UnseenDips(Threshold limit, List<FaultImpact> impacts, Ending ending) {
     this.limit = limit;
     this.impacts = impacts;
+    impacts.forEach(each -> stretches.merge(each.fault().from(), each.until(), Math::max));
     this.ending = ending;
     this.omitted = OmittedLoad.of(ending);
     this.found = omitted.found();
@@ -45,10 +51,10 @@ final class UnseenDips {
 
   private Optional<String> doubt(FaultImpact impact) {
     long back = impact.fault().from() + (long) limit.limit();
-    long next = FaultImpact.nextFault(impact, impacts, ending);
+    long next = Objects.requireNonNullElse(stretches.ceilingKey(impact.until()), ending.duration());
     // The next fault also holds up the operations that are in progress when it begins.
-    long own = next == ending.duration() ? next : next - found.outageThreshold();
-    if (omitted.exceeds(0, new Span(back, Math.min(back + SECOND, own)))) {
+    long undisturbedUntil = next == ending.duration() ? next : next - found.outageThreshold();
+    if (omitted.exceeds(0, new Span(back, Math.min(back + SECOND, undisturbedUntil)))) {
       return Optional.of("clients still waited at the limit, and " + OmittedLoad.WHY);
     }
     return hang(back, found.slowUntil(impact.until(), next, Bucket::slow))
@@ -68,18 +74,17 @@ final class UnseenDips {
 
   /** A loss can be too small to show in any one bucket. Later faults answer for their own. */
   private Optional<String> lastingLoss(FaultImpact impact, long back) {
-    long later =
-        impacts.stream()
-            .mapToLong(other -> other.fault().from())
-            .filter(from -> from > impact.fault().from())
-            .findFirst()
-            .orElse(Long.MAX_VALUE);
     List<Bucket> buckets =
         found.bucketsIn(back, impact.until()).stream()
-            .filter(bucket -> bucket.to() < later && bucket.interrupted() == 0)
+            .filter(bucket -> bucket.interrupted() == 0 && !isOfLaterFault(bucket, impact))
             .toList();
-    return background.isExceededBy(buckets)
+    return background.isExceededBy(buckets, impacts.size())
         ? Optional.of("after the limit more operations were still lost than before the faults")
         : Optional.empty();
+  }
+
+  private boolean isOfLaterFault(Bucket bucket, FaultImpact impact) {
+    Map.Entry<Long, Long> last = stretches.floorEntry(bucket.to());
+    return last != null && last.getKey() > impact.fault().from() && last.getValue() > bucket.from();
   }
 }

@@ -51,13 +51,13 @@ final class Baseline {
   /**
    * A system that sheds load, or has a lossy network, is not to blame for doing so after faults.
    */
-  boolean isBack(Window window) {
+  boolean isBack(GoodputSample window) {
     long succeeded = window.cohort().succeeded();
     return servesNearlyAll(window.cohort())
         || (succeeded > 0 && succeeded >= BACK * withoutFaults(window).succeeded());
   }
 
-  Cohort withoutFaults(Window window) {
+  Cohort withoutFaults(GoodputSample window) {
     return faultFree().settled(window.from(), window.to(), cohort -> false);
   }
 
@@ -72,7 +72,7 @@ final class Baseline {
   }
 
   /** The verdict where the load is too much without faults too. */
-  Optional<Liveness> undecidedByLoad(Window last) {
+  Optional<Liveness> undecidedByLoad(GoodputSample last) {
     if (withoutFaults(last).succeeded() == 0) {
       return Optional.of(undecided("without faults nothing succeeds by then either"));
     }
@@ -83,15 +83,15 @@ final class Baseline {
             undecided(server + " is so busy without faults that it has no time to catch up"));
   }
 
-  boolean mayBeChance(Window last) {
+  boolean mayBeChance(GoodputSample last) {
     long succeeded = last.cohort().succeeded();
     long usual = withoutFaults(last).succeeded();
     return usual - succeeded < DEVIATIONS * deviation(succeeded + usual, last.cohort().due());
   }
 
-  String counts(Window last) {
+  String counts(GoodputSample last) {
     return "in "
-        + Window.time(last.to() - last.from())
+        + GoodputSample.time(last.to() - last.from())
         + " then, "
         + last.cohort().succeeded()
         + " operations succeed, and "

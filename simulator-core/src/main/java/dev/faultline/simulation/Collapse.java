@@ -70,7 +70,7 @@ final class Collapse {
     Backlog last = run.sample(now);
     // What was due in the earlier interval has had the later one to succeed.
     long middle = run.sample(now - 1).slot();
-    Window window = new Window(first.slot(), middle, run.soFar(first.slot(), middle));
+    GoodputSample window = new GoodputSample(first.slot(), middle, run.soFar(first.slot(), middle));
     if (baseline.isBack(window)) {
       return Optional.empty();
     }
@@ -89,7 +89,7 @@ final class Collapse {
             + " to "
             + last.waiting()
             + " requests in the "
-            + Window.time(now * interval)
+            + GoodputSample.time(now * interval)
             + " after the fault phase";
     return Optional.of(
         baseline

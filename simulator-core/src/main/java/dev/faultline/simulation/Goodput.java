@@ -1,7 +1,7 @@
 package dev.faultline.simulation;
 
-import static dev.faultline.simulation.Window.slots;
-import static dev.faultline.simulation.Window.time;
+import static dev.faultline.simulation.GoodputSample.slots;
+import static dev.faultline.simulation.GoodputSample.time;
 
 import dev.faultline.check.Verdict;
 import dev.faultline.fault.FaultSpan;
@@ -117,7 +117,7 @@ final class Goodput {
 
   private Liveness awaitGoodput(long settledBy, LongSupplier backlog) {
     long bound = settledBy;
-    Window last =
+    GoodputSample last =
         await(bound, window -> load.isClosedLoop() || baseline.servesNearlyAll(window.cohort()));
     if (!hasCollapsed() && !baseline.servesNearlyAll(last.cohort())) {
       last = await(bound, baseline::isBack);
@@ -150,8 +150,8 @@ final class Goodput {
   }
 
   /** The first window that decides, or else the one that begins at the bound. */
-  private Window await(long bound, Predicate<Window> decides) {
-    Window window = windowFrom(calm);
+  private GoodputSample await(long bound, Predicate<GoodputSample> decides) {
+    GoodputSample window = windowFrom(calm);
     for (int seen = 1; !run.isOver() && !decides.test(window); seen++) {
       if (window.from() >= bound && (isStrict || seen >= LEAST_WINDOWS)) {
         break;
@@ -161,13 +161,13 @@ final class Goodput {
     return window;
   }
 
-  private Window windowFrom(long from) {
+  private GoodputSample windowFrom(long from) {
     long to = from;
     long due = 0;
     while (!isWindow(to - from, due) && !run.isOver()) {
       due += run.dueIn(to++);
     }
-    return new Window(from, to, run.settled(from, to, baseline::servesNearlyAll));
+    return new GoodputSample(from, to, run.settled(from, to, baseline::servesNearlyAll));
   }
 
   private boolean isWindow(long slots, long operations) {
@@ -176,7 +176,7 @@ final class Goodput {
         && operations >= (slots >= longEnough ? 1 : OPERATIONS_PER_WINDOW);
   }
 
-  private Liveness notBack(Window last, long bound) {
+  private Liveness notBack(GoodputSample last, long bound) {
     Optional<Liveness> excused = baseline.undecidedByLoad(last);
     if (excused.isPresent()) {
       return excused.get();
@@ -196,7 +196,7 @@ final class Goodput {
             + Overload.remark(simulation, overload));
   }
 
-  private Liveness passed(Window back) {
+  private Liveness passed(GoodputSample back) {
     String when = back.from() == calm ? "as soon as" : time(back.from() - calm) + " after";
     return new Liveness(Verdict.PASS, "goodput was back " + when + " the faults ended");
   }

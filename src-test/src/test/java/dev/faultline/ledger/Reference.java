@@ -296,11 +296,13 @@ final class Reference {
       long change =
           begun.stream()
               .flatMapToLong(fault -> LongStream.of(fault.from(), fault.to()))
-              .filter(at -> at <= from)
+              .filter(at -> at <= to)
               .max()
               .orElse(0);
       boolean tail =
-          waiting.size() <= 2
+          loops == 0
+              && waiting.size() <= 2
+              && waiting.stream().allMatch(Op::served)
               && to - from < Math.max(SECOND, threshold)
               && from - change >= 5 * SECOND;
       if (to - threshold >= from && !tail) {
@@ -579,7 +581,8 @@ final class Reference {
       long to = Math.min(op.end(), duration);
       if (from < to
           && (unanswered
-              || ((op.served() || op.lost()) && to - from >= Math.max(SECOND, threshold)))) {
+              || (op.lost() && to - from >= threshold)
+              || (op.served() && to - from >= Math.max(SECOND, threshold)))) {
         blocked.add(new Span(from / step * step, to / step * step));
       }
     }

@@ -46,8 +46,8 @@ public final class Clients {
         ? Optional.of(
             "the closed loop waited "
                 + Math.round(100 * share)
-                + " % of its time for operations that hung or were lost, so these figures understate"
-                + " the faults. Set workload.rate")
+                + " % of its time for operations that hung or failed, and sent nothing else meanwhile."
+                + " Set workload.rate to measure what users would see")
         : Optional.empty();
   }
 

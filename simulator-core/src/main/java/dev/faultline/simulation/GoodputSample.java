@@ -5,7 +5,7 @@ import dev.faultline.workload.Cohorts;
 import dev.faultline.workload.Cohorts.Cohort;
 
 /** The operations that were due from one slot of {@link Cohorts} to another. */
-record Window(long from, long to, Cohort cohort) {
+record GoodputSample(long from, long to, Cohort cohort) {
   /** A time in slots, rounded up. */
   static long slots(long nanos) {
     return Math.ceilDiv(nanos, Cohorts.SLOT_NANOS);
