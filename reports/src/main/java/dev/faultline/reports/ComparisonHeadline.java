@@ -79,14 +79,13 @@ final class ComparisonHeadline {
     List<Latency> all = subjects.stream().map(ComparisonHeadline::latency).toList();
     boolean hasEnough =
         all.stream().allMatch(each -> each.count() * (100 - percent) >= 100L * ENOUGH_BEYOND);
-    double limit =
-        (hasEnough ? CLEAR_FACTOR : CLEAR_FACTOR_OF_FEW)
-            * (double) all.stream().mapToLong(quantile).min().orElseThrow();
+    long least = all.stream().mapToLong(quantile).min().orElseThrow();
+    double limit = (hasEnough ? CLEAR_FACTOR : CLEAR_FACTOR_OF_FEW) * (double) least;
     List<Subject> best =
         subjects.stream()
             .filter(subject -> (double) quantile.applyAsLong(latency(subject)) <= limit)
             .toList();
-    String lowest = Units.duration(all.stream().mapToLong(quantile).min().orElseThrow());
+    String lowest = Units.duration(least);
     String time = times(best, quantile).equals(lowest) ? lowest : "from " + lowest;
     return best.size() == subjects.size()
         ? Optional.empty()

@@ -102,18 +102,18 @@ public record PointResult(Point point, List<RunSummary> runs, long seeds) {
       return "not run";
     }
     Standing standing = standing();
-    List<RunSummary> gravest = runs.stream().filter(run -> run.standing() == standing).toList();
+    List<RunSummary> worstRuns = runs.stream().filter(run -> run.standing() == standing).toList();
     Map<String, Long> misses =
-        gravest.stream()
+        worstRuns.stream()
             .flatMap(run ->
                 run.failed().stream().limit(standing == Standing.BROKEN ? 1 : Long.MAX_VALUE))
             .collect(
                 Collectors.groupingBy(name -> name, LinkedHashMap::new, Collectors.counting()));
-    if (misses.values().stream().allMatch(count -> count == gravest.size())) {
+    if (misses.values().stream().allMatch(count -> count == worstRuns.size())) {
       String names = String.join(", ", misses.keySet());
       return standing.word()
           + (names.isEmpty() ? "" : ": " + names)
-          + (gravest.size() == seeds ? "" : ofSeeds(gravest.size()));
+          + (worstRuns.size() == seeds ? "" : ofSeeds(worstRuns.size()));
     }
     return misses.entrySet().stream()
         .map(each -> each.getKey() + ofSeeds(each.getValue()))

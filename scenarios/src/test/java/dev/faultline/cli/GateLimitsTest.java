@@ -3,7 +3,7 @@ package dev.faultline.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
-import java.util.stream.Stream;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,13 +23,8 @@ class GateLimitsTest {
   @TempDir private Path folder;
 
   private JsonNode result(String scenario, String... settings) {
-    Shell shell = Shell.in(folder);
-    Stream<String> first =
-        Stream.of("run", shell.write("case.yaml", scenario).toString(), "--no-files", "--json");
-    String[] arguments =
-        Stream.concat(first, Stream.of(settings).map(each -> "--set=" + each))
-            .toArray(String[]::new);
-    return JsonMapper.shared().readTree(shell.run(arguments).out());
+    return JsonMapper.shared()
+        .readTree(Shell.in(folder).runText(scenario, List.of("--json"), settings).out());
   }
 
   private String verdict(String... settings) {

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.within;
 
 import dev.faultline.cli.Shell.Answer;
 import java.nio.file.Path;
-import java.util.stream.Stream;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -57,12 +57,7 @@ class GatesTest {
   @TempDir private Path folder;
 
   private Answer run(String scenario, String... settings) {
-    Shell shell = Shell.in(folder);
-    Stream<String> first =
-        Stream.of("run", shell.write("case.yaml", scenario).toString(), "--no-files", "--json");
-    return shell.run(
-        Stream.concat(first, Stream.of(settings).map(each -> "--set=" + each))
-            .toArray(String[]::new));
+    return Shell.in(folder).runText(scenario, List.of("--json"), settings);
   }
 
   private JsonNode result(String scenario, String... settings) {
@@ -246,7 +241,7 @@ class GatesTest {
             "faults=[{ every: 1010ms, until: 8s, for: 200ms, crash: { target: c1 } }]",
             "checks=[{ availability: { atLeast: 100% } }, { latency: { max: \"< 1s\" } }]");
 
-    assertThat(result.at("/ledger/clientDied").asInt()).isPositive();
+    assertThat(result.at("/ledger/clientDied").asInt()).isBetween(1, 50);
     assertThat(result.at("/ledger/succeeded").asInt()).isGreaterThan(60);
     assertThat(result.at("/availability/outages")).isEmpty();
     assertThat(result.get("verdict").asString()).isEqualTo("pass");

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -51,14 +50,7 @@ class PartialFailureTest {
   @TempDir private Path folder;
 
   private String run(String scenario, String... settings) {
-    Shell shell = Shell.in(folder);
-    Stream<String> first =
-        Stream.of("run", shell.write("case.yaml", scenario).toString(), "--no-files");
-    return shell
-        .run(
-            Stream.concat(first, Stream.of(settings).map(each -> "--set=" + each))
-                .toArray(String[]::new))
-        .out();
+    return Shell.in(folder).runText(scenario, List.of(), settings).out();
   }
 
   @ParameterizedTest

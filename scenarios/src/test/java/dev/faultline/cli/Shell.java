@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * A shell in a folder of its own, with the scenarios of a test, a library, and the protocol {@code
@@ -199,5 +200,14 @@ final class Shell {
         "  - { at: 10ms, client: c1, write: { value: v1 } }",
         "  - { at: 1s, client: c2, write: { value: v2 } }",
         "  - { at: 1500ms, client: c1, read: {} }");
+  }
+
+  /** Runs the text of a scenario with some settings replaced, and leaves no files. */
+  Answer runText(String scenario, List<String> options, String... settings) {
+    List<String> words =
+        new ArrayList<>(List.of("run", write("case.yaml", scenario).toString(), "--no-files"));
+    words.addAll(options);
+    Stream.of(settings).forEach(each -> words.add("--set=" + each));
+    return run(words.toArray(String[]::new));
   }
 }

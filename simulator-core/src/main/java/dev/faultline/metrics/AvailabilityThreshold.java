@@ -83,13 +83,15 @@ public record AvailabilityThreshold(Share atLeast, Optional<String> of) implemen
     return new GateReading(
         served.share() >= atLeast.value() ? Verdict.PASS : Verdict.VIOLATION,
         served.due(),
+        served.share(),
         1 - served.share(),
         Measured.percent(served.succeeded(), served.due())
             + " of "
             + served.due()
             + " operations"
             + ofKind()
-            + " succeeded");
+            + " succeeded",
+        false);
   }
 
   /** The share of operations that may be lost. */

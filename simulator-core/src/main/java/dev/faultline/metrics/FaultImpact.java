@@ -57,15 +57,6 @@ public record FaultImpact(
     return detect.stayedOut() && recover.equals(TimeTo.NO_DIP) ? TimeTo.NO_DIP : detect;
   }
 
-  /** When the first fault begins after the stretch of one, or else the fault phase ends. */
-  static long nextFault(FaultImpact impact, List<FaultImpact> all, Ending ending) {
-    return all.stream()
-        .mapToLong(other -> other.fault().from())
-        .filter(from -> from >= impact.until())
-        .findFirst()
-        .orElse(ending.duration());
-  }
-
   /** How a judgement names its fault. */
   String inWords() {
     return "the " + fault.kind() + " fault at " + Measured.time(fault.from());

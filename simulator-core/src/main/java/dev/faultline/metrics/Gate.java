@@ -9,7 +9,7 @@ import java.util.function.BiFunction;
 import java.util.function.Predicate;
 
 /**
- * A limit on the operations of some span of a run, as whole-run and scoped checks apply it.
+ * A limit on the operations of some span of a run, as a {@link ScopedThreshold} applies it.
  *
  * @param expected the limit in words
  * @param tolerated the share of operations that may miss it
@@ -26,7 +26,7 @@ record Gate(
   Optional<GateReading> read(OperationStats stats, Span span, OmittedLoad omitted) {
     Optional<GateReading> reading = reader.apply(stats, span);
     if (reading.isEmpty() && omitted.exceeds(tolerated, span)) {
-      return Optional.of(new GateReading(Verdict.UNDECIDED, 0, 0, OmittedLoad.WHY));
+      return Optional.of(new GateReading(Verdict.UNDECIDED, 0, OmittedLoad.WHY));
     }
     return reading.map(found -> omitted.limit(found, tolerated, span));
   }

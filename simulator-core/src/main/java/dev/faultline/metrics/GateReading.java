@@ -10,22 +10,32 @@ import dev.faultline.history.Readings;
 /**
  * What a gate on availability or latency measured of a set of operations.
  *
+ * @param figure what was judged: a share in [0, 1], or nanoseconds
  * @param severity of two with the same verdict, the greater is the worse
  * @param isLowerBound is the figure that of operations which were not awaited to their end?
  */
 record GateReading(
-    Verdict verdict, long operations, double severity, String words, boolean isLowerBound) {
-  GateReading(Verdict verdict, long operations, double severity, String words) {
-    this(verdict, operations, severity, words, false);
+    Verdict verdict,
+    long operations,
+    double figure,
+    double severity,
+    String words,
+    boolean isLowerBound) {
+  /** One that has no single figure. */
+  GateReading(Verdict verdict, long operations, String words) {
+    this(verdict, operations, 0, 0, words, false);
   }
 
   GateReading saying(String other) {
-    return new GateReading(verdict, operations, severity, other, isLowerBound);
+    return with(verdict, other);
   }
 
   GateReading undecided(String why) {
-    return new GateReading(
-        Verdict.UNDECIDED, operations, severity, words + ", but " + why, isLowerBound);
+    return with(Verdict.UNDECIDED, words + ", but " + why);
+  }
+
+  private GateReading with(Verdict otherVerdict, String otherWords) {
+    return new GateReading(otherVerdict, operations, figure, severity, otherWords, isLowerBound);
   }
 
   /** A gate passes only on load that was really applied. */
@@ -47,12 +57,9 @@ record GateReading(
     }
     String cause =
         readings.saturated().isPresent() ? "the system is saturated" : "their clients were busy";
-    return new GateReading(
+    return with(
         verdict == Verdict.PASS ? Verdict.UNDECIDED : verdict,
-        operations,
-        severity,
-        words + ", " + neverStarted + " never started because " + cause,
-        isLowerBound);
+        words + ", " + neverStarted + " never started because " + cause);
   }
 
   Validation.Judgement judgement(String check, String expected, Ending ending) {

@@ -115,7 +115,7 @@ public record LatencyThreshold(Quantile quantile, Threshold threshold) implement
     }
     double severity = threshold.admits(0) ? (double) nanos : (double) -nanos;
     GateReading reading =
-        new GateReading(verdict, all.count(), severity, words, isLowerBound)
+        new GateReading(verdict, all.count(), (double) nanos, severity, words, isLowerBound)
             .onAppliedLoad(stats, readings);
     double loopNanos =
         (double) readings.ledger().closedLoops() * (double) (span.to() - span.from());

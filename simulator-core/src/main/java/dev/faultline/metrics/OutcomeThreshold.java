@@ -133,7 +133,7 @@ public record OutcomeThreshold(List<Bound> bounds) implements Validation {
         shown.stream().map(bound -> bound.threshold().toString()).collect(Collectors.joining(", "));
     GateReading reading =
         new GateReading(
-            missed.isEmpty() ? Verdict.PASS : Verdict.VIOLATION, counts.total(), 0, measured);
+            missed.isEmpty() ? Verdict.PASS : Verdict.VIOLATION, counts.total(), measured);
     for (Bound bound : bounds) {
       long unresolved = unresolved(bound, counts);
       if (reading.verdict() == Verdict.PASS && !bound.holds(counts, unresolved)) {

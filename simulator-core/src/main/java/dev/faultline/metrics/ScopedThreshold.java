@@ -92,27 +92,22 @@ public record ScopedThreshold(Validation gate, Optional<Duration> window) implem
     if (reading.operations() == 0) {
       return judgement;
     }
-    // The severity is the share that was lost, or the latency with a sign.
-    long succeeded = Math.round((1 - reading.severity()) * (double) reading.operations());
-    boolean isShare = gate instanceof AvailabilityThreshold;
+    WorstSpan.Measure measure =
+        gate instanceof AvailabilityThreshold
+            ? WorstSpan.Measure.AVAILABILITY
+            : WorstSpan.Measure.LATENCY;
     return judgement.in(
-        new WorstSpan(
-            span.from(),
-            span.to(),
-            isShare ? WorstSpan.Measure.AVAILABILITY : WorstSpan.Measure.LATENCY,
-            isShare
-                ? (double) succeeded / (double) reading.operations()
-                : Math.abs(reading.severity()),
-            reading.isLowerBound()));
+        new WorstSpan(span.from(), span.to(), measure, reading.figure(), reading.isLowerBound()));
   }
 
   private Stream<Span> spans(Ending ending, NavigableMap<Long, List<LedgerEntry>> byDue) {
     long first = ending.readings().period().from();
     if (window.isEmpty()) {
       List<FaultImpact> impacts = FaultImpact.of(ending);
+      Stretches stretches = new Stretches(impacts, ending.duration());
       return impacts.stream()
           .flatMap(impact ->
-              ends(impact, impacts, ending, byDue)
+              ends(impact, stretches.nextFault(impact), ending, byDue)
                   .mapToObj(
                       to -> new Span(Math.max(first, impact.fault().from()), Math.max(first, to))));
     }
@@ -127,10 +122,7 @@ public record ScopedThreshold(Validation gate, Optional<Duration> window) implem
 
   /** Slow answers are no dip, so latency is also judged up to the end of those that follow. */
   private LongStream ends(
-      FaultImpact impact,
-      List<FaultImpact> all,
-      Ending ending,
-      NavigableMap<Long, List<LedgerEntry>> byDue) {
+      FaultImpact impact, long next, Ending ending, NavigableMap<Long, List<LedgerEntry>> byDue) {
     if (!(gate instanceof LatencyThreshold latency)) {
       return LongStream.of(impact.until());
     }
@@ -141,7 +133,6 @@ public record ScopedThreshold(Validation gate, Optional<Duration> window) implem
                 .filter(entry ->
                     entry.succeeded() && !latency.threshold().admits((double) entry.latency()))
                 .count();
-    long next = FaultImpact.nextFault(impact, all, ending);
     long slowUntil = Traffic.of(ending).disruptions().slowUntil(impact.until(), next, slow);
     return LongStream.of(impact.until(), slowUntil).distinct();
   }

@@ -5,11 +5,7 @@ import dev.faultline.history.Disruptions;
 import dev.faultline.history.Disruptions.Bucket;
 import dev.faultline.history.Tally.Span;
 import java.util.List;
-import java.util.Map;
-import java.util.NavigableMap;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.TreeMap;
 
 /** Signs that service was not back within a limit, although no dip shows it. */
 final class UnseenDips {
@@ -18,7 +14,7 @@ final class UnseenDips {
 
   private final Threshold limit;
   private final List<FaultImpact> impacts;
-  private final NavigableMap<Long, Long> stretches = new TreeMap<>();
+  private final Stretches stretches;
   private final Ending ending;
   private final Disruptions found;
   private final OmittedLoad omitted;
@@ -28,7 +24,7 @@ final class UnseenDips {
   UnseenDips(Threshold limit, List<FaultImpact> impacts, Ending ending) {
     this.limit = limit;
     this.impacts = impacts;
-    impacts.forEach(each -> stretches.merge(each.fault().from(), each.until(), Math::max));
+    this.stretches = new Stretches(impacts, ending.duration());
     this.ending = ending;
     this.omitted = OmittedLoad.of(ending);
     this.found = omitted.found();
@@ -51,7 +47,7 @@ final class UnseenDips {
 
   private Optional<String> doubt(FaultImpact impact) {
     long back = impact.fault().from() + (long) limit.limit();
-    long next = Objects.requireNonNullElse(stretches.ceilingKey(impact.until()), ending.duration());
+    long next = stretches.nextFault(impact);
     // The next fault also holds up the operations that are in progress when it begins.
     long undisturbedUntil = next == ending.duration() ? next : next - found.outageThreshold();
     if (omitted.exceeds(0, new Span(back, Math.min(back + SECOND, undisturbedUntil)))) {
@@ -76,15 +72,11 @@ final class UnseenDips {
   private Optional<String> lastingLoss(FaultImpact impact, long back) {
     List<Bucket> buckets =
         found.bucketsIn(back, impact.until()).stream()
-            .filter(bucket -> bucket.interrupted() == 0 && !isOfLaterFault(bucket, impact))
+            .filter(
+                bucket -> bucket.interrupted() == 0 && !stretches.isOfLaterFault(bucket, impact))
             .toList();
     return background.isExceededBy(buckets, impacts.size())
         ? Optional.of("after the limit more operations were still lost than before the faults")
         : Optional.empty();
-  }
-
-  private boolean isOfLaterFault(Bucket bucket, FaultImpact impact) {
-    Map.Entry<Long, Long> last = stretches.floorEntry(bucket.to());
-    return last != null && last.getKey() > impact.fault().from() && last.getValue() > bucket.from();
   }
 }

@@ -23,7 +23,7 @@ public final class Workload {
   private final List<ClientDriver> drivers = new ArrayList<>();
 
   /** Looked up, never iterated. */
-  private final Map<NodeId, ClientDriver> byClient = new HashMap<>();
+  private final Map<NodeId, ClientDriver> driverOf = new HashMap<>();
 
   private final WorkloadSettings settings;
   private final Choices choices;
@@ -91,7 +91,7 @@ public final class Workload {
               settings,
               source,
               attempt -> probe(client.name(), attempt)));
-      byClient.put(client, drivers.getLast());
+      driverOf.put(client, drivers.getLast());
     }
   }
 
@@ -116,7 +116,7 @@ public final class Workload {
 
   /** A node has crashed. If it is a client, its open and queued operations end with it. */
   public void crashed(NodeId node) {
-    ClientDriver driver = byClient.get(node);
+    ClientDriver driver = driverOf.get(node);
     if (driver != null) {
       driver.crashed();
     }
