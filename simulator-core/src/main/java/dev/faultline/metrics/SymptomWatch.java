@@ -35,7 +35,7 @@ public final class SymptomWatch implements FactObserver {
   private final long slot;
   private final FaultTimes faults;
   private final Optional<LostWrites> lostWrites;
-  private final RecentKeys executed;
+  private final RepeatCounter executed;
 
   /** Asking every fact for several interfaces would be slow. */
   private final ClassTable<FactObserver[]> routes = new ClassTable<>(this::route);
@@ -45,7 +45,6 @@ public final class SymptomWatch implements FactObserver {
   /** The slot in which each was suspected last; looked up, never iterated. */
   private final Map<NodeId, Long> suspected = new HashMap<>();
 
-  private final SortedMap<Long, Long> executedTwice = new TreeMap<>();
   private final SortedMap<Long, Long> writesLost = new TreeMap<>();
   private boolean detects;
   private boolean executes;
@@ -69,7 +68,7 @@ public final class SymptomWatch implements FactObserver {
     this.faults = faults;
     this.until = period.until();
     this.slot = Slots.lengthIn(period);
-    this.executed = new RecentKeys(hasFaults ? REMEMBERED_WITH_FAULTS : REMEMBERED);
+    this.executed = new RepeatCounter(hasFaults ? REMEMBERED_WITH_FAULTS : REMEMBERED);
     this.detects = detects;
     this.lostWrites = lostWrites;
   }
@@ -97,8 +96,8 @@ public final class SymptomWatch implements FactObserver {
     }
     lostWrites
         .filter(lost -> lost.observes().stream().anyMatch(wanted -> wanted.isAssignableFrom(type)))
-        .ifPresent(lost ->
-            route.add((fact, node, time, event) -> add(writesLost, time, lost.on(fact, node))));
+        .ifPresent(
+            lost -> route.add((fact, node, time, event) -> lostWrites(time, lost.on(fact, node))));
     return route.toArray(FactObserver[]::new);
   }
 
@@ -115,27 +114,26 @@ public final class SymptomWatch implements FactObserver {
   /** The load that goes on in the recovery is not measured. */
   private void executed(Effectuation fact, long time) {
     executes = true;
-    if (executed.isSecond(fact.requestKey(), time < until)) {
-      add(executedTwice, time, 1);
-    }
+    executed.add(fact.requestKey(), slotOf(time), time < until);
   }
 
-  private void add(SortedMap<Long, Long> counts, long time, long count) {
+  private void lostWrites(long time, long count) {
     if (count > 0) {
-      counts.merge(slotOf(Math.min(time, until - 1)), count, Long::sum);
+      writesLost.merge(slotOf(time), count, Long::sum);
     }
   }
 
   /** Slots grow with the run, so uncut ones would let its length move a fault's figures. */
   private long slotOf(long time) {
-    return Math.max(time - time % slot, faults.changeUpTo(time));
+    long measured = Math.min(time, until - 1);
+    return Math.max(measured - measured % slot, faults.changeUpTo(measured));
   }
 
   /** What was seen so far. */
   public Symptoms symptoms() {
     return new Symptoms(
         detects ? Optional.of(List.copyOf(suspicions)) : Optional.empty(),
-        executes ? Optional.of(new Symptoms.Counts(executedTwice)) : Optional.empty(),
+        executes ? Optional.of(new Symptoms.Counts(executed.counts())) : Optional.empty(),
         lostWrites.map(counted -> new Symptoms.Counts(writesLost)));
   }
 }

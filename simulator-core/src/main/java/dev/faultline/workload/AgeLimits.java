@@ -37,7 +37,8 @@ final class AgeLimits {
       fastest = Math.min(fastest, took);
     }
     if (now < end / 4 && now < firstFault) {
-      firstQuarter.add(took);
+      // Only a p99 above half a long wait matters, and the others then share one cache line.
+      firstQuarter.add(took < LONG_WAIT / 2 ? 0 : took);
     }
     if (now < end / 10) {
       firstTenth++;

@@ -23,4 +23,16 @@ class SymptomWatchTest {
 
     assertThat(watch.symptoms().executedTwice().orElseThrow().between(END / 2, END)).isOne();
   }
+
+  @Test
+  void everyDuplicateOfManyRequestsIsCounted() {
+    SymptomWatch watch =
+        new SymptomWatch(new Period(0, END, END / 10), false, false, Optional.empty());
+    for (int request = 0; request < 5_000; request++) {
+      watch.on(new Executed(request), NodeId.of("n1"), request, request);
+      watch.on(new Executed(request / 2), NodeId.of("n2"), request, request);
+    }
+
+    assertThat(watch.symptoms().executedTwice().orElseThrow().total()).isEqualTo(2_500);
+  }
 }
