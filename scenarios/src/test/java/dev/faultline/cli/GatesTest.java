@@ -160,6 +160,24 @@ class GatesTest {
         .isEqualTo("pass");
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "'{ atLeast: 100% }', 20s, undecided",
+    "'{ atLeast: 100%, window: 5s }', 20s, undecided",
+    "'{ atLeast: 100% }', 3300ms, violation"
+  })
+  void withoutASuccessBeforeTheFirstFaultOnlyRealLossesBreakAGate(
+      String gate, String timeout, String verdict) {
+    assertThat(
+            verdict(
+                BRIEF_SLOWNESS,
+                "duration=20s",
+                "workload={ clients: 2, rate: 2/s, work: 3s, timeout: " + timeout + " }",
+                "faults=[{ at: 1s, slow: { target: s1, factor: 1.2x } }]",
+                "checks=[{ availability: " + gate + " }]"))
+        .isEqualTo(verdict);
+  }
+
   @Test
   void aLimitOnTimeoutsIsNotMetByOperationsThatNeverEnded() {
     String open = "workload.open=unlimited";

@@ -12,6 +12,9 @@ import java.util.function.ToLongFunction;
  * nanoseconds.
  *
  * @param outageThreshold a shorter time without a success is no outage
+ * @param steadilySlow whether no operation succeeded before the first fault, and all later
+ *     successes took at least the outage threshold and less than twice the fastest. That may be the
+ *     normal latency of the system
  * @param lastSuccess when the last operation of the fault phase succeeded
  * @param outages in order, the warm-up included
  * @param buckets in order, without those in which nothing was due
@@ -20,6 +23,7 @@ import java.util.function.ToLongFunction;
  */
 public record Disruptions(
     long outageThreshold,
+    boolean steadilySlow,
     long lastSuccess,
     List<Tally.Span> outages,
     List<Bucket> buckets,
@@ -39,7 +43,8 @@ public record Disruptions(
 
   /** Outages alone, without buckets. */
   public Disruptions(long outageThreshold, long lastSuccess, List<Tally.Span> outages) {
-    this(outageThreshold, lastSuccess, outages, List.of(), new TreeMap<>(), BlockedTime.NONE);
+    this(
+        outageThreshold, false, lastSuccess, outages, List.of(), new TreeMap<>(), BlockedTime.NONE);
   }
 
   /** An operation that takes so long hangs, given the outage threshold. */

@@ -4,6 +4,7 @@ import dev.faultline.check.Ending;
 import dev.faultline.check.Validation;
 import dev.faultline.check.Verdict;
 import dev.faultline.history.ClassCounts;
+import dev.faultline.history.Disruptions;
 import dev.faultline.history.LedgerEntry;
 import dev.faultline.history.OperationClass;
 import dev.faultline.history.OperationStats;
@@ -55,7 +56,7 @@ public record AvailabilityThreshold(Share atLeast, Optional<String> of) implemen
                   ? " that counts for availability"
                   : ""));
     }
-    GateReading reading = read(served.get());
+    GateReading reading = read(served.get(), stats, traffic.disruptions());
     if (of.isEmpty()) {
       reading =
           reading.saying(Measured.with(reading.words(), List.of(longestOutage(traffic, ending))));
@@ -66,17 +67,31 @@ public record AvailabilityThreshold(Share atLeast, Optional<String> of) implemen
   }
 
   /** The same limit for any part of a run. */
-  Gate gate(Readings readings) {
+  Gate gate(Readings readings, Disruptions found) {
     return new Gate(
         expected(),
         tolerated(),
         entry -> covers(entry, readings),
-        (stats, span) -> served(stats).map(served -> read(served).onAppliedLoad(stats, readings)));
+        (stats, span) ->
+            served(stats).map(served -> read(served, stats, found).onAppliedLoad(stats, readings)));
   }
 
   private boolean covers(LedgerEntry entry, Readings readings) {
     String type = entry.operation().operation().getClass().getName();
     return of.isEmpty() || of.get().equals(readings.kinds().getOrDefault(type, type));
+  }
+
+  private GateReading read(Tally.Served served, OperationStats stats, Disruptions found) {
+    GateReading reading = read(served);
+    ClassCounts counts = stats.counts();
+    boolean lostOnlyAtEnd =
+        counts.counted()
+            == counts.of(OperationClass.SUCCEEDED) + counts.counted(OperationClass.OPEN_AT_END);
+    return reading.verdict() == Verdict.VIOLATION && found.steadilySlow() && lostOnlyAtEnd
+        ? reading.undecided(
+            "the others were open at the end, and no success before the first fault shows how long"
+                + " is normal; start the fault later")
+        : reading;
   }
 
   private GateReading read(Tally.Served served) {

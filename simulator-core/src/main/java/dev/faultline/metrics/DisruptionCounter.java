@@ -46,6 +46,7 @@ final class DisruptionCounter {
   private final @Nullable Count[] recent = new Count[64];
 
   private long firstSuccess = Long.MAX_VALUE;
+  private long fastest = Long.MAX_VALUE;
   private long fastestAtStart;
   private long finalThreshold;
 
@@ -115,10 +116,11 @@ final class DisruptionCounter {
   /** Operations that began before the first success waited for the system to start. */
   private void learn(Operation success) {
     firstSuccess = Math.min(firstSuccess, success.completed());
+    long took = success.completed() - success.invoked();
+    fastest = Math.min(fastest, took);
     if (success.completed() >= Math.min(faults.first(), planned)) {
       return;
     }
-    long took = success.completed() - success.invoked();
     if (success.invoked() >= firstSuccess && success.completed() > firstSuccess) {
       baseline.add(took);
     } else {
@@ -190,8 +192,19 @@ final class DisruptionCounter {
     List<Tally.Span> found = outages.outages(firstActed, until, threshold(), this::mayBeTail);
     Map<Long, Long> afterOutages = new TreeMap<>(servedAfter);
     afterOutages.keySet().retainAll(found.stream().map(Tally.Span::to).collect(Collectors.toSet()));
+    boolean steadilySlow =
+        faults.first() <= firstSuccess
+            && firstSuccess < until
+            && fastest >= threshold()
+            && all.stream().allMatch(bucket -> bucket.slowest() < 2 * fastest);
     return new Disruptions(
-        threshold(), outages.lastSuccess(), found, all, afterOutages, BlockedTime.of(blocking));
+        threshold(),
+        steadilySlow,
+        outages.lastSuccess(),
+        found,
+        all,
+        afterOutages,
+        BlockedTime.of(blocking));
   }
 
   /** In a closed loop few operations wait in any outage, so their number tells nothing. */

@@ -6,8 +6,10 @@ import dev.faultline.history.Disruptions;
 import dev.faultline.history.Disruptions.Bucket;
 import dev.faultline.history.Symptoms;
 import dev.faultline.metrics.Dips.Dip;
+import dev.faultline.values.NodeId;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -194,12 +196,17 @@ final class Impacts {
     if (symptoms.suspicions().isEmpty()) {
       return TimeTo.UNTOLD;
     }
-    return suspicions.subMap(fault.from(), true, until, true).values().stream()
+    Map<NodeId, Long> firstBySuspect = new LinkedHashMap<>();
+    suspicions.subMap(fault.from(), true, until, true).values().stream()
         .flatMap(List::stream)
         .filter(suspicion -> concerns(suspicion, fault))
         .filter(suspicion -> !recovery.equals(TimeTo.NO_DIP) || !isOfLaterFault(suspicion, fault))
-        .findFirst()
-        .map(suspicion -> TimeTo.took(suspicion.time() - fault.from()))
+        .forEach(suspicion -> firstBySuspect.putIfAbsent(suspicion.suspect(), suspicion.time()));
+    // A crash or a pause has to be noticed of each node; another fault may be noticed anywhere.
+    boolean stopsNodes = fault.kind().equals("crash") || fault.kind().equals("pause");
+    return firstBySuspect.values().stream()
+        .reduce(stopsNodes ? Math::max : Math::min)
+        .map(time -> TimeTo.took(time - fault.from()))
         .orElse(
             fault.isOrder()
                 ? TimeTo.UNTOLD

@@ -67,11 +67,11 @@ public record ScopedThreshold(Validation gate, Optional<Duration> window) implem
                     operation -> operation.intended(),
                     TreeMap::new,
                     Collectors.mapping(readings.ledger()::entryOf, Collectors.toList())));
+    OmittedLoad omitted = OmittedLoad.of(ending);
     Gate limit =
         gate instanceof AvailabilityThreshold availability
-            ? availability.gate(readings)
+            ? availability.gate(readings, omitted.found())
             : ((LatencyThreshold) gate).gate(readings);
-    OmittedLoad omitted = OmittedLoad.of(ending);
     return spans(ending, byDue)
         .flatMap(span ->
             limit

@@ -300,6 +300,19 @@ class FaultImpactTest {
   }
 
   @Test
+  void aCrashOfSeveralNodesIsDetectedWithTheLastOfThem() {
+    factsOfN3.putAll(
+        Map.of(
+            2100, new Suspected(N1),
+            3500, new Suspected(NodeId.of("n2")),
+            4000, new Suspected(N1)));
+
+    assertThat(impacts(fault("a", 2000, 4000, crash("n1", "n2"))).getFirst().detect())
+        .isEqualTo(took(1500));
+    assertThat(verdict(TimeToDetect::new, "< 1s")).isEqualTo(Verdict.VIOLATION);
+  }
+
+  @Test
   void aFaultThatPassesWithinTheLimitNeedNotBeNoticed() {
     fails = during(2000, 2050).or(during(6000, 6500));
     factsOfN3.put(6300, new Suspected(N1));

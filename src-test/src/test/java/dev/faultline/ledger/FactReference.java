@@ -18,6 +18,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 
 /**
  * The figures of {@code docs/figures.md} that come from facts, computed from a whole trace in the
@@ -75,12 +77,16 @@ final class FactReference {
    */
   OptionalLong detect(FaultSpan fault, Impact impact) {
     boolean harmless = impact.recover().equals("no dip");
-    return suspicions().stream()
-        .filter(suspicion -> suspicion.time() < duration)
-        .filter(suspicion -> suspicion.time() <= impact.until() && explains(fault, suspicion))
-        .filter(suspicion -> !harmless || !isOfLaterFault(suspicion, fault))
-        .mapToLong(suspicion -> suspicion.time() - fault.from())
-        .min();
+    LongStream firsts =
+        suspicions().stream()
+            .filter(suspicion -> suspicion.time() < duration)
+            .filter(suspicion -> suspicion.time() <= impact.until() && explains(fault, suspicion))
+            .filter(suspicion -> !harmless || !isOfLaterFault(suspicion, fault))
+            .collect(Collectors.toMap(Suspicion::of, Suspicion::time, Math::min))
+            .values()
+            .stream()
+            .mapToLong(time -> time - fault.from());
+    return List.of("crash", "pause").contains(fault.kind()) ? firsts.max() : firsts.min();
   }
 
   private boolean isOfLaterFault(Suspicion suspicion, FaultSpan fault) {

@@ -542,10 +542,18 @@ final class Reference {
   String availabilityGate(List<Span> spans, double atLeast, long threshold) {
     List<List<Op>> parts =
         spans.stream().map(this::dueIn).filter(part -> counted(part) > 0).toList();
+    List<List<Op>> missed = parts.stream().filter(part -> share(part) < atLeast).toList();
+    long fastest = fastest(duration);
+    boolean steadilySlow =
+        fastest(startAfter(begun, -1)) == 0
+            && fastest >= threshold
+            && ops.stream()
+                .noneMatch(op -> op.served() && op.end() - op.line().start() >= 2 * fastest);
+    Predicate<Op> certain = op -> op.lost() && !(steadilySlow && op.type().equals("openAtEnd"));
     return verdict(
         spans,
-        parts.stream().anyMatch(part -> share(part) < atLeast),
-        parts.isEmpty() || omits(1 - atLeast, spans, threshold));
+        missed.stream().flatMap(List::stream).anyMatch(certain),
+        parts.isEmpty() || !missed.isEmpty() || omits(1 - atLeast, spans, threshold));
   }
 
   String latencyGate(List<Span> spans, int percent, long below, long threshold) {
