@@ -179,6 +179,20 @@ class GatesTest {
   }
 
   @Test
+  void anOutageOfASystemThatWasAlwaysSlowBreaksAGate() {
+    assertThat(
+            verdict(
+                BRIEF_SLOWNESS,
+                "duration=30s",
+                "recovery=false",
+                "workload={ clients: 2, rate: 2/s, work: 3s, timeout: 60s }",
+                "faults=[{ at: 1s, slow: { target: s1, factor: 1.2x } },"
+                    + " { at: 10s, crash: { target: all } }]",
+                "checks=[{ availability: { atLeast: 99% } }]"))
+        .isEqualTo("violation");
+  }
+
+  @Test
   void aLimitOnTimeoutsIsNotMetByOperationsThatNeverEnded() {
     String open = "workload.open=unlimited";
     String limits = "checks=[{ outcomes: { failed: \"<= 0\", timedOut: \"<= 0\" } }]";

@@ -40,6 +40,14 @@ public record FaultSpan(
     this(id, kind, label, nodes, from, to, skipped, to);
   }
 
+  /** Whether its nodes are down while it lasts, and start a new incarnation at its end. */
+  public boolean takesNodesDown() {
+    return switch (kind) {
+      case "crash", "wipe", "upgrade" -> true;
+      default -> false;
+    };
+  }
+
   /** Did operators ask for it? */
   public boolean isOrder() {
     return switch (kind) {

@@ -5,14 +5,12 @@ import dev.faultline.values.NodeId;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Set;
 
 /**
  * Notes who led when. Where leaderships do not follow each other, as with one proposer for each
  * key, there is nothing to note.
  */
 final class Leaders {
-  private static final Set<String> STOPPING = Set.of("crash", "wipe", "upgrade");
   private static final int FEW = 20;
 
   private final List<LeaderSpan> over = new ArrayList<>();
@@ -80,8 +78,7 @@ final class Leaders {
    * @param until when the run ended
    */
   List<LeaderSpan> spans(List<FaultSpan> faults, long until) {
-    List<FaultSpan> stops =
-        faults.stream().filter(fault -> STOPPING.contains(fault.kind())).toList();
+    List<FaultSpan> stops = faults.stream().filter(FaultSpan::takesNodesDown).toList();
     List<LeaderSpan> spans = new ArrayList<>(over);
     present.forEach(
         span -> spans.add(new LeaderSpan(span.node(), span.term(), span.from(), until)));

@@ -12,9 +12,9 @@ import java.util.function.ToLongFunction;
  * nanoseconds.
  *
  * @param outageThreshold a shorter time without a success is no outage
- * @param steadilySlow whether no operation succeeded before the first fault, and all later
- *     successes took at least the outage threshold and less than twice the fastest. That may be the
- *     normal latency of the system
+ * @param steadilySlow whether no operation succeeded before the first fault, the fastest success
+ *     took at least the outage threshold, and no success or cut-off operation took twice as long.
+ *     That may be the normal latency of the system
  * @param lastSuccess when the last operation of the fault phase succeeded
  * @param outages in order, the warm-up included
  * @param buckets in order, without those in which nothing was due

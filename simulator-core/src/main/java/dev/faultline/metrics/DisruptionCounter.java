@@ -47,6 +47,7 @@ final class DisruptionCounter {
 
   private long firstSuccess = Long.MAX_VALUE;
   private long fastest = Long.MAX_VALUE;
+  private long oldestCutOff;
   private long fastestAtStart;
   private long finalThreshold;
 
@@ -105,6 +106,7 @@ final class DisruptionCounter {
       bucket.slowest = Math.max(bucket.slowest, operation.completed() - operation.invoked());
     } else if (!wasMerelyInProgress(entry)) {
       Count bucket = bucketOf(operation.intended());
+      oldestCutOff = Math.max(oldestCutOff, entry.cutOffAfter().orElse(0));
       bucket.lost++;
       bucket.interrupted +=
           faults.startAfter(operation.intended()) <= operation.completed() ? 1 : 0;
@@ -196,6 +198,7 @@ final class DisruptionCounter {
         faults.first() <= firstSuccess
             && firstSuccess < until
             && fastest >= threshold()
+            && oldestCutOff < 2 * fastest
             && all.stream().allMatch(bucket -> bucket.slowest() < 2 * fastest);
     return new Disruptions(
         threshold(),

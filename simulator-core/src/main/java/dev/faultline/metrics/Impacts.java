@@ -203,7 +203,7 @@ final class Impacts {
         .filter(suspicion -> !recovery.equals(TimeTo.NO_DIP) || !isOfLaterFault(suspicion, fault))
         .forEach(suspicion -> firstBySuspect.putIfAbsent(suspicion.suspect(), suspicion.time()));
     // A crash or a pause has to be noticed of each node; another fault may be noticed anywhere.
-    boolean stopsNodes = fault.kind().equals("crash") || fault.kind().equals("pause");
+    boolean stopsNodes = fault.takesNodesDown() || fault.kind().equals("pause");
     return firstBySuspect.values().stream()
         .reduce(stopsNodes ? Math::max : Math::min)
         .map(time -> TimeTo.took(time - fault.from()))

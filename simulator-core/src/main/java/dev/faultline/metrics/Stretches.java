@@ -1,8 +1,8 @@
 package dev.faultline.metrics;
 
 import dev.faultline.history.Disruptions.Bucket;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.TreeMap;
@@ -24,9 +24,23 @@ final class Stretches {
     return Objects.requireNonNullElse(endByStart.ceilingKey(impact.until()), end);
   }
 
-  /** Whether a bucket touches the stretch of a fault that began after this one. */
-  boolean isOfLaterFault(Bucket bucket, FaultImpact impact) {
-    Map.Entry<Long, Long> last = endByStart.floorEntry(bucket.to());
-    return last != null && last.getKey() > impact.fault().from() && last.getValue() > bucket.from();
+  /**
+   * Those of some buckets, in order, that touch no stretch of a fault that began after this one.
+   */
+  List<Bucket> withoutLaterFaults(List<Bucket> buckets, FaultImpact impact) {
+    List<Bucket> own = new ArrayList<>();
+    long seen = impact.fault().from();
+    long coveredUntil = 0;
+    for (Bucket bucket : buckets) {
+      long to = Math.max(seen, bucket.to());
+      for (long until : endByStart.subMap(seen, false, to, true).values()) {
+        coveredUntil = Math.max(coveredUntil, until);
+      }
+      seen = to;
+      if (coveredUntil <= bucket.from()) {
+        own.add(bucket);
+      }
+    }
+    return own;
   }
 }

@@ -71,9 +71,8 @@ final class UnseenDips {
   /** A loss can be too small to show in any one bucket. Later faults answer for their own. */
   private Optional<String> lastingLoss(FaultImpact impact, long back) {
     List<Bucket> buckets =
-        found.bucketsIn(back, impact.until()).stream()
-            .filter(
-                bucket -> bucket.interrupted() == 0 && !stretches.isOfLaterFault(bucket, impact))
+        stretches.withoutLaterFaults(found.bucketsIn(back, impact.until()), impact).stream()
+            .filter(bucket -> bucket.interrupted() == 0)
             .toList();
     return background.isExceededBy(buckets, impacts.size())
         ? Optional.of("after the limit more operations were still lost than before the faults")

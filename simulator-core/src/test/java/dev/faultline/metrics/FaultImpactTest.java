@@ -310,6 +310,8 @@ class FaultImpactTest {
     assertThat(impacts(fault("a", 2000, 4000, crash("n1", "n2"))).getFirst().detect())
         .isEqualTo(took(1500));
     assertThat(verdict(TimeToDetect::new, "< 1s")).isEqualTo(Verdict.VIOLATION);
+    Effect wipe = new Effect.Crash(Faults.named("n1", "n2"), true);
+    assertThat(impacts(fault("a", 2000, 4000, wipe)).getFirst().detect()).isEqualTo(took(1500));
   }
 
   @Test

@@ -86,7 +86,9 @@ final class FactReference {
             .values()
             .stream()
             .mapToLong(time -> time - fault.from());
-    return List.of("crash", "pause").contains(fault.kind()) ? firsts.max() : firsts.min();
+    return List.of("crash", "wipe", "upgrade", "pause").contains(fault.kind())
+        ? firsts.max()
+        : firsts.min();
   }
 
   private boolean isOfLaterFault(Suspicion suspicion, FaultSpan fault) {

@@ -5,6 +5,7 @@ import static java.util.Comparator.comparingLong;
 import dev.faultline.fault.FaultSpan;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -543,12 +544,17 @@ final class Reference {
     List<List<Op>> parts =
         spans.stream().map(this::dueIn).filter(part -> counted(part) > 0).toList();
     List<List<Op>> missed = parts.stream().filter(part -> share(part) < atLeast).toList();
-    long fastest = fastest(duration);
+    LongSummaryStatistics took =
+        ops.stream()
+            .filter(Op::served)
+            .mapToLong(op -> op.end() - op.line().start())
+            .summaryStatistics();
     boolean steadilySlow =
         fastest(startAfter(begun, -1)) == 0
-            && fastest >= threshold
-            && ops.stream()
-                .noneMatch(op -> op.served() && op.end() - op.line().start() >= 2 * fastest);
+            && fastest(duration) > 0
+            && took.getMin() >= threshold
+            && took.getMax() < 2 * took.getMin()
+            && ops.stream().noneMatch(op -> op.lost() && op.line().age() >= 2 * took.getMin());
     Predicate<Op> certain = op -> op.lost() && !(steadilySlow && op.type().equals("openAtEnd"));
     return verdict(
         spans,

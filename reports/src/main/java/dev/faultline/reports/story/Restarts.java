@@ -7,17 +7,14 @@ import dev.faultline.recording.Recording.Stop;
 import dev.faultline.values.NodeId;
 import java.util.List;
 import java.util.OptionalLong;
-import java.util.Set;
 
 /** When servers that a fault stopped were up again, which may be later than its end, or never. */
 public final class Restarts {
-  private static final Set<String> KINDS = Set.of("crash", "wipe", "upgrade");
-
   private Restarts() {}
 
   /** Does a fault stop servers, which then have to start again? */
   public static boolean areNeededAfter(FaultSpan fault) {
-    return KINDS.contains(fault.kind());
+    return fault.takesNodesDown();
   }
 
   /** The servers that a fault stopped, with what each lost. */
