@@ -4,6 +4,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.ToLongFunction;
 
@@ -20,6 +21,7 @@ import java.util.function.ToLongFunction;
  * @param buckets in order, without those in which nothing was due
  * @param servedAfter by the end of an outage, the successes that were due in the rest of its bucket
  * @param blocked what a closed loop waited for instead of sending
+ * @param onlyRefusals the first long time in which operations were refused and none succeeded
  */
 public record Disruptions(
     long outageThreshold,
@@ -28,7 +30,8 @@ public record Disruptions(
     List<Tally.Span> outages,
     List<Bucket> buckets,
     Map<Long, Long> servedAfter,
-    BlockedTime blocked) {
+    BlockedTime blocked,
+    Optional<Tally.Span> onlyRefusals) {
   /** What begins so long after a fault and its last effect is not its doing. */
   public static final long QUIET = 5_000_000_000L;
 
@@ -44,7 +47,14 @@ public record Disruptions(
   /** Outages alone, without buckets. */
   public Disruptions(long outageThreshold, long lastSuccess, List<Tally.Span> outages) {
     this(
-        outageThreshold, false, lastSuccess, outages, List.of(), new TreeMap<>(), BlockedTime.NONE);
+        outageThreshold,
+        false,
+        lastSuccess,
+        outages,
+        List.of(),
+        new TreeMap<>(),
+        BlockedTime.NONE,
+        Optional.empty());
   }
 
   /** An operation that takes so long hangs, given the outage threshold. */

@@ -61,9 +61,10 @@ public record AvailabilityThreshold(Share atLeast, Optional<String> of) implemen
       reading =
           reading.saying(Measured.with(reading.words(), List.of(longestOutage(traffic, ending))));
     }
-    return OmittedLoad.of(ending)
-        .limit(reading.onAppliedLoad(stats, ending.readings()), tolerated())
-        .judgement(name(), expected(), ending);
+    reading = reading.onAppliedLoad(stats, ending.readings());
+    return GateDoubts.ofLoad(
+        OmittedLoad.of(ending).limit(reading, tolerated()).judgement(name(), expected(), ending),
+        ending);
   }
 
   /** The same limit for any part of a run. */
@@ -133,7 +134,6 @@ public record AvailabilityThreshold(Share atLeast, Optional<String> of) implemen
     return Availability.outagesAfter(ending.readings().period().from(), traffic.disruptions())
         .stream()
         .max(Comparator.comparingLong((Outage outage) -> outage.to() - outage.from()))
-        .map(outage ->
-            "longest outage " + Measured.time(outage.from()) + ".." + Measured.time(outage.to()));
+        .map(outage -> "longest outage " + Measured.span(outage.from(), outage.to()));
   }
 }

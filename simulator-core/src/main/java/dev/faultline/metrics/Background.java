@@ -15,11 +15,33 @@ record Background(long lost, long succeeded) {
 
   /** Without buckets that stand out from the others: a spike must not hide a later loss. */
   static Background of(Disruptions found, long warmUp, long firstFault) {
-    // The first half of the time before the fault has the start of the system.
-    List<Background> warm = between(found, Math.max(warmUp, firstFault / 2), firstFault);
-    List<Background> calm = warm.isEmpty() ? between(found, firstFault / 2, firstFault) : warm;
+    Background recent = withoutSpikes(calm(found, warmUp, firstFault));
+    // A rare error may be absent from that sample by chance; a frequent one is of the start.
+    Background whole = withoutSpikes(between(found, warmUp, firstFault));
+    return recent.lost == 0 && whole.lost > 0 && whole.share() <= Dips.MARGIN ? whole : recent;
+  }
+
+  private static Background withoutSpikes(List<Background> calm) {
     Background all = sum(calm);
     return sum(calm.stream().filter(each -> !each.isSpikeIn(all)).toList());
+  }
+
+  /**
+   * Whether the losses before the first fault were those of a system that had not settled: they
+   * were falling, or are fewer after the last stretch.
+   */
+  static boolean isTransient(Disruptions found, long warmUp, long firstFault, long lastStretchEnd) {
+    List<Background> calm = calm(found, warmUp, firstFault);
+    int half = calm.size() / 2;
+    return sum(calm.subList(half, calm.size())).isExceededBy(sum(calm.subList(0, half)), 2)
+        || sum(between(found, lastStretchEnd, Long.MAX_VALUE))
+            .isExceededBy(of(found, warmUp, firstFault), 2);
+  }
+
+  /** The first half of the time before the fault has the start of the system. */
+  private static List<Background> calm(Disruptions found, long warmUp, long firstFault) {
+    List<Background> warm = between(found, Math.max(warmUp, firstFault / 2), firstFault);
+    return warm.isEmpty() ? between(found, firstFault / 2, firstFault) : warm;
   }
 
   private static List<Background> between(Disruptions found, long from, long to) {
@@ -63,11 +85,14 @@ record Background(long lost, long succeeded) {
   boolean isExceededBy(List<Bucket> buckets, int tests) {
     Background later =
         sum(buckets.stream().map(each -> new Background(each.lost(), each.succeeded())).toList());
+    // As for a single bucket, no noise is assumed where none was seen.
+    return (lost == 0 && succeeded > 0 && later.lost > Dips.STRAY && later.share() > Dips.MARGIN)
+        || isExceededBy(later, tests);
+  }
+
+  private boolean isExceededBy(Background later, int tests) {
     if (due() == 0 || later.lost <= Dips.STRAY) {
       return false;
-    }
-    if (lost == 0 && later.share() > Dips.MARGIN) {
-      return true; // As for a single bucket, no noise is assumed where none was seen.
     }
     double pooled = sum(List.of(this, later)).share();
     double variance = pooled * (1 - pooled) * (1 / (double) due() + 1 / (double) later.due());

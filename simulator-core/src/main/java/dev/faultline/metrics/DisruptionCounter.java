@@ -37,6 +37,7 @@ final class DisruptionCounter {
   private final NavigableMap<Long, Long> blocking = new TreeMap<>();
   private final long bucketLength;
   private final OutageFinder outages = new OutageFinder(LEAST_THRESHOLD);
+  private final RefusalStreaks refusals;
   private final Latencies baseline = Latencies.coarse();
   private final NavigableMap<Long, Count> buckets = new TreeMap<>();
   private final NavigableMap<Long, Long> servedAfter = new TreeMap<>();
@@ -72,11 +73,13 @@ final class DisruptionCounter {
     this.timeout = Math.min(timeout, planned);
     this.faults = faults;
     this.planned = planned;
+    this.refusals = new RefusalStreaks(planned);
     this.bucketLength = SECOND * Math.max(1, Math.ceilDiv(planned, MOST_BUCKETS * SECOND));
   }
 
   /** Adds an entry of the fault phase. Those that were cut off come last. */
   void add(LedgerEntry entry) {
+    refusals.add(entry);
     if (!entry.counted()) {
       return;
     }
@@ -207,7 +210,8 @@ final class DisruptionCounter {
         found,
         all,
         afterOutages,
-        BlockedTime.of(blocking));
+        BlockedTime.of(blocking),
+        refusals.first());
   }
 
   /** In a closed loop few operations wait in any outage, so their number tells nothing. */

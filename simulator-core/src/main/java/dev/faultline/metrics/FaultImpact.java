@@ -33,11 +33,7 @@ public record FaultImpact(
 
   /** That of each fault that did something, in order. */
   public static List<FaultImpact> of(Ending ending) {
-    List<FaultSpan> faults =
-        ending.faults().stream()
-            .filter(fault -> fault.skipped().isEmpty() && fault.from() < ending.duration())
-            .toList();
-    return faults.isEmpty() ? List.of() : new Impacts(faults, ending).all();
+    return Impacts.of(ending).map(Impacts::all).orElse(List.of());
   }
 
   /** The share that was served, in [0, 1]; empty of no operations. */

@@ -3,6 +3,7 @@ package dev.faultline.metrics;
 import dev.faultline.check.Ending;
 import dev.faultline.check.Validation;
 import dev.faultline.check.Verdict;
+import dev.faultline.history.Disruptions;
 import dev.faultline.history.Symptoms;
 import dev.faultline.values.About;
 import java.util.Collections;
@@ -37,8 +38,22 @@ public sealed interface ImpactThreshold extends Validation {
 
     @Override
     public Judgement judge(Ending ending) {
+      Disruptions found = Traffic.of(ending).disruptions();
       return times(
-          this, ending, FaultImpact.of(ending), impact -> needed(impact, ending), "detection");
+          this,
+          ending,
+          FaultImpact.of(ending),
+          impact -> isSlowAfterLimit(impact, found) ? impact.detect() : needed(impact, ending),
+          "detection");
+    }
+
+    /** Retries can turn the losses of an unnoticed fault into slow answers. */
+    private boolean isSlowAfterLimit(FaultImpact impact, Disruptions found) {
+      List<Disruptions.Bucket> late =
+          found.bucketsIn(impact.fault().from() + (long) threshold.limit(), impact.until());
+      long slow = late.stream().mapToLong(Disruptions.Bucket::slow).sum();
+      return slow > Dips.STRAY
+          && 10 * slow > late.stream().mapToLong(Disruptions.Bucket::succeeded).sum();
     }
 
     /**
@@ -70,7 +85,9 @@ public sealed interface ImpactThreshold extends Validation {
     @Override
     public Judgement judge(Ending ending) {
       List<FaultImpact> impacts = FaultImpact.of(ending);
-      Judgement judgement = times(this, ending, impacts, FaultImpact::recover, "recovery");
+      Judgement judgement =
+          GateDoubts.ofFaults(
+              times(this, ending, impacts, FaultImpact::recover, "recovery"), ending);
       return judgement.verdict() == Verdict.PASS && threshold.admits(0)
           ? new UnseenDips(threshold, impacts, ending)
               .doubt()
@@ -94,11 +111,10 @@ public sealed interface ImpactThreshold extends Validation {
 
     @Override
     public Judgement judge(Ending ending) {
-      Judgement judgement = worst(ending);
       OmittedLoad omitted = OmittedLoad.of(ending);
-      return judgement.verdict() == Verdict.PASS && omitted.exceeds(0, omitted.measured())
-          ? Measured.nothing(judgement.why().orElseThrow() + ", but " + OmittedLoad.WHY)
-          : judgement;
+      return GateDoubts.doubted(
+          GateDoubts.ofFaults(worst(ending), ending),
+          () -> Optional.of(OmittedLoad.WHY).filter(why -> omitted.exceeds(0, omitted.measured())));
     }
 
     private Judgement worst(Ending ending) {
@@ -142,7 +158,23 @@ public sealed interface ImpactThreshold extends Validation {
 
     @Override
     public Judgement judge(Ending ending) {
-      return total(this, ending, Symptoms::writesLost, "acknowledged writes lost");
+      return GateDoubts.doubted(
+          total(this, ending, Symptoms::writesLost, "acknowledged writes lost"),
+          () -> uncounted(ending));
+    }
+
+    /** A loss shows only when a server takes over, and only in the logs that are left. */
+    private static Optional<String> uncounted(Ending ending) {
+      for (FaultImpact impact : FaultImpact.of(ending)) {
+        if (impact.fault().kind().equals("wipe")) {
+          return Optional.of(impact.inWords() + " may have taken the only copy of others");
+        }
+        boolean hasRecovery = ending.end() > ending.duration();
+        if (!hasRecovery && impact.until() == ending.duration() && impact.recover().stayedOut()) {
+          return Optional.of("the run ended before service was back after " + impact.inWords());
+        }
+      }
+      return Optional.empty();
     }
   }
 

@@ -9,12 +9,15 @@ import dev.faultline.metrics.Dips.Dip;
 import dev.faultline.values.NodeId;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.NavigableSet;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -36,8 +39,16 @@ final class Impacts {
   private final List<Availability.Outage> outages;
   private final List<Dip> dips;
 
-  /** For at least one fault, in the order of their beginnings. */
-  Impacts(List<FaultSpan> faults, Ending ending) {
+  /** Empty for a run in which no fault did anything. */
+  static Optional<Impacts> of(Ending ending) {
+    List<FaultSpan> faults =
+        ending.faults().stream()
+            .filter(fault -> fault.skipped().isEmpty() && fault.from() < ending.duration())
+            .toList();
+    return faults.isEmpty() ? Optional.empty() : Optional.of(new Impacts(faults, ending));
+  }
+
+  private Impacts(List<FaultSpan> faults, Ending ending) {
     this.faults = faults;
     byStart = new TreeMap<>(faults.stream().collect(Collectors.groupingBy(FaultSpan::from)));
     faults.forEach(fault -> changes.addAll(List.of(fault.from(), fault.spent())));
@@ -75,6 +86,15 @@ final class Impacts {
       claimed = Math.max(claimed, impact.until());
     }
     return impacts;
+  }
+
+  List<UnexplainedLoss> unexplained() {
+    Set<Dip> explained = new HashSet<>();
+    faults.forEach(fault -> explained.addAll(dipsOf(fault)));
+    return dips.stream()
+        .filter(dip -> dip.lost() >= UnexplainedLoss.LEAST && !explained.contains(dip))
+        .map(dip -> new UnexplainedLoss(dip.from(), Math.min(dip.to(), measured), dip.lost()))
+        .toList();
   }
 
   /** What was due before {@code claimed} is counted for earlier faults. */

@@ -75,6 +75,7 @@ public record LatencyThreshold(Quantile quantile, Threshold threshold) implement
     return read(Traffic.of(ending).measured(), omitted.measured(), ending.readings())
         .map(reading -> omitted.limit(reading, tolerated()))
         .map(reading -> reading.judgement(name(), threshold.toString(), ending))
+        .map(judgement -> GateDoubts.ofLoad(judgement, ending))
         .orElseGet(() -> Measured.nothing("no operation succeeded" + Measured.afterWarmUp(ending)));
   }
 

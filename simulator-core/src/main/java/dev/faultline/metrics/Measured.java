@@ -57,6 +57,11 @@ final class Measured {
         .toPlainString();
   }
 
+  /** The time between two moments. */
+  static String span(long from, long to) {
+    return time(from) + ".." + time(to);
+  }
+
   /** A time in whole microseconds. */
   static String time(long nanos) {
     return Durations.format(nanos < 1_000_000 ? nanos : nanos - nanos % 1_000);

@@ -88,7 +88,9 @@ public record ScopedThreshold(Validation gate, Optional<Duration> window) implem
   }
 
   private Judgement judgement(Span span, GateReading reading, Gate limit, Ending ending) {
-    Judgement judgement = reading.judgement(name(), limit.expected(), ending);
+    Judgement plain = reading.judgement(name(), limit.expected(), ending);
+    Judgement judgement =
+        window.isPresent() ? GateDoubts.ofLoad(plain, ending) : GateDoubts.ofFaults(plain, ending);
     if (reading.operations() == 0) {
       return judgement;
     }
@@ -144,6 +146,6 @@ public record ScopedThreshold(Validation gate, Optional<Duration> window) implem
   }
 
   private static String words(Span span) {
-    return "in " + Measured.time(span.from()) + ".." + Measured.time(span.to()) + ", ";
+    return "in " + Measured.span(span.from(), span.to()) + ", ";
   }
 }

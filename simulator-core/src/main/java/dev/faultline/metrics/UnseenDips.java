@@ -19,6 +19,7 @@ final class UnseenDips {
   private final Disruptions found;
   private final OmittedLoad omitted;
   private final Background background;
+  private final boolean isUnsettled;
 
   /** For at least one fault, in the order of their beginnings. */
   UnseenDips(Threshold limit, List<FaultImpact> impacts, Ending ending) {
@@ -28,8 +29,12 @@ final class UnseenDips {
     this.ending = ending;
     this.omitted = OmittedLoad.of(ending);
     this.found = omitted.found();
-    this.background =
-        Background.of(found, omitted.measured().from(), impacts.getFirst().fault().from());
+    long warmUp = omitted.measured().from();
+    long firstFault = impacts.getFirst().fault().from();
+    long lastEnd = impacts.stream().mapToLong(FaultImpact::until).max().orElseThrow();
+    this.background = Background.of(found, warmUp, firstFault);
+    this.isUnsettled =
+        background.lost() > 0 && Background.isTransient(found, warmUp, firstFault, lastEnd);
   }
 
   /** The first such sign, in words. */
@@ -74,6 +79,11 @@ final class UnseenDips {
         stretches.withoutLaterFaults(found.bucketsIn(back, impact.until()), impact).stream()
             .filter(bucket -> bucket.interrupted() == 0)
             .toList();
+    if (isUnsettled && buckets.stream().mapToLong(Bucket::lost).sum() > Dips.STRAY) {
+      return Optional.of(
+          "operations were lost after the limit, and the system had not settled before the first"
+              + " fault; start the faults later");
+    }
     return background.isExceededBy(buckets, impacts.size())
         ? Optional.of("after the limit more operations were still lost than before the faults")
         : Optional.empty();

@@ -17,6 +17,7 @@ import dev.faultline.metrics.FaultImpact;
 import dev.faultline.metrics.Latency;
 import dev.faultline.metrics.LevelSummary;
 import dev.faultline.metrics.Traffic;
+import dev.faultline.metrics.UnexplainedLoss;
 import dev.faultline.workload.PlannedOperation;
 import java.util.List;
 import java.util.Optional;
@@ -226,8 +227,16 @@ public record RunResult(
 
   /** What each fault did, in order, without those that did nothing. Worked out at each call. */
   public List<FaultImpact> impacts() {
-    return FaultImpact.of(
-        new Ending(history, measured(), end, messages, syncs, levels, readings, faults));
+    return FaultImpact.of(ending());
+  }
+
+  /** The dips after the first fault that belong to no fault. Worked out at each call. */
+  public List<UnexplainedLoss> unexplainedLosses() {
+    return UnexplainedLoss.of(ending());
+  }
+
+  private Ending ending() {
+    return new Ending(history, measured(), end, messages, syncs, levels, readings, faults);
   }
 
   /** How high a level rose and how long it lasted. */

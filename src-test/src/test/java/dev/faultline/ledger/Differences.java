@@ -205,7 +205,11 @@ final class Differences {
         reference.latencyGate(withSlow, gates.percentile(), gates.below() * MILLI, threshold));
   }
 
-  private void verdict(String check, String expected) {
+  private void verdict(String check, String plain) {
+    boolean unexplained =
+        check.endsWith(".faults")
+            && reference.hasUnexplainedLoss(nanos("/availability/outageThresholdMillis"));
+    String expected = unexplained && plain.equals("pass") ? "undecided" : plain;
     List<String> verdicts =
         json.path("checks")
             .valueStream()

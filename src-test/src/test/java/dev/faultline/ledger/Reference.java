@@ -1,6 +1,8 @@
 package dev.faultline.ledger;
 
 import static java.util.Comparator.comparingLong;
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.summarizingLong;
 
 import dev.faultline.fault.FaultSpan;
 import java.util.ArrayList;
@@ -373,7 +375,12 @@ final class Reference {
 
   private double background(long threshold) {
     List<List<Op>> warm = calmBuckets(Math.max(warmUp, firstFault / 2), threshold);
-    List<List<Op>> calm = warm.isEmpty() ? calmBuckets(firstFault / 2, threshold) : warm;
+    double recent = withoutSpikes(warm.isEmpty() ? calmBuckets(firstFault / 2, threshold) : warm);
+    double whole = withoutSpikes(calmBuckets(warmUp, threshold));
+    return recent == 0 && whole <= 0.005 ? whole : recent;
+  }
+
+  private static double withoutSpikes(List<List<Op>> calm) {
     List<Op> usual = new ArrayList<>();
     for (List<Op> bucket : calm) {
       List<Op> others =
@@ -530,6 +537,27 @@ final class Reference {
     return impacts;
   }
 
+  /** Did a dip that no fault has lose ten operations? */
+  boolean hasUnexplainedLoss(long threshold) {
+    List<Dip> all = dips(threshold);
+    return all.stream()
+        .filter(dip -> dip.lost() >= 10)
+        .anyMatch(
+            dip -> faults.stream().noneMatch(fault -> dipsOf(fault, all, threshold).contains(dip)));
+  }
+
+  /** Did 100 refusals end, over a tenth of the fault phase, without a success between them? */
+  private boolean hasOnlyRefusals() {
+    TreeSet<Long> successes = new TreeSet<>(List.of(-1L));
+    ops.stream().filter(Op::served).forEach(op -> successes.add(op.end()));
+    return ops.stream()
+        .filter(op -> op.type().equals("refused"))
+        .collect(groupingBy(op -> successes.floor(op.end()), summarizingLong(Op::end)))
+        .values()
+        .stream()
+        .anyMatch(ends -> ends.getCount() >= 100 && ends.getMax() - ends.getMin() >= duration / 10);
+  }
+
   // Gates
 
   List<Span> windows(long length) {
@@ -643,6 +671,6 @@ final class Reference {
             .anyMatch(part ->
                 counted(part) > 0
                     && count(part, op -> op.type().equals("clientDied")) > counted(part));
-    return open || !applied || mostlyDead ? "undecided" : "pass";
+    return open || !applied || mostlyDead || hasOnlyRefusals() ? "undecided" : "pass";
   }
 }

@@ -2,6 +2,8 @@ package dev.faultline.cli.terminal;
 
 import dev.faultline.metrics.FaultImpact;
 import dev.faultline.metrics.TimeTo;
+import dev.faultline.metrics.UnexplainedLoss;
+import dev.faultline.simulation.RunResult;
 import dev.faultline.values.NodeNames;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -36,7 +38,8 @@ final class ImpactTable {
   }
 
   /** Nothing where no fault met an operation. */
-  static void write(Rows rows, List<FaultImpact> impacts, NodeNames nodes, Ink ink) {
+  static void write(Rows rows, RunResult result, NodeNames nodes, Ink ink) {
+    List<FaultImpact> impacts = result.impacts();
     if (impacts.stream()
         .allMatch(impact -> impact.share().isEmpty() && impact.recover().equals(TimeTo.UNTOLD))) {
       return;
@@ -51,6 +54,14 @@ final class ImpactTable {
     }
     if (shown.stream().anyMatch(FaultImpact::overlaps)) {
       notes.add("* shares figures with a fault that it overlaps");
+    }
+    List<UnexplainedLoss> unexplained = result.unexplainedLosses();
+    if (!unexplained.isEmpty()) {
+      notes.add(
+          Figures.count(unexplained.stream().mapToLong(UnexplainedLoss::lost).sum())
+              + " more lost from "
+              + Figures.since(unexplained.getFirst().from())
+              + " on, attributed to no fault");
     }
     if (!notes.isEmpty()) {
       rows.items("", notes);

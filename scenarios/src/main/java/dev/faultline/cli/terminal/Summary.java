@@ -77,7 +77,7 @@ public final class Summary {
     }
     rows.row("places", Places.of(run));
     new Faults(rows, result, run.names()).write();
-    ImpactTable.write(rows, result.impacts(), run.names(), ink);
+    ImpactTable.write(rows, result, run.names(), ink);
     rows.row("fingerprint", Fingerprints.text(result.fingerprint()));
   }
 

@@ -10,8 +10,9 @@ import java.util.TreeMap;
 final class Lineage {
   private final NavigableMap<Long, Promoted> promotions = new TreeMap<>();
 
-  void add(Promoted promoted) {
-    promotions.put(promoted.epoch(), promoted);
+  /** Returns whether it is the first promotion of its epoch. */
+  boolean add(Promoted promoted) {
+    return promotions.put(promoted.epoch(), promoted) == null;
   }
 
   /** Does the log that ends here have that entry? */

@@ -63,11 +63,12 @@ final class Losses<E> {
     }
 
     List<Loss<E>> promoted(Promoted promoted) {
-      lineage.add(promoted);
+      // An epoch is used twice only after lost disks, and then the new log has no older entry.
+      boolean startsOver = !lineage.add(promoted) && promoted.base().index() == 0;
       List<Kept<E>> cut =
           kept.descendingMap().values().stream()
               .takeWhile(each -> !lineage.includes(promoted.base(), each.write().position()))
-              .filter(each -> each.write().epoch() < promoted.epoch())
+              .filter(each -> startsOver || each.write().epoch() < promoted.epoch())
               .toList();
       return cut.reversed().stream().map(each -> lose(each, promoted)).toList();
     }

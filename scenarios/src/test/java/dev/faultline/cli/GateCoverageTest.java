@@ -1,0 +1,164 @@
+package dev.faultline.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A gate does not pass on a part of the run that it did not see. */
+class GateCoverageTest {
+  /** Health checks readmit s1 six seconds after its restart, and its cold cache overloads it. */
+  private static final String LATE_READMISSION =
+      """
+      duration: 30s
+      system:
+        protocol: balancer
+        nodes: { servers: 2, balancers: 1 }
+        config:
+          policy: ring
+          queue: 20
+          cache: { size: 500, missPenalty: 30ms }
+          health: { check: { interval: 1s, timeout: 200ms, unhealthyThreshold: 1, healthyThreshold: 8 } }
+          balancers: { attemptTimeout: 900ms, retries: { on: [timeout] } }
+      workload: { clients: 2, rate: 200/s, work: 1ms, timeout: 2s, keys: { count: 150 }, mix: { lookup: 100% } }
+      measure: { from: 10s }
+      faults: [{ at: 14s, for: 2s, crash: { target: s1 } }]
+      """;
+
+  /** The customers' money runs out after a few seconds. */
+  private static final String SOLD_OUT =
+      """
+      duration: 12s
+      system:
+        protocol: saga
+        nodes: 3
+        config:
+          services: [payment, shipping]
+          steps:
+            - { do: charge, undo: refund, at: payment, take: 10 money, of: customer }
+            - { do: ship, at: shipping }
+      workload: { service: orders, clients: 4, rate: 50/s, open: unlimited, timeout: 2s }
+      faults: [{ at: 8s, crash: { target: shipping } }]
+      """;
+
+  private static final String PAIR =
+      """
+      duration: 6s
+      system: { protocol: primary-backup, nodes: { servers: 2, monitors: 3 } }
+      workload: { service: kv, clients: 4, rate: 20/s, mix: { put: 100% }, timeout: 2s }
+      checks: [{ writesLost: "<= 0" }]
+      """;
+
+  private static final String FOUR_SERVERS =
+      """
+      duration: 30s
+      system: { protocol: balancer, nodes: { servers: 4, balancers: 1 } }
+      workload: { clients: 2, rate: 100/s, work: 10ms, timeout: 1s }
+      """;
+
+  @TempDir private Path folder;
+
+  private String run(String scenario, String... settings) {
+    return Shell.in(folder).runText(scenario, List.of(), settings).out();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "{ timeToRecover: \"< 5s\" }",
+        "{ requestsLost: \"< 300\" }",
+        "{ availability: { atLeast: 50%, during: faults } }"
+      })
+  void lossesThatBelongToNoFaultAreReportedAndDecideNothing(String check) {
+    assertThat(run(LATE_READMISSION, "checks=[" + check + "]"))
+        .startsWith("UNDECIDED")
+        .contains("perhaps a late effect", "attributed to no fault");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "{ availability: { atLeast: 99% } }",
+        "{ availability: { atLeast: 99%, window: 2s } }",
+        "{ latency: { p99: \"< 1s\" } }"
+      })
+  void aBusinessThatOnlyRefusesTestsNothing(String check) {
+    assertThat(run(SOLD_OUT, "checks=[" + check + "]"))
+        .startsWith("UNDECIDED")
+        .contains("none succeeded");
+  }
+
+  @Test
+  void aHighButSteadyShareOfRefusalsIsJudged() {
+    assertThat(
+            run(
+                SOLD_OUT,
+                "faults=[]",
+                "system.config.opening=100000",
+                "system.config.steps[1].refuses=90%",
+                "checks=[{ availability: { atLeast: 99% } }]"))
+        .startsWith("PASS");
+  }
+
+  @Test
+  void theWritesOfAPrimaryThatStartsOverAreLost() {
+    assertThat(
+            run(
+                PAIR,
+                "faults=[{ at: 1s, for: 4s, crash: { target: n2 } },"
+                    + " { at: 3s, for: 1s, wipe: { target: n1 } }]"))
+        .startsWith("VIOLATION");
+  }
+
+  @Test
+  void noLostWriteIsNoProofAfterAWipeOrInTheMiddleOfAFailover() {
+    String lateCrash = "faults=[{ at: 5.7s, crash: { target: n1 } }]";
+
+    assertThat(run(PAIR, "faults=[{ at: 3s, for: 1s, wipe: { target: n2 } }]"))
+        .startsWith("UNDECIDED");
+    assertThat(run(PAIR, lateCrash, "recovery=false")).startsWith("UNDECIDED");
+    assertThat(run(PAIR, lateCrash)).startsWith("PASS");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"for: 12s, ", ""})
+  void lossesOfTheStartAreNoBackground(String length) {
+    assertThat(
+            run(
+                FOUR_SERVERS,
+                "system.config={ queue: 10, coldStart: 15s }",
+                "workload.rate=300/s",
+                "faults=[{ at: 10s, " + length + "crash: { target: s1 } }]",
+                "checks=[{ timeToRecover: \"< 5s\" }]"))
+        .containsPattern("(broken|undecided) +timeToRecover");
+  }
+
+  @Test
+  void rareErrorsThatSpareTheSecondsBeforeAFaultAreNoDip() {
+    assertThat(
+            run(
+                FOUR_SERVERS,
+                "seed=8",
+                "system.config={ workers: 4, errors: { s1..s4: 0.3% } }",
+                "workload.clients=6",
+                "faults=[{ at: 10s, for: 15s, slow: { target: s1, factor: 1.1x } }]",
+                "checks=[{ timeToRecover: \"< 2s\" }]"))
+        .startsWith("PASS");
+  }
+
+  @Test
+  void aCrashThatRetriesTurnIntoSlowAnswersHasToBeDetected() {
+    assertThat(
+            run(
+                FOUR_SERVERS,
+                "system.config={ health: { check: { interval: 10s, timeout: 1s } },"
+                    + " balancers: { attemptTimeout: 500ms, retries: true } }",
+                "faults=[{ at: 10s, for: 8s, crash: { target: s1 } }]",
+                "checks=[{ timeToDetect: \"< 1s\" }]"))
+        .startsWith("VIOLATION");
+  }
+}

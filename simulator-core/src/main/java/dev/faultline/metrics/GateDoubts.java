@@ -1,0 +1,49 @@
+package dev.faultline.metrics;
+
+import dev.faultline.check.Ending;
+import dev.faultline.check.Validation.Judgement;
+import dev.faultline.check.Verdict;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** Makes a pass undecided where a gate did not see a part of the run. */
+final class GateDoubts {
+  private GateDoubts() {}
+
+  /** A business that only refuses, as when its stock has run out, tests nothing. */
+  static Judgement ofLoad(Judgement judgement, Ending ending) {
+    return doubted(
+        judgement,
+        () ->
+            Traffic.of(ending)
+                .disruptions()
+                .onlyRefusals()
+                .map(span ->
+                    "in "
+                        + Measured.span(span.from(), span.to())
+                        + " operations were refused and none succeeded, so nothing was tested"));
+  }
+
+  /** The same for a gate on faults, which sees only their stretches. */
+  static Judgement ofFaults(Judgement judgement, Ending ending) {
+    return doubted(
+        ofLoad(judgement, ending),
+        () ->
+            UnexplainedLoss.of(ending).stream()
+                .findFirst()
+                .map(loss ->
+                    loss.lost()
+                        + " operations were lost in "
+                        + Measured.span(loss.from(), loss.to())
+                        + ", perhaps a late effect of a fault"));
+  }
+
+  static Judgement doubted(Judgement judgement, Supplier<Optional<String>> doubt) {
+    return judgement.verdict() != Verdict.PASS
+        ? judgement
+        : doubt
+            .get()
+            .map(why -> Measured.nothing(judgement.why().orElseThrow() + ", but " + why))
+            .orElse(judgement);
+  }
+}

@@ -1,0 +1,42 @@
+package dev.faultline.metrics;
+
+import dev.faultline.history.LedgerEntry;
+import dev.faultline.history.OperationClass;
+import dev.faultline.history.Tally.Span;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds the first long time with refusals and no success, in entries that arrive in the order in
+ * which they ended. Times are virtual nanoseconds.
+ */
+final class RefusalStreaks {
+  /** Even where nine of ten operations are refused, so many in a row are no accident. */
+  private static final int LEAST = 100;
+
+  private final long shortest;
+  private @Nullable Span found;
+  private long from;
+  private long refusals;
+
+  /** For a fault phase that is planned to end at a moment. */
+  RefusalStreaks(long planned) {
+    shortest = planned / 10;
+  }
+
+  void add(LedgerEntry entry) {
+    if (entry.succeeded()) {
+      refusals = 0;
+    } else if (entry.type() == OperationClass.REFUSED) {
+      long now = entry.operation().completed();
+      from = refusals++ == 0 ? now : from;
+      if (refusals >= LEAST && now - from >= shortest && (found == null || found.from() == from)) {
+        found = new Span(from, now);
+      }
+    }
+  }
+
+  Optional<Span> first() {
+    return Optional.ofNullable(found);
+  }
+}
