@@ -115,6 +115,17 @@ class GateCoverageTest {
   }
 
   @Test
+  void aPrimaryThatStartsOverTwiceLosesTheWritesOfBothLogs() {
+    String twice =
+        "faults=[{ at: 100ms, crash: { target: n2 } }, { at: 2.5s, for: 10ms, wipe: { target: n1 } },"
+            + " { at: 5s, for: 10ms, wipe: { target: n1 } }]";
+
+    // Twenty writes a second for five seconds, less those that were open at a wipe.
+    assertThat(run(PAIR, twice, "workload.arrivals=constant"))
+        .containsPattern("writes lost: (9[0-9]|100),");
+  }
+
+  @Test
   void noLostWriteIsNoProofAfterAWipeOrInTheMiddleOfAFailover() {
     String lateCrash = "faults=[{ at: 5.7s, crash: { target: n1 } }]";
 
@@ -148,6 +159,61 @@ class GateCoverageTest {
                 "faults=[{ at: 10s, for: 15s, slow: { target: s1, factor: 1.1x } }]",
                 "checks=[{ timeToRecover: \"< 2s\" }]"))
         .startsWith("PASS");
+  }
+
+  @Test
+  void harmlessFaultsDoNotDivideTheLossesOfAnEarlierOne() {
+    assertThat(
+            run(
+                FOUR_SERVERS,
+                "workload.rate=380/s",
+                "recovery=false",
+                "faults=[{ at: 5s, for: 3s, pause: { target: b1 } },"
+                    + " { every: 2s, from: 9s, for: 20ms, pause: { target: s1 } }]",
+                "checks=[{ requestsLost: \"< 2000\" }]"))
+        .startsWith("UNDECIDED")
+        .contains("not back between faults");
+  }
+
+  @Test
+  void slowErrorsBlockAClosedLoopWithoutAnyFault() {
+    assertThat(
+            run(
+                FOUR_SERVERS,
+                "duration=5s",
+                "system.config={ errors: { s1: 4% }, errorTime: 900ms }",
+                "workload={ clients: 2, work: 2ms }",
+                "checks=[{ availability: { atLeast: 98% } }]"))
+        .startsWith("UNDECIDED");
+  }
+
+  @Test
+  void deadServersThatStayInRotationAreNotDetected() {
+    assertThat(
+            run(
+                FOUR_SERVERS,
+                "system.config={ health: { outliers: {} }, balancers: { attemptTimeout: 200ms } }",
+                "faults=[{ at: 5s, for: 10s, crash: { target: [s1, s2] } }]",
+                "checks=[{ timeToDetect: \"< 3s\" }]"))
+        .startsWith("UNDECIDED")
+        .contains("only 1 of the 2 nodes");
+  }
+
+  @Test
+  void hintsThatAreStrandedAtADeadServerMayBeLost() {
+    String stranded =
+        """
+        duration: 8s
+        system: { protocol: primary-backup, nodes: 9, config: { groups: 3, whenUnreachable: diverge } }
+        workload: { service: kv, clients: 8, rate: 40/s, mix: { put: 100% }, timeout: 2s }
+        faults:
+          - { at: 1s, for: 5s, crash: { target: group2 } }
+          - { at: 4s, crash: { target: n1 } }
+        checks: [{ writesLost: "<= 0" }]
+        """;
+
+    assertThat(run(stranded)).startsWith("UNDECIDED").contains("had not reached their servers");
+    assertThat(run(stranded, "faults[1].for=1s")).startsWith("PASS");
   }
 
   @Test

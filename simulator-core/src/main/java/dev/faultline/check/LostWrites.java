@@ -11,4 +11,9 @@ public interface LostWrites {
 
   /** How many acknowledged writes turn out to be lost with this fact; mostly none. */
   long on(Fact fact, NodeId node);
+
+  /** How many acknowledged writes are still on their way to the servers that own them. */
+  default long unsettled() {
+    return 0;
+  }
 }

@@ -10,14 +10,25 @@ import java.util.TreeMap;
 /**
  * What the facts of a run tell of the harm that faults did. Each part is empty where the system
  * does not tell.
+ *
+ * @param writesUnsettled acknowledged writes that had not reached their servers at the end
  */
 public record Symptoms(
     Optional<List<Suspicion>> suspicions,
     Optional<Counts> executedTwice,
-    Optional<Counts> writesLost) {
+    Optional<Counts> writesLost,
+    long writesUnsettled) {
   /** Of a system that tells nothing. */
   public static final Symptoms NONE =
       new Symptoms(Optional.empty(), Optional.empty(), Optional.empty());
+
+  /** Those of a run that left no write unsettled. */
+  public Symptoms(
+      Optional<List<Suspicion>> suspicions,
+      Optional<Counts> executedTwice,
+      Optional<Counts> writesLost) {
+    this(suspicions, executedTwice, writesLost, 0);
+  }
 
   /** A node took another for failed, at a moment in virtual nanoseconds. */
   public record Suspicion(long time, NodeId node, NodeId suspect) {}

@@ -31,15 +31,15 @@ final class Dips {
   private final NavigableMap<Long, Long> outageEnds = new TreeMap<>();
   private final double background;
 
-  private Dips(Disruptions disruptions, long warmUp, long firstFault) {
+  private Dips(Disruptions disruptions, Background background) {
     this.disruptions = disruptions;
     disruptions.outages().forEach(outage -> outageEnds.put(outage.from(), outage.to()));
-    this.background = Background.of(disruptions, warmUp, firstFault).share();
+    this.background = background.share();
   }
 
   /** In order; dips that touch are merged. */
-  static List<Dip> of(Disruptions disruptions, long warmUp, long firstFault, long until) {
-    List<Dip> dips = new Dips(disruptions, warmUp, firstFault).losses(firstFault);
+  static List<Dip> of(Disruptions disruptions, Background background, long firstFault, long until) {
+    List<Dip> dips = new Dips(disruptions, background).losses(firstFault);
     for (Tally.Span outage : disruptions.outages()) {
       boolean ended = outage.to() < until && outage.to() <= disruptions.lastSuccess();
       dips.add(new Dip(outage.from(), ended ? outage.to() : UNENDED, true, 0));

@@ -140,7 +140,7 @@ final class DisruptionCounter {
   /** Times are rounded down to a hundredth of a bucket, which bounds the memory. */
   private void noteBlocking(LedgerEntry entry) {
     long due = entry.operation().intended();
-    long from = entry.isUnanswered() ? due : Math.max(due, faults.first());
+    long from = entry.isLost() ? due : Math.max(due, faults.first());
     long to = Math.min(entry.operation().completed(), planned);
     if (from < to && (entry.isUnanswered() || to - from >= longWait(entry))) {
       long step = bucketLength / 100;
@@ -151,7 +151,7 @@ final class DisruptionCounter {
 
   /** An error may come sooner than a hang, and still keep its client from sending. */
   private long longWait(LedgerEntry answered) {
-    return answered.isLost() ? threshold() : Disruptions.hang(threshold());
+    return answered.isLost() ? LEAST_THRESHOLD : Disruptions.hang(threshold());
   }
 
   private static @Nullable Long sumOrNone(Long one, Long other) {

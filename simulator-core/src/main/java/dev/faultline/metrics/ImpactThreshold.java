@@ -3,7 +3,6 @@ package dev.faultline.metrics;
 import dev.faultline.check.Ending;
 import dev.faultline.check.Validation;
 import dev.faultline.check.Verdict;
-import dev.faultline.history.Disruptions;
 import dev.faultline.history.Symptoms;
 import dev.faultline.values.About;
 import java.util.Collections;
@@ -38,22 +37,11 @@ public sealed interface ImpactThreshold extends Validation {
 
     @Override
     public Judgement judge(Ending ending) {
-      Disruptions found = Traffic.of(ending).disruptions();
-      return times(
-          this,
-          ending,
-          FaultImpact.of(ending),
-          impact -> isSlowAfterLimit(impact, found) ? impact.detect() : needed(impact, ending),
-          "detection");
-    }
-
-    /** Retries can turn the losses of an unnoticed fault into slow answers. */
-    private boolean isSlowAfterLimit(FaultImpact impact, Disruptions found) {
-      List<Disruptions.Bucket> late =
-          found.bucketsIn(impact.fault().from() + (long) threshold.limit(), impact.until());
-      long slow = late.stream().mapToLong(Disruptions.Bucket::slow).sum();
-      return slow > Dips.STRAY
-          && 10 * slow > late.stream().mapToLong(Disruptions.Bucket::succeeded).sum();
+      List<FaultImpact> impacts = FaultImpact.of(ending);
+      MissedDetections missed = new MissedDetections(threshold, impacts, ending);
+      Function<FaultImpact, TimeTo> figure =
+          impact -> missed.isSlowAfterLimit(impact) ? impact.detect() : needed(impact, ending);
+      return GateDoubts.doubted(times(this, ending, impacts, figure, "detection"), missed::doubt);
     }
 
     /**
@@ -112,13 +100,32 @@ public sealed interface ImpactThreshold extends Validation {
     @Override
     public Judgement judge(Ending ending) {
       OmittedLoad omitted = OmittedLoad.of(ending);
+      List<FaultImpact> impacts = FaultImpact.of(ending);
+      Judgement judgement = GateDoubts.doubted(worst(impacts, ending), () -> carriedOver(impacts));
       return GateDoubts.doubted(
-          GateDoubts.ofFaults(worst(ending), ending),
+          GateDoubts.ofFaults(judgement, ending),
           () -> Optional.of(OmittedLoad.WHY).filter(why -> omitted.exceeds(0, omitted.measured())));
     }
 
-    private Judgement worst(Ending ending) {
-      return FaultImpact.of(ending).stream()
+    /** The next fault ends a stretch, however harmless it is, and inherits its losses. */
+    private Optional<String> carriedOver(List<FaultImpact> impacts) {
+      long lost = 0;
+      for (FaultImpact impact : impacts) {
+        lost += impact.lost();
+        if (!threshold.admits((double) lost)) {
+          return Optional.of(
+              "service was not back between faults, which lost "
+                  + lost
+                  + " together up to "
+                  + impact.inWords());
+        }
+        lost = impact.recover().kind() == TimeTo.Kind.CUT_SHORT ? lost : 0;
+      }
+      return Optional.empty();
+    }
+
+    private Judgement worst(List<FaultImpact> impacts, Ending ending) {
+      return impacts.stream()
           .filter(impact -> impact.share().isPresent())
           .max(Comparator.comparingLong(FaultImpact::lost))
           .map(worst -> count(this, ending, worst.lost(), "requests lost to " + worst.inWords()))
@@ -165,12 +172,17 @@ public sealed interface ImpactThreshold extends Validation {
 
     /** A loss shows only when a server takes over, and only in the logs that are left. */
     private static Optional<String> uncounted(Ending ending) {
+      long unsettled = ending.readings().symptoms().writesUnsettled();
+      if (unsettled > 0) {
+        return Optional.of(unsettled + " more had not reached their servers when the run ended");
+      }
       for (FaultImpact impact : FaultImpact.of(ending)) {
         if (impact.fault().kind().equals("wipe")) {
           return Optional.of(impact.inWords() + " may have taken the only copy of others");
         }
         boolean hasRecovery = ending.end() > ending.duration();
-        if (!hasRecovery && impact.until() == ending.duration() && impact.recover().stayedOut()) {
+        boolean isBack = !impact.recover().stayedOut() && !impact.recover().equals(TimeTo.UNTOLD);
+        if (!hasRecovery && impact.until() == ending.duration() && !isBack) {
           return Optional.of("the run ended before service was back after " + impact.inWords());
         }
       }

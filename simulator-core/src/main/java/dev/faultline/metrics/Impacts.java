@@ -9,7 +9,6 @@ import dev.faultline.metrics.Dips.Dip;
 import dev.faultline.values.NodeId;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,7 +16,6 @@ import java.util.NavigableMap;
 import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -37,6 +35,7 @@ final class Impacts {
   private final long planned;
   private final long threshold;
   private final List<Availability.Outage> outages;
+  private final Background background;
   private final List<Dip> dips;
 
   /** Empty for a run in which no fault did anything. */
@@ -64,7 +63,8 @@ final class Impacts {
     servedAfter = disruptions.servedAfter();
     threshold = disruptions.outageThreshold();
     outages = Availability.outagesAfter(ending.readings().period().from(), disruptions);
-    dips = Dips.of(disruptions, ending.readings().period().from(), byStart.firstKey(), measured);
+    background = Background.of(disruptions, ending.readings().period().from(), byStart.firstKey());
+    dips = Dips.of(disruptions, background, byStart.firstKey(), measured);
   }
 
   List<FaultImpact> all() {
@@ -89,12 +89,21 @@ final class Impacts {
   }
 
   List<UnexplainedLoss> unexplained() {
-    Set<Dip> explained = new HashSet<>();
-    faults.forEach(fault -> explained.addAll(dipsOf(fault)));
-    return dips.stream()
-        .filter(dip -> dip.lost() >= UnexplainedLoss.LEAST && !explained.contains(dip))
+    List<Dip> large = dips.stream().filter(dip -> dip.lost() >= UnexplainedLoss.LEAST).toList();
+    List<FaultImpact> impacts = large.isEmpty() ? List.of() : all();
+    return large.stream()
+        .filter(dip ->
+            impacts.stream()
+                .noneMatch(each -> each.fault().from() < dip.to() && dip.from() < each.until()))
+        .filter(dip ->
+            background.lost() == 0 || background.isExceededBy(bucketsOf(dip), buckets.size()))
         .map(dip -> new UnexplainedLoss(dip.from(), Math.min(dip.to(), measured), dip.lost()))
         .toList();
+  }
+
+  private List<Bucket> bucketsOf(Dip dip) {
+    long first = Objects.requireNonNullElse(buckets.floorKey(dip.from()), 0L);
+    return List.copyOf(buckets.subMap(first, dip.to()).values());
   }
 
   /** What was due before {@code claimed} is counted for earlier faults. */
@@ -222,15 +231,18 @@ final class Impacts {
         .filter(suspicion -> concerns(suspicion, fault))
         .filter(suspicion -> !recovery.equals(TimeTo.NO_DIP) || !isOfLaterFault(suspicion, fault))
         .forEach(suspicion -> firstBySuspect.putIfAbsent(suspicion.suspect(), suspicion.time()));
-    // A crash or a pause has to be noticed of each node; another fault may be noticed anywhere.
-    boolean stopsNodes = fault.takesNodesDown() || fault.kind().equals("pause");
     return firstBySuspect.values().stream()
-        .reduce(stopsNodes ? Math::max : Math::min)
+        .reduce(stopsNodes(fault) ? Math::max : Math::min)
         .map(time -> TimeTo.took(time - fault.from()))
         .orElse(
             fault.isOrder()
                 ? TimeTo.UNTOLD
                 : new TimeTo(TimeTo.Kind.UNNOTICED, until - fault.from()));
+  }
+
+  /** Such a fault has to be noticed of each node; another may be noticed anywhere. */
+  static boolean stopsNodes(FaultSpan fault) {
+    return fault.takesNodesDown() || fault.kind().equals("pause");
   }
 
   /** A harmless fault that lasts long is not detected by what another one brings about. */

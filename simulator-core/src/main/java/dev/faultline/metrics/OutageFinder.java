@@ -18,7 +18,7 @@ final class OutageFinder {
   /** After so long without an operation, nothing shows that the outage went on. */
   private static final long IDLE = 1_000_000_000;
 
-  /** Under a light load so many slow operations leave a gap without any fault. */
+  /** Under a light load so many slow or failed operations leave a gap without any fault. */
   private static final int FEW = 2;
 
   private final long shortest;
@@ -39,18 +39,18 @@ final class OutageFinder {
 
     private long firstDue = Long.MAX_VALUE;
     private long lastEnd;
-    private int waiting;
-    private boolean hasLoss;
+
+    /** Those of its operations that were lost or slow. */
+    private int harmed;
 
     /** When the success was due that ends it. */
     private long endedByDue;
 
-    void add(long due, long end, boolean isLost) {
+    void add(long due, long end, boolean isHarmed) {
       if (due >= newestServed && due < to && end > from) {
         firstDue = Math.min(firstDue, due);
         lastEnd = Math.max(lastEnd, end);
-        waiting++;
-        hasLoss |= isLost;
+        harmed += isHarmed ? 1 : 0;
       }
     }
 
@@ -75,12 +75,13 @@ final class OutageFinder {
     int before = gaps.size();
     long due = entry.operation().intended();
     long end = entry.operation().completed();
+    boolean isHarmed = entry.isLost() || end - due >= shortest;
     if (before > 0 && due < gaps.getLast().to) {
       for (Gap gap : gaps.reversed()) {
         if (due >= gap.to) {
           break;
         }
-        gap.add(due, end, entry.isLost());
+        gap.add(due, end, isHarmed);
       }
     }
     if (!entry.succeeded()) {
@@ -92,7 +93,7 @@ final class OutageFinder {
         open.endedByDue = due;
         if (due >= open.newestServed) {
           open.firstDue = Math.min(open.firstDue, due);
-          open.waiting++;
+          open.harmed += isHarmed ? 1 : 0;
         }
         gaps.add(open);
         open = new Gap();
@@ -101,8 +102,7 @@ final class OutageFinder {
       open.newestServed = newestServed;
       open.firstDue = Long.MAX_VALUE;
       open.lastEnd = 0;
-      open.waiting = 0;
-      open.hasLoss = false;
+      open.harmed = 0;
     }
     return gaps.size() > before;
   }
@@ -142,8 +142,7 @@ final class OutageFinder {
       long start = Math.max(Math.max(gap.from, gap.firstDue), from);
       long end = Math.min(gap.outageEnd(threshold), until);
       boolean isTail =
-          gap.waiting <= FEW
-              && !gap.hasLoss
+          gap.harmed <= FEW
               && end - start < Disruptions.hang(threshold)
               && mayBeTail.test(new Tally.Span(start, end));
       if (start < end && end - start >= threshold && !isTail) {

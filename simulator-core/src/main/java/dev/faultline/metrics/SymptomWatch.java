@@ -134,6 +134,7 @@ public final class SymptomWatch implements FactObserver {
     return new Symptoms(
         detects ? Optional.of(List.copyOf(suspicions)) : Optional.empty(),
         executes ? Optional.of(new Symptoms.Counts(executed.counts())) : Optional.empty(),
-        lostWrites.map(counted -> new Symptoms.Counts(writesLost)));
+        lostWrites.map(counted -> new Symptoms.Counts(writesLost)),
+        lostWrites.map(LostWrites::unsettled).orElse(0L));
   }
 }

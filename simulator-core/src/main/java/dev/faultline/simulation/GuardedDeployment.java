@@ -227,6 +227,11 @@ public final class GuardedDeployment<M> implements Deployment<M> {
     public long on(Fact fact, NodeId node) {
       return breaches.ask(lost, "on", () -> lost.on(fact, node), 0L);
     }
+
+    @Override
+    public long unsettled() {
+      return breaches.ask(lost, "unsettled", lost::unsettled, 0L);
+    }
   }
 
   @Override

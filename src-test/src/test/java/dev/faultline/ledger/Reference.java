@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
@@ -304,8 +305,7 @@ final class Reference {
               .orElse(0);
       boolean tail =
           loops == 0
-              && waiting.size() <= 2
-              && waiting.stream().allMatch(Op::served)
+              && count(waiting, op -> op.lost() || op.end() - op.due() >= 100 * MILLI) <= 2
               && to - from < Math.max(SECOND, threshold)
               && from - change >= 5 * SECOND;
       if (to - threshold >= from && !tail) {
@@ -373,14 +373,15 @@ final class Reference {
     return (double) count(ops, Op::lost) > n * b + 1 + 4 * Math.sqrt(n * b * (1 - b));
   }
 
-  private double background(long threshold) {
+  private List<Op> backgroundSample(long threshold) {
     List<List<Op>> warm = calmBuckets(Math.max(warmUp, firstFault / 2), threshold);
-    double recent = withoutSpikes(warm.isEmpty() ? calmBuckets(firstFault / 2, threshold) : warm);
-    double whole = withoutSpikes(calmBuckets(warmUp, threshold));
-    return recent == 0 && whole <= 0.005 ? whole : recent;
+    List<Op> recent = withoutSpikes(warm.isEmpty() ? calmBuckets(firstFault / 2, threshold) : warm);
+    List<Op> whole = withoutSpikes(calmBuckets(warmUp, threshold));
+    boolean isRare = lostShare(whole) > 0 && lostShare(whole) <= 0.005;
+    return lostShare(recent) == 0 && isRare ? whole : recent;
   }
 
-  private static double withoutSpikes(List<List<Op>> calm) {
+  private static List<Op> withoutSpikes(List<List<Op>> calm) {
     List<Op> usual = new ArrayList<>();
     for (List<Op> bucket : calm) {
       List<Op> others =
@@ -389,11 +390,11 @@ final class Reference {
         usual.addAll(bucket);
       }
     }
-    return lostShare(usual);
+    return usual;
   }
 
   private boolean isDegraded(Span bucket, long threshold) {
-    double b = background(threshold);
+    double b = lostShare(backgroundSample(threshold));
     List<Op> due = inBucket(bucket, threshold);
     return bucket.from() >= firstFault
         && (double) count(due, Op::lost) > due.size() * b + due.size() * 0.005
@@ -537,13 +538,29 @@ final class Reference {
     return impacts;
   }
 
-  /** Did a dip that no fault has lose ten operations? */
+  /** Did a dip outside of every stretch lose ten operations, and more than the background? */
   boolean hasUnexplainedLoss(long threshold) {
-    List<Dip> all = dips(threshold);
-    return all.stream()
+    List<Impact> impacts = impacts(threshold);
+    return dips(threshold).stream()
         .filter(dip -> dip.lost() >= 10)
-        .anyMatch(
-            dip -> faults.stream().noneMatch(fault -> dipsOf(fault, all, threshold).contains(dip)));
+        .filter(dip ->
+            IntStream.range(0, faults.size())
+                .noneMatch(
+                    i -> faults.get(i).from() < dip.to() && dip.from() < impacts.get(i).until()))
+        .anyMatch(dip -> exceedsBackground(dip, threshold));
+  }
+
+  private boolean exceedsBackground(Dip dip, long threshold) {
+    List<Op> before = backgroundSample(threshold);
+    List<Op> later =
+        buckets().stream()
+            .filter(bucket -> bucket.to() > dip.from() && bucket.from() < dip.to())
+            .flatMap(bucket -> inBucket(bucket, threshold).stream())
+            .toList();
+    double p = lostShare(Stream.concat(before.stream(), later.stream()).toList());
+    double error = Math.sqrt(p * (1 - p) * (1.0 / before.size() + 1.0 / later.size()));
+    double z = Math.sqrt(2.5 * 2.5 + 2 * Math.log(usedBuckets(threshold).size()));
+    return lostShare(before) == 0 || lostShare(later) - lostShare(before) > z * error;
   }
 
   /** Did 100 refusals end, over a tenth of the fault phase, without a success between them? */
@@ -619,11 +636,11 @@ final class Reference {
     List<Span> blocked = new ArrayList<>();
     for (Op op : ops) {
       boolean unanswered = op.lost() && UNANSWERED.contains(op.type());
-      long from = unanswered ? op.due() : Math.max(op.due(), startAfter(begun, -1));
+      long from = op.lost() ? op.due() : Math.max(op.due(), startAfter(begun, -1));
       long to = Math.min(op.end(), duration);
       if (from < to
           && (unanswered
-              || (op.lost() && to - from >= threshold)
+              || (op.lost() && to - from >= 100 * MILLI)
               || (op.served() && to - from >= Math.max(SECOND, threshold)))) {
         blocked.add(new Span(from / step * step, to / step * step));
       }

@@ -70,7 +70,11 @@ final class Losses<E> {
               .takeWhile(each -> !lineage.includes(promoted.base(), each.write().position()))
               .filter(each -> startsOver || each.write().epoch() < promoted.epoch())
               .toList();
-      return cut.reversed().stream().map(each -> lose(each, promoted)).toList();
+      List<Loss<E>> losses = cut.reversed().stream().map(each -> lose(each, promoted)).toList();
+      if (startsOver) {
+        lost.clear(); // The new log uses the same positions again.
+      }
+      return losses;
     }
 
     private Loss<E> lose(Kept<E> gone, Promoted by) {

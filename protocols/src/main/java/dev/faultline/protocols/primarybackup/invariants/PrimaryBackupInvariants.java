@@ -4,11 +4,14 @@ import dev.faultline.check.Invariant;
 import dev.faultline.check.LostWrites;
 import dev.faultline.protocols.primarybackup.PrimaryBackupConfig;
 import dev.faultline.protocols.primarybackup.PrimaryBackupFact.Acknowledged;
+import dev.faultline.protocols.primarybackup.PrimaryBackupFact.Hints;
 import dev.faultline.protocols.primarybackup.PrimaryBackupFact.Promoted;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 
 /** Each mode is judged by what it promises. */
 public final class PrimaryBackupInvariants {
@@ -33,15 +36,24 @@ public final class PrimaryBackupInvariants {
   /** Counts what the rules call lost, for one run. */
   public static LostWrites lostWrites() {
     Losses<NodeId> losses = new Losses<>();
+    Map<NodeId, Long> hints = new TreeMap<>();
     return new LostWrites() {
       @Override
       public List<Class<? extends Fact>> observes() {
-        return List.of(Promoted.class, Acknowledged.class);
+        return List.of(Promoted.class, Acknowledged.class, Hints.class);
       }
 
       @Override
       public long on(Fact fact, NodeId node) {
+        if (fact instanceof Hints(long held)) {
+          hints.put(node, held);
+        }
         return losses.on(fact, node).size();
+      }
+
+      @Override
+      public long unsettled() {
+        return hints.values().stream().mapToLong(Long::longValue).sum();
       }
     };
   }
