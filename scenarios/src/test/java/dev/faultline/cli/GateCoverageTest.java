@@ -187,13 +187,20 @@ class GateCoverageTest {
         .startsWith("UNDECIDED");
   }
 
-  @Test
-  void deadServersThatStayInRotationAreNotDetected() {
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "system.config.balancers.retries=false",
+        "system.config.balancers.retries={ on: [timeout] }",
+        "faults=[{ at: 5s, for: 10s, partition: { isolate: [s1, s2] } }]"
+      })
+  void deadServersThatStayInRotationAreNotDetected(String setting) {
     assertThat(
             run(
                 FOUR_SERVERS,
                 "system.config={ health: { outliers: {} }, balancers: { attemptTimeout: 200ms } }",
                 "faults=[{ at: 5s, for: 10s, crash: { target: [s1, s2] } }]",
+                setting,
                 "checks=[{ timeToDetect: \"< 3s\" }]"))
         .startsWith("UNDECIDED")
         .contains("only 1 of the 2 nodes");

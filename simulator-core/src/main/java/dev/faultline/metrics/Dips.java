@@ -24,6 +24,11 @@ final class Dips {
   /** So many lost operations at most are stray errors. */
   static final int STRAY = 2;
 
+  /** Where so many losses were to be expected, their absence is no accident. */
+  private static final int CONCLUSIVE = 5;
+
+  private static final long SECOND = 1_000_000_000;
+
   /** A time in which service was degraded, and what its degraded buckets lost. */
   record Dip(long from, long to, boolean hasOutage, long lost) {}
 
@@ -56,17 +61,27 @@ final class Dips {
       if (bucket.from() < firstFault || !isDegraded(bucket)) {
         continue;
       }
-      long to = bucket.lastLost() + 1;
-      if (!isInOutage(bucket.lastLost())) {
-        if (i + 1 == buckets.size()) {
-          to = UNENDED;
-        } else if (isDegraded(buckets.get(i + 1))) {
-          to = buckets.get(i + 1).firstLost();
-        }
-      }
+      long to = isInOutage(bucket.lastLost()) ? bucket.lastLost() + 1 : endOfLosses(buckets, i);
       dips.add(new Dip(bucket.firstLost(), to, false, bucket.lost()));
     }
     return dips;
+  }
+
+  /** A short fault cuts out buckets that are too small to show that the losses have ended. */
+  private long endOfLosses(List<Bucket> buckets, int place) {
+    Bucket degraded = buckets.get(place);
+    double share = (double) degraded.lost() / (double) (degraded.lost() + degraded.succeeded());
+    double expected = 0;
+    for (Bucket next : buckets.subList(place + 1, buckets.size())) {
+      if (isDegraded(next)) {
+        return next.firstLost();
+      }
+      expected += share * (double) (next.lost() + next.succeeded());
+      if (expected >= CONCLUSIVE || next.to() - degraded.to() >= SECOND) {
+        break;
+      }
+    }
+    return place + 1 == buckets.size() ? UNENDED : degraded.lastLost() + 1;
   }
 
   private boolean isDegraded(Bucket bucket) {

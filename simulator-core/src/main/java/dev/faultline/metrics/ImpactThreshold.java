@@ -174,7 +174,10 @@ public sealed interface ImpactThreshold extends Validation {
     private static Optional<String> uncounted(Ending ending) {
       long unsettled = ending.readings().symptoms().writesUnsettled();
       if (unsettled > 0) {
-        return Optional.of(unsettled + " more had not reached their servers when the run ended");
+        return Optional.of(
+            unsettled
+                + " more had not reached their servers when the run ended; the checks of the"
+                + " protocol wait for them");
       }
       for (FaultImpact impact : FaultImpact.of(ending)) {
         if (impact.fault().kind().equals("wipe")) {

@@ -9,6 +9,7 @@ import dev.faultline.metrics.Dips.Dip;
 import dev.faultline.values.NodeId;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,6 +17,7 @@ import java.util.NavigableMap;
 import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -24,6 +26,9 @@ import java.util.stream.Collectors;
  * Says which part of a run belongs to each fault, and measures it. Times are virtual nanoseconds.
  */
 final class Impacts {
+  /** A dip that begins so soon after a start or an end is due to that. */
+  private static final long PROMPT = 1_000_000_000;
+
   private final List<FaultSpan> faults;
   private final NavigableMap<Long, List<FaultSpan>> byStart;
   private final NavigableSet<Long> changes = new TreeSet<>();
@@ -37,6 +42,9 @@ final class Impacts {
   private final List<Availability.Outage> outages;
   private final Background background;
   private final List<Dip> dips;
+
+  /** The dips that follow some fault closely; never iterated. */
+  private final Set<Dip> claimed = new HashSet<>();
 
   /** Empty for a run in which no fault did anything. */
   static Optional<Impacts> of(Ending ending) {
@@ -65,36 +73,35 @@ final class Impacts {
     outages = Availability.outagesAfter(ending.readings().period().from(), disruptions);
     background = Background.of(disruptions, ending.readings().period().from(), byStart.firstKey());
     dips = Dips.of(disruptions, background, byStart.firstKey(), measured);
+    faults.forEach(fault -> claimed.addAll(dipsAfter(fault)));
   }
 
   List<FaultImpact> all() {
     List<FaultImpact> impacts = new ArrayList<>();
     long lastEnd = 0;
-    long claimed = 0;
-    long claimedByEarlier = 0;
+    long covered = 0;
+    long coveredByEarlier = 0;
     for (int i = 0; i < faults.size(); i++) {
       FaultSpan fault = faults.get(i);
       if (i > 0 && faults.get(i - 1).from() < fault.from()) {
-        claimedByEarlier = claimed;
+        coveredByEarlier = covered;
       }
       boolean overlaps =
           lastEnd > fault.from()
               || (i + 1 < faults.size() && faults.get(i + 1).from() < fault.spent());
-      FaultImpact impact = measure(fault, overlaps, claimedByEarlier);
+      FaultImpact impact = measure(fault, overlaps, coveredByEarlier);
       impacts.add(impact);
       lastEnd = Math.max(lastEnd, fault.spent());
-      claimed = Math.max(claimed, impact.until());
+      covered = Math.max(covered, impact.until());
     }
     return impacts;
   }
 
   List<UnexplainedLoss> unexplained() {
-    List<Dip> large = dips.stream().filter(dip -> dip.lost() >= UnexplainedLoss.LEAST).toList();
-    List<FaultImpact> impacts = large.isEmpty() ? List.of() : all();
-    return large.stream()
-        .filter(dip ->
-            impacts.stream()
-                .noneMatch(each -> each.fault().from() < dip.to() && dip.from() < each.until()))
+    Set<Dip> explained = new HashSet<>();
+    faults.forEach(fault -> explained.addAll(dipsOf(fault)));
+    return dips.stream()
+        .filter(dip -> dip.lost() >= UnexplainedLoss.LEAST && !explained.contains(dip))
         .filter(dip ->
             background.lost() == 0 || background.isExceededBy(bucketsOf(dip), buckets.size()))
         .map(dip -> new UnexplainedLoss(dip.from(), Math.min(dip.to(), measured), dip.lost()))
@@ -106,8 +113,8 @@ final class Impacts {
     return List.copyOf(buckets.subMap(first, dip.to()).values());
   }
 
-  /** What was due before {@code claimed} is counted for earlier faults. */
-  private FaultImpact measure(FaultSpan fault, boolean overlaps, long claimed) {
+  /** What was due before {@code covered} is counted for earlier faults. */
+  private FaultImpact measure(FaultSpan fault, boolean overlaps, long covered) {
     long from = fault.from();
     long next = startAfter(Math.max(from, fault.spent() - 1));
     List<Dip> own = dipsOf(fault);
@@ -115,7 +122,7 @@ final class Impacts {
     long until = Math.min(next, stretchEnd(Math.max(fault.spent(), back)));
     long served = -servedAfter.getOrDefault(until, 0L);
     long lost = 0;
-    for (Bucket bucket : buckets.subMap(Math.min(claimed, from), until).values()) {
+    for (Bucket bucket : buckets.subMap(Math.min(covered, from), until).values()) {
       served += bucket.from() < from ? 0 : bucket.succeeded();
       lost += bucket.from() < from ? bucket.interrupted() : bucket.lost();
     }
@@ -133,8 +140,32 @@ final class Impacts {
         symptoms.writesLost().map(counts -> count(counts, from, next)));
   }
 
-  /** The dips that are going on at the fault's start, or begin before that of any later fault. */
+  /** While it lasts, a fault also keeps the dips that later faults do not explain. */
   private List<Dip> dipsOf(FaultSpan fault) {
+    List<Dip> own = dipsAfter(fault);
+    boolean mayRelapse = !own.isEmpty();
+    long later = startAfter(fault.from());
+    for (Dip dip : dips) {
+      if (later <= dip.from()
+          && dip.from() < fault.spent()
+          && (!claimed.contains(dip)
+              || (mayRelapse
+                  && dip.from() - changeUpTo(dip.from()) >= PROMPT
+                  && !isJustBeforeFault(dip)))
+          && !isStray(dip, fault.from())) {
+        own.add(dip);
+      }
+    }
+    return own;
+  }
+
+  private boolean isJustBeforeFault(Dip dip) {
+    long next = startAfter(dip.from());
+    return next < measured && next - dip.from() < threshold;
+  }
+
+  /** The dips that are going on at the fault's start, or begin before that of any later fault. */
+  private List<Dip> dipsAfter(FaultSpan fault) {
     long later = startAfter(fault.from());
     // A fault also hits the operations in progress, so its dip may begin just before it.
     long limit =
@@ -241,7 +272,7 @@ final class Impacts {
   }
 
   /** Such a fault has to be noticed of each node; another may be noticed anywhere. */
-  static boolean stopsNodes(FaultSpan fault) {
+  private static boolean stopsNodes(FaultSpan fault) {
     return fault.takesNodesDown() || fault.kind().equals("pause");
   }
 

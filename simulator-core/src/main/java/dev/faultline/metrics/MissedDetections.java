@@ -1,7 +1,6 @@
 package dev.faultline.metrics;
 
 import dev.faultline.check.Ending;
-import dev.faultline.fault.FaultSpan;
 import dev.faultline.history.Disruptions;
 import dev.faultline.history.Disruptions.Bucket;
 import dev.faultline.history.Symptoms;
@@ -40,21 +39,25 @@ final class MissedDetections {
 
   /** The first fault that harmed to its end while some of its nodes were never suspected. */
   Optional<String> doubt() {
-    for (FaultImpact impact : impacts) {
-      FaultSpan fault = impact.fault();
-      long lasted = Math.min(fault.to(), impact.until()) - fault.from();
-      if (Impacts.stopsNodes(fault)
-          && fault.nodes().size() > 1
-          && impact.detect().measured().isPresent()
-          && lasted > limit
-          && impact.recover().nanos() >= lasted - found.outageThreshold()
-          && suspected(impact) < fault.nodes().size()) {
-        return Optional.of(
-            "only %s of the %s nodes of %s were suspected, and its dip lasted to its end"
-                .formatted(suspected(impact), fault.nodes().size(), impact.inWords()));
-      }
-    }
-    return Optional.empty();
+    return impacts.stream()
+        .filter(
+            impact -> impact.fault().nodes().size() > 1 && impact.detect().measured().isPresent())
+        .filter(impact -> dipsToItsEnd(impact) || isSlowAfterLimit(impact))
+        .filter(impact -> suspected(impact) < impact.fault().nodes().size())
+        .findFirst()
+        .map(impact ->
+            "only "
+                + suspected(impact)
+                + " of the "
+                + impact.fault().nodes().size()
+                + " nodes of "
+                + impact.inWords()
+                + " were suspected, and service stayed degraded");
+  }
+
+  private boolean dipsToItsEnd(FaultImpact impact) {
+    long lasted = Math.min(impact.fault().to(), impact.until()) - impact.fault().from();
+    return impact.recover().nanos() > Math.max(limit, lasted - Disruptions.QUIET);
   }
 
   private long suspected(FaultImpact impact) {

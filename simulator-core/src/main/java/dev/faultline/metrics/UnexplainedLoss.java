@@ -4,7 +4,7 @@ import dev.faultline.check.Ending;
 import java.util.List;
 
 /**
- * A dip after the first fault outside of every stretch, so that the figures of faults leave it out.
+ * A dip after the first fault that belongs to no fault, so that the figures of faults leave it out.
  * Times are virtual nanoseconds.
  */
 public record UnexplainedLoss(long from, long to, long lost) {

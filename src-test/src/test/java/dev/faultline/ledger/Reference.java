@@ -9,10 +9,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
-import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
@@ -416,8 +416,8 @@ final class Reference {
         if (outages.stream().noneMatch(outage -> outage.has(lost[lost.length - 1]))) {
           if (i + 1 == used.size()) {
             to = NEVER;
-          } else if (isDegraded(used.get(i + 1), threshold)) {
-            to = lostAt(used.get(i + 1), threshold)[0];
+          } else {
+            to = nextLoss(used.subList(i, used.size()), threshold).orElse(to);
           }
         }
         parts.add(new Dip(lost[0], to, List.of(), lost.length));
@@ -436,6 +436,22 @@ final class Reference {
       }
     }
     return dips;
+  }
+
+  /** When the losses of the first of these buckets go on, if too little lies in between. */
+  private OptionalLong nextLoss(List<Span> buckets, long threshold) {
+    double share = lostShare(inBucket(buckets.getFirst(), threshold));
+    double expected = 0;
+    for (int i = 1; i < buckets.size(); i++) {
+      if (expected >= 5 || buckets.get(i - 1).to() - buckets.getFirst().to() >= SECOND) {
+        break;
+      }
+      if (isDegraded(buckets.get(i), threshold)) {
+        return OptionalLong.of(lostAt(buckets.get(i), threshold)[0]);
+      }
+      expected += share * inBucket(buckets.get(i), threshold).size();
+    }
+    return OptionalLong.empty();
   }
 
   private long[] lostAt(Span bucket, long threshold) {
@@ -457,6 +473,36 @@ final class Reference {
   }
 
   private List<Dip> dipsOf(FaultSpan fault, List<Dip> all, long threshold) {
+    List<Dip> first = dipsAfter(fault, all, threshold);
+    Predicate<Dip> relapse =
+        dip ->
+            !first.isEmpty()
+                && dip.from() - lastEdge(dip.from()) >= SECOND
+                && startAfter(faults, dip.from()) - dip.from() >= threshold;
+    Predicate<Dip> unclaimed =
+        dip -> faults.stream().noneMatch(any -> dipsAfter(any, all, threshold).contains(dip));
+    Stream<Dip> kept =
+        all.stream()
+            .filter(
+                dip -> startAfter(faults, fault.from()) <= dip.from() && dip.from() < fault.spent())
+            .filter(dip -> !isStray(dip, lastEdge(dip.from()), threshold))
+            .filter(relapse.or(unclaimed));
+    return Stream.concat(first.stream(), kept).toList();
+  }
+
+  private boolean isStray(Dip dip, long since, long threshold) {
+    List<Op> lately =
+        buckets().stream()
+            .filter(
+                bucket -> since < dip.from() && new Span(since, dip.from() + 1).has(bucket.from()))
+            .flatMap(bucket -> inBucket(bucket, threshold).stream())
+            .toList();
+    return dip.lost() <= 2
+        && !lately.isEmpty()
+        && (double) count(lately, Op::lost) <= 0.005 * (double) count(lately, Op::served);
+  }
+
+  private List<Dip> dipsAfter(FaultSpan fault, List<Dip> all, long threshold) {
     long later = startAfter(faults, fault.from());
     List<Dip> own = new ArrayList<>();
     for (Dip dip : all) {
@@ -464,16 +510,7 @@ final class Reference {
       long quiet = dip.from() - Math.max(Math.max(fault.spent(), previous), lastEdge(dip.from()));
       boolean ofLater = dip.from() > later - threshold && dip.from() - fault.from() >= threshold;
       long since = Math.max(Math.max(fault.from(), previous), lastEdge(dip.from()));
-      List<Op> lately =
-          buckets().stream()
-              .filter(bucket ->
-                  since < dip.from() && new Span(since, dip.from() + 1).has(bucket.from()))
-              .flatMap(bucket -> inBucket(bucket, threshold).stream())
-              .toList();
-      boolean stray =
-          dip.lost() <= 2
-              && !lately.isEmpty()
-              && (double) count(lately, Op::lost) <= 0.005 * (double) count(lately, Op::served);
+      boolean stray = isStray(dip, since, threshold);
       boolean unrelated = dip.outages().isEmpty() && (quiet >= 5 * SECOND || stray);
       if (dip.to() > fault.from() && dip.from() < later && !ofLater && !unrelated) {
         own.add(dip);
@@ -538,15 +575,13 @@ final class Reference {
     return impacts;
   }
 
-  /** Did a dip outside of every stretch lose ten operations, and more than the background? */
+  /** Did a dip that no fault has lose ten operations, and more than the background? */
   boolean hasUnexplainedLoss(long threshold) {
-    List<Impact> impacts = impacts(threshold);
-    return dips(threshold).stream()
+    List<Dip> all = dips(threshold);
+    return all.stream()
         .filter(dip -> dip.lost() >= 10)
-        .filter(dip ->
-            IntStream.range(0, faults.size())
-                .noneMatch(
-                    i -> faults.get(i).from() < dip.to() && dip.from() < impacts.get(i).until()))
+        .filter(
+            dip -> faults.stream().noneMatch(fault -> dipsOf(fault, all, threshold).contains(dip)))
         .anyMatch(dip -> exceedsBackground(dip, threshold));
   }
 
