@@ -224,6 +224,78 @@ class GateCoverageTest {
   }
 
   @Test
+  void toleratedTimeoutsDoNotHideOrdersThatWereSetAside() {
+    String check = "checks=[saga, { outcomes: { timedOut: \"< 50%\", setAside: \"<= 0\" } }]";
+    String[] stuck = {
+      check,
+      "faults=[]",
+      "duration=4s",
+      "workload.timeout=300ms",
+      "system.config.opening=100000",
+      "system.config.attempts=6",
+      "system.config.steps[1].refuses=20%",
+      "system.config.steps[0].sticks=50%"
+    };
+
+    assertThat(run(SOLD_OUT, stuck)).startsWith("UNDECIDED").contains("may be setAside");
+    assertThat(run(SOLD_OUT, check, "faults[0].for=3s")).startsWith("PASS");
+  }
+
+  @Test
+  void theFailoverOfOneShardIsNoProofOfRecovery() {
+    assertThat(
+            run(
+                PAIR,
+                "system={ protocol: primary-backup, nodes: 9, config: { groups: 3, silence: 1500ms } }",
+                "workload={ service: kv, clients: 4, rate: 100/s, open: unlimited, keys: { count: 200 }, timeout: 5s }",
+                "faults=[{ at: 2s, crash: { target: n1 } }]",
+                "checks=[{ timeToRecover: \"< 1s\" }]"))
+        .startsWith("UNDECIDED")
+        .contains("operations waited up to");
+  }
+
+  @Test
+  void aClosedLoopDoesNotHideOperationsThatJustMissTheLimit() {
+    assertThat(
+            run(
+                FOUR_SERVERS,
+                "workload={ clients: 2, work: 10ms }",
+                "faults=[{ at: 10s, for: 8s, slow: { target: all, factor: 10x } }]",
+                "checks=[{ latency: { p95: \"< 100ms\" } }]"))
+        .startsWith("UNDECIDED");
+  }
+
+  @Test
+  void anOutageThatEndsBecauseNobodyTriesIsNoRecovery() {
+    String curve =
+        "[{ at: 0s, rate: 50/s }, { at: 6s, rate: 50/s }, { at: 6s, rate: 0/s }, { at: 20s, rate: 0/s }, { at: 20s, rate: 50/s }]";
+
+    assertThat(
+            run(
+                FOUR_SERVERS,
+                "workload={ clients: 2, work: 10ms, timeout: 300ms, arrivals: { curve: "
+                    + curve
+                    + " } }",
+                "faults=[{ at: 5500ms, for: 9s, crash: { target: all } }]",
+                "checks=[{ timeToRecover: \"< 2s\" }]"))
+        .startsWith("UNDECIDED")
+        .contains("no operation that was due");
+  }
+
+  @Test
+  void aLateRetryOverALossyLinkIsSeenWithoutAnyFault() {
+    assertThat(
+            run(
+                FOUR_SERVERS,
+                "duration=6s",
+                "network={ latency: 100us, loss: 0.1% }",
+                "system.config={ workers: 8, clients: { attemptTimeout: 4s, retries: { on: [timeout] } } }",
+                "workload={ clients: 4, rate: 10000/s, work: 1ms, timeout: 10s }",
+                "checks=[{ executedTwice: \"< 90\" }]"))
+        .startsWith("VIOLATION");
+  }
+
+  @Test
   void aCrashThatRetriesTurnIntoSlowAnswersHasToBeDetected() {
     assertThat(
             run(

@@ -12,22 +12,24 @@ import java.util.TreeMap;
  * does not tell.
  *
  * @param writesUnsettled acknowledged writes that had not reached their servers at the end
+ * @param escalations how often a business transaction was set aside
  */
 public record Symptoms(
     Optional<List<Suspicion>> suspicions,
     Optional<Counts> executedTwice,
     Optional<Counts> writesLost,
-    long writesUnsettled) {
+    long writesUnsettled,
+    long escalations) {
   /** Of a system that tells nothing. */
   public static final Symptoms NONE =
       new Symptoms(Optional.empty(), Optional.empty(), Optional.empty());
 
-  /** Those of a run that left no write unsettled. */
+  /** Those of a run without unsettled writes and escalations. */
   public Symptoms(
       Optional<List<Suspicion>> suspicions,
       Optional<Counts> executedTwice,
       Optional<Counts> writesLost) {
-    this(suspicions, executedTwice, writesLost, 0);
+    this(suspicions, executedTwice, writesLost, 0, 0);
   }
 
   /** A node took another for failed, at a moment in virtual nanoseconds. */

@@ -128,7 +128,8 @@ public record LatencyThreshold(Quantile quantile, Threshold threshold) implement
 
   /**
    * A closed loop sends few operations while they are slow. Would the limit be missed by operations
-   * that are due at a steady rate, and end with the one in progress then?
+   * that are due at a steady rate, and are as slow as the one in progress then? For a mean they end
+   * with it.
    *
    * @param loopNanos the time of all loops together
    */
@@ -138,7 +139,7 @@ public record LatencyThreshold(Quantile quantile, Threshold threshold) implement
     }
     return quantile == Quantile.MEAN
         ? !threshold.admits(all.sum(nanos -> nanos * nanos / 2) / loopNanos)
-        : all.sum(nanos -> Math.max(0, nanos - threshold.limit())) > tolerated() * loopNanos;
+        : all.sum(nanos -> threshold.admits(nanos) ? 0 : nanos) > tolerated() * loopNanos;
   }
 
   /**

@@ -135,7 +135,7 @@ public record OutcomeThreshold(List<Bound> bounds) implements Validation {
         new GateReading(
             missed.isEmpty() ? Verdict.PASS : Verdict.VIOLATION, counts.total(), measured);
     for (Bound bound : bounds) {
-      long unresolved = unresolved(bound, counts);
+      long unresolved = unresolved(bound, counts, ending.readings().symptoms().escalations());
       if (reading.verdict() == Verdict.PASS && !bound.holds(counts, unresolved)) {
         reading = reading.undecided(unresolved + " more got no answer, and may be " + bound.key());
       }
@@ -151,7 +151,7 @@ public record OutcomeThreshold(List<Bound> bounds) implements Validation {
   }
 
   /** The operations without an answer that might break a bound, and that no other one covers. */
-  private long unresolved(Bound bound, ClassCounts counts) {
+  private long unresolved(Bound bound, ClassCounts counts, long escalations) {
     if (!bound.isAboutLoss()) {
       return 0;
     }
@@ -162,7 +162,12 @@ public record OutcomeThreshold(List<Bound> bounds) implements Validation {
             .sum();
     // An order goes on when its client has given up, and its outcome is in no entry.
     long unheard = counts.of(OperationClass.TIMED_OUT) - counts.of(BusinessOutcome.COMPENSATED);
-    return cutOff + (bound.isBusinessLoss() && !sees(OperationClass.TIMED_OUT) ? unheard : 0);
+    if (bound.isBusinessLoss() && !sees(OperationClass.TIMED_OUT)) {
+      return cutOff + unheard;
+    }
+    long unheardEscalations =
+        Math.clamp(escalations - counts.of(BusinessOutcome.SET_ASIDE), 0, Math.max(0, unheard));
+    return cutOff + (bound.key().equals(BusinessOutcome.SET_ASIDE.key()) ? unheardEscalations : 0);
   }
 
   private boolean sees(OperationClass type) {

@@ -8,6 +8,7 @@ import dev.faultline.history.Symptoms;
 import dev.faultline.trace.Candidacy;
 import dev.faultline.trace.Detection;
 import dev.faultline.trace.Effectuation;
+import dev.faultline.trace.Escalation;
 import dev.faultline.trace.Fact;
 import dev.faultline.trace.Leadership;
 import dev.faultline.values.ClassTable;
@@ -25,10 +26,10 @@ import org.jspecify.annotations.Nullable;
 
 /** Collects the {@link Symptoms} of a run from its facts. */
 public final class SymptomWatch implements FactObserver {
-  /** A fault can hold a copy of a request back for long. */
+  /** A fault or a lost message can hold a copy of a request back for long. */
   private static final int REMEMBERED_WITH_FAULTS = 1 << 18;
 
-  /** Without one, copies follow each other closely, and the keys fit a processor's cache. */
+  /** Otherwise copies follow each other closely, and the keys fit a processor's cache. */
   private static final int REMEMBERED = 1 << 14;
 
   private final long until;
@@ -46,6 +47,7 @@ public final class SymptomWatch implements FactObserver {
   private final Map<NodeId, Long> suspected = new HashMap<>();
 
   private final SortedMap<Long, Long> writesLost = new TreeMap<>();
+  private long escalations;
   private boolean detects;
   private boolean executes;
   private @Nullable NodeId leader;
@@ -91,6 +93,9 @@ public final class SymptomWatch implements FactObserver {
     if (Leadership.class.isAssignableFrom(type)) {
       route.add((fact, node, time, event) -> leader = node);
     }
+    if (Escalation.class.isAssignableFrom(type)) {
+      route.add((fact, node, time, event) -> escalations++);
+    }
     if (Effectuation.class.isAssignableFrom(type)) {
       route.add((fact, node, time, event) -> executed((Effectuation) fact, time));
     }
@@ -135,6 +140,7 @@ public final class SymptomWatch implements FactObserver {
         detects ? Optional.of(List.copyOf(suspicions)) : Optional.empty(),
         executes ? Optional.of(new Symptoms.Counts(executed.counts())) : Optional.empty(),
         lostWrites.map(counted -> new Symptoms.Counts(writesLost)),
-        lostWrites.map(LostWrites::unsettled).orElse(0L));
+        lostWrites.map(LostWrites::unsettled).orElse(0L),
+        escalations);
   }
 }

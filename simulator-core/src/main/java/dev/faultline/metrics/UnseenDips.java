@@ -59,7 +59,29 @@ final class UnseenDips {
       return Optional.of("clients still waited at the limit, and " + OmittedLoad.WHY);
     }
     return hang(back, found.slowUntil(impact.until(), next, Bucket::slow))
+        .or(() -> partialStall(impact))
+        .or(() -> nothingServed(impact, back))
         .or(() -> lastingLoss(impact, back));
+  }
+
+  /** While one shard fails over the others answer, so there is no outage, and nothing is lost. */
+  private Optional<String> partialStall(FaultImpact impact) {
+    List<Bucket> own =
+        stretches.withoutLaterFaults(
+            found.bucketsIn(impact.fault().from(), impact.until()), impact);
+    return own.stream()
+        .filter(bucket -> impact.recover().equals(TimeTo.NO_DIP))
+        .filter(bucket -> bucket.slow() > Dips.STRAY && !limit.admits((double) bucket.slowest()))
+        .findFirst()
+        .map(bucket ->
+            "nothing was lost, but operations waited up to " + Measured.time(bucket.slowest()));
+  }
+
+  /** An outage also ends where nobody tries, which shows no recovery. */
+  private static Optional<String> nothingServed(FaultImpact impact, long back) {
+    return impact.served() == 0 && impact.lost() > 0 && back < impact.until()
+        ? Optional.of("no operation that was due while it lasted succeeded")
+        : Optional.empty();
   }
 
   private Optional<String> hang(long from, long to) {

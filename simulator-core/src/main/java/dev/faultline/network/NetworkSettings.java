@@ -1,6 +1,7 @@
 package dev.faultline.network;
 
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * The network of a run.
@@ -21,6 +22,13 @@ public record NetworkSettings(
   /** A network without regions, zones and racks. */
   public NetworkSettings(LinkSettings link, List<LinkClass> classes, boolean checksums) {
     this(link, classes, checksums, Geography.NONE);
+  }
+
+  /** Whether any link loses or corrupts messages without a fault. */
+  public boolean isLossy() {
+    return Stream.concat(Stream.of(link), classes.stream().map(LinkClass::settings))
+        .anyMatch(each ->
+            each.loss().value() > 0 || each.corrupt().value() > 0 || each.burst().isPresent());
   }
 
   boolean hasBandwidth() {

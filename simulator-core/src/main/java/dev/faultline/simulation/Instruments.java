@@ -51,7 +51,10 @@ final class Instruments {
             || options.validations().stream().anyMatch(Validation::readsHistory);
     this.period = new Period(settings.warmUp().toNanos(), end, Windows.of(end).length());
     this.severalOpen = settings.workload().filter(WorkloadSettings::allowsSeveralOpen).isPresent();
-    boolean hasFaults = !settings.actions().isEmpty() || !settings.rules().isEmpty();
+    boolean hasFaults =
+        !settings.actions().isEmpty()
+            || !settings.rules().isEmpty()
+            || settings.network().isLossy();
     this.watch =
         new SymptomWatch(
             period, hasFaults, system.detectsFailures(), system.lostWrites(), faults.times());

@@ -658,8 +658,8 @@ final class Reference {
         any = true;
         broken |= percentile(least, percent) >= below;
         open |= percentile(most, percent) >= below;
-        long excess = LongStream.of(least).map(each -> Math.max(0, each - below)).sum();
-        open |= loops > 0 && excess > (100 - percent) / 100.0 * loops * (span.to() - span.from());
+        long slow = LongStream.of(least).filter(each -> each >= below).sum();
+        open |= loops > 0 && slow > (100 - percent) / 100.0 * loops * (span.to() - span.from());
       }
     }
     return verdict(spans, broken, open || !any || omits((100 - percent) / 100.0, spans, threshold));

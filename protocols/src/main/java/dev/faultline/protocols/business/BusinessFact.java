@@ -3,6 +3,7 @@ package dev.faultline.protocols.business;
 import dev.faultline.protocols.business.Books.Entry;
 import dev.faultline.protocols.business.Books.Shift;
 import dev.faultline.protocols.transactions.commitment.Txid;
+import dev.faultline.trace.Escalation;
 import dev.faultline.trace.Fact;
 import dev.faultline.trace.Level;
 import java.util.Optional;
@@ -105,7 +106,7 @@ public sealed interface BusinessFact extends Fact {
   }
 
   /** An order is set aside until somebody resumes it. */
-  record SetAside(Txid id, String step) implements About {
+  record SetAside(Txid id, String step) implements About, Escalation {
     @Override
     public String inWords() {
       return "set " + id + " aside, for nobody can undo " + step;
