@@ -82,7 +82,7 @@ class RoundTripTest {
             """
             name: least
             about: ""
-            semantics: 3
+            semantics: 4
             seed: 1
             duration: 60s
             system:

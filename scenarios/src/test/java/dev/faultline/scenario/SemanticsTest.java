@@ -55,7 +55,7 @@ class SemanticsTest {
   @Test
   void aHangThatTheFirstReleaseStoredKeepsItsSemantics(@TempDir Path folder) throws IOException {
     String printed = new ScenarioWriter(protocols).print(read(PLAIN), Optional.empty());
-    String stored = printed.replace("semantics: 3\n", "");
+    String stored = printed.replace("semantics: 4\n", "");
 
     assertThat(load(folder.resolve("scenario.yaml"), stored)).isEqualTo(Semantics.V1);
     assertThat(load(folder.resolve("scenario.yaml"), printed)).isEqualTo(Semantics.CURRENT);

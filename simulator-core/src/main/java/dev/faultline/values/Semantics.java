@@ -10,10 +10,12 @@ public enum Semantics {
   /** Seeded timer phases, and the other corrections that {@code docs/scenarios.md} lists. */
   V2(2),
   /** The operations of a client end when it crashes; corrections of the recovery. */
-  V3(3);
+  V3(3),
+  /** Corrections towards the systems that the manual names; it lists them. */
+  V4(4);
 
   /** That of every run that does not ask for another. */
-  public static final Semantics CURRENT = V3;
+  public static final Semantics CURRENT = V4;
 
   private final int number;
 
