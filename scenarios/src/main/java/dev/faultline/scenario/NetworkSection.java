@@ -8,6 +8,7 @@ import dev.faultline.network.Geography;
 import dev.faultline.network.LinkClass;
 import dev.faultline.network.LinkSettings;
 import dev.faultline.network.NetworkSettings;
+import dev.faultline.network.TcpSettings;
 import dev.faultline.random.Distribution;
 import dev.faultline.scenario.form.Roster;
 import dev.faultline.values.About;
@@ -29,7 +30,7 @@ public record NetworkSection(
     @About("Share of messages delivered twice.") Share duplicate,
     @About("Share of messages altered on the way.") Share corrupt,
     @About("Loss in bursts, on top of the share of messages lost.") Optional<BurstLoss> burst,
-    @About("Are links connections, which keep the order and break with a crash?") boolean fifo,
+    @About("Do links keep the order, and drop what is on its way at a crash?") boolean fifo,
     @About("Are altered messages noticed and dropped? Without, they are delivered.")
         boolean checksums,
     @About("Links that differ; the first that covers a link decides.") List<Link> links,
@@ -45,7 +46,9 @@ public record NetworkSection(
     @About("Round trip between two zones of a region, on top of the latency.")
         Optional<Duration> zoneRoundTrip,
     @About("What all links from one region to another carry together.")
-        Optional<Bandwidth> regionBandwidth) {
+        Optional<Bandwidth> regionBandwidth,
+    @About("Makes links TCP connections: ordered and lossless until they break; loss is delay.")
+        Optional<TcpSettings> tcp) {
   /** Messages take a millisecond and nothing goes wrong. */
   public static final NetworkSection CALM =
       new NetworkSection(
@@ -69,6 +72,63 @@ public record NetworkSection(
     requireLevel(nested, Domain.Extent.REGION, "matrix", !matrix.isEmpty());
     requireLevel(nested, Domain.Extent.REGION, "regionBandwidth", regionBandwidth.isPresent());
     requireLevel(nested, Domain.Extent.ZONE, "zoneRoundTrip", zoneRoundTrip.isPresent());
+  }
+
+  /** A network without TCP. */
+  public NetworkSection(
+      Distribution latency,
+      Share loss,
+      Share duplicate,
+      Share corrupt,
+      Optional<BurstLoss> burst,
+      boolean fifo,
+      boolean checksums,
+      List<Link> links,
+      Optional<Bandwidth> bandwidth,
+      List<Domain> regions,
+      List<Domain> zones,
+      List<Domain> racks,
+      List<Geography.RoundTrip> matrix,
+      Optional<Duration> zoneRoundTrip,
+      Optional<Bandwidth> regionBandwidth) {
+    this(
+        latency,
+        loss,
+        duplicate,
+        corrupt,
+        burst,
+        fifo,
+        checksums,
+        links,
+        bandwidth,
+        regions,
+        zones,
+        racks,
+        matrix,
+        zoneRoundTrip,
+        regionBandwidth,
+        Optional.empty());
+  }
+
+  /** The same network with or without TCP. */
+  public NetworkSection over(Optional<TcpSettings> connections) {
+    return new NetworkSection(
+        latency,
+        loss,
+        duplicate,
+        corrupt,
+        burst,
+        fifo,
+        checksums,
+        links,
+        bandwidth,
+        regions,
+        zones,
+        racks,
+        matrix,
+        zoneRoundTrip,
+        regionBandwidth,
+        connections);
   }
 
   /** A network in one place, of unlimited bandwidth. */
@@ -138,7 +198,8 @@ public record NetworkSection(
         other.domains().of(Domain.Extent.RACK),
         other.matrix(),
         Optional.of(other.zoneRoundTrip()).filter(Duration::isPositive),
-        other.regionBandwidth());
+        other.regionBandwidth(),
+        tcp);
   }
 
   /** The same network, in whose domains nodes have other names or are gone. */
@@ -163,7 +224,7 @@ public record NetworkSection(
     LinkSettings usual =
         new LinkSettings(latency, loss, duplicate, corrupt, burst, fifo, bandwidth);
     return new NetworkSettings(
-        usual, links.stream().map(link -> link.over(usual)).toList(), checksums, geography());
+        usual, links.stream().map(link -> link.over(usual)).toList(), checksums, geography(), tcp);
   }
 
   /** Links that differ from the others, one way; what is left open is as everywhere else. */

@@ -78,8 +78,8 @@ class SemanticsTest {
 
   @Test
   void anUnknownNumberIsRefused() {
-    assertThatThrownBy(() -> read(PLAIN + "semantics: 4"))
+    assertThatThrownBy(() -> read(PLAIN + "semantics: 5"))
         .isInstanceOf(ScenarioException.class)
-        .hasMessageContaining("expected a whole number from 1 to 3");
+        .hasMessageContaining("expected a whole number from 1 to 4");
   }
 }

@@ -264,7 +264,19 @@ public final class SimulatedDisk implements Disk, Receiver {
     return lost.size() - survivors;
   }
 
-  /** Everything written so far is durable; only before the first life. */
+  /**
+   * The node's process ends, and the kernel writes back what it has, if the disk works.
+   *
+   * @return how many writes did not survive as they were
+   */
+  public int writeBack() {
+    if (failing == 0 && allFit(List.copyOf(uncovered))) {
+      settle();
+    }
+    return crash();
+  }
+
+  /** Everything written so far is durable; only outside of a life. */
   public void settle() {
     uncovered.forEach(write -> write.store().persist(write));
     uncovered.clear();

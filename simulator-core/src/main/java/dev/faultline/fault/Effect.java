@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 
 /**
  * What a fault does while it lasts. The end of the action undoes it. Each effect says all that the
@@ -56,6 +57,11 @@ public sealed interface Effect {
   /** Does it go on until something ends it? What happens at once can be repeated without an end. */
   default boolean isLasting() {
     return true;
+  }
+
+  /** Does it keep whom it hits down while it lasts, so for good if it has no end? */
+  default boolean keepsDown() {
+    return this instanceof Crash || this instanceof Kill || this instanceof Stop;
   }
 
   /**
@@ -124,6 +130,96 @@ public sealed interface Effect {
     @Override
     public Undo begin(Effects world, List<NodeId> nodes, Consumer<String> whenOver) {
       return world.stop(nodes, wipe ? world::wipe : machine -> {});
+    }
+  }
+
+  /**
+   * Ends the processes of nodes, whose machines stay up: unsynced writes survive, connections are
+   * reset, and new ones refused. At the end they start again.
+   */
+  record Kill(Target target) implements Effect {
+    @Override
+    public String kind() {
+      return "kill";
+    }
+
+    @Override
+    public Undo begin(Effects world, List<NodeId> nodes, Consumer<String> whenOver) {
+      return world.holdDown(nodes, Machine::kill);
+    }
+  }
+
+  /**
+   * Asks nodes to stop; at the end they start again.
+   *
+   * @param grace one that is still running after so long, or at the end, is killed
+   */
+  record Stop(Target target, Duration grace) implements Effect {
+    /** That of Kubernetes. */
+    public static final Duration USUAL_GRACE = Duration.ofSeconds(30);
+
+    public Stop {
+      Require.positive("grace", grace);
+      Require.withinADay("grace", grace);
+    }
+
+    @Override
+    public String kind() {
+      return "stop";
+    }
+
+    @Override
+    public Undo begin(Effects world, List<NodeId> nodes, Consumer<String> whenOver) {
+      return world.holdDown(nodes, machine -> machine.stop(grace.toNanos()));
+    }
+  }
+
+  /**
+   * Restarts nodes in turn. Each turn is carried out and recorded as a fault of its own; the end of
+   * the action only keeps further turns from beginning.
+   *
+   * @param each a crash, kill or stop of all the nodes, of which a turn takes its batch
+   * @param down from the beginning of a turn until its nodes start again
+   * @param every from the beginning of a turn to that of the next, at least {@code down}
+   * @param batch how many nodes a turn has
+   */
+  record RollingRestart(Effect each, Duration down, Duration every, int batch) implements Effect {
+    public RollingRestart {
+      if (!each.keepsDown()) {
+        throw new IllegalArgumentException("expected a crash, kill or stop, got " + each.kind());
+      }
+      Require.positive("down", down);
+      Require.withinADay("every", every);
+      Require.atLeast(1, "batch", batch);
+      if (every.compareTo(down) < 0) {
+        throw new IllegalArgumentException(
+            "every is at least down, "
+                + Durations.format(down)
+                + ", got "
+                + Durations.format(every));
+      }
+    }
+
+    @Override
+    public String kind() {
+      return "rollingRestart";
+    }
+
+    @Override
+    public String label(String names) {
+      return "rolling restart " + names;
+    }
+
+    /** The nodes of each turn. */
+    public List<List<NodeId>> batches(List<NodeId> nodes) {
+      return IntStream.range(0, Math.ceilDiv(nodes.size(), batch))
+          .mapToObj(turn -> nodes.stream().skip((long) turn * batch).limit(batch).toList())
+          .toList();
+    }
+
+    @Override
+    public Undo begin(Effects world, List<NodeId> nodes, Consumer<String> whenOver) {
+      throw new IllegalStateException("the injector carries out its turns");
     }
   }
 

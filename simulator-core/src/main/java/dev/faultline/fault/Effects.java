@@ -161,10 +161,18 @@ final class Effects {
 
   /** Stops machines and does something to each while it is down. */
   Undo stop(List<NodeId> nodes, Consumer<Machine<?>> whileDown) {
+    return holdDown(
+        nodes,
+        machine -> {
+          machine.crash();
+          whileDown.accept(machine);
+        });
+  }
+
+  /** Ends the incarnations of nodes in some way, and keeps new ones from starting. */
+  Undo holdDown(List<NodeId> nodes, Consumer<Machine<?>> end) {
     for (NodeId node : nodes) {
-      Machine<?> machine = cluster.get(node);
-      machine.crash();
-      whileDown.accept(machine);
+      end.accept(cluster.get(node));
       heldDown.merge(node, 1, Integer::sum);
     }
     return cause -> nodes.forEach(node -> release(node, cause));
@@ -173,6 +181,7 @@ final class Effects {
   private void release(NodeId node, long cause) {
     int left = heldDown.merge(node, -1, Integer::sum);
     if (left == 0) {
+      cluster.get(node).endGrace();
       cluster.get(node).start(cause);
     }
   }

@@ -172,7 +172,7 @@ public final class FaultInjector {
   FaultAction aimed(FaultAction action, NodeId reporter) {
     boolean stops =
         action.effect() instanceof Effect.Pause
-            || (action.effect() instanceof Effect.Crash crash && !crash.wipe());
+            || (action.effect().keepsDown() && !action.effect().kind().equals("wipe"));
     return cluster.isServer(reporter)
             || (stops
                 && cluster.hasGroups()
@@ -220,9 +220,36 @@ public final class FaultInjector {
     } else if (nobody) {
       skip(action, "nobody to hit");
       over.run();
+    } else if (action.effect() instanceof Effect.RollingRestart rolling) {
+      roll(action, rolling, nodes, over);
     } else {
       strike(action, nodes, over);
     }
+  }
+
+  /** The action is over with the last turn that begins while it lasts. */
+  private void roll(
+      FaultAction action, Effect.RollingRestart rolling, List<NodeId> nodes, Runnable over) {
+    long start = engine.now();
+    long every = rolling.every().toNanos();
+    List<List<NodeId>> batches = rolling.batches(nodes);
+    long turns = Math.clamp(Math.ceilDiv(patience(action), every), 1, batches.size());
+    for (int i = 0; i < turns; i++) {
+      long time = start + i * every;
+      FaultAction turn =
+          new FaultAction(
+              turnId(action.id(), i + 1),
+              new Anchor.At(Duration.ofNanos(time)),
+              Optional.of(rolling.down()),
+              Aim.at(rolling.each(), batches.get(i)));
+      Runnable whenOver = i + 1 == turns ? over : null;
+      at(time, () -> begin(turn, 0, whenOver));
+    }
+  }
+
+  /** Like those of a rule's actions, so that all turns count as one fault of the scenario. */
+  private static String turnId(String id, int turn) {
+    return FaultRule.idOf(id).equals(id) ? id + "." + turn : id + (1_000_000 + turn);
   }
 
   private void strike(FaultAction action, List<NodeId> nodes, Runnable over) {
@@ -376,12 +403,10 @@ public final class FaultInjector {
    * @param core how many are to be up at least, unless the members have changed
    */
   public void heal(int core) {
-    waitingForLeader.clear();
-    anchors.clear();
+    endPending();
     List<Active> held = new ArrayList<>();
     for (Active each : List.copyOf(active)) {
-      boolean endless =
-          each.action.effect() instanceof Effect.Crash && each.action.lasts().isEmpty();
+      boolean endless = each.action.effect().keepsDown() && each.action.lasts().isEmpty();
       if (endless) {
         held.add(each);
       } else {
@@ -411,8 +436,7 @@ public final class FaultInjector {
    * @return the core, sorted
    */
   public List<NodeId> healCore(int size) {
-    waitingForLeader.clear();
-    anchors.clear();
+    endPending();
     List<NodeId> core = new CoreChoice(cluster, network).of(cluster.core(size));
     effects.keepOutside(core);
     List.copyOf(active).forEach(this::finish);
@@ -433,6 +457,18 @@ public final class FaultInjector {
       }
     }
     effects.healOutside();
+    network.retransmitNow();
+  }
+
+  /**
+   * Nothing that a fault has begun acts later: a recovery has to know who is down, and its bound
+   * does not allow for a back-off that grew during a partition.
+   */
+  private void endPending() {
+    waitingForLeader.clear();
+    anchors.clear();
+    cluster.all().forEach(Machine::endGrace);
+    network.retransmitNow();
   }
 
   /** How often a node came to lead so far. */

@@ -43,7 +43,7 @@ public record FaultSpan(
   /** Whether its nodes are down while it lasts, and start a new incarnation at its end. */
   public boolean takesNodesDown() {
     return switch (kind) {
-      case "crash", "wipe", "upgrade" -> true;
+      case "crash", "wipe", "kill", "stop", "upgrade" -> true;
       default -> false;
     };
   }

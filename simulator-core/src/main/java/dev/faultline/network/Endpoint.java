@@ -22,4 +22,20 @@ public interface Endpoint {
 
   /** A message has arrived: {@code event.subject} from the node {@code event.origin}. */
   void arrive(Event event);
+
+  /** Is its machine up while its process is not? */
+  default boolean isRefusing() {
+    return false;
+  }
+
+  /** Does its running program want to know of refused and broken connections? */
+  default boolean listens() {
+    return false;
+  }
+
+  /** A message of its own has come back, in this entry of the queue. */
+  default void refused(Event event, Addresses ends, Object message) {}
+
+  /** Its connection with a peer has broken, in this entry of the queue. */
+  default void disconnected(Event event, NodeId peer) {}
 }

@@ -19,6 +19,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,8 +28,11 @@ import org.jspecify.annotations.Nullable;
  * cuts, clogs, crashes and pauses are judged when it arrives.
  */
 public final class Network implements Receiver {
-  private static final byte INTACT = 0;
+  static final byte INTACT = 0;
   private static final byte CORRUPT = 1;
+
+  /** Intact, and one of several copies. */
+  private static final byte COPIED = 2;
 
   private final Engine engine;
   private final Recorder recorder;
@@ -46,6 +51,8 @@ public final class Network implements Receiver {
   private final List<Placement.Site> sites;
   private final @Nullable Route uniform;
   private final boolean anyFifo;
+  private final Resets resets;
+  private final @Nullable TcpConnections tcp;
   private boolean isCalm;
   private long sent;
   private long lastQueuedArrival;
@@ -94,12 +101,15 @@ public final class Network implements Receiver {
     this.anyFifo =
         settings.link().fifo()
             || settings.classes().stream().anyMatch(each -> each.settings().fifo());
+    this.resets = new Resets(this, engine);
+    this.tcp = settings.tcp().map(given -> new TcpConnections(this, engine, given)).orElse(null);
     noticeCalm();
   }
 
   /** Connects an endpoint. */
   public void connect(Endpoint endpoint) {
     directory.add(endpoint);
+    resets.add(endpoint);
     if (uniform == null) {
       if (endpoint.index() >= kinds.length) {
         kinds = Arrays.copyOf(kinds, 2 * endpoint.index() + 1);
@@ -127,6 +137,46 @@ public final class Network implements Receiver {
   public void stopped(NodeId node) {
     queues.stopped(node, engine.now());
     noticeCalm();
+  }
+
+  /** The process of a node is about to end, and its machine stays up. */
+  public void closing(Endpoint node) {
+    if (tcp != null) {
+      tcp.close(node, recorder.current());
+    } else {
+      resets.broadcast(node, recorder.current());
+    }
+  }
+
+  /** Lets a message on a {@code fifo} link arrive although its sender's process is about to end. */
+  void outliveSender(Event message, Endpoint from) {
+    if (anyFifo && route(from, destination(message)).link().fifo) {
+      message.life++;
+    }
+  }
+
+  /** Makes every stalled TCP connection try again at once. */
+  public void retransmitNow() {
+    if (tcp != null) {
+      tcp.retransmitNow();
+    }
+  }
+
+  /** How many messages TCP connections have in transit, by their receiver. */
+  public Map<NodeId, Long> inTransit() {
+    Map<NodeId, Long> counts = new TreeMap<>();
+    sockets()
+        .forEach(socket ->
+            counts.merge(socket.peer().local().id(), (long) socket.inTransit(), Long::sum));
+    return counts;
+  }
+
+  private List<TcpSocket> sockets() {
+    return tcp == null ? List.of() : tcp.sockets();
+  }
+
+  Resets resets() {
+    return resets;
   }
 
   /** Sends a message; the sender's handler is running. */
@@ -166,7 +216,9 @@ public final class Network implements Receiver {
     long who = Hash.combine(from.key(), receiver.key());
     long now = engine.now();
     int ordinal = ordinals.next(who, now);
-    if (!link.isPlain || route.isNarrow() || !rules.isEmpty()) {
+    if (tcp != null) {
+      tcp.socket(from, to).send(segment(from, to, message, route, who, ordinal));
+    } else if (!link.isPlain || route.isNarrow() || !rules.isEmpty()) {
       transmitWithFaults(from, to, message, route, who, ordinal);
     } else if (happens(link.loss, Decision.LOSS, who, now, ordinal)) {
       lost(from.id(), to.id(), message, "lost", sent);
@@ -177,8 +229,63 @@ public final class Network implements Receiver {
           message,
           now + route.distanceNanos() + delay(link, who, now, ordinal),
           INTACT,
-          0);
+          from.life());
     }
+  }
+
+  /** Over TCP whatever would lose a message delays it, and copies are discarded. */
+  private TcpSocket.Segment segment(
+      Endpoint from, Endpoint to, Object message, Route route, long who, int ordinal) {
+    Link link = route.link();
+    long now = engine.now();
+    Optional<MessageRule.Interference> forced = interference(from, to, message);
+    long bytes = route.isNarrow() ? Sized.of(message) : 0;
+    long departure =
+        bytes > 0 ? queues.departure(from.id(), to.id(), route, sent, bytes, now) : now;
+    boolean corrupt =
+        forced.filter(MessageRule.Interference::corrupt).isPresent()
+            || happens(link.corrupt, Decision.CORRUPTION, who, now, ordinal);
+    boolean overflows = departure == SendQueues.OVERFLOW;
+    boolean isLost =
+        overflows
+            || forced.filter(MessageRule.Interference::drop).isPresent()
+            || (corrupt && settings.checksums())
+            || isLost(link, who, now, ordinal);
+    long arrival =
+        (overflows ? now : departure)
+            + route.distanceNanos()
+            + delay(link, who, now, ordinal)
+            + forced.map(MessageRule.Interference::delayNanos).orElse(0L);
+    if (bytes > 0) {
+      lastQueuedArrival = Math.max(lastQueuedArrival, arrival);
+    }
+    return new TcpSocket.Segment(
+        message,
+        addresses == null ? from.id() : addresses,
+        sent,
+        recorder.current(),
+        now,
+        arrival,
+        isLost,
+        corrupt && !isLost ? CORRUPT : INTACT);
+  }
+
+  /** Draws how long a packet without a message takes that is sent now. */
+  long travelNanos(Endpoint from, Endpoint to) {
+    Route route = route(from, to);
+    long who = Hash.combine(from.key(), to.key());
+    long now = engine.now();
+    return route.distanceNanos() + delay(route.link(), who, now, ordinals.next(who, now));
+  }
+
+  /** Draws whether a retransmission is lost too. */
+  boolean losesRetransmission(Endpoint from, Endpoint to) {
+    Link link = route(from, to).link();
+    long who = Hash.combine(from.key(), to.key());
+    long now = engine.now();
+    int ordinal = ordinals.next(who, now);
+    return isLost(link, who, now, ordinal)
+        || (settings.checksums() && happens(link.corrupt, Decision.CORRUPTION, who, now, ordinal));
   }
 
   private long delay(Link link, long who, long now, int ordinal) {
@@ -211,8 +318,10 @@ public final class Network implements Receiver {
     boolean corrupt =
         (forced.isPresent() && forced.get().corrupt())
             || happens(link.corrupt, Decision.CORRUPTION, who, now, ordinal);
-    byte state = corrupt ? CORRUPT : INTACT;
-    int lives = link.fifo ? lives(from, to) : 0;
+    boolean isForcedCopy = forced.isPresent() && forced.get().copyAfterNanos() >= 0;
+    boolean isCopied = happens(link.duplicate, Decision.DUPLICATE, who, now, ordinal);
+    byte state = corrupt ? CORRUPT : isForcedCopy || isCopied ? COPIED : INTACT;
+    int lives = link.fifo ? lives(from, to) : from.life();
     long delay = delay(link, who, now, ordinal);
     long extra = forced.isPresent() ? forced.get().delayNanos() : 0;
     if (extra > 0) {
@@ -223,11 +332,11 @@ public final class Network implements Receiver {
       lastQueuedArrival = Math.max(lastQueuedArrival, arrival);
     }
     dispatch(from, to, message, arrival, state, lives);
-    if (forced.isPresent() && forced.get().copyAfterNanos() >= 0) {
+    if (isForcedCopy) {
       long again = arrival(link, who, lives, arrival + forced.get().copyAfterNanos());
       dispatch(from, to, message, again, state, lives);
     }
-    if (happens(link.duplicate, Decision.DUPLICATE, who, now, ordinal)) {
+    if (isCopied) {
       long again = link.latency.sample(choices.bits(Decision.DUPLICATE_DELAY, who, now, ordinal));
       dispatch(from, to, message, arrival(link, who, lives, earliest + again), state, lives);
     }
@@ -283,8 +392,9 @@ public final class Network implements Receiver {
    * nanoseconds; what is sent now comes after it.
    */
   public long lastArrivalInOrder() {
-    return lastArrivals.values().stream()
-        .mapToLong(Long::longValue)
+    return LongStream.concat(
+            lastArrivals.values().stream().mapToLong(Long::longValue),
+            sockets().stream().mapToLong(TcpSocket::lastArrival))
         .reduce(lastQueuedArrival, Math::max);
   }
 
@@ -313,10 +423,36 @@ public final class Network implements Receiver {
     if (!isCalm && isStopped(event, to)) {
       return;
     }
-    if (!to.isUp()) {
+    if (to.isUp()) {
+      deliver(event, to);
+    } else if (to.isRefusing()) {
+      refuse(event, to);
+    } else {
       undelivered(event, "down");
-    } else if (event.code == INTACT || takeAltered(event, to)) {
+    }
+  }
+
+  void deliver(Event event, Endpoint to) {
+    if (event.code != CORRUPT || takeAltered(event, to)) {
       to.arrive(event);
+    }
+  }
+
+  private void refuse(Event event, Endpoint to) {
+    undelivered(event, "refused");
+    Endpoint from = directory.find(origin(event));
+    Object origin = event.origin;
+    Object message = event.subject;
+    if (from == null || origin == null || message == null || event.code == CORRUPT) {
+      return;
+    }
+    // On a fifo link a message of an earlier incarnation does not come this far.
+    if (event.life == from.life() || route(from, to).link().fifo) {
+      if (event.code == COPIED) {
+        resets.reset(from, to, event.cause);
+      } else {
+        resets.refuse(from, to, origin, message, event.cause);
+      }
     }
   }
 
@@ -389,7 +525,7 @@ public final class Network implements Receiver {
     }
   }
 
-  private void lost(NodeId from, NodeId to, Object message, String why, long number) {
+  void lost(NodeId from, NodeId to, Object message, String why, long number) {
     Tape tape = recorder.tape();
     if (tape != null) {
       long event = recorder.current();
@@ -401,9 +537,9 @@ public final class Network implements Receiver {
     return Envelope.typeOf(message).getSimpleName();
   }
 
-  private void held(long message, String why) {
+  void held(long message, String why) {
     Tape tape = recorder.tape();
-    if (tape != null) {
+    if (tape != null && message > 0) {
       tape.held(message, engine.now(), why);
     }
   }
@@ -437,6 +573,7 @@ public final class Network implements Receiver {
         clogs.remove(i);
         noticeCalm();
         release(clog);
+        retransmitNow();
         return;
       }
     }
@@ -459,8 +596,9 @@ public final class Network implements Receiver {
     return isFree(one, other) && isFree(other, one);
   }
 
-  private boolean isFree(Endpoint from, Endpoint to) {
-    return !isCut(from, to) && clogs.stream().noneMatch(clog -> clog.links.covers(from, to));
+  boolean isFree(Endpoint from, Endpoint to) {
+    return !isCut(from, to)
+        && (clogs.isEmpty() || clogs.stream().noneMatch(clog -> clog.links.covers(from, to)));
   }
 
   /** What it still covers is held back again when it arrives. */

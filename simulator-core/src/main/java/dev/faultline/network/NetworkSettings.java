@@ -1,6 +1,7 @@
 package dev.faultline.network;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -10,13 +11,24 @@ import java.util.stream.Stream;
  * @param classes links that differ; the first that covers a link decides
  * @param checksums are altered messages noticed and dropped? Without, they are delivered
  * @param geography regions, zones and racks
+ * @param tcp makes every link a TCP connection
  */
 public record NetworkSettings(
-    LinkSettings link, List<LinkClass> classes, boolean checksums, Geography geography) {
+    LinkSettings link,
+    List<LinkClass> classes,
+    boolean checksums,
+    Geography geography,
+    Optional<TcpSettings> tcp) {
   public static final NetworkSettings CALM = of(LinkSettings.CALM);
 
   public NetworkSettings {
     classes = List.copyOf(classes);
+  }
+
+  /** A network without TCP. */
+  public NetworkSettings(
+      LinkSettings link, List<LinkClass> classes, boolean checksums, Geography geography) {
+    this(link, classes, checksums, geography, Optional.empty());
   }
 
   /** A network without regions, zones and racks. */

@@ -26,6 +26,7 @@ import dev.faultline.work.LoadMeter;
 import dev.faultline.work.Period;
 import dev.faultline.work.ServerLoad;
 import dev.faultline.work.WorkHost;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -42,6 +43,9 @@ public final class Machine<M> implements Endpoint, Prefetchable, DiskHost, WorkH
   private static final TypeName START = TypeName.of("start");
   private static final TypeName SYNC = TypeName.of("sync");
   private static final TypeName WORK = TypeName.of("work");
+  private static final TypeName STOP = TypeName.of("stop signal");
+  private static final TypeName REFUSED = TypeName.of("connection refused");
+  private static final TypeName DISCONNECTED = TypeName.of("connection lost");
 
   private final World world;
   private final NodeId id;
@@ -65,6 +69,8 @@ public final class Machine<M> implements Endpoint, Prefetchable, DiskHost, WorkH
   private long startedAt;
   private int crashes;
   private boolean startsAtResume;
+  private boolean isRefusing;
+  private @Nullable ProcessExit stopping;
   private boolean isFree;
   private int pauses;
   private long delayPerHandler;
@@ -101,6 +107,7 @@ public final class Machine<M> implements Endpoint, Prefetchable, DiskHost, WorkH
       return;
     }
     lives++;
+    isRefusing = false;
     startedAt = world.engine().now();
     clock.startLife(world.choices().bits(Decision.CLOCK, id.key(), lives, 2) >>> 16);
     Life<M> born = new Life<>(this, world);
@@ -117,26 +124,81 @@ public final class Machine<M> implements Endpoint, Prefetchable, DiskHost, WorkH
     end();
   }
 
-  /** Ends this life: what is volatile is gone. Nothing happens when the machine is down. */
+  /** Cuts the power: what is volatile is gone, and nothing answers for the machine. */
   public void crash() {
+    isRefusing = false;
+    terminate(Termination.CRASH);
+  }
+
+  /** Ends the process at once. Nothing happens when the machine is down. */
+  public void kill() {
+    endProcess(Termination.KILL);
+  }
+
+  /**
+   * Asks the node to stop, and kills it if it has not exited after a grace period. Nothing happens
+   * when it is down or has been asked already.
+   */
+  public void stop(long graceNanos) {
+    Node<M> running = node;
+    if (running == null || stopping != null) {
+      return;
+    }
+    ProcessExit exit = new ProcessExit(this, world.engine(), graceNanos);
+    stopping = exit;
+    long cause = world.recorder().current();
+    Receiver signal =
+        event -> {
+          if (node == running) {
+            call(event, EventKind.TIMER, STOP, null, () -> running.stop(exit));
+          }
+        };
+    world.engine().schedule(world.engine().now(), signal).cause = cause;
+  }
+
+  /** Kills the node if it has been asked to stop and is still running. */
+  public void endGrace() {
+    if (stopping != null) {
+      stopping.end(Termination.KILL);
+    }
+  }
+
+  void endProcess(Termination how) {
+    if (life != null) {
+      world.network().closing(this);
+      isRefusing = true;
+    }
+    terminate(how);
+  }
+
+  private void terminate(Termination how) {
     startsAtResume = false;
     Life<M> ended = life;
+    Node<M> program = node;
     if (ended == null) {
       return;
     }
     life = null;
     node = null;
+    stopping = null;
     crashes++;
     ended.end();
     int unhandled = inbox == null ? 0 : inbox.clear();
     noticeFree();
-    int lostWrites = disk == null ? 0 : disk.crash();
+    int lostWrites = disk == null ? 0 : how == Termination.CRASH ? disk.crash() : disk.writeBack();
     Recorder recorder = world.recorder();
     Tape tape = recorder.tape();
     if (tape != null) {
       tape.stopped(recorder.events(), world.engine().now(), id, unhandled, lostWrites);
     }
     world.hooks().stopped(id);
+    try {
+      if (program != null) {
+        program.terminated(how);
+      }
+    } catch (Throwable thrown) { // whatever it is, the protocol threw it
+      world.hooks().threw(id, "terminated", thrown);
+    }
   }
 
   /** Loses the disk; only while the machine is down. */
@@ -229,6 +291,58 @@ public final class Machine<M> implements Endpoint, Prefetchable, DiskHost, WorkH
       inbox().offer(event, Inbox.Work.MESSAGE);
     }
   }
+
+  @Override
+  public boolean isRefusing() {
+    return isRefusing;
+  }
+
+  @Override
+  public boolean listens() {
+    return node instanceof SessionHost<M> host
+        ? host.listens()
+        : node instanceof ConnectionListener;
+  }
+
+  @Override
+  @SuppressWarnings("unchecked") // The node sent that message.
+  public void refused(Event event, Addresses ends, Object message) {
+    tell(
+        event,
+        REFUSED,
+        ends.receiver(),
+        List.of(ends.sender()),
+        each -> each.refused(ends.receiver(), (M) message));
+  }
+
+  @Override
+  public void disconnected(Event event, NodeId peer) {
+    List<NodeId> all = node instanceof SessionHost<M> host ? host.sessions() : List.of(id);
+    tell(event, DISCONNECTED, peer, all, each -> each.disconnected(peer));
+  }
+
+  /** Runs a handler in which some sessions of the node hear of their connection with a peer. */
+  @SuppressWarnings("unchecked") // A node listens for the messages of its own protocol.
+  private void tell(
+      Event event,
+      TypeName type,
+      NodeId peer,
+      List<NodeId> sessions,
+      Consumer<ConnectionListener<M>> news) {
+    Runnable handler =
+        () -> {
+          for (NodeId session : sessions) {
+            Node<M> program = node instanceof SessionHost<M> host ? host.session(session) : node;
+            if (program instanceof ConnectionListener<?> listener) {
+              news.accept((ConnectionListener<M>) listener);
+            }
+          }
+        };
+    call(event, EventKind.TIMER, type, new Peer(peer), handler);
+  }
+
+  /** What a trace shows of such a handler. */
+  private record Peer(NodeId peer) {}
 
   /** A message that is served at once waits for nobody, however long that takes. */
   private void noteWaiting(long message) {

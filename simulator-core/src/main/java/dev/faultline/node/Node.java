@@ -16,6 +16,20 @@ public interface Node<M> {
   /** Handles a message; a {@code switch} over the sealed type, without a default. */
   void receive(NodeId from, M message);
 
+  /**
+   * Handles the fault {@code stop}: finishes what has to be finished, now or in later handlers, and
+   * then calls {@link Shutdown#exit}. By default the node exits at once.
+   */
+  default void stop(Shutdown shutdown) {
+    shutdown.exit();
+  }
+
+  /**
+   * This incarnation has ended. It is no handler and cannot use its {@link Context}: it is for
+   * releasing what the program holds outside of the simulation, such as the threads of a library.
+   */
+  default void terminated(Termination how) {}
+
   /** An immutable picture of the state, for traces and the debugger. Changes nothing. */
   Record view();
 }

@@ -1,6 +1,8 @@
 package dev.faultline.node;
 
 import dev.faultline.values.NodeId;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A program that runs additional {@linkplain NodeId#session sessions} on its machine. Each has an
@@ -11,6 +13,15 @@ import dev.faultline.values.NodeId;
 public interface SessionHost<M> extends Node<M> {
   /** Handles a message for an additional session, which an earlier life may have opened. */
   void receive(NodeId session, NodeId from, M message);
+
+  /** The addresses of its sessions, its own among them. */
+  List<NodeId> sessions();
+
+  /** The program of one of them; null for one that an earlier life opened. */
+  @Nullable Node<M> session(NodeId address);
+
+  /** Are those programs {@link ConnectionListener}s? */
+  boolean listens();
 
   /**
    * The context of an additional session.

@@ -67,7 +67,9 @@ record RecoveryBounds(Simulation simulation) {
         simulation.settings().service().isEmpty()
             ? Map.of()
             : simulation.inFlight().stream()
-                .collect(Collectors.groupingBy(Flight::to, Collectors.counting()));
+                .collect(
+                    Collectors.toMap(
+                        Flight::to, flight -> 1L, Long::sum, simulation.network()::inTransit));
     long longest =
         simulation.cluster().servers().stream()
             .mapToLong(server -> server.backlogNanos(arriving.getOrDefault(server.id(), 0L)))

@@ -16,6 +16,9 @@ public interface Tape {
   /** Why a message was held that did not get through a clogged link. */
   String CLOGGED = "its link was clogged";
 
+  /** Why a message was held that TCP sent again, or that waited behind such a one. */
+  String RETRANSMITTED = "it or an earlier one was retransmitted";
+
   /**
    * An event begins; its handler runs next.
    *

@@ -1,18 +1,23 @@
 package dev.faultline.workload;
 
 import dev.faultline.history.Outcome;
+import dev.faultline.node.ConnectionListener;
 import dev.faultline.node.Context;
+import dev.faultline.node.Node;
 import dev.faultline.node.SessionHost;
+import dev.faultline.node.Shutdown;
+import dev.faultline.node.Termination;
 import dev.faultline.trace.Level;
 import dev.faultline.values.Capacity;
 import dev.faultline.values.NodeId;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Makes a client that multiplexes out of clients that do not, as a connection pool does. Each
@@ -34,8 +39,7 @@ public final class SessionPool<M> implements Client<M, Object, Object>, SessionH
   private final LongSupplier now;
   private final List<Session<M>> sessions = new ArrayList<>();
 
-  /** Looked up, never iterated. */
-  private final Map<NodeId, Session<M>> byName = new HashMap<>();
+  private final Map<NodeId, Session<M>> byName = new LinkedHashMap<>();
 
   /** A client has opened another session. The run's level is the size of the largest pool. */
   public record PoolSize(long value) implements Level {
@@ -156,6 +160,33 @@ public final class SessionPool<M> implements Client<M, Object, Object>, SessionH
     if (receiver != null) {
       receiver.client.receive(from, message);
     }
+  }
+
+  @Override
+  public List<NodeId> sessions() {
+    return List.copyOf(byName.keySet());
+  }
+
+  @Override
+  public @Nullable Node<M> session(NodeId address) {
+    Session<M> session = byName.get(address);
+    return session == null ? null : session.client;
+  }
+
+  @Override
+  public boolean listens() {
+    return sessions.getFirst().client instanceof ConnectionListener;
+  }
+
+  /** The machine exits with the first session that does. */
+  @Override
+  public void stop(Shutdown shutdown) {
+    sessions.forEach(session -> session.client.stop(shutdown));
+  }
+
+  @Override
+  public void terminated(Termination how) {
+    sessions.forEach(session -> session.client.terminated(how));
   }
 
   /** That of the first session: a trace takes a view after every event. */

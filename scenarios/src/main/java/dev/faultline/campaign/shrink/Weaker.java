@@ -74,7 +74,11 @@ final class Weaker {
                     new Effect.Crash(aim, false),
                     new Effect.Pause(aim),
                     new Effect.Partition(new Cut.Isolate(aim))));
-    return Stream.concat(stops, isolations(effect));
+    Stream<Effect> kills =
+        effect instanceof Effect.Stop stop
+            ? Stream.of(new Effect.Kill(stop.target()))
+            : Stream.of();
+    return Stream.of(stops, kills, isolations(effect)).flatMap(x -> x);
   }
 
   /** One against the others is an isolation. */

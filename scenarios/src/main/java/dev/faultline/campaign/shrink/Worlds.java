@@ -56,7 +56,8 @@ final class Worlds {
             network.fifo(),
             network.checksums(),
             network.links())
-        .with(network.geography(), network.bandwidth());
+        .with(network.geography(), network.bandwidth())
+        .over(network.tcp());
   }
 
   private static Scenario withConfig(Scenario scenario, Scenario origin) {

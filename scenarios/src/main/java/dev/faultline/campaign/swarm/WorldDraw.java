@@ -3,6 +3,7 @@ package dev.faultline.campaign.swarm;
 import dev.faultline.clock.ClockSettings;
 import dev.faultline.disk.DiskSettings;
 import dev.faultline.network.BurstLoss;
+import dev.faultline.network.TcpSettings;
 import dev.faultline.random.Distribution;
 import dev.faultline.random.Luck;
 import dev.faultline.scenario.FuzzSection;
@@ -20,6 +21,8 @@ final class WorldDraw {
   /** Some networks lose nothing at all, and deliver everything once. */
   private static final double FAULTLESS = 0.3;
 
+  private static final double TCP = 0.1;
+
   private final FuzzSection fuzz;
   private final Usual usual;
 
@@ -30,15 +33,32 @@ final class WorldDraw {
 
   NetworkSection network(List<NodeId> nodes, Luck luck) {
     boolean faultless = luck.at("faultless").chance(FAULTLESS);
+    Optional<TcpSettings> tcp = tcp(luck.at("tcp"));
     return new NetworkSection(
-        latency(luck.at("latency")),
-        share(fuzz.loss(), Usual.LOSS, faultless, luck.at("loss")),
-        share(fuzz.duplicate(), Usual.DUPLICATE, faultless, luck.at("duplicate")),
-        share(fuzz.corrupt(), Usual.CORRUPT, faultless, luck.at("corrupt")),
-        burst(luck.at("burst"), !faultless),
-        Spread.draw(fuzz.fifo().orElse(Usual.FIFO), luck.at("fifo")),
-        true,
-        links(nodes, luck.at("links")));
+            latency(luck.at("latency")),
+            share(fuzz.loss(), Usual.LOSS, faultless, luck.at("loss")),
+            share(
+                fuzz.duplicate(),
+                Usual.DUPLICATE,
+                faultless || tcp.isPresent(),
+                luck.at("duplicate")),
+            share(fuzz.corrupt(), Usual.CORRUPT, faultless, luck.at("corrupt")),
+            burst(luck.at("burst"), !faultless),
+            tcp.isEmpty() && Spread.draw(fuzz.fifo().orElse(Usual.FIFO), luck.at("fifo")),
+            true,
+            links(nodes, luck.at("links")))
+        .over(tcp);
+  }
+
+  /** Not where the scenario says how links order or duplicate messages. */
+  private Optional<TcpSettings> tcp(Luck luck) {
+    if (fuzz.fifo().isPresent() || fuzz.duplicate().isPresent() || !luck.chance(TCP)) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        luck.at("patient").chance(0.5)
+            ? TcpSettings.DEFAULT
+            : new TcpSettings(usual.drawn(0.5, 10, luck.at("timeout"))));
   }
 
   private static Share share(

@@ -32,11 +32,14 @@ record Hold(long from, long to, long lasts, Effect effect, boolean repeats) {
   static List<Hold> of(RunSettings settings, Budgets budgets) {
     long end = settings.duration().toNanos();
     List<Hold> holds = new ArrayList<>();
-    settings.actions().forEach(action -> holds.add(of(action, end)));
+    for (FaultAction action : settings.actions()) {
+      boolean isAtTime = action.anchor() instanceof Anchor.At;
+      holds.add(of(action, end).aimedBy(budgets).turnByTurn(settings.servers(), end, isAtTime));
+    }
     if (!settings.replayed()) {
       settings.rules().forEach(rule -> add(rule, end, holds));
     }
-    holds.replaceAll(hold -> hold.aimedBy(budgets));
+    holds.replaceAll(hold -> hold.aimedBy(budgets).turnByTurn(settings.servers(), end, false));
     List<Hold> orders = holds.stream().filter(Hold::isOrder).toList();
     return holds.stream()
         .filter(hold -> hold.from < end)
@@ -47,6 +50,22 @@ record Hold(long from, long to, long lasts, Effect effect, boolean repeats) {
 
   private Hold aimedBy(Budgets budgets) {
     return new Hold(from, to, lasts, budgets.settled(effect), repeats);
+  }
+
+  /** A rolling restart has hold of one batch at a time, until its last turn is over. */
+  private Hold turnByTurn(List<NodeId> servers, long end, boolean isAtTime) {
+    if (!(effect instanceof Effect.RollingRestart rolling)) {
+      return this;
+    }
+    Target target = rolling.aim().orElseThrow();
+    List<List<NodeId>> batches =
+        rolling.batches(target instanceof Target.Named(List<NodeId> nodes) ? nodes : servers);
+    long down = rolling.down().toNanos();
+    double turns = (double) (batches.size() - 1) * (double) rolling.every().toNanos();
+    long lastTurn = isAtTime ? (long) Math.min((double) to, (double) from + turns) : to;
+    long until = Math.min(end, lastTurn + down);
+    Effect turn = rolling.each().aimedAt(new Target.RandomSets(1, batches));
+    return new Hold(from, until, down, turn, repeats);
   }
 
   /** What waits for a fact or a disk can strike at any time. */

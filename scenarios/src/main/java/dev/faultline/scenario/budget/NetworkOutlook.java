@@ -1,5 +1,11 @@
 package dev.faultline.scenario.budget;
 
+import dev.faultline.fault.Effect;
+import dev.faultline.fault.FaultAction;
+import dev.faultline.fault.FaultRule;
+import dev.faultline.network.LinkClass;
+import dev.faultline.network.LinkSettings;
+import dev.faultline.network.NetworkSettings;
 import dev.faultline.network.RoundTrips;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.Misfit;
@@ -8,6 +14,7 @@ import dev.faultline.simulation.Timeout;
 import dev.faultline.values.Durations;
 import dev.faultline.values.NodeId;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -37,10 +44,38 @@ public final class NetworkOutlook {
     NetworkOutlook outlook = new NetworkOutlook(settings);
     return Stream.of(
             outlook.implausibleDistance().stream(),
+            outlook.ignoredByTcp(),
             deployment.timeouts().stream().flatMap(timeout -> outlook.warning(timeout).stream()),
             deployment.misfits(settings).stream().map(Misfit::sentence))
         .flatMap(all -> all)
         .toList();
+  }
+
+  private Stream<String> ignoredByTcp() {
+    NetworkSettings given = settings.network();
+    if (given.tcp().isEmpty()) {
+      return Stream.of();
+    }
+    List<LinkSettings> links =
+        Stream.concat(Stream.of(given.link()), given.classes().stream().map(LinkClass::settings))
+            .toList();
+    List<String> ignored = new ArrayList<>();
+    if (links.stream().anyMatch(LinkSettings::fifo)) {
+      ignored.add("network.fifo has no effect with network.tcp, which keeps the order anyway");
+    }
+    if (links.stream().anyMatch(link -> !link.duplicate().isNone()) || duplicatesByFault()) {
+      ignored.add("duplicate has no effect with network.tcp, which discards copies");
+    }
+    return ignored.stream();
+  }
+
+  private boolean duplicatesByFault() {
+    return Stream.concat(
+            settings.actions().stream().map(FaultAction::effect),
+            settings.rules().stream().map(FaultRule::effect))
+        .anyMatch(effect ->
+            effect.kind().equals("duplicate")
+                || (effect instanceof Effect.Noise noise && noise.duplicate().isPresent()));
   }
 
   /** Such a figure is usually a placeholder, or seconds that were read as milliseconds. */

@@ -71,7 +71,7 @@ public final class Tolerance {
   private int downForGood(Scope scope) {
     Toll toll = new Toll(scope);
     for (FaultAction action : settings.actions()) {
-      if (action.effect() instanceof Effect.Crash && action.lasts().isEmpty()) {
+      if (action.effect().keepsDown() && action.lasts().isEmpty()) {
         toll.add(budgets.settled(action.effect()), false);
       }
     }

@@ -15,7 +15,7 @@ record CrashTraits(boolean wipe) implements Traits<Crash> {
   public String about() {
     return wipe
         ? "Stops servers, which lose their disks too; at the end they start again."
-        : "Stops servers or clients; at the end they start again.";
+        : "Cuts the power of servers or clients; at the end they start again.";
   }
 
   @Override

@@ -25,8 +25,13 @@ import java.util.stream.Stream;
 final class EffectKeys {
   private EffectKeys() {}
 
-  /** Under {@code crash}, {@code wipe} and {@code pause}. */
+  /** Under {@code crash}, {@code wipe}, {@code kill} and {@code pause}. */
   record Hit(@About("Whom it hits.") Target target) {}
+
+  /** Under {@code stop}. */
+  record Stop(
+      @About("Whom it hits.") Target target,
+      @About("A node that has not exited after so long is killed.") Duration grace) {}
 
   /** Under {@code slow}. */
   record Slow(

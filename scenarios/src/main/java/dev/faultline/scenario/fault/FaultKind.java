@@ -13,6 +13,9 @@ public enum FaultKind {
   NETWORK(new NetworkTraits()),
   CRASH(new CrashTraits(false)),
   WIPE(new CrashTraits(true)),
+  KILL(new KillTraits()),
+  STOP(new StopTraits()),
+  ROLLING_RESTART(new RollingRestartTraits()),
   PAUSE(new PauseTraits()),
   SLOW(new SlowTraits()),
   DISK(new DiskTraits()),
@@ -38,12 +41,14 @@ public enum FaultKind {
 
   /** The kind of an effect. */
   public static FaultKind of(Effect effect) {
-    return valueOf(effect.kind().toUpperCase(Locale.ROOT));
+    return effect instanceof Effect.RollingRestart
+        ? ROLLING_RESTART
+        : valueOf(effect.kind().toUpperCase(Locale.ROOT));
   }
 
   /** The key of its effect. */
   public String word() {
-    return name().toLowerCase(Locale.ROOT);
+    return this == ROLLING_RESTART ? "rollingRestart" : name().toLowerCase(Locale.ROOT);
   }
 
   /** All else that is known of it. */

@@ -103,7 +103,7 @@ class RelianceInSwarmsTest {
     @Override
     public void accept(TraceEntry entry) {
       if (entry instanceof TraceEntry.Lost lost) {
-        assertThat(lost.why()).isIn("down", "disconnected");
+        assertThat(lost.why()).isIn("down", "disconnected", "refused");
       }
       if (entry instanceof TraceEntry.Handled handled) {
         times.put(handled.id(), handled.time());

@@ -1,0 +1,88 @@
+package dev.faultline.network;
+
+import dev.faultline.engine.Engine;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+
+/** One TCP connection for each pair of nodes; the first message in either direction opens it. */
+final class TcpConnections {
+  private final Network network;
+  private final Engine engine;
+  private final long userTimeoutNanos;
+
+  /** The newest socket of each node for each peer, by their indexes. */
+  private final NavigableMap<Long, TcpSocket> sockets = new TreeMap<>();
+
+  TcpConnections(Network network, Engine engine, TcpSettings settings) {
+    this.network = network;
+    this.engine = engine;
+    this.userTimeoutNanos = settings.userTimeout().toNanos();
+  }
+
+  private static long key(int local, int remote) {
+    return (long) local << Integer.SIZE | remote;
+  }
+
+  /** The socket that a node sends through now. */
+  TcpSocket socket(Endpoint from, Endpoint to) {
+    TcpSocket socket = sockets.get(key(from.index(), to.index()));
+    if (socket == null || !socket.isInUse()) {
+      TcpSocket theirs = sockets.get(key(to.index(), from.index()));
+      socket =
+          theirs != null && theirs.isConnecting() ? theirs.peer() : new TcpSocket(this, from, to);
+      bind(socket);
+    }
+    return socket;
+  }
+
+  private void bind(TcpSocket socket) {
+    socket.bind();
+    sockets.put(key(socket.local().index(), socket.peer().local().index()), socket);
+  }
+
+  /**
+   * Gives the passive end of a new connection to its node.
+   *
+   * @return false if the node first has to learn, at this instant, that its old connection is dead
+   */
+  boolean accept(TcpSocket socket, long cause) {
+    TcpSocket old = sockets.get(key(socket.local().index(), socket.peer().local().index()));
+    if (old != null && old.isInUse()) {
+      old.abort(engine.now(), cause);
+      return false;
+    }
+    bind(socket);
+    return true;
+  }
+
+  /** The process of a node is about to end, while its machine stays up. */
+  void close(Endpoint node, long cause) {
+    for (TcpSocket socket :
+        sockets.subMap(key(node.index(), 0), key(node.index() + 1, 0)).values()) {
+      if (socket.isInUse()) {
+        socket.close(cause);
+      }
+    }
+  }
+
+  void retransmitNow() {
+    sockets.values().forEach(TcpSocket::retransmitNow);
+  }
+
+  List<TcpSocket> sockets() {
+    return List.copyOf(sockets.values());
+  }
+
+  Network network() {
+    return network;
+  }
+
+  Engine engine() {
+    return engine;
+  }
+
+  long userTimeoutNanos() {
+    return userTimeoutNanos;
+  }
+}

@@ -1,0 +1,18 @@
+package dev.faultline.network;
+
+import dev.faultline.values.About;
+import dev.faultline.values.Require;
+import java.time.Duration;
+
+/** Every link is a TCP connection: ordered and lossless, until it breaks. */
+public record TcpSettings(
+    @About("How long data may stay unacknowledged before the connection breaks.")
+        Duration userTimeout) {
+  /** Linux gives up after about so long with its default {@code tcp_retries2} of 15. */
+  public static final TcpSettings DEFAULT = new TcpSettings(Duration.ofSeconds(925));
+
+  public TcpSettings {
+    Require.positive("userTimeout", userTimeout);
+    Require.withinADay("userTimeout", userTimeout);
+  }
+}

@@ -1,0 +1,263 @@
+package dev.faultline.network;
+
+import dev.faultline.engine.Engine;
+import dev.faultline.engine.Event;
+import dev.faultline.engine.Receiver;
+import dev.faultline.trace.Tape;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One end of a TCP connection, with what it has sent and the other end has not received. Only the
+ * first of those messages is in the engine's queue, so none overtakes it (head-of-line blocking).
+ */
+final class TcpSocket implements Receiver {
+  /** Linux's {@code TCP_RTO_MIN}, which it adds to the round trip, and {@code TCP_RTO_MAX}. */
+  private static final long LEAST_RTO = 200_000_000;
+
+  private static final long GREATEST_RTO = 120_000_000_000L;
+
+  private static final int UNBOUND = -1;
+
+  /**
+   * A message in transit; without content it is the FIN that closes the connection.
+   *
+   * @param arrival if nothing is in its way, virtual nanoseconds
+   * @param isLost whether its first transmission is
+   */
+  record Segment(
+      @Nullable Object message,
+      Object origin,
+      long number,
+      long cause,
+      long sent,
+      long arrival,
+      boolean isLost,
+      byte state) {}
+
+  private final TcpConnections connections;
+  private final Network network;
+  private final Engine engine;
+  private final Endpoint local;
+  private final TcpSocket peer;
+  private final Deque<Segment> unreceived = new ArrayDeque<>();
+
+  /** Which incarnation has this end; the passive end has none until a message reaches it. */
+  private int life = UNBOUND;
+
+  /** Its process has ended, and its kernel still sends the rest. */
+  private boolean isClosing;
+
+  /** The connection is dead, though this end may not know it yet. */
+  private boolean isBroken;
+
+  private boolean isTold;
+  private @Nullable Event next;
+
+  /** 0 unless the first segment waits for a retransmission. */
+  private long rto;
+
+  /** A successful retransmission also repairs the losses of what was sent before it. */
+  private long repairedUpTo = -1;
+
+  /** The active end of a new connection. */
+  TcpSocket(TcpConnections connections, Endpoint local, Endpoint remote) {
+    this.connections = connections;
+    this.network = connections.network();
+    this.engine = connections.engine();
+    this.local = local;
+    this.peer = new TcpSocket(this, remote);
+  }
+
+  private TcpSocket(TcpSocket peer, Endpoint local) {
+    this.connections = peer.connections;
+    this.network = peer.network;
+    this.engine = peer.engine;
+    this.local = local;
+    this.peer = peer;
+  }
+
+  Endpoint local() {
+    return local;
+  }
+
+  TcpSocket peer() {
+    return peer;
+  }
+
+  void bind() {
+    life = local.life();
+  }
+
+  /** Does the running incarnation take this connection for open? */
+  boolean isInUse() {
+    return life == local.life() && !isTold;
+  }
+
+  /** Can the other node adopt this connection instead of opening its own (simultaneous open)? */
+  boolean isConnecting() {
+    return isInUse() && !isBroken && peer.life == UNBOUND;
+  }
+
+  void send(Segment segment) {
+    unreceived.add(segment);
+    if (isBroken) {
+      discard();
+    } else if (next == null) {
+      schedule(segment.arrival());
+    } else if (rto > 0) {
+      network.held(segment.number(), Tape.RETRANSMITTED);
+    }
+  }
+
+  /** The process has ended: the other end gets what was sent, and then a FIN. */
+  void close(long cause) {
+    isClosing = true;
+    long arrival = engine.now() + network.travelNanos(local, peer.local);
+    send(new Segment(null, local.id(), 0, cause, engine.now(), arrival, false, Network.INTACT));
+  }
+
+  /** The first segment is due, for the first time or again. */
+  @Override
+  public void fire(Event event) {
+    next = null;
+    Segment first = unreceived.element();
+    if (life != local.life() && !isClosing) {
+      discard(); // Its machine lost power.
+    } else if (!getsThrough(first)) {
+      backOff(first);
+    } else {
+      if (rto > 0) {
+        repairedUpTo = engine.now();
+        rto = 0;
+      }
+      arrive(first, event);
+    }
+  }
+
+  /** Acknowledgements need the way back, and a machine that has power. */
+  private boolean getsThrough(Segment first) {
+    boolean isLost =
+        rto > 0
+            ? network.losesRetransmission(local, peer.local)
+            : first.isLost() && first.sent() > repairedUpTo;
+    return !isLost
+        && network.areConnected(local, peer.local)
+        && (peer.local.isUp() || peer.local.isRefusing());
+  }
+
+  private void backOff(Segment first) {
+    long deadline = first.sent() + connections.userTimeoutNanos();
+    if (engine.now() >= deadline) {
+      abort(engine.now(), first.cause());
+      peer.abort(engine.now(), first.cause());
+      return;
+    }
+    if (rto == 0) {
+      unreceived.forEach(segment -> network.held(segment.number(), Tape.RETRANSMITTED));
+      rto = LEAST_RTO + 2 * network.travelNanos(local, peer.local);
+    } else {
+      rto = Math.min(2 * rto, GREATEST_RTO);
+    }
+    schedule(Math.min(deadline, engine.now() + rto));
+  }
+
+  /** Does not wait for the back-off, which may have grown to minutes. */
+  void retransmitNow() {
+    if (next != null && rto > 0) {
+      Engine.defuse(next);
+      rto = LEAST_RTO / 2;
+      schedule(engine.now());
+    }
+  }
+
+  private void arrive(Segment first, Event event) {
+    Object message = first.message();
+    if (message == null) {
+      unreceived.remove();
+      peer.abort(engine.now(), first.cause());
+    } else if (peer.life != UNBOUND && !peer.isInUse()) {
+      // A FIN that is under way tells the same, after the last answers.
+      unreceived.remove();
+      network.lost(local.id(), peer.local.id(), message, "disconnected", first.number());
+      if (!peer.isClosing || peer.unreceived.isEmpty()) {
+        abort(engine.now() + network.travelNanos(peer.local, local), first.cause());
+      }
+    } else if (!peer.local.isUp()) {
+      unreceived.remove();
+      network.lost(local.id(), peer.local.id(), message, "refused", first.number());
+      if (isInUse()) {
+        network.resets().refuse(local, peer.local, first.origin(), message, first.cause());
+      }
+    } else if (peer.life != UNBOUND || connections.accept(peer, first.cause())) {
+      unreceived.remove();
+      scheduleFirst();
+      deliver(first, event);
+      return;
+    }
+    scheduleFirst();
+  }
+
+  private void deliver(Segment segment, Event event) {
+    event.subject = segment.message();
+    event.origin = segment.origin();
+    event.originKey = local.key();
+    event.destination = peer.local;
+    event.cause = segment.cause();
+    event.number = segment.number();
+    event.code = segment.state();
+    network.deliver(event, peer.local);
+  }
+
+  /** Breaks this end now, and tells its node at a moment. */
+  void abort(long time, long cause) {
+    isBroken = true;
+    discard();
+    engine.schedule(time, this::tell).cause = cause;
+  }
+
+  private void tell(Event event) {
+    if (isInUse()) {
+      isTold = true;
+      if (local.listens()) {
+        local.disconnected(event, peer.local.id());
+      }
+    }
+  }
+
+  private void discard() {
+    for (Segment segment : unreceived) {
+      Object message = segment.message();
+      if (message != null) {
+        network.lost(local.id(), peer.local.id(), message, "disconnected", segment.number());
+      }
+    }
+    unreceived.clear();
+    rto = 0;
+    if (next != null) {
+      Engine.defuse(next);
+      next = null;
+    }
+  }
+
+  private void scheduleFirst() {
+    if (!unreceived.isEmpty()) {
+      schedule(unreceived.element().arrival());
+    }
+  }
+
+  private void schedule(long time) {
+    next = engine.schedule(Math.max(engine.now(), time), this);
+  }
+
+  /** How many messages it has in transit. */
+  int inTransit() {
+    return unreceived.size();
+  }
+
+  /** When the last of them arrives if nothing is in its way; 0 without any. */
+  long lastArrival() {
+    return unreceived.stream().mapToLong(Segment::arrival).max().orElse(0);
+  }
+}
