@@ -102,7 +102,7 @@ class RoundTripTest {
                 label: "yes, it: is"
                 work: 1ms
                 shape: plain
-            network: { latency: 1ms, loss: 0%, duplicate: 0%, corrupt: 0%, fifo: false, checksums: true }
+            network: { latency: 1ms, loss: 0%, duplicate: 0%, corrupt: 0%, fifo: false, checksums: true, tcp: false }
             disk: { sync: 500us, damage: 10%, holes: false, checksums: true }
             clocks: { drift: 0%, offset: 0s }
             checks: [toy]

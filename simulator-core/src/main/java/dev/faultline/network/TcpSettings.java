@@ -1,6 +1,7 @@
 package dev.faultline.network;
 
 import dev.faultline.values.About;
+import dev.faultline.values.Defaults;
 import dev.faultline.values.Require;
 import java.time.Duration;
 
@@ -9,7 +10,7 @@ public record TcpSettings(
     @About("How long data may stay unacknowledged before the connection breaks.")
         Duration userTimeout) {
   /** Linux gives up after about so long with its default {@code tcp_retries2} of 15. */
-  public static final TcpSettings DEFAULT = new TcpSettings(Duration.ofSeconds(925));
+  @Defaults public static final TcpSettings DEFAULT = new TcpSettings(Duration.ofSeconds(925));
 
   public TcpSettings {
     Require.positive("userTimeout", userTimeout);

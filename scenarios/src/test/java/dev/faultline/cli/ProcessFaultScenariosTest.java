@@ -1,0 +1,78 @@
+package dev.faultline.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Kills, stops, rolling restarts and TCP, as scenarios write them. */
+class ProcessFaultScenariosTest {
+  private static final String ROLLOUT =
+      """
+      duration: 8s
+      system: { protocol: raft, nodes: 3 }
+      workload: { service: kv, clients: 2, rate: 20/s }
+      faults: [{ at: 1s, rollingRestart: { target: all, down: 500ms, every: 1s } }]
+      """;
+
+  @TempDir private Path folder;
+
+  private Shell.Answer run(String... settings) {
+    return Shell.in(folder).runText(ROLLOUT, List.of(), settings);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {3, 7})
+  void oneFaultRestartsAGroupOfAnySizeWithinItsBudget(int servers) {
+    Shell.Answer answer = run("system.nodes=" + servers);
+
+    assertThat(answer.out()).startsWith("PASS").contains("stop n1", "stop n" + servers);
+    assertThat(answer.err()).isEmpty();
+  }
+
+  @Test
+  void aBatchOrAnotherFaultBesideATurnExceedsTheBudget() {
+    String rollout = "{ at: 1s, rollingRestart: { target: all, down: 500ms, every: 1s } }";
+
+    assertThat(run("faults[0].rollingRestart.batch=2").err()).contains("can stop 2 of 3");
+    assertThat(run("faults=[" + rollout + ", { at: 2s, for: 1s, kill: { target: n1 } }]").err())
+        .contains("can stop 2 of 3");
+    assertThat(run("faults=[" + rollout + ", { at: 4s, for: 1s, kill: { target: n1 } }]").err())
+        .isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"true", "{ userTimeout: 1s }"})
+  void aProtocolRunsOverLossyTcp(String tcp) {
+    assertThat(run("network={ loss: 2%, tcp: " + tcp + " }").out()).startsWith("PASS");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"fifo: true", "duplicate: 1%"})
+  void whatTcpMakesPointlessGetsAWarning(String setting) {
+    assertThat(run("network={ tcp: true, " + setting + " }").err())
+        .contains("has no effect with network.tcp");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          { target: all, down: 2s, every: 1s }                      | every is at least down, 2s, got 1s
+          { target: all, down: 1s, every: 1s, by: kill, grace: 1s } | grace goes with by: stop
+          { target: all, down: 1s, every: 1s, by: kil }             | kill
+          { target: all, down: 1s, every: 1s, batch: 0 }            | rollingRestart.batch
+          """)
+  void aRollingRestartThatCannotWorkIsRefused(String keys, String message) {
+    Shell.Answer answer = run("faults[0].rollingRestart=" + keys);
+
+    assertThat(answer.err()).hasLineCount(1).contains(message);
+    assertThat(answer.out()).isEmpty();
+  }
+}
