@@ -3,6 +3,7 @@ package dev.faultline.protocols.coordination;
 import static java.util.Objects.requireNonNull;
 
 import dev.faultline.protocols.coordination.Response.Child;
+import java.util.BitSet;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -12,6 +13,7 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** The entries. It knows nothing of sessions and watches, and what is asked of it can be done. */
@@ -19,11 +21,24 @@ final class Tree {
   /** The owner of entries that outlast sessions. */
   static final long NOBODY = 0;
 
+  private static final Pattern INITIAL_PATH = Pattern.compile("/k[1-9][0-9]{0,8}");
+
   /** In the order of their making, so each is after its parent. */
   private final Map<String, Entry> entries = new LinkedHashMap<>();
 
+  /**
+   * The numbers of the entries from the start that are still there. Each server may have a million,
+   * so one becomes an object only when somebody asks for it. They come before all others.
+   */
+  private final BitSet initial = new BitSet();
+
+  private int initialCount;
+
+  /** Those of them that are objects, by their number; never iterated. */
+  private final Map<Integer, Entry> initialEntries = new HashMap<>();
+
   /** One node of the tree. */
-  static final class Entry {
+  final class Entry {
     private final EntryPath path;
     private final long owner;
     private String data;
@@ -51,13 +66,17 @@ final class Tree {
       return version;
     }
 
+    private Saved saved() {
+      return new Saved(path, data, version, owner);
+    }
+
     void set(String newer) {
       data = newer;
       version++;
     }
 
     boolean hasChildren() {
-      return children != null && !children.isEmpty();
+      return (children != null && !children.isEmpty()) || (path.isRoot() && !initial.isEmpty());
     }
 
     List<Child> children() {
@@ -68,6 +87,13 @@ final class Tree {
 
     /** Sorts the children when first asked, and keeps them so. */
     private NavigableMap<String, Entry> sorted() {
+      if (path.isRoot() && !(children instanceof NavigableMap)) {
+        Map<String, Entry> all = children == null ? new TreeMap<>() : new TreeMap<>(children);
+        initial.stream()
+            .mapToObj(Tree.this::initialEntry)
+            .forEach(entry -> all.put(entry.path.text(), entry));
+        children = all;
+      }
       if (children == null) {
         return Collections.emptyNavigableMap();
       }
@@ -81,18 +107,46 @@ final class Tree {
   /** An entry as a snapshot has it. */
   record Saved(EntryPath path, String data, long version, long owner) {}
 
-  Tree() {
+  /**
+   * @param count how many entries there are from the start, {@code /k1} onwards
+   */
+  Tree(int count) {
     clear();
+    initial.set(1, count + 1);
+    initialCount = count;
   }
 
   /** Leaves the root alone. */
   void clear() {
     entries.clear();
+    initial.clear();
+    initialCount = 0;
+    initialEntries.clear();
     entries.put(EntryPath.ROOT.text(), new Entry(new Saved(EntryPath.ROOT, "", 0, NOBODY)));
   }
 
   @Nullable Entry get(EntryPath path) {
-    return entries.get(path.text());
+    Entry entry = entries.get(path.text());
+    int number = entry == null ? initialNumber(path) : 0;
+    return number > 0 ? initialEntry(number) : entry;
+  }
+
+  /** The number of the entry from the start that is at a path; 0 where there is none. */
+  private int initialNumber(EntryPath path) {
+    String text = path.text();
+    if (initial.isEmpty() || !INITIAL_PATH.matcher(text).matches()) {
+      return 0;
+    }
+    int number = Integer.parseInt(text, 2, text.length(), 10);
+    return initial.get(number) ? number : 0;
+  }
+
+  private Entry initialEntry(int number) {
+    return initialEntries.computeIfAbsent(number, absent -> new Entry(untouched(number)));
+  }
+
+  private static Saved untouched(int number) {
+    return new Saved(new EntryPath("/k" + number), "", 0, NOBODY);
   }
 
   /** Adds an entry below one that is there. */
@@ -108,8 +162,18 @@ final class Tree {
 
   /** Takes out an entry that is there and has no children. */
   Entry remove(EntryPath path) {
-    requireNonNull(requireNonNull(get(path.parent())).children).remove(path.text());
-    return requireNonNull(entries.remove(path.text()));
+    Entry entry = requireNonNull(get(path));
+    Map<String, Entry> siblings = requireNonNull(get(path.parent())).children;
+    if (siblings != null) {
+      siblings.remove(path.text());
+    }
+    if (entries.remove(path.text()) == null) {
+      int number = initialNumber(path);
+      initial.clear(number);
+      initialCount--;
+      initialEntries.remove(number);
+    }
+    return entry;
   }
 
   /** The sibling just before a path, whether or not an entry has that path. */
@@ -121,12 +185,15 @@ final class Tree {
 
   /** Hands on all but the root, each after its parent. */
   void save(Consumer<Saved> to) {
-    entries.values().stream()
-        .skip(1)
-        .forEach(entry -> to.accept(new Saved(entry.path, entry.data, entry.version, entry.owner)));
+    initial.stream()
+        .forEach(number -> {
+          Entry entry = initialEntries.get(number);
+          to.accept(entry == null ? untouched(number) : entry.saved());
+        });
+    entries.values().stream().skip(1).forEach(entry -> to.accept(entry.saved()));
   }
 
   int size() {
-    return entries.size() - 1;
+    return entries.size() - 1 + initialCount;
   }
 }

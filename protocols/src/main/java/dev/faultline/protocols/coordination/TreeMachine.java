@@ -26,7 +26,7 @@ import java.util.Set;
  * yet to hear. So a new leader loses none of it. Time is no part of it; see {@link Timekeeper}.
  */
 final class TreeMachine implements StateMachine<TreeCommand, TreeAnswer> {
-  private final Tree tree = new Tree();
+  private final Tree tree;
   private final SessionTable sessions = new SessionTable();
   private final Changes changes;
   private final Requests requests;
@@ -39,11 +39,9 @@ final class TreeMachine implements StateMachine<TreeCommand, TreeAnswer> {
    * @param entries how many there are from the start, {@code /k1} onwards
    */
   TreeMachine(int entries, CoordinationRules rules, Changes.Listener listener) {
+    tree = new Tree(entries);
     changes = new Changes(tree, sessions, rules, listener);
     requests = new Requests(tree, changes);
-    for (int i = 1; i <= entries; i++) {
-      tree.add(new Tree.Saved(new EntryPath("/k" + i), "", 0, Tree.NOBODY));
-    }
   }
 
   @Override
