@@ -44,6 +44,7 @@ public final class Judges implements Verdicts {
   private long time;
   private long event;
   private boolean resting;
+  private String remark = "";
 
   public Judges(List<Invariant> invariants) {
     invariants.forEach(invariant -> seats.add(new Seat(invariant)));
@@ -82,6 +83,16 @@ public final class Judges implements Verdicts {
 
   /** The system has come to rest: asks those that want it, in order. */
   public void atRest(long now, long number) {
+    atRest(now, number, "");
+  }
+
+  /**
+   * The same for a system that may not have got there.
+   *
+   * @param circumstances follow the message of each violation that is found now
+   */
+  public void atRest(long now, long number, String circumstances) {
+    remark = circumstances;
     fact = null;
     node = null;
     time = now;
@@ -131,7 +142,7 @@ public final class Judges implements Verdicts {
       violations.add(
           new Violation(
               seat.invariant.name(),
-              String.format(Locale.ROOT, format, args),
+              String.format(Locale.ROOT, format, args) + remark,
               time,
               event,
               evidence.stream().map(Judges::onItsMachine).toList(),

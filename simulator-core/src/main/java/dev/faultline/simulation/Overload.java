@@ -43,4 +43,15 @@ final class Overload {
         ? evidence.map(words -> Violation.OVERLOADED + words).orElse("")
         : "";
   }
+
+  /**
+   * What follows a violation at rest: a server with a backlog may just not have got to its work.
+   */
+  static String remarkAtRest(Simulation simulation) {
+    return simulation.settings().semantics().isAtLeast(Semantics.V4)
+        ? backlog(simulation)
+            .map(words -> "; overload kept the system from coming to rest: " + words)
+            .orElse("")
+        : "";
+  }
 }

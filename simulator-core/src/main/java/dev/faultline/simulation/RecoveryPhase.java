@@ -86,7 +86,11 @@ final class RecoveryPhase {
     long rest = bounds.forRest(recovery, workload.ledger().begun());
     simulation.runUntil(Duration.ofNanos(simulation.engine().now() + rest));
     if (!simulation.isStopped()) {
-      judges.atRest(simulation.engine().now(), simulation.recorder().events());
+
+      judges.atRest(
+          simulation.engine().now(),
+          simulation.recorder().events(),
+          Overload.remarkAtRest(simulation));
     }
   }
 }
