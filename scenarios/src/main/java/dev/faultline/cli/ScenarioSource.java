@@ -8,6 +8,7 @@ import dev.faultline.scenario.PreparedRun;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioLoader;
+import dev.faultline.scenario.SettingWarnings;
 import dev.faultline.scenario.SystemSection;
 import dev.faultline.scenario.budget.ArrivalsOutlook;
 import dev.faultline.scenario.budget.Budgets;
@@ -73,7 +74,13 @@ final class ScenarioSource {
     Optional<String> arrivals =
         drawn.flatMap(load -> ArrivalsOutlook.warning(load, scenario.duration()));
     Optional<String> resolution = drawn.flatMap(ArrivalsOutlook::resolutionWarning);
-    return Stream.of(network.stream(), arrivals.stream(), resolution.stream(), faults.stream())
+    List<String> settings = SettingWarnings.of(scenario, run.settings(), protocols);
+    return Stream.of(
+            settings.stream(),
+            network.stream(),
+            arrivals.stream(),
+            resolution.stream(),
+            faults.stream())
         .flatMap(all -> all)
         .toList();
   }

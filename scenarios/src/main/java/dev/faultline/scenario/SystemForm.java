@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -60,7 +61,14 @@ record SystemForm(Protocols protocols, Forms forms, Optional<Duration> roundTrip
     Tier first = protocol.tiers().getFirst();
     int nodes = first.among(members).size();
     C defaults = NetworkPace.defaults(protocol, roundTrip);
-    C config = keys.read("config", config(defaults, members)).orElse(defaults);
+    RecordForm<C> form = config(defaults, members);
+    Optional<Tree> written = keys.get("config").map(Value::tree);
+    C config =
+        protocol.adaptDefaults(
+            keys.read("config", form).orElse(defaults),
+            Set.copyOf(written.map(StatedSettings::in).orElse(List.of())));
+    List<String> stated =
+        written.map(tree -> StatedSettings.chosenIn(tree, form.write(defaults))).orElse(List.of());
     SystemSection system =
         new SystemSection(
             protocol.name(),
@@ -69,7 +77,8 @@ record SystemForm(Protocols protocols, Forms forms, Optional<Duration> roundTrip
             config,
             keys.read("upgrade", config(config, members)).map(Record.class::cast),
             keys.read("flaw", flaws(protocol)).filter(flaw -> !flaw.equals(NO_FLAW)),
-            keys.read("serviceTime", forms.distribution()));
+            keys.read("serviceTime", forms.distribution()),
+            Optional.of(stated));
     check(protocol, system, keys);
     return system;
   }

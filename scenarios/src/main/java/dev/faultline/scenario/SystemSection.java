@@ -6,6 +6,7 @@ import dev.faultline.values.NodeId;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The system under test.
@@ -18,6 +19,8 @@ import java.util.stream.Stream;
  *     none
  * @param flaw the id of a published bug that is switched on
  * @param serviceTime how long a server takes to serve one message; empty for no time
+ * @param stated the paths of the settings that the author of the scenario wrote; empty for a
+ *     configuration that the program made. They decide warnings only, and do not count in equality
  */
 public record SystemSection(
     String protocol,
@@ -26,10 +29,38 @@ public record SystemSection(
     Record config,
     Optional<Record> upgrade,
     Optional<String> flaw,
-    Optional<Distribution> serviceTime) {
+    Optional<Distribution> serviceTime,
+    Optional<List<String>> stated) {
   public SystemSection {
     nodes = List.copyOf(nodes);
     spares = List.copyOf(spares);
+    stated = stated.map(List::copyOf);
+  }
+
+  /** One with a configuration that the program made. */
+  public SystemSection(
+      String protocol,
+      List<NodeId> nodes,
+      List<NodeId> spares,
+      Record config,
+      Optional<Record> upgrade,
+      Optional<String> flaw,
+      Optional<Distribution> serviceTime) {
+    this(protocol, nodes, spares, config, upgrade, flaw, serviceTime, Optional.empty());
+  }
+
+  @Override
+  public boolean equals(@Nullable Object other) {
+    return other instanceof SystemSection that && identity().equals(that.identity());
+  }
+
+  @Override
+  public int hashCode() {
+    return identity().hashCode();
+  }
+
+  private List<Object> identity() {
+    return List.of(protocol, nodes, spares, config, upgrade, flaw, serviceTime);
   }
 
   /** All servers, in order. */
@@ -44,7 +75,8 @@ public record SystemSection(
 
   /** The same system with other servers. */
   public SystemSection withServers(List<NodeId> members, List<NodeId> standingBy) {
-    return new SystemSection(protocol, members, standingBy, config, upgrade, flaw, serviceTime);
+    return new SystemSection(
+        protocol, members, standingBy, config, upgrade, flaw, serviceTime, stated);
   }
 
   /** The members of the first tier: in most systems, all. */
@@ -68,16 +100,16 @@ public record SystemSection(
 
   /** The same system with something else to upgrade to, or nothing. */
   public SystemSection withUpgrade(Optional<Record> other) {
-    return new SystemSection(protocol, nodes, spares, config, other, flaw, serviceTime);
+    return new SystemSection(protocol, nodes, spares, config, other, flaw, serviceTime, stated);
   }
 
   /** The same system with another flaw, or none. */
   public SystemSection withFlaw(Optional<String> other) {
-    return new SystemSection(protocol, nodes, spares, config, upgrade, other, serviceTime);
+    return new SystemSection(protocol, nodes, spares, config, upgrade, other, serviceTime, stated);
   }
 
   /** The same system, slower or faster. */
   public SystemSection withServiceTime(Optional<Distribution> other) {
-    return new SystemSection(protocol, nodes, spares, config, upgrade, flaw, other);
+    return new SystemSection(protocol, nodes, spares, config, upgrade, flaw, other, stated);
   }
 }

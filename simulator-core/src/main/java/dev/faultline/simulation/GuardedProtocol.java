@@ -12,6 +12,7 @@ import dev.faultline.workload.Client;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
@@ -134,6 +135,32 @@ public final class GuardedProtocol<C extends Record> implements Protocol<C> {
           return true;
         },
         false);
+  }
+
+  @Override
+  public C adaptDefaults(C config, Set<String> stated) {
+    return new Breaches()
+        .ask(protocol, "adaptDefaults", () -> protocol.adaptDefaults(config, stated), config);
+  }
+
+  @Override
+  public List<InactiveSetting> inactiveSettings(C config, RunSettings run) {
+    return new Breaches()
+        .ask(
+            protocol,
+            "inactiveSettings",
+            () -> List.copyOf(protocol.inactiveSettings(config, run)),
+            List.of());
+  }
+
+  @Override
+  public List<Misfit> unsuitableDefaults(C config, RunSettings run) {
+    return new Breaches()
+        .ask(
+            protocol,
+            "unsuitableDefaults",
+            () -> List.copyOf(protocol.unsuitableDefaults(config, run)),
+            List.of());
   }
 
   @Override

@@ -4,6 +4,7 @@ import dev.faultline.values.NodeId;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /**
@@ -66,6 +67,27 @@ public interface Protocol<C extends Record> {
    *     path and a colon such as {@code steps[1].undo:}, and saying which rule is broken
    */
   default void check(C config) {}
+
+  /**
+   * Adapts defaults to the settings that a scenario states, such as a lease to a longer heartbeat,
+   * so that {@link #check} refuses no value that the user never wrote. A default that is valid has
+   * to stay: stored scenarios leave it out.
+   *
+   * @param stated the paths of the settings that the scenario states
+   */
+  default C adaptDefaults(C config, Set<String> stated) {
+    return config;
+  }
+
+  /** The settings and flaws that have no effect in a run, whatever their values. */
+  default List<InactiveSetting> inactiveSettings(C config, RunSettings run) {
+    return List.of();
+  }
+
+  /** Warnings about values that do not suit a run; they are shown only for settings left out. */
+  default List<Misfit> unsuitableDefaults(C config, RunSettings run) {
+    return List.of();
+  }
 
   /**
    * Sets the system up for one run.

@@ -132,4 +132,25 @@ class FailoverStoriesTest {
         .isInstanceOf(ScenarioException.class)
         .hasMessageContaining(message);
   }
+
+  @Test
+  void aSystemThatOverloadKeepsFromRestSaysSo() {
+    assertThat(run("cluster", "system.serviceTime=20ms").violations())
+        .filteredOn(violation -> violation.check().equals("primary-backup/convergence"))
+        .singleElement()
+        .extracting(Violation::message)
+        .asString()
+        .contains("; overload kept the system from coming to rest: n");
+  }
+
+  @Test
+  void anAcceptablePauseDelaysTheFailoverBySoMuch() {
+    long prompt = run("phi-accrual", "duration=30s").leaders().get(1).from();
+    long patient =
+        run("phi-accrual", "duration=30s", "system.config.phi.acceptablePause=1s")
+            .leaders()
+            .get(1)
+            .from();
+    assertThat(patient - prompt).isBetween(700_000_000L, 1_300_000_000L);
+  }
 }

@@ -178,6 +178,7 @@ final class SettingDraws {
   private String step(int place, int pivot) {
     List<String> keys = new ArrayList<>(List.of("do: s" + place, "at: " + oneOf(SERVICES)));
     sometimes(keys, "within: " + scalar(Duration.class));
+    sometimes(keys, "duration: " + scalar(Duration.class));
     if (place <= pivot) {
       sometimes(keys, "refuses: " + scalar(Share.class));
       sometimes(

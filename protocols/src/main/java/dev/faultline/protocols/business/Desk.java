@@ -4,15 +4,22 @@ import dev.faultline.node.Context;
 import dev.faultline.protocols.business.Books.Entry;
 import dev.faultline.protocols.business.Books.Shift;
 import dev.faultline.protocols.business.Books.State;
+import dev.faultline.protocols.client.Alarms;
 import dev.faultline.protocols.orders.OrdersOperation.Order;
 import dev.faultline.protocols.transactions.commitment.Txid;
+import dev.faultline.random.Distribution;
 import dev.faultline.values.Share;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.SequencedSet;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Where the services of a server carry steps out and undo them, whoever asks. Each decision becomes
@@ -28,6 +35,14 @@ public final class Desk {
   /** Those that found too little because of orders that are not over. */
   private final SequencedSet<Request> waiting = new LinkedHashSet<>();
 
+  private final Runnable worked;
+
+  /** The steps that are being worked on, by their order. A crash ends the work. */
+  private final SortedMap<Txid, List<Request>> working = new TreeMap<>();
+
+  /** When that work ends, unless it was stopped; made with the first step that has a duration. */
+  private @Nullable Alarms<Request> ends;
+
   /** An order wants a step to be carried out. */
   private record Request(Txid id, Order order, Step step) {}
 
@@ -41,6 +56,20 @@ public final class Desk {
       StepRules rules,
       Collection<Countermeasure> measures,
       Consumer<Entry> write) {
+    this(context, books, rules, measures, write, () -> {});
+  }
+
+  /**
+   * @param worked runs when a step has been decided at the end of its duration, outside any request
+   */
+  public Desk(
+      Context<?> context,
+      Books books,
+      StepRules rules,
+      Collection<Countermeasure> measures,
+      Consumer<Entry> write,
+      Runnable worked) {
+    this.worked = worked;
     this.context = context;
     this.books = books;
     this.rules = rules;
@@ -48,16 +77,61 @@ public final class Desk {
     this.write = write;
   }
 
-  /** Carries a step out or refuses it, unless it has to wait. */
+  /** Carries a step out or refuses it, once its duration is over and unless it has to wait. */
   public void carryOut(Txid id, Order order, Step step) {
     Request request = new Request(id, order, step);
     if (!waiting.contains(request) && rules.mayCarryOut(stateOf(id, step))) {
-      if (happens(step.refuses())) {
-        enter(id, step, State.REFUSED, Optional.empty());
+      if (step.duration().isPresent()) {
+        beginWork(request, step.duration().get());
       } else {
-        take(request);
+        decide(request);
       }
     }
+  }
+
+  private void decide(Request request) {
+    if (happens(request.step().refuses())) {
+      enter(request, State.REFUSED, Optional.empty());
+    } else {
+      take(request);
+    }
+  }
+
+  /** A request that is repeated meanwhile neither starts the work again nor prolongs it. */
+  private void beginWork(Request request, Distribution duration) {
+    if (ends == null) {
+      ends = new Alarms<>(context, "step", this::finishWork);
+    }
+    List<Request> ofOrder = working.computeIfAbsent(request.id(), id -> new ArrayList<>());
+    if (!ofOrder.contains(request)) {
+      ofOrder.add(request);
+      ends.set(request, Duration.ofNanos(duration.sample(context.random().nextLong())));
+    }
+  }
+
+  private void finishWork(Request request) {
+    if (stopWork(request) && !books.isOver(request.id())) {
+      decide(request);
+      worked.run();
+    }
+  }
+
+  /** Returns whether it was being worked on. */
+  private boolean stopWork(Request request) {
+    List<Request> ofOrder = working.get(request.id());
+    if (ofOrder == null || !ofOrder.remove(request)) {
+      return false;
+    }
+    if (ofOrder.isEmpty()) {
+      working.remove(request.id());
+    }
+    return true;
+  }
+
+  /** The step is neither worked on nor waiting any more. */
+  private void abandon(Request request) {
+    waiting.remove(request);
+    stopWork(request);
   }
 
   private Optional<State> stateOf(Txid id, Step step) {
@@ -88,7 +162,7 @@ public final class Desk {
 
   /** Refuses a step, unless something has become of it: its order is given up. */
   public void refuse(Txid id, Order order, Step step) {
-    waiting.remove(new Request(id, order, step));
+    abandon(new Request(id, order, step));
     if (stateOf(id, step).isEmpty()) {
       enter(id, step, State.REFUSED, Optional.empty());
     }
@@ -107,7 +181,7 @@ public final class Desk {
    * @param mended whatever was in the way before is not any more
    */
   public void undo(Txid id, Order order, Step step, boolean mended) {
-    waiting.remove(new Request(id, order, step));
+    abandon(new Request(id, order, step));
     Optional<Entry> before = books.entry(id, step.name());
     if (rules.givesBack(before.map(Entry::state))) {
       if (!mended && (isStuck(before) || happens(step.sticks()))) {
@@ -148,6 +222,7 @@ public final class Desk {
   /** Undoes whatever was done for an order, where no more is known of it than its number. */
   public void undo(Txid id) {
     waiting.removeIf(request -> request.id().equals(id));
+    working.remove(id);
     for (Entry entry : books.entries(id)) {
       if (rules.givesBack(Optional.of(entry.state()))) {
         Optional<Shift> back =
@@ -161,6 +236,7 @@ public final class Desk {
   /** Undoes whatever is left of orders before this one. */
   public void undoBefore(Txid first) {
     waiting.removeIf(request -> request.id().compareTo(first) < 0);
+    working.headMap(first).clear();
     books.unsettledBefore(first).forEach(this::undo);
   }
 

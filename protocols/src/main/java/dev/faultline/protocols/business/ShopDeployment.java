@@ -6,13 +6,16 @@ import dev.faultline.random.Distribution;
 import dev.faultline.simulation.ClockAssumption;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.FaultBudget;
+import dev.faultline.simulation.Misfit;
 import dev.faultline.simulation.Recovery;
 import dev.faultline.simulation.Timeout;
 import dev.faultline.values.DurationRange;
+import dev.faultline.values.Durations;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.NodeNames;
 import dev.faultline.values.Semantics;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -147,6 +150,60 @@ public abstract class ShopDeployment<M> implements Deployment<M> {
   protected static Duration stepByStep(Plan plan) {
     Duration step = LATENCY.multipliedBy(2).plus(Duration.ofMillis(20));
     return step.multipliedBy(2L * plan.steps().size());
+  }
+
+  /**
+   * A recovery with time for the durations of steps: for an order that is under way and one after
+   * it. Requests for steps that are still being worked on use up retries, so that in the worst case
+   * each step of each order takes the longest pause to be asked for again.
+   */
+  protected final Recovery withDurations(Recovery usual, Plan plan) {
+    List<Duration> longest =
+        plan.steps().stream()
+            .flatMap(step -> step.duration().stream())
+            .map(Distribution::longest)
+            .toList();
+    Duration work = longest.stream().reduce(Duration.ZERO, Duration::plus).multipliedBy(2);
+    Duration asking = retry.max().multipliedBy(longest.size());
+    return new Recovery(
+        usual.latency(),
+        usual.sync(),
+        usual.bound().plus(work),
+        usual.catchUp().plus(asking),
+        usual.turn().plus(asking),
+        usual.core(),
+        usual.settling(),
+        usual.rest().plus(work));
+  }
+
+  /** The steps that take longer, as a rule, than their orders wait for them. */
+  protected static List<Misfit> slowSteps(Plan plan, Duration patience) {
+    List<Misfit> misfits = new ArrayList<>();
+    for (Step step : plan.steps()) {
+      Duration limit = plan.limit(step, patience);
+      Duration median = step.duration().map(ShopDeployment::median).orElse(Duration.ZERO);
+      if (step.duration().isPresent()
+          && !plan.isBehindPivot(step)
+          && median.compareTo(limit) >= 0) {
+        misfits.add(
+            new Misfit(
+                "steps[" + plan.steps().indexOf(step) + "].duration",
+                "most orders time out, since '"
+                    + step.name()
+                    + "' is given up after "
+                    + Durations.format(limit)
+                    + "; raise "
+                    + (step.within().isPresent() && !plan.isPivot(step)
+                        ? "its within"
+                        : "patience"),
+                /* refused= */ false));
+      }
+    }
+    return misfits;
+  }
+
+  static Duration median(Distribution times) {
+    return Duration.ofNanos(times.sample(Long.MIN_VALUE)); // half of all 64-bit numbers are below
   }
 
   /**

@@ -1,6 +1,7 @@
 package dev.faultline.protocols.business;
 
 import dev.faultline.protocols.orders.OrdersOperation.Order;
+import dev.faultline.random.Distribution;
 import dev.faultline.values.About;
 import dev.faultline.values.Share;
 import dev.faultline.values.Spelled;
@@ -35,9 +36,27 @@ public record Step(
     @About(
             "How long it may take before the order is given up; patience when left out. It does not"
                 + " bind the pivot, nor what comes behind it.")
-        Optional<Duration> within) {
+        Optional<Duration> within,
+    @About(
+            "How long the service works on it, on any number of orders at once: a duration or a distribution. Undoing takes no such time.")
+        Optional<Distribution> duration) {
   public Step {
     after = after.map(List::copyOf);
+  }
+
+  /** One that is done as soon as it is asked for. */
+  public Step(
+      String name,
+      Optional<String> undo,
+      String at,
+      Optional<List<String>> after,
+      Optional<Amount> take,
+      Optional<Owner> of,
+      Optional<Share> refuses,
+      Optional<Share> sticks,
+      Optional<Boolean> pivot,
+      Optional<Duration> within) {
+    this(name, undo, at, after, take, of, refuses, sticks, pivot, within, Optional.empty());
   }
 
   /** One that always succeeds and takes nothing. */
@@ -67,7 +86,8 @@ public record Step(
         refuses,
         sticks,
         pivot,
-        within);
+        within,
+        duration);
   }
 
   /** The same where everything is reserved first: it waits for no other, and can be undone. */
@@ -82,12 +102,14 @@ public record Step(
         refuses,
         Optional.empty(),
         Optional.empty(),
-        within);
+        within,
+        duration);
   }
 
   /** The same as the pivot. */
   Step deciding() {
-    return new Step(name, undo, at, after, take, of, refuses, sticks, Optional.of(true), within);
+    return new Step(
+        name, undo, at, after, take, of, refuses, sticks, Optional.of(true), within, duration);
   }
 
   /**

@@ -3,7 +3,12 @@ package dev.faultline.protocols.client;
 import dev.faultline.simulation.Timeout;
 import dev.faultline.simulation.Timeout.Waiting;
 import dev.faultline.values.DurationRange;
+import dev.faultline.values.RecordShape;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.IntStream;
 
 /** How long nodes wait for answers: on a slow network, and at most. */
 public final class Waits {
@@ -18,6 +23,33 @@ public final class Waits {
   public static Duration fitting(Duration usual, int roundTrips, Duration roundTrip) {
     Duration needed = roundTrip.multipliedBy(roundTrips);
     return needed.compareTo(usual) <= 0 ? usual : Duration.ofMillis(needed.toMillis() + 1);
+  }
+
+  /**
+   * A configuration in which a wait that the scenario leaves out is long enough.
+   *
+   * @param setting the name of the wait
+   * @param stated the settings that the scenario states
+   * @param least a default that is so long stays
+   * @param longer replaces a shorter one, up to the 24h that a wait may have
+   */
+  @SuppressWarnings("unchecked") // A copy of a record has the class of the record.
+  public static <C extends Record> C lengthened(
+      C config, String setting, Set<String> stated, Duration least, Duration longer) {
+    RecordShape shape = RecordShape.of(config.getClass());
+    int component =
+        IntStream.range(0, shape.size())
+            .filter(i -> shape.key(i).equals(setting))
+            .findFirst()
+            .orElseThrow();
+    boolean tooShort =
+        shape.read(config, component) instanceof Duration wait && wait.compareTo(least) < 0;
+    return tooShort && !stated.contains(setting)
+        ? (C)
+            shape
+                .with(config, component, Collections.min(List.of(longer, Duration.ofDays(1))))
+                .orElse(config)
+        : config;
   }
 
   /** What {@code clientRetry} means in every protocol. */

@@ -13,6 +13,7 @@ import dev.faultline.values.NodeId;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** Central management under its name. */
 public final class ControllerProtocol implements Protocol<EnsembleConfig> {
@@ -50,6 +51,11 @@ public final class ControllerProtocol implements Protocol<EnsembleConfig> {
   @Override
   public List<Tier> tiers() {
     return List.of(Tier.SERVERS, CONTROLLERS, WORKERS);
+  }
+
+  @Override
+  public EnsembleConfig adaptDefaults(EnsembleConfig config, Set<String> stated) {
+    return config.withFittingLease(config, stated);
   }
 
   @Override

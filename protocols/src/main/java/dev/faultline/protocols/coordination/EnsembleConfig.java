@@ -9,6 +9,7 @@ import dev.faultline.values.DurationRange;
 import dev.faultline.values.Durations;
 import dev.faultline.values.Require;
 import java.time.Duration;
+import java.util.Set;
 
 /** How the servers of a coordination service and their sessions are set up. */
 public record EnsembleConfig(
@@ -20,7 +21,7 @@ public record EnsembleConfig(
     @About(LogSettings.CLIENT_RETRY) Duration clientRetry) {
   /** What the settings of systems on such servers say of themselves. */
   public static final String LEASE =
-      "How long a session lasts after the last heartbeat that a leader heard; two heartbeats at least. On a slow network the default is eight round trips.";
+      "How long a session lasts after the last heartbeat that a leader heard; two heartbeats at least. On a slow network the default is eight round trips; where it would be too short, four heartbeats.";
 
   public static final String HEARTBEAT = "How often a client renews its session; 1ms at least.";
   public static final String CLOCK_ERROR =
@@ -39,6 +40,12 @@ public record EnsembleConfig(
         Waits.fitting(Duration.ofSeconds(1), 8, roundTrip),
         Duration.ofMillis(250),
         Waits.fitting(Duration.ofMillis(50), 3, roundTrip));
+  }
+
+  /** A configuration with these settings among its own, whose default lease fits the heartbeat. */
+  public <C extends Record> C withFittingLease(C config, Set<String> stated) {
+    return Waits.lengthened(
+        config, "lease", stated, heartbeat.multipliedBy(2), heartbeat.multipliedBy(4));
   }
 
   /**

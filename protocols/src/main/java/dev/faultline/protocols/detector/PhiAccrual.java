@@ -7,8 +7,8 @@ import java.util.Deque;
 /**
  * The phi accrual failure detector of Hayashibara et al., as Akka's documentation gives it: phi is
  * -log10(1 - F(silence)), where F is the normal distribution fitted to the latest intervals between
- * heartbeats. Phi grows with the silence, so the threshold is solved for a deadline and nobody has
- * to poll.
+ * heartbeats, shifted by the acceptable pause. Phi grows with the silence, so the threshold is
+ * solved for a deadline and nobody has to poll.
  */
 public final class PhiAccrual implements Suspicion {
   private final PhiSettings settings;
@@ -52,6 +52,7 @@ public final class PhiAccrual implements Suspicion {
     double mean = sum / intervals.size();
     double measured = StrictMath.sqrt(Math.max(0, squares / intervals.size() - mean * mean));
     return last
+        + settings.acceptablePause().toNanos()
         + (long)
             (mean + deviations * Math.max(measured, (double) settings.minDeviation().toNanos()));
   }

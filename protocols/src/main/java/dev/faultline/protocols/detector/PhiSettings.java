@@ -14,7 +14,10 @@ public record PhiSettings(
     @About("How many of the latest intervals between heartbeats count, 1 to 10000.") int window,
     @About(
             "The least standard deviation that is assumed, however regular heartbeats are; above 0, at most 24h.")
-        Duration minDeviation) {
+        Duration minDeviation,
+    @About(
+            "A pause that is added to the mean interval, as Akka's acceptable-heartbeat-pause is; 0s to 24h.")
+        Duration acceptablePause) {
   @Defaults
   public static final PhiSettings DEFAULT = new PhiSettings(8, 100, Duration.ofMillis(20));
 
@@ -23,6 +26,12 @@ public record PhiSettings(
     Require.between("window", window, 1, 10_000);
     Require.positive("minDeviation", minDeviation);
     Require.withinADay("minDeviation", minDeviation);
+    Require.withinADay("acceptablePause", acceptablePause);
+  }
+
+  /** One that accepts no pause, as in the paper. */
+  public PhiSettings(double threshold, int window, Duration minDeviation) {
+    this(threshold, window, minDeviation, Duration.ZERO);
   }
 
   /** How many standard deviations beyond the mean phi reaches the threshold. */
@@ -35,7 +44,8 @@ public record PhiSettings(
    * longest}.
    */
   public Duration longestSilence(Duration longest) {
-    return longest.plusNanos(
-        (long) (deviations() * Math.max(longest.toNanos() / 2, minDeviation.toNanos())));
+    return longest
+        .plus(acceptablePause)
+        .plusNanos((long) (deviations() * Math.max(longest.toNanos() / 2, minDeviation.toNanos())));
   }
 }

@@ -29,6 +29,7 @@ final class Caller extends ErrandClient<DiscoveryMessage, Operation, Endpoints> 
   private final Context<DiscoveryMessage> context;
   private final Connection connection;
   private final Resolver resolver;
+  private final boolean caches;
   private final Duration patience;
   private final Timer silence;
   private long calls;
@@ -41,17 +42,26 @@ final class Caller extends ErrandClient<DiscoveryMessage, Operation, Endpoints> 
     this.context = context;
     connection = ensemble.connect(context.embed(OfService::new));
     resolver = new Resolver(context, connection, ensemble.rules(), config);
+    caches = config.caches();
     patience = config.callTimeout();
     silence = context.timer("call", () -> endCall(new Outcome.Unknown<>()));
   }
 
   @Override
   protected void run(Operation operation, Errand<Endpoints> errand) {
-    Optional<List<NodeId>> endpoints = resolver.fresh();
+    if (!caches) {
+      context.report(new DiscoveryFact.Resolving());
+    }
+    serve(operation, errand, resolver.fresh());
+  }
+
+  private void serve(
+      Operation operation, Errand<Endpoints> errand, Optional<List<NodeId>> endpoints) {
     if (!errand.isAwaited()) {
       errand.end();
     } else if (endpoints.isEmpty()) {
-      resolver.refresh(() -> run(operation, errand));
+      resolver.refresh(
+          found -> serve(operation, errand, caches ? resolver.fresh() : Optional.of(found)));
     } else {
       switch (operation) {
         case Resolve resolve -> {

@@ -7,6 +7,7 @@ import dev.faultline.protocols.logs.LogSettings;
 import dev.faultline.values.About;
 import dev.faultline.values.Drift;
 import dev.faultline.values.DurationRange;
+import dev.faultline.values.Durations;
 import dev.faultline.values.Require;
 import java.time.Duration;
 
@@ -20,7 +21,7 @@ public record DiscoveryConfig(
     @About(LogSettings.CLIENT_RETRY) Duration clientRetry,
     @About(EnsembleConfig.CLOCK_ERROR) Drift clockError,
     @About(
-            "The time to live: how long a client uses the endpoints that it asked for; 1ms at least. On a slow network the default is six round trips.")
+            "The time to live: how long a client uses the endpoints that it asked for; 1ms at least, or 0s for no cache, so that each operation asks the registry. On a slow network the default is six round trips.")
         Duration ttl,
     @About(
             "Do clients also watch the registry, and drop their endpoints as soon as they hear of a change?")
@@ -35,7 +36,11 @@ public record DiscoveryConfig(
 
   public DiscoveryConfig {
     EnsembleConfig.checkClocks(clockError);
-    Require.atLeast(Duration.ofMillis(1), "ttl", ttl);
+    Require.withinADay("ttl", ttl);
+    if (ttl.isPositive() && ttl.compareTo(Duration.ofMillis(1)) < 0) {
+      throw new IllegalArgumentException(
+          "ttl is at least 1ms, or 0s for no cache, got " + Durations.format(ttl));
+    }
     Require.atLeast(Duration.ofMillis(1), "checkEvery", checkEvery);
     Require.atLeast(Duration.ofMillis(1), "callTimeout", callTimeout);
   }
@@ -60,6 +65,11 @@ public record DiscoveryConfig(
   /** What it says of servers and sessions. */
   public EnsembleConfig ensemble() {
     return new EnsembleConfig(log, electionTimeout, snapshotEvery, lease, heartbeat, clientRetry);
+  }
+
+  /** Does an answer of the registry serve more operations than the one that asked? */
+  boolean caches() {
+    return !ttl.isZero();
   }
 
   /** The time to live on a clock that may be slow. */

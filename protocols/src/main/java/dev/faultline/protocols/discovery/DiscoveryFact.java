@@ -24,6 +24,14 @@ public sealed interface DiscoveryFact extends Fact {
     }
   }
 
+  /** A client without a cache begins an operation, whose endpoints may be no older than this. */
+  record Resolving() implements DiscoveryFact {
+    @Override
+    public String inWords() {
+      return "began to look up the endpoints";
+    }
+  }
+
   /** A client handed endpoints to its user, or called one. */
   record Resolved(List<NodeId> instances) implements DiscoveryFact {
     public Resolved {

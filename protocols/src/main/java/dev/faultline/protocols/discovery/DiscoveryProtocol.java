@@ -4,13 +4,16 @@ import dev.faultline.protocols.coordination.CoordinationRules;
 import dev.faultline.protocols.coordination.Ensemble;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.Flaw;
+import dev.faultline.simulation.InactiveSetting;
 import dev.faultline.simulation.KnownFlaw;
 import dev.faultline.simulation.Protocol;
+import dev.faultline.simulation.RunSettings;
 import dev.faultline.simulation.Tier;
 import dev.faultline.values.NodeId;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** Service discovery under its name. */
 public final class DiscoveryProtocol implements Protocol<DiscoveryConfig> {
@@ -47,6 +50,17 @@ public final class DiscoveryProtocol implements Protocol<DiscoveryConfig> {
   @Override
   public List<Tier> tiers() {
     return List.of(Tier.SERVERS, INSTANCES);
+  }
+
+  @Override
+  public DiscoveryConfig adaptDefaults(DiscoveryConfig config, Set<String> stated) {
+    return config.ensemble().withFittingLease(config, stated);
+  }
+
+  @Override
+  public List<InactiveSetting> inactiveSettings(DiscoveryConfig config, RunSettings run) {
+    return InactiveSetting.unless(config.caches(), "a ttl above 0s", "watch", "clockError")
+        .toList();
   }
 
   @Override

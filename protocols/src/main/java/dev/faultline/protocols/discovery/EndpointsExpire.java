@@ -7,6 +7,7 @@ import dev.faultline.protocols.coordination.CoordinationFact.EntryCreated;
 import dev.faultline.protocols.coordination.CoordinationFact.EntryDeleted;
 import dev.faultline.protocols.coordination.invariants.TreeRule;
 import dev.faultline.protocols.discovery.DiscoveryFact.Resolved;
+import dev.faultline.protocols.discovery.DiscoveryFact.Resolving;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.Durations;
 import dev.faultline.values.NodeId;
@@ -18,7 +19,7 @@ import java.util.Optional;
 
 /**
  * No endpoint is served later than its time to live after it left the registry: with its session,
- * or for a failed check.
+ * or for a failed check. Without a cache, none is served that had left when the operation began.
  */
 final class EndpointsExpire extends TreeRule {
   private final Duration ttl;
@@ -28,11 +29,14 @@ final class EndpointsExpire extends TreeRule {
 
   private final Map<String, Sighting> removals = new HashMap<>();
 
+  /** When each client without a cache began its operation; never iterated. */
+  private final Map<NodeId, Long> begun = new HashMap<>();
+
   EndpointsExpire(Duration ttl) {
     super(
         DiscoveryProtocol.NAME + "/endpoints-expire",
         "Operators count on the time to live when they take a machine away. An endpoint that is served longer sends calls to nobody, or to a stranger.",
-        List.of(EntryCreated.class, EntryDeleted.class, Resolved.class));
+        List.of(EntryCreated.class, EntryDeleted.class, Resolving.class, Resolved.class));
     this.ttl = ttl;
   }
 
@@ -57,6 +61,7 @@ final class EndpointsExpire extends TreeRule {
         entries.merge(deleted.data(), -1, Integer::sum);
         removals.put(deleted.data(), verdicts.sighting());
       }
+      case Resolving resolving -> begun.put(node, verdicts.sighting().time());
       case Resolved resolved ->
           resolved.instances().forEach(instance -> served(instance, node, verdicts));
       default -> {}
@@ -71,7 +76,7 @@ final class EndpointsExpire extends TreeRule {
     Sighting removal = removals.get(instance.name());
     if (removal == null) {
       verdicts.violated(List.of(now), "%s served %s, which never registered", client, instance);
-    } else if (now.time() - removal.time() > ttl.toNanos()) {
+    } else if (begun.getOrDefault(client, now.time()) - removal.time() > ttl.toNanos()) {
       verdicts.violated(
           List.of(removal, now),
           "%s served %s later than the time to live of %s after it left the registry",

@@ -33,7 +33,7 @@ final class Resolver {
     this.connection = connection;
     this.rules = rules;
     this.ttlNanos = config.ttlOnSlowClockNanos();
-    this.watches = config.watch();
+    this.watches = config.watch() && config.caches();
   }
 
   /** The endpoints, if it has any that may be served. That there are none is not remembered. */
@@ -43,7 +43,7 @@ final class Resolver {
   }
 
   /** Asks the registry. What it answers may be too old again by the time that it arrives. */
-  void refresh(Runnable then) {
+  void refresh(Consumer<List<NodeId>> then) {
     long now = context.nanoTime();
     Consumer<Response> note =
         listed -> {
@@ -51,7 +51,7 @@ final class Resolver {
           endpoints = found;
           askedAt = now;
           context.report(new KnownEndpoints(found.size()));
-          then.run();
+          then.accept(found);
           if (found.isEmpty()) {
             endpoints = null;
           }

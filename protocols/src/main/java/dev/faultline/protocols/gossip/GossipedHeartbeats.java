@@ -65,9 +65,13 @@ final class GossipedHeartbeats implements MembershipProtocol {
   public void start() {
     for (NodeId member : members) {
       if (!member.equals(context.self())) {
-        overdue.set(member, longest());
+        overdue.set(member, firstTimeout());
       }
     }
+  }
+
+  private Duration firstTimeout() {
+    return longest().plus(settings.phi().acceptablePause());
   }
 
   private Duration longest() {
@@ -112,7 +116,9 @@ final class GossipedHeartbeats implements MembershipProtocol {
     view.set(member, false);
     overdue.set(
         member,
-        its.heartbeats < FEWEST ? longest() : Duration.ofNanos(its.suspicion.deadline() - now));
+        its.heartbeats < FEWEST
+            ? firstTimeout()
+            : Duration.ofNanos(its.suspicion.deadline() - now));
   }
 
   private void suspect(NodeId member) {

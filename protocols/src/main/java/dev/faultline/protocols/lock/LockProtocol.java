@@ -13,6 +13,7 @@ import dev.faultline.values.NodeId;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** Fenced locks under their name. */
 public final class LockProtocol implements Protocol<EnsembleConfig> {
@@ -48,6 +49,11 @@ public final class LockProtocol implements Protocol<EnsembleConfig> {
   @Override
   public List<Tier> tiers() {
     return List.of(Tier.SERVERS, Resource.TIER);
+  }
+
+  @Override
+  public EnsembleConfig adaptDefaults(EnsembleConfig config, Set<String> stated) {
+    return config.withFittingLease(config, stated);
   }
 
   @Override

@@ -146,6 +146,10 @@ final class Backup {
     return seat.log().end().index() - matched;
   }
 
+  long matched() {
+    return matched;
+  }
+
   NodeId id() {
     return id;
   }

@@ -131,7 +131,11 @@ final class Election {
       if (roster != null) {
         if (late
             && seat.rules()
-                .hasHeardEnough(seat.config().mode(), roster, missing(roster).toList())) {
+                .hasHeardEnough(
+                    seat.config().mode(),
+                    roster,
+                    missing(roster).toList(),
+                    seat.config().awaitedBackups())) {
           conclude(roster);
         } else {
           missing(roster).forEach(server -> seat.send(server, new Fence(bid.epoch())));
@@ -208,8 +212,8 @@ final class Election {
     }
 
     /**
-     * A silent server may have the second copy of a semi-synchronous write, and stays until another
-     * backup has it.
+     * A silent server may have a copy that a semi-synchronous write needs, and stays until enough
+     * other backups have it.
      */
     private List<NodeId> firstInSync(Roster latest) {
       List<NodeId> left = seat.without(latest.inSync(), server -> !ends.containsKey(server));

@@ -5,6 +5,7 @@ import dev.faultline.protocols.primarybackup.PrimaryBackupMessage.Heartbeat;
 import dev.faultline.protocols.primarybackup.PrimaryBackupMessage.Noted;
 import dev.faultline.values.NodeId;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
@@ -25,9 +26,14 @@ final class Mandate {
   private List<NodeId> inSync = List.of();
   private long leaseEnds;
 
+  // The servers of both rosters, to ask for one in constant time; never iterated.
+  private Set<NodeId> inSyncSet = Set.of();
+  private Set<NodeId> proposedSet;
+
   Mandate(Seat seat, Roster first) {
     this.seat = seat;
     proposed = first;
+    proposedSet = new HashSet<>(first.inSync());
     leaseEnds = seat.now();
   }
 
@@ -46,6 +52,7 @@ final class Mandate {
         && noted.add(monitor)
         && noted.size() == seat.majority()) {
       inSync = proposed.inSync();
+      inSyncSet = proposedSet;
       seat.report(new InSync(seat.group(), proposed.epoch(), inSync));
     }
   }
@@ -61,6 +68,7 @@ final class Mandate {
   void propose(List<NodeId> servers) {
     if (isSettled() && !servers.equals(inSync)) {
       proposed = proposed.with(servers);
+      proposedSet = new HashSet<>(servers);
       noted.clear();
     }
   }
@@ -70,14 +78,18 @@ final class Mandate {
     return inSync;
   }
 
-  /** By the roster that was proposed last. */
-  List<NodeId> proposed() {
-    return proposed.inSync();
+  boolean isInSync(NodeId server) {
+    return inSyncSet.contains(server);
+  }
+
+  /** Is it on the roster that was proposed last? */
+  boolean isProposed(NodeId server) {
+    return proposedSet.contains(server);
   }
 
   /** Could a successor find this server in sync? */
   boolean mayBeInSync(NodeId server) {
-    return inSync.contains(server) || proposed.inSync().contains(server);
+    return isInSync(server) || isProposed(server);
   }
 
   boolean holdsLease() {

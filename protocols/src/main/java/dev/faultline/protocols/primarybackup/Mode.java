@@ -4,7 +4,7 @@ package dev.faultline.protocols.primarybackup;
 public enum Mode {
   /** Every backup that is in sync. */
   SYNCHRONOUS,
-  /** One backup that is in sync, if there is any. */
+  /** A number of backups that are in sync, or all of them if there are fewer. */
   SEMI_SYNCHRONOUS,
   /** None. */
   ASYNCHRONOUS

@@ -78,6 +78,7 @@ final class Primary {
 
   void noted(NodeId monitor, Noted note) {
     mandate.noted(monitor, note);
+    replication.recount();
     if (phase == Phase.ELECTED
         && mandate.isSettled()
         && (mandate.holdsLease() || !seat.config().hasLeases())) {
@@ -98,7 +99,7 @@ final class Primary {
   }
 
   void confirmed(NodeId backup, Confirm confirm) {
-    replication.backup(backup).confirmed(confirm);
+    replication.confirmed(backup, confirm);
     advance();
   }
 
@@ -124,7 +125,7 @@ final class Primary {
   }
 
   private boolean canAnswer() {
-    return phase == Phase.SERVING && replication.suffice(backup -> !backup.isSuspected());
+    return phase == Phase.SERVING && replication.enoughRespond();
   }
 
   private Done execute(Command write) {
@@ -163,8 +164,7 @@ final class Primary {
   }
 
   private boolean isSafe(Held answer) {
-    return durable >= answer.index()
-        && replication.suffice(backup -> backup.has(answer.index(), answer.round()));
+    return durable >= answer.index() && replication.enoughHave(answer.index(), answer.round());
   }
 
   private void release(Held answer) {

@@ -17,13 +17,13 @@ import java.util.Optional;
 /** How primaries, backups and monitors are set up. */
 public record PrimaryBackupConfig(
     @About(
-            "Whom a primary waits for before it answers: every backup that is in sync, one of them, or none.")
+            "Whom a primary waits for before it answers: every backup that is in sync, as many as acknowledgements says, or none.")
         Mode mode,
     @About(
             "Among how many groups the keys are divided. Each has a primary, and its share of the servers in their order.")
         int groups,
     @About(
-            "How many servers of a group stay in sync at least, the primary included; half of them, rounded up, unless it is said.")
+            "How many servers of a group stay in sync at least, the primary included; unless it is said, half of them, rounded up, and more than acknowledgements where that is above 1.")
         Optional<Integer> minInSync,
     @About(
             "What clients do once a group has not answered for twice the silence: fail its operations, or have any other server stand in, which is not linearizable.")
@@ -33,11 +33,11 @@ public record PrimaryBackupConfig(
     @About("How monitors come to suspect a primary: after the silence, or by phi accrual.")
         Detector detector,
     @About(
-            "After how long a silent server is suspected; two heartbeats at least. On a slow network the default is five round trips.")
+            "After how long a silent server is suspected; two heartbeats at least. On a slow network the default is five round trips; where it would be too short, five heartbeats.")
         Duration silence,
     @About("The phi accrual detector.") PhiSettings phi,
     @About(
-            "For how long an asynchronous primary may answer after sending a heartbeat that a majority of monitors noted; two heartbeats at least. On a slow network the default is four round trips.")
+            "For how long an asynchronous primary may answer after sending a heartbeat that a majority of monitors noted; two heartbeats at least. On a slow network the default is four round trips; where it would be too short, 4/5 of the silence.")
         Duration lease,
     @About("Whether and when the first server of a group becomes its primary again.")
         Failback failback,
@@ -50,7 +50,10 @@ public record PrimaryBackupConfig(
         int writeBytes,
     @About(
             "How long a client waits for an answer before it asks again; above 0. On a slow network the default is four round trips.")
-        Duration clientRetry) {
+        Duration clientRetry,
+    @About(
+            "How many backups in sync have to confirm a semi-synchronous write; all of them while fewer are in sync. At least 1, and at most the backups of a group.")
+        int acknowledgements) {
   public static final PrimaryBackupConfig DEFAULT = fitting(Duration.ZERO);
 
   /** How monitors watch a primary. */
@@ -78,6 +81,7 @@ public record PrimaryBackupConfig(
 
   public PrimaryBackupConfig {
     Require.atLeast(1, "groups", groups);
+    Require.atLeast(1, "acknowledgements", acknowledgements);
     minInSync.ifPresent(least -> Require.atLeast(1, "minInSync", least));
     requireWait("heartbeat", heartbeat, Duration.ofMillis(1), "");
     Require.between("batch", batch, 1, 100_000);
@@ -85,6 +89,40 @@ public record PrimaryBackupConfig(
     Require.between("writeBytes", writeBytes, 0, 100_000_000);
     Require.positive("clientRetry", clientRetry);
     Require.withinADay("clientRetry", clientRetry);
+  }
+
+  /** One in which a semi-synchronous primary waits for one backup. */
+  public PrimaryBackupConfig(
+      Mode mode,
+      int groups,
+      Optional<Integer> minInSync,
+      Unreachable whenUnreachable,
+      Duration heartbeat,
+      Detector detector,
+      Duration silence,
+      PhiSettings phi,
+      Duration lease,
+      Failback failback,
+      int batch,
+      int logLength,
+      int writeBytes,
+      Duration clientRetry) {
+    this(
+        mode,
+        groups,
+        minInSync,
+        whenUnreachable,
+        heartbeat,
+        detector,
+        silence,
+        phi,
+        lease,
+        failback,
+        batch,
+        logLength,
+        writeBytes,
+        clientRetry,
+        1);
   }
 
   /** The default on a network with such round trips. */
@@ -149,7 +187,15 @@ public record PrimaryBackupConfig(
 
   /** The fewest in sync, in a group of so many. */
   public int leastInSync(int servers) {
-    return minInSync.orElse((servers + 1) / 2);
+    int half = (servers + 1) / 2;
+    return minInSync.orElse(awaitedBackups() > 1 ? Math.max(half, awaitedBackups() + 1) : half);
+  }
+
+  /**
+   * The {@code acknowledgements} of a semi-synchronous primary; 1 in the modes that ignore them.
+   */
+  public int awaitedBackups() {
+    return mode == Mode.SEMI_SYNCHRONOUS ? acknowledgements : 1;
   }
 
   Suspicion suspicion(long now) {

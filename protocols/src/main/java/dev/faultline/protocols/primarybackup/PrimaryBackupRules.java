@@ -33,6 +33,11 @@ public class PrimaryBackupRules {
     return confirmed > 0 || inSync == 0;
   }
 
+  /** One that wants several confirmations waits for so many, or for all if fewer are in sync. */
+  protected boolean enoughHaveIt(int confirmed, int inSync, int wanted) {
+    return wanted == 1 ? anotherHasIt(confirmed, inSync) : confirmed >= Math.min(wanted, inSync);
+  }
+
   /**
    * A candidate gives way to a server with a later log, which may hold the only copy of a write.
    */
@@ -48,6 +53,16 @@ public class PrimaryBackupRules {
     return mode != Mode.SEMI_SYNCHRONOUS
         || !silent.contains(roster.primary())
         || silent.size() == 1;
+  }
+
+  /**
+   * Where a write takes k backups, the primary and k - 1 of them may stay silent: those cannot
+   * acknowledge anything, and one of the others has each write.
+   */
+  protected boolean hasHeardEnough(
+      Mode mode, Roster roster, List<NodeId> silent, int awaitedBackups) {
+    return hasHeardEnough(mode, roster, silent)
+        || (awaitedBackups > 1 && silent.size() <= awaitedBackups);
   }
 
   /** A write that is sent again takes effect once. */

@@ -1,12 +1,15 @@
 package dev.faultline.protocols.primarybackup;
 
+import dev.faultline.protocols.primarybackup.PrimaryBackupMessage.Confirm;
 import dev.faultline.values.NodeId;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /** The backups of a primary: who is in sync, and when enough of them have a write. */
 final class Replication {
@@ -18,6 +21,29 @@ final class Replication {
 
   /** Answers may rest on the log up to this index, those of earlier primaries too. */
   private long committed;
+
+  // Each backup answers each batch, so no answer may make the primary go through all backups.
+  // What follows is kept from one answer to the next; null where it has to be worked out again.
+
+  private @Nullable Confirmations responsive;
+
+  /** The backups that have {@link #awaited}. */
+  private @Nullable Confirmations having;
+
+  private @Nullable Progress awaited;
+
+  /** What all backups were offered last, and those that have answered since. */
+  private @Nullable Progress shipped;
+
+  private final List<Backup> answered = new ArrayList<>();
+
+  /** The least index that a backup which could be promoted has, and how many are there. */
+  private long slowestIndex;
+
+  private int slowest;
+
+  /** The log up to an index, and a round of confirmations. */
+  private record Progress(long index, long round) {}
 
   Replication(Seat seat, long epoch, Mandate mandate, Map<NodeId, Position> ends) {
     this.seat = seat;
@@ -45,10 +71,44 @@ final class Replication {
             .toList();
     List<NodeId> next =
         seat.without(able, server -> !server.equals(seat.self()) && backup(server).isSuspected());
-    // The backup that leaves may be the only one that has confirmed a write.
-    if (seat.config().mode() != Mode.SEMI_SYNCHRONOUS
-        || oneOf(on(next), backup -> backup.has(committed, 0))) {
+    // A backup that leaves may be among the few that have confirmed a write.
+    if (seat.config().mode() != Mode.SEMI_SYNCHRONOUS || enoughHaveCommitted(next)) {
       mandate.propose(next);
+    }
+    recount();
+  }
+
+  private boolean enoughHaveCommitted(List<NodeId> roster) {
+    List<NodeId> others = roster.stream().filter(server -> !server.equals(seat.self())).toList();
+    int confirmed =
+        (int) others.stream().filter(server -> backup(server).has(committed, 0)).count();
+    return seat.rules().enoughHaveIt(confirmed, others.size(), seat.config().awaitedBackups());
+  }
+
+  /** A roster or a suspicion may have changed. */
+  void recount() {
+    responsive = null;
+    having = null;
+    slowest = 0;
+  }
+
+  void confirmed(NodeId server, Confirm confirm) {
+    Backup backup = backup(server);
+    boolean wasSlowest =
+        slowest > 0 && backup.matched() == slowestIndex && mandate.mayBeInSync(server);
+    count(backup, -1);
+    backup.confirmed(confirm);
+    count(backup, 1);
+    slowest -= wasSlowest && backup.matched() > slowestIndex ? 1 : 0;
+    answered.add(backup);
+  }
+
+  private void count(Backup backup, int times) {
+    if (responsive != null) {
+      responsive.count(backup, times);
+    }
+    if (having != null) {
+      having.count(backup, times);
     }
   }
 
@@ -62,48 +122,42 @@ final class Replication {
     return wantedRound;
   }
 
+  /** Sends each backup what it lacks. Unless there is more to send, only an answer changes that. */
   void ship() {
-    backups.values().forEach(backup -> backup.ship(wantedRound));
+    Progress wanted = new Progress(seat.log().end().index(), wantedRound);
+    for (Backup backup : wanted.equals(shipped) ? answered : backups.values()) {
+      backup.ship(wantedRound);
+    }
+    shipped = wanted;
+    answered.clear();
   }
 
-  /**
-   * May the primary answer, if these backups have confirmed? That has to hold by both rosters that
-   * a successor can find, and for backups that are catching up.
-   */
-  boolean suffice(Predicate<Backup> confirmed) {
-    return switch (seat.config().mode()) {
-      case SYNCHRONOUS ->
-          seat.rules().allHaveIt(count(confirmed.and(this::isAwaited)), count(this::isAwaited));
-      case SEMI_SYNCHRONOUS ->
-          oneOf(this::isInSync, confirmed)
-              && oneOf(on(mandate.proposed()), confirmed)
-              && oneOf(this::isAwaited, confirmed);
-      case ASYNCHRONOUS -> seat.rules().mayAnswerAlone(mandate.holdsLease());
-    };
+  /** Could the primary answer, if all backups that it does not suspect confirmed? */
+  boolean enoughRespond() {
+    if (responsive == null) {
+      responsive = confirmations(backup -> !backup.isSuspected());
+    }
+    return responsive.suffice();
   }
 
-  private boolean oneOf(Predicate<Backup> some, Predicate<Backup> confirmed) {
-    return seat.rules().anotherHasIt(count(some.and(confirmed)), count(some));
+  /** May the primary give an answer that rests on the log up to an index, and on a round? */
+  boolean enoughHave(long index, long inRound) {
+    Progress asked = new Progress(index, inRound);
+    if (having == null || !asked.equals(awaited)) {
+      awaited = asked;
+      having = confirmations(backup -> backup.has(index, inRound));
+    }
+    return having.suffice();
   }
 
-  private static Predicate<Backup> on(List<NodeId> roster) {
-    return backup -> roster.contains(backup.id());
-  }
-
-  private boolean isAwaited(Backup backup) {
-    return backup.follows() || mandate.mayBeInSync(backup.id());
+  private Confirmations confirmations(Predicate<Backup> confirmed) {
+    // An asynchronous primary waits for none.
+    return new Confirmations(
+        seat, mandate, seat.config().hasLeases() ? List.of() : backups.values(), confirmed);
   }
 
   boolean isInSync(Backup backup) {
-    return mandate.inSync().contains(backup.id());
-  }
-
-  private int count(Predicate<Backup> which) {
-    int count = 0;
-    for (Backup backup : backups.values()) {
-      count += which.test(backup) ? 1 : 0;
-    }
-    return count;
+    return mandate.isInSync(backup.id());
   }
 
   /** The servers in sync that have the log up to an index. */
@@ -115,12 +169,19 @@ final class Replication {
 
   /** Of the slowest backup that could be promoted. */
   long lag() {
-    long lag = 0;
+    if (slowest == 0) {
+      findSlowest();
+    }
+    return slowest == 0 ? 0 : Math.max(0, seat.log().end().index() - slowestIndex);
+  }
+
+  private void findSlowest() {
+    slowestIndex = Long.MAX_VALUE;
     for (Backup backup : backups.values()) {
-      if (mandate.mayBeInSync(backup.id())) {
-        lag = Math.max(lag, backup.lag());
+      if (backup.matched() <= slowestIndex && mandate.mayBeInSync(backup.id())) {
+        slowest = backup.matched() == slowestIndex ? slowest + 1 : 1;
+        slowestIndex = backup.matched();
       }
     }
-    return lag;
   }
 }

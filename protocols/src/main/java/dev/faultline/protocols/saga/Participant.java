@@ -54,7 +54,7 @@ final class Participant implements Role<SagaMessage> {
     this.plan = plan;
     this.wal = new WriteAheadLog<>(context.disk());
     this.books = new Books(config.opening());
-    this.desk = new Desk(context, books, rules, config.isolation(), this::write);
+    this.desk = new Desk(context, books, rules, config.isolation(), this::write, this::tellLevel);
     this.gauges = new OrderGauges(context);
   }
 

@@ -34,7 +34,8 @@ public record ThreePhaseConfig(
     @About(
             "After how long a silence a server is taken for dead; longer than a heartbeat. The"
                 + " system is safe while messages arrive, and servers go on, within a quarter of"
-                + " the difference. On a slow network the default is eight round trips.")
+                + " the difference. On a slow network the default is eight round trips; where it would"
+                + " be too short, five heartbeats.")
         Duration silence,
     @About("How long a client waits before it tries again what others were in the way of.")
         DurationRange backOff,

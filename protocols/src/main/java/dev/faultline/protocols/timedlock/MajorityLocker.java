@@ -121,8 +121,9 @@ final class MajorityLocker implements Locker<TimedLockMessage> {
 
   @Override
   public boolean lastsFor(Duration work) {
+    long foreseen = config.beginsLongWork() ? 0 : work.toNanos();
     return attempt != null
-        && context.nanoTime() - attempt.began + work.toNanos() < config.validity().toNanos();
+        && context.nanoTime() - attempt.began + foreseen < config.validity().toNanos();
   }
 
   @Override

@@ -6,6 +6,7 @@ import dev.faultline.values.Drift;
 import dev.faultline.values.DurationRange;
 import dev.faultline.values.Require;
 import java.time.Duration;
+import java.util.Optional;
 
 /** How a lock that runs out by itself is set up. */
 public record TimedLockConfig(
@@ -17,8 +18,17 @@ public record TimedLockConfig(
         DurationRange backOff,
     @About(
             "How long a client waits for an answer before it tries again; 1ms at least. On a slow network the default is three round trips.")
-        Duration clientRetry) {
+        Duration clientRetry,
+    @About(
+            "What a holder does with work that would last into the last quarter of the lease: refuse it, as when left out, or begin it, so that the lock may run out under it.")
+        Optional<LongWork> longWork) {
   public static final TimedLockConfig DEFAULT = fitting(Duration.ZERO);
+
+  /** What a holder does with work that would not fit into its lease. */
+  public enum LongWork {
+    REFUSE,
+    BEGIN
+  }
 
   public TimedLockConfig {
     Require.atLeast(Duration.ofMillis(10), "lease", lease);
@@ -27,12 +37,21 @@ public record TimedLockConfig(
     Require.atLeast(Duration.ofMillis(1), "clientRetry", clientRetry);
   }
 
+  /** One whose holders refuse work that would not fit. */
+  public TimedLockConfig(Duration lease, DurationRange backOff, Duration clientRetry) {
+    this(lease, backOff, clientRetry, Optional.empty());
+  }
+
   /** The default on a network with such round trips. */
   public static TimedLockConfig fitting(Duration roundTrip) {
     return new TimedLockConfig(
         Waits.fitting(Duration.ofSeconds(1), 20, roundTrip),
         DurationRange.parse("10ms..50ms"),
         Waits.fitting(Duration.ofMillis(200), 3, roundTrip));
+  }
+
+  boolean beginsLongWork() {
+    return longWork.equals(Optional.of(LongWork.BEGIN));
   }
 
   /** For how long after asking a client counts on a lock: time is left for all that may be late. */

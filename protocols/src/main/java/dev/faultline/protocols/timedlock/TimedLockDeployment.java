@@ -17,10 +17,13 @@ import dev.faultline.random.Distribution;
 import dev.faultline.simulation.ClockAssumption;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.FaultBudget;
+import dev.faultline.simulation.Misfit;
 import dev.faultline.simulation.Recovery;
+import dev.faultline.simulation.RunSettings;
 import dev.faultline.simulation.Tier;
 import dev.faultline.simulation.Timeout;
 import dev.faultline.simulation.TimingAssumption;
+import dev.faultline.values.Durations;
 import dev.faultline.values.NodeId;
 import dev.faultline.workload.Client;
 import java.time.Duration;
@@ -174,6 +177,27 @@ final class TimedLockDeployment implements Deployment<TimedLockMessage> {
             Timeout.Waiting.CLIENTS,
             needed,
             "locks run out before their holders hear of them"));
+  }
+
+  @Override
+  public List<Misfit> misfits(RunSettings run) {
+    double share = run.replayed() ? 0 : LongWorkShare.of(run, config.validity());
+    if (share < LongWorkShare.NOTABLE) {
+      return List.of();
+    }
+    String work =
+        (share < 0.01 ? "some" : Math.round(100 * share) + "%")
+            + " of the holds have work of "
+            + Durations.format(config.validity())
+            + " or more, three quarters of the lease";
+    return List.of(
+        new Misfit(
+            "lease",
+            work
+                + (config.beginsLongWork()
+                    ? "; " + name + " relies on holders that finish within it"
+                    : ", and fail without beginning it; raise lease, or set longWork: begin to see two holders"),
+            /* refused= */ false));
   }
 
   @Override

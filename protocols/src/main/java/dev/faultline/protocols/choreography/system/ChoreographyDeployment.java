@@ -19,7 +19,9 @@ import dev.faultline.protocols.choreography.ChoreographyNode;
 import dev.faultline.protocols.choreography.ChoreographyRules;
 import dev.faultline.protocols.choreography.ChoreographyWire;
 import dev.faultline.protocols.choreography.invariants.SafeBeforeTold;
+import dev.faultline.simulation.Misfit;
 import dev.faultline.simulation.Recovery;
+import dev.faultline.simulation.RunSettings;
 import dev.faultline.simulation.Timeout;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.Semantics;
@@ -87,6 +89,11 @@ final class ChoreographyDeployment extends ShopDeployment<ChoreographyMessage> {
   }
 
   @Override
+  public List<Misfit> misfits(RunSettings run) {
+    return run.replayed() ? List.of() : slowSteps(plan, config.patience());
+  }
+
+  @Override
   public Recovery recovery() {
     return recovery(Semantics.CURRENT);
   }
@@ -106,7 +113,8 @@ final class ChoreographyDeployment extends ShopDeployment<ChoreographyMessage> {
             .plus(step.multipliedBy(2))
             .plus(config.clientRetry().multipliedBy(3))
             .plus(stepByStep(plan));
-    return recovery(
-        bound, bound.multipliedBy(2), failingToUndo(plan, config.attempts(), semantics));
+    return withDurations(
+        recovery(bound, bound.multipliedBy(2), failingToUndo(plan, config.attempts(), semantics)),
+        plan);
   }
 }

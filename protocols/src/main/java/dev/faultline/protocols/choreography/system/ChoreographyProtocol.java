@@ -1,5 +1,6 @@
 package dev.faultline.protocols.choreography.system;
 
+import dev.faultline.protocols.business.BusinessWarnings;
 import dev.faultline.protocols.business.Plan;
 import dev.faultline.protocols.choreography.ChoreographyConfig;
 import dev.faultline.protocols.choreography.ChoreographyRules;
@@ -7,8 +8,11 @@ import dev.faultline.protocols.choreography.flawed.ChoreographyFlaw;
 import dev.faultline.protocols.orders.OrdersService;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.Flaw;
+import dev.faultline.simulation.InactiveSetting;
 import dev.faultline.simulation.KnownFlaw;
+import dev.faultline.simulation.Misfit;
 import dev.faultline.simulation.Protocol;
+import dev.faultline.simulation.RunSettings;
 import dev.faultline.values.NodeId;
 import java.time.Duration;
 import java.util.List;
@@ -43,6 +47,16 @@ public final class ChoreographyProtocol implements Protocol<ChoreographyConfig> 
   @Override
   public List<String> services() {
     return List.of(OrdersService.NAME);
+  }
+
+  @Override
+  public List<InactiveSetting> inactiveSettings(ChoreographyConfig config, RunSettings run) {
+    return BusinessWarnings.inactiveInSaga(config.business());
+  }
+
+  @Override
+  public List<Misfit> unsuitableDefaults(ChoreographyConfig config, RunSettings run) {
+    return BusinessWarnings.ofOpening(config.business(), run);
   }
 
   @Override

@@ -12,6 +12,7 @@ import dev.faultline.values.NodeId;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** The coordination service under its name. */
 public final class CoordinationProtocol implements Protocol<CoordinationConfig> {
@@ -42,6 +43,11 @@ public final class CoordinationProtocol implements Protocol<CoordinationConfig> 
   @Override
   public List<String> services() {
     return List.of(TreeService.NAME);
+  }
+
+  @Override
+  public CoordinationConfig adaptDefaults(CoordinationConfig config, Set<String> stated) {
+    return config.ensemble().withFittingLease(config, stated);
   }
 
   @Override

@@ -14,7 +14,6 @@ import dev.faultline.protocols.counter.CounterNodes;
 import dev.faultline.protocols.counter.CounterOperation;
 import dev.faultline.protocols.counter.CounterRules;
 import dev.faultline.protocols.counter.CountersService;
-import dev.faultline.protocols.counter.flawed.CounterFlaw;
 import dev.faultline.protocols.counter.invariants.Convergence;
 import dev.faultline.protocols.counter.invariants.NoLostIncrements;
 import dev.faultline.protocols.gossip.GossipFact;
@@ -56,12 +55,10 @@ final class CounterDeployment implements Deployment<CounterMessage> {
   private final CounterConfig config;
   private final List<NodeId> servers;
   private final CounterNodes nodes;
-  private final Optional<CounterFlaw> flaw;
+
   private final Optional<ReplicatedLog<?>> log;
 
-  CounterDeployment(
-      CounterConfig config, List<NodeId> servers, CounterRules rules, Optional<CounterFlaw> flaw) {
-    this.flaw = flaw;
+  CounterDeployment(CounterConfig config, List<NodeId> servers, CounterRules rules) {
     this.config = config;
     this.servers = List.copyOf(servers);
     this.nodes = new CounterNodes(config, servers, rules);
@@ -170,10 +167,7 @@ final class CounterDeployment implements Deployment<CounterMessage> {
               "a g-counter only grows, so every decrement fails; a pn-counter can do both",
               false));
     }
-    flaw.filter(each -> !each.isAbout(config.kind()))
-        .ifPresent(each ->
-            misfits.add(
-                new Misfit("kind", each + " changes nothing in this kind of counter", false)));
+
     return misfits;
   }
 

@@ -5,15 +5,19 @@ import dev.faultline.protocols.counter.CounterConfig.Kind;
 import dev.faultline.protocols.counter.CounterRules;
 import dev.faultline.protocols.counter.CountersService;
 import dev.faultline.protocols.counter.flawed.CounterFlaw;
+import dev.faultline.protocols.gossip.GossipSettings;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.Flaw;
+import dev.faultline.simulation.InactiveSetting;
 import dev.faultline.simulation.KnownFlaw;
 import dev.faultline.simulation.Protocol;
+import dev.faultline.simulation.RunSettings;
 import dev.faultline.values.NodeId;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Counters under their name. */
 public final class CounterProtocol implements Protocol<CounterConfig> {
@@ -46,6 +50,30 @@ public final class CounterProtocol implements Protocol<CounterConfig> {
   }
 
   @Override
+  public List<InactiveSetting> inactiveSettings(CounterConfig config, RunSettings run) {
+    Kind kind = config.kind();
+    String gossip = "kind: g-counter or pn-counter";
+    return Stream.of(
+            InactiveSetting.unless(
+                kind == Kind.REPLICATED,
+                "kind: replicated",
+                "log",
+                "electionTimeout",
+                "snapshotEvery"),
+            InactiveSetting.unless(kind.gossips(), gossip, "round", "fanOut", "detector"),
+            InactiveSetting.unless(
+                kind.gossips() && config.detector() == GossipSettings.Detector.PHI,
+                kind.gossips() ? "detector: phi" : gossip + ", and detector: phi",
+                "phi"),
+            InactiveSetting.unless(
+                CounterFlaw.N20.isAbout(kind), "kind: single or replicated", "N20"),
+            InactiveSetting.unless(CounterFlaw.N21.isAbout(kind), "kind: single", "N21"),
+            InactiveSetting.unless(CounterFlaw.N22.isAbout(kind), gossip, "N22"))
+        .flatMap(each -> each)
+        .toList();
+  }
+
+  @Override
   public List<Flaw> flaws() {
     return KnownFlaw.flaws(FLAWS);
   }
@@ -73,10 +101,7 @@ public final class CounterProtocol implements Protocol<CounterConfig> {
   public Deployment<?> deploy(CounterConfig config, List<NodeId> nodes, Optional<String> flaw) {
     requireServers(config, nodes.size());
     return new CounterDeployment(
-        config,
-        nodes,
-        KnownFlaw.rules(NAME, FLAWS, flaw, CounterRules::new),
-        flaw.map(CounterFlaw::valueOf));
+        config, nodes, KnownFlaw.rules(NAME, FLAWS, flaw, CounterRules::new));
   }
 
   private static void requireServers(CounterConfig config, int servers) {

@@ -6,17 +6,21 @@ import dev.faultline.protocols.multipaxos.MultiPaxosMessage;
 import dev.faultline.protocols.multipaxos.MultiPaxosRules;
 import dev.faultline.protocols.multipaxos.flawed.MultiPaxosFlaw;
 import dev.faultline.protocols.replicated.ElectionUpgrade;
+import dev.faultline.protocols.replicated.ReadMode;
 import dev.faultline.protocols.replicated.ReplicatedLog;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.Flaw;
 import dev.faultline.simulation.FlawedVariants;
+import dev.faultline.simulation.InactiveSetting;
 import dev.faultline.simulation.KnownFlaw;
 import dev.faultline.simulation.Protocol;
+import dev.faultline.simulation.RunSettings;
 import dev.faultline.values.NodeId;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** Multi-Paxos under its name. */
 public final class MultiPaxosProtocol implements Protocol<MultiPaxosConfig> {
@@ -44,6 +48,16 @@ public final class MultiPaxosProtocol implements Protocol<MultiPaxosConfig> {
   @Override
   public List<String> services() {
     return List.of(MultiPaxosDeployment.KV, MultiPaxosDeployment.REGISTER);
+  }
+
+  @Override
+  public List<InactiveSetting> inactiveSettings(MultiPaxosConfig config, RunSettings run) {
+    return Stream.of(
+            InactiveSetting.unless(
+                config.snapshotEvery() > 0, "snapshotEvery above 0", "snapshotChunk"),
+            InactiveSetting.unless(config.reads() == ReadMode.LEASE, "reads: lease", "clockError"))
+        .flatMap(each -> each)
+        .toList();
   }
 
   @Override

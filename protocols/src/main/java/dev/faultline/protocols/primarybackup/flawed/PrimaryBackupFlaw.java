@@ -23,7 +23,7 @@ public enum PrimaryBackupFlaw implements KnownFlaw<PrimaryBackupRules> {
   },
   A02(
       "Nothing fences the old primary after a failover, so two take writes.",
-      "GitHub's incident of 21 October 2018") {
+      "known from practice as split brain; no one publication") {
     @Override
     public PrimaryBackupRules rules() {
       return new PrimaryBackupRules() {

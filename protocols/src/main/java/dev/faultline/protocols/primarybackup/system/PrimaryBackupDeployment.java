@@ -136,7 +136,7 @@ final class PrimaryBackupDeployment implements Deployment<PrimaryBackupMessage> 
 
   /**
    * One of the smallest roster has to be left, and enough servers to fill the next. A
-   * semi-synchronous write may be on two servers only.
+   * semi-synchronous write may be only on the primary and the backups that it waited for.
    */
   private int spare(List<NodeId> group) {
     if (group.equals(layout.monitors())) {
@@ -144,7 +144,9 @@ final class PrimaryBackupDeployment implements Deployment<PrimaryBackupMessage> 
     }
     int least = config.leastInSync(group.size());
     int spare = Math.min(least - 1, group.size() - least);
-    return config.mode() == Mode.SEMI_SYNCHRONOUS ? Math.min(1, spare) : spare;
+    return config.mode() == Mode.SEMI_SYNCHRONOUS
+        ? Math.min(config.awaitedBackups(), spare)
+        : spare;
   }
 
   @Override

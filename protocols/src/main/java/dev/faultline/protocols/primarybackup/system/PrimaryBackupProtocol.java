@@ -1,22 +1,30 @@
 package dev.faultline.protocols.primarybackup.system;
 
+import dev.faultline.network.NetworkSettings;
+import dev.faultline.protocols.client.Waits;
 import dev.faultline.protocols.primarybackup.ComparingRules;
 import dev.faultline.protocols.primarybackup.Layout;
+import dev.faultline.protocols.primarybackup.Mode;
 import dev.faultline.protocols.primarybackup.PrimaryBackupConfig;
 import dev.faultline.protocols.primarybackup.PrimaryBackupRules;
 import dev.faultline.protocols.primarybackup.Setup;
 import dev.faultline.protocols.primarybackup.flawed.PrimaryBackupFlaw;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.Flaw;
+import dev.faultline.simulation.InactiveSetting;
 import dev.faultline.simulation.KnownFlaw;
 import dev.faultline.simulation.Protocol;
+import dev.faultline.simulation.RunSettings;
 import dev.faultline.simulation.Tier;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.Require;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** Primary and backups under their name. */
 public final class PrimaryBackupProtocol implements Protocol<PrimaryBackupConfig> {
@@ -55,6 +63,40 @@ public final class PrimaryBackupProtocol implements Protocol<PrimaryBackupConfig
   }
 
   @Override
+  public List<InactiveSetting> inactiveSettings(PrimaryBackupConfig config, RunSettings run) {
+    return Stream.of(
+            InactiveSetting.unless(config.hasLeases(), "mode: asynchronous", "lease", "A01"),
+            InactiveSetting.unless(
+                config.detector() == PrimaryBackupConfig.Detector.PHI, "detector: phi", "phi"),
+            InactiveSetting.unless(
+                config.failback().enabled(), "failback.enabled: true", "failback.after"),
+            InactiveSetting.unless(
+                config.mode() == Mode.SEMI_SYNCHRONOUS,
+                "mode: semi-synchronous",
+                "acknowledgements"),
+            InactiveSetting.unless(
+                hasBandwidth(run.network()), "a bandwidth in network", "writeBytes"))
+        .flatMap(each -> each)
+        .toList();
+  }
+
+  /** Monitors wait for 5/4 of a lease, so one of 4/5 of the silence does not delay a failover. */
+  @Override
+  public PrimaryBackupConfig adaptDefaults(PrimaryBackupConfig config, Set<String> stated) {
+    Duration least = config.heartbeat().multipliedBy(2);
+    PrimaryBackupConfig adapted =
+        Waits.lengthened(config, "silence", stated, least, config.heartbeat().multipliedBy(5));
+    Duration lease =
+        Collections.max(List.of(least, adapted.silence().multipliedBy(4).dividedBy(5)));
+    return config.hasLeases() ? Waits.lengthened(adapted, "lease", stated, least, lease) : adapted;
+  }
+
+  private static boolean hasBandwidth(NetworkSettings network) {
+    return network.link().bandwidth().or(network.geography()::regionBandwidth).isPresent()
+        || network.classes().stream().anyMatch(links -> links.settings().bandwidth().isPresent());
+  }
+
+  @Override
   public List<Flaw> flaws() {
     return KnownFlaw.flaws(FLAWS);
   }
@@ -68,13 +110,14 @@ public final class PrimaryBackupProtocol implements Protocol<PrimaryBackupConfig
   public void checkUpgrade(PrimaryBackupConfig config, PrimaryBackupConfig upgraded) {
     if (!agreed(config).equals(agreed(upgraded))) {
       throw new IllegalArgumentException(
-          "an upgrade keeps mode, groups, minInSync, whenUnreachable and lease: what is promised rests on them");
+          "an upgrade keeps mode, acknowledgements, groups, minInSync, whenUnreachable and lease: what is promised rests on them");
     }
   }
 
   private static List<Object> agreed(PrimaryBackupConfig config) {
     return List.of(
         config.mode(),
+        config.acknowledgements(),
         config.groups(),
         config.minInSync(),
         config.whenUnreachable(),
@@ -104,6 +147,13 @@ public final class PrimaryBackupProtocol implements Protocol<PrimaryBackupConfig
     List<NodeId> servers = nodes.stream().filter(node -> !monitors.contains(node)).toList();
     Layout layout = new Layout(servers, config.groups(), monitors);
     int smallest = servers.size() / config.groups();
+    if (config.awaitedBackups() > 1 && config.awaitedBackups() >= smallest) {
+      throw new IllegalArgumentException(
+          "acknowledgements is at most the number of backups in a group, "
+              + (smallest - 1)
+              + ", got "
+              + config.acknowledgements());
+    }
     if (config.leastInSync(smallest) > smallest) {
       throw new IllegalArgumentException(
           "minInSync is at most the number of servers in a group, "

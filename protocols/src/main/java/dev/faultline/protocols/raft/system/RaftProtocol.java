@@ -6,17 +6,21 @@ import dev.faultline.protocols.raft.RaftMessage;
 import dev.faultline.protocols.raft.RaftRules;
 import dev.faultline.protocols.raft.flawed.RaftFlaw;
 import dev.faultline.protocols.replicated.ElectionUpgrade;
+import dev.faultline.protocols.replicated.ReadMode;
 import dev.faultline.protocols.replicated.ReplicatedLog;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.Flaw;
 import dev.faultline.simulation.FlawedVariants;
+import dev.faultline.simulation.InactiveSetting;
 import dev.faultline.simulation.KnownFlaw;
 import dev.faultline.simulation.Protocol;
+import dev.faultline.simulation.RunSettings;
 import dev.faultline.values.NodeId;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** Raft under its name. */
 public final class RaftProtocol implements Protocol<RaftConfig> {
@@ -44,6 +48,36 @@ public final class RaftProtocol implements Protocol<RaftConfig> {
   @Override
   public List<String> services() {
     return List.of(RaftDeployment.KV, RaftDeployment.REGISTER);
+  }
+
+  @Override
+  public List<InactiveSetting> inactiveSettings(RaftConfig config, RunSettings run) {
+    return Stream.of(
+            InactiveSetting.unless(
+                config.snapshotEvery() > 0,
+                "snapshotEvery above 0",
+                "snapshotChunk",
+                "R16",
+                "R19",
+                "R20",
+                "R21",
+                "R23",
+                "R39"),
+            InactiveSetting.unless(
+                config.reads() == ReadMode.LEASE,
+                "reads: lease",
+                "clockError",
+                "R27",
+                "R28",
+                "R29"),
+            InactiveSetting.unless(config.followerReads(), "followerReads: true", "R25"),
+            InactiveSetting.unless(
+                config.elections().heedsLeader(),
+                "preVote: true, checkQuorum: true or reads: lease",
+                "R32"),
+            InactiveSetting.unless(config.checkQuorum(), "checkQuorum: true", "R33"))
+        .flatMap(each -> each)
+        .toList();
   }
 
   @Override

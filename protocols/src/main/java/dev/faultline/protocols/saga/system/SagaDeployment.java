@@ -17,7 +17,9 @@ import dev.faultline.protocols.saga.SagaMessage;
 import dev.faultline.protocols.saga.SagaNode;
 import dev.faultline.protocols.saga.SagaRules;
 import dev.faultline.protocols.saga.SagaWire;
+import dev.faultline.simulation.Misfit;
 import dev.faultline.simulation.Recovery;
+import dev.faultline.simulation.RunSettings;
 import dev.faultline.simulation.Timeout;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.Semantics;
@@ -71,6 +73,11 @@ final class SagaDeployment extends ShopDeployment<SagaMessage> {
   }
 
   @Override
+  public List<Misfit> misfits(RunSettings run) {
+    return run.replayed() ? List.of() : slowSteps(plan, config.patience());
+  }
+
+  @Override
   public Recovery recovery() {
     return recovery(Semantics.CURRENT);
   }
@@ -91,6 +98,8 @@ final class SagaDeployment extends ShopDeployment<SagaMessage> {
             .plus(step.multipliedBy(2))
             .plus(config.clientRetry().multipliedBy(2))
             .plus(stepByStep(plan));
-    return recovery(usual.plus(BACKLOG), usual, failingToUndo(plan, config.attempts(), semantics));
+    return withDurations(
+        recovery(usual.plus(BACKLOG), usual, failingToUndo(plan, config.attempts(), semantics)),
+        plan);
   }
 }

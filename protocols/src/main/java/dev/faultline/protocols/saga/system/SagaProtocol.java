@@ -1,5 +1,6 @@
 package dev.faultline.protocols.saga.system;
 
+import dev.faultline.protocols.business.BusinessWarnings;
 import dev.faultline.protocols.business.Plan;
 import dev.faultline.protocols.orders.OrdersService;
 import dev.faultline.protocols.saga.ComparingRules;
@@ -8,8 +9,11 @@ import dev.faultline.protocols.saga.SagaRules;
 import dev.faultline.protocols.saga.flawed.SagaFlaw;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.Flaw;
+import dev.faultline.simulation.InactiveSetting;
 import dev.faultline.simulation.KnownFlaw;
+import dev.faultline.simulation.Misfit;
 import dev.faultline.simulation.Protocol;
+import dev.faultline.simulation.RunSettings;
 import dev.faultline.values.NodeId;
 import java.time.Duration;
 import java.util.List;
@@ -45,6 +49,16 @@ public final class SagaProtocol implements Protocol<SagaConfig> {
   @Override
   public List<String> services() {
     return List.of(OrdersService.NAME);
+  }
+
+  @Override
+  public List<InactiveSetting> inactiveSettings(SagaConfig config, RunSettings run) {
+    return BusinessWarnings.inactiveInSaga(config.business());
+  }
+
+  @Override
+  public List<Misfit> unsuitableDefaults(SagaConfig config, RunSettings run) {
+    return BusinessWarnings.ofOpening(config.business(), run);
   }
 
   @Override

@@ -16,7 +16,9 @@ import dev.faultline.protocols.tcc.TccNode;
 import dev.faultline.protocols.tcc.TccRules;
 import dev.faultline.protocols.tcc.TccWire;
 import dev.faultline.protocols.tcc.invariants.TccInvariants;
+import dev.faultline.simulation.Misfit;
 import dev.faultline.simulation.Recovery;
+import dev.faultline.simulation.RunSettings;
 import dev.faultline.simulation.Timeout;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.Semantics;
@@ -70,6 +72,11 @@ final class TccDeployment extends ShopDeployment<TccMessage> {
   }
 
   @Override
+  public List<Misfit> misfits(RunSettings run) {
+    return run.replayed() ? List.of() : slowSteps(plan, config.patience());
+  }
+
+  @Override
   public Recovery recovery() {
     return recovery(Semantics.CURRENT);
   }
@@ -86,6 +93,7 @@ final class TccDeployment extends ShopDeployment<TccMessage> {
     Duration retry = config.retry().max();
     Duration usual =
         config.clientRetry().plus(step).plus(retry).multipliedBy(2).plus(Duration.ofMillis(200));
-    return recovery(usual.plus(BACKLOG), usual.plus(config.expires().multipliedBy(2)));
+    return withDurations(
+        recovery(usual.plus(BACKLOG), usual.plus(config.expires().multipliedBy(2))), plan);
   }
 }

@@ -1,5 +1,6 @@
 package dev.faultline.protocols.tcc.system;
 
+import dev.faultline.protocols.business.BusinessWarnings;
 import dev.faultline.protocols.business.Plan;
 import dev.faultline.protocols.orders.OrdersService;
 import dev.faultline.protocols.tcc.ComparingRules;
@@ -8,8 +9,11 @@ import dev.faultline.protocols.tcc.TccRules;
 import dev.faultline.protocols.tcc.flawed.TccFlaw;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.Flaw;
+import dev.faultline.simulation.InactiveSetting;
 import dev.faultline.simulation.KnownFlaw;
+import dev.faultline.simulation.Misfit;
 import dev.faultline.simulation.Protocol;
+import dev.faultline.simulation.RunSettings;
 import dev.faultline.values.NodeId;
 import java.time.Duration;
 import java.util.List;
@@ -46,6 +50,16 @@ public final class TccProtocol implements Protocol<TccConfig> {
   @Override
   public List<String> services() {
     return List.of(OrdersService.NAME);
+  }
+
+  @Override
+  public List<InactiveSetting> inactiveSettings(TccConfig config, RunSettings run) {
+    return BusinessWarnings.inactiveAtOnce(config.business());
+  }
+
+  @Override
+  public List<Misfit> unsuitableDefaults(TccConfig config, RunSettings run) {
+    return BusinessWarnings.ofOpening(config.business(), run);
   }
 
   @Override

@@ -1,5 +1,6 @@
 package dev.faultline.protocols.threephase.system;
 
+import dev.faultline.protocols.client.Waits;
 import dev.faultline.protocols.threephase.ComparingRules;
 import dev.faultline.protocols.threephase.ThreePhaseConfig;
 import dev.faultline.protocols.threephase.ThreePhaseRules;
@@ -13,6 +14,7 @@ import dev.faultline.values.NodeId;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /** Three-phase commit under its name. */
@@ -44,6 +46,13 @@ public final class ThreePhaseProtocol implements Protocol<ThreePhaseConfig> {
   @Override
   public List<String> services() {
     return Translation.SERVICES;
+  }
+
+  @Override
+  public ThreePhaseConfig adaptDefaults(ThreePhaseConfig config, Set<String> stated) {
+    Duration heartbeat = config.heartbeat();
+    return Waits.lengthened(
+        config, "silence", stated, heartbeat.plusNanos(1), heartbeat.multipliedBy(5));
   }
 
   @Override

@@ -2,14 +2,17 @@ package dev.faultline.protocols.twophase.system;
 
 import dev.faultline.protocols.transactions.Translation;
 import dev.faultline.protocols.twophase.ComparingRules;
+import dev.faultline.protocols.twophase.Coordination;
 import dev.faultline.protocols.twophase.DecisionLog;
 import dev.faultline.protocols.twophase.TwoPhaseConfig;
 import dev.faultline.protocols.twophase.TwoPhaseRules;
 import dev.faultline.protocols.twophase.flawed.TwoPhaseFlaw;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.Flaw;
+import dev.faultline.simulation.InactiveSetting;
 import dev.faultline.simulation.KnownFlaw;
 import dev.faultline.simulation.Protocol;
+import dev.faultline.simulation.RunSettings;
 import dev.faultline.values.NodeId;
 import java.time.Duration;
 import java.util.List;
@@ -46,6 +49,16 @@ public final class TwoPhaseProtocol implements Protocol<TwoPhaseConfig> {
   @Override
   public List<String> services() {
     return Translation.SERVICES;
+  }
+
+  @Override
+  public List<InactiveSetting> inactiveSettings(TwoPhaseConfig config, RunSettings run) {
+    return InactiveSetting.unless(
+            config.coordinator() != Coordination.ALONE,
+            "coordinator: raft or multi-paxos",
+            "replicas",
+            "electionTimeout")
+        .toList();
   }
 
   @Override

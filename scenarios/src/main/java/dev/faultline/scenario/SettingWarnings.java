@@ -1,0 +1,60 @@
+package dev.faultline.scenario;
+
+import dev.faultline.simulation.InactiveSetting;
+import dev.faultline.simulation.Misfit;
+import dev.faultline.simulation.Protocol;
+import dev.faultline.simulation.RunSettings;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Warns of settings that a scenario states without effect, and of defaults that do not suit it. */
+public final class SettingWarnings {
+  private SettingWarnings() {}
+
+  /**
+   * The warnings for a single run, a sentence each. There are none where the program chose the
+   * settings: for a drawn scenario, a recording or a stored failure.
+   */
+  public static List<String> of(Scenario scenario, RunSettings run, Protocols protocols) {
+    SystemSection system = scenario.system();
+    if (scenario.recorded().isPresent() || scenario.found().isPresent()) {
+      return List.of();
+    }
+    return system
+        .stated()
+        .map(stated -> of(protocols.guarded(system.protocol()), system, stated, run))
+        .orElse(List.of());
+  }
+
+  private static <C extends Record> List<String> of(
+      Protocol<C> protocol, SystemSection system, List<String> stated, RunSettings run) {
+    C config = Preparation.config(protocol, system.config());
+    List<InactiveSetting> afterUpgrade =
+        protocol.inactiveSettings(
+            system.upgrade().map(other -> Preparation.config(protocol, other)).orElse(config), run);
+    Stream<String> inactive =
+        protocol.inactiveSettings(config, run).stream()
+            .filter(setting ->
+                afterUpgrade.stream().anyMatch(other -> other.name().equals(setting.name())))
+            .flatMap(setting -> warning(setting, system.flaw(), stated).stream());
+    Stream<String> unsuitable =
+        protocol.unsuitableDefaults(config, run).stream()
+            .filter(misfit -> !stated.contains(misfit.setting()))
+            .map(Misfit::sentence);
+    return Stream.concat(inactive, unsuitable).toList();
+  }
+
+  private static Optional<String> warning(
+      InactiveSetting setting, Optional<String> flaw, List<String> stated) {
+    List<String> paths = stated.stream().filter(setting::covers).toList();
+    Optional<String> subject =
+        paths.isEmpty()
+            ? flaw.filter(setting.name()::equals).map(id -> "flaw " + id)
+            : Optional.of(
+                paths.size() == 1 && !paths.getFirst().endsWith("]")
+                    ? paths.getFirst()
+                    : setting.name());
+    return subject.map(name -> name + " has no effect: it needs " + setting.needs());
+  }
+}

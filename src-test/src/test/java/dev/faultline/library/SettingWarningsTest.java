@@ -1,0 +1,141 @@
+package dev.faultline.library;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.faultline.campaign.swarm.Swarm;
+import dev.faultline.scenario.PreparedRun;
+import dev.faultline.scenario.Protocols;
+import dev.faultline.scenario.Scenario;
+import dev.faultline.scenario.ScenarioLoader;
+import dev.faultline.scenario.ScenarioWriter;
+import dev.faultline.scenario.SettingWarnings;
+import dev.faultline.simulation.Misfit;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What users are told about their settings, and defaults that follow other settings. */
+class SettingWarningsTest {
+  private static final Protocols PROTOCOLS = Protocols.installed();
+
+  static Scenario load(String name, String... overrides) {
+    Path file =
+        Path.of(System.getProperty("faultline.root", "."), "scenarios/library", name + ".yaml");
+    return new ScenarioLoader(PROTOCOLS).load(file, List.of(overrides));
+  }
+
+  static List<String> warnings(Scenario scenario) {
+    PreparedRun run = scenario.prepare(PROTOCOLS);
+    return Stream.concat(
+            SettingWarnings.of(scenario, run.settings(), PROTOCOLS).stream(),
+            run.deployment().misfits(run.settings()).stream().map(Misfit::sentence))
+        .toList();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          two-phase-commit/calm | config.replicas=3 | replicas has no effect: it needs coordinator: raft or multi-paxos
+          counter/calm | config.fanOut=3 | fanOut has no effect: it needs kind: g-counter or pn-counter
+          counter/g-counter | config.log=multi-paxos | log has no effect: it needs kind: replicated
+          counter/calm | flaw=N21 | flaw N21 has no effect: it needs kind: single
+          primary-backup/synchronous | flaw=A01 | flaw A01 has no effect: it needs mode: asynchronous
+          primary-backup/synchronous | config.phi.threshold=4 | phi.threshold has no effect: it needs detector: phi
+          raft/calm | flaw=R28 | flaw R28 has no effect: it needs reads: lease
+          """)
+  void aWarningNamesWhatIsNeeded(String name, String override, String warning) {
+    assertThat(warnings(load(name, "system." + override))).containsExactly(warning);
+  }
+
+  @Test
+  void aSettingMayTakeEffectAfterAnUpgrade() {
+    assertThat(
+            warnings(
+                load(
+                    "raft/calm",
+                    "system.config.snapshotChunk=2",
+                    "system.upgrade.snapshotEvery=9")))
+        .isEmpty();
+  }
+
+  @Test
+  void theLibraryGetsNone() throws IOException {
+    assertThat(
+            LibraryTest.scenarios().stream()
+                .map(LibraryTest::load)
+                .flatMap(
+                    each -> warnings(each).stream().map(warning -> each.name() + ": " + warning)))
+        .isEmpty();
+  }
+
+  @Test
+  void whatTheProgramWroteOrDrewGetsNone() {
+    Scenario scenario = load("counter/calm");
+    String effective = new ScenarioWriter(PROTOCOLS).print(scenario, Optional.empty());
+
+    assertThat(effective).contains("fanOut");
+    assertThat(warnings(new ScenarioLoader(PROTOCOLS).parse(effective, "all", List.of())))
+        .isEmpty();
+    assertThat(
+            warnings(
+                new ScenarioLoader(PROTOCOLS)
+                    .parse(effective, "all", List.of("system.config.fanOut=2"))))
+        .hasSize(1);
+    for (int seed = 1; seed <= 10; seed++) {
+      Scenario drawn = new Swarm(PROTOCOLS).draw(scenario, seed);
+      assertThat(SettingWarnings.of(drawn, drawn.prepare(PROTOCOLS).settings(), PROTOCOLS))
+          .isEmpty();
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "primary-backup/asynchronous, lease, 4s",
+    "primary-backup/calm, silence, 5s",
+    "lock/calm, lease, 4s",
+    "discovery/calm, lease, 4s",
+    "controller/calm, lease, 4s",
+    "coordination/calm, lease, 4s",
+    "three-phase-commit/calm, silence, 5s"
+  })
+  void aDefaultFollowsTheHeartbeatAndAStatedValueDoesNot(
+      String name, String setting, String value) {
+    String path = "system.config." + setting;
+    String slow = "system.config.heartbeat=1s";
+
+    assertThat(load(name, slow).system()).isEqualTo(load(name, slow, path + "=" + value).system());
+    assertThatThrownBy(() -> load(name, slow, path + "=400ms")).hasMessageContaining("400ms");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "{ rate: 50/s }",
+        "{ clients: 4 }",
+        "{ arrivals: { curve: [{ at: 0s, rate: 0/s }, { at: 20s, rate: 200/s }] } }",
+        "{ rate: 50/s, keys: { count: 50, distribution: zipf } }"
+      })
+  void aDefaultOpeningThatRunsOutIsReported(String load) {
+    String text = "{ duration: 10s, system: { protocol: saga, nodes: 5 }, workload: " + load + " }";
+    ScenarioLoader loader = new ScenarioLoader(PROTOCOLS);
+    List<String> few = load.contains("keys") ? List.of() : List.of("workload.keys.count=4");
+
+    assertThat(warnings(loader.parse(text, "shop", few)))
+        .singleElement()
+        .asString()
+        .startsWith("opening: the default of 100 runs out, and 'charge' refuses");
+    assertThat(warnings(loader.parse(text, "shop", List.of("system.config.opening=100"))))
+        .isEmpty();
+    assertThat(warnings(loader.parse(text, "shop", List.of("workload.keys={ count: 10000 }"))))
+        .isEmpty();
+  }
+}

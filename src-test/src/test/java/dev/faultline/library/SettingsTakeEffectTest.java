@@ -1,0 +1,209 @@
+package dev.faultline.library;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.faultline.library.SettingChanges.Setting;
+import dev.faultline.scenario.PreparedRun;
+import dev.faultline.scenario.Protocols;
+import dev.faultline.scenario.Scenario;
+import dev.faultline.scenario.ScenarioException;
+import dev.faultline.scenario.ScenarioLoader;
+import dev.faultline.scenario.SettingWarnings;
+import dev.faultline.simulation.InactiveSetting;
+import dev.faultline.simulation.Options;
+import dev.faultline.simulation.RunResult;
+import dev.faultline.simulation.Simulation;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * Changes every setting of every protocol in turn, in each of its modes: the run differs, or the
+ * user is warned, or every other value is refused. A setting that is said to have no effect has
+ * none. {@code -Dfaultline.settings.only=REGEX} selects protocols.
+ */
+@Tag("system")
+class SettingsTakeEffectTest {
+  private static final Protocols PROTOCOLS = Protocols.installed();
+
+  /** Short, with enough load and faults that timeouts expire, batches fill and servers catch up. */
+  private static final String SCENARIO =
+      """
+      duration: 3s
+      recovery: false
+      bounds: { events: 50000 }
+      system: { protocol: %s }
+      network: { latency: 1ms..8ms, loss: 3%% }
+      workload: { clients: 5, rate: 60/s, keys: { count: 3 }, timeout: 1s }
+      faults:
+        - { at: 900ms, for: 900ms, crash: { target: %2$s1 } }
+        - { at: 2s, for: 900ms, partition: { isolate: %2$s2 } }
+      """;
+
+  private static final String STEPS =
+      "system.config={ services: [payment, stock, shipping, mail], opening: 20, steps: ["
+          + "{ do: charge, undo: refund, at: payment, take: 2 money, of: customer },"
+          + "{ do: reserve, undo: release, at: stock, take: 1 piece },"
+          + "{ do: ship, at: shipping, refuses: 30%, pivot: true },"
+          + "{ do: notify, at: payment }] }";
+
+  private static final List<String> DECISIONS =
+      List.of(
+          "workload.keys.count=40",
+          "workload.clients=20",
+          "workload.rate=200/s",
+          "network.loss=10%");
+
+  private static final List<String> LONG_WORK =
+      List.of("system.nodes=3", "workload.work=1ms..900ms", "workload.timeout=3s");
+
+  /** What a protocol needs beside, for all its settings to matter. */
+  private static final Map<String, List<String>> CIRCUMSTANCES =
+      Map.ofEntries(
+          Map.entry("paxos", DECISIONS),
+          Map.entry("consensus", DECISIONS),
+          Map.entry("redlock", LONG_WORK),
+          Map.entry("file-lock", LONG_WORK),
+          Map.entry(
+              "coordination",
+              List.of(
+                  "workload.mix={ elect: 70%, create: 30% }",
+                  "workload.keys.count=50",
+                  "workload.clients=10",
+                  "workload.work=200ms",
+                  "system.config.lease=500ms")),
+          Map.entry(
+              "primary-backup",
+              List.of(
+                  "system.config.failback.after=100ms",
+                  "system.config.silence=600ms",
+                  "faults[1]={ at: 2s, for: 900ms, crash: { target: n3 } }",
+                  "faults[0].at=400ms")),
+          Map.entry("two-phase-commit", List.of("system.nodes=5")),
+          Map.entry("saga", List.of(STEPS, "system.nodes=5")),
+          Map.entry("saga-by-events", List.of(STEPS, "system.nodes=5")),
+          Map.entry("try-confirm-cancel", List.of(STEPS, "system.nodes=5")));
+
+  /** Why a setting may change nothing here, by a pattern of {@code protocol setting in mode}. */
+  private static final Map<String, String> EXCEPTIONS =
+      Map.of(
+          ".* steps\\[\\d]\\.undo in .*",
+              "only says that a step can be undone; its text is a name for readers",
+          "saga.* steps\\[0]\\.after in .*",
+              "the only valid value for the first step is its default");
+
+  static Stream<String> protocols() {
+    Pattern only = Pattern.compile(System.getProperty("faultline.settings.only", "(?!balancer).*"));
+    return PROTOCOLS.names().stream().filter(only.asMatchPredicate());
+  }
+
+  @ParameterizedTest
+  @MethodSource("protocols")
+  void eachSettingChangesTheRunOrIsReported(String protocol) {
+    List<String> usual = CIRCUMSTANCES.getOrDefault(protocol, List.of());
+    List<String> findings = new ArrayList<>(findings(protocol, usual, "the default mode"));
+    for (Setting choice :
+        SettingChanges.of(load(protocol, usual).orElseThrow().system().config())) {
+      for (String value :
+          choice.isChoice() && choice.sections().isEmpty() ? choice.values() : List.<String>of()) {
+        List<String> mode = with(usual, List.of(choice.override(value)));
+        // A choice that has no effect itself makes no other mode.
+        if (load(protocol, mode).filter(each -> !isInactive(each, choice)).isPresent()) {
+          findings.addAll(findings(protocol, mode, choice.path() + "=" + value));
+        }
+      }
+    }
+    assertThat(findings)
+        .filteredOn(each -> EXCEPTIONS.keySet().stream().noneMatch(each::matches))
+        .isEmpty();
+  }
+
+  private static List<String> findings(String protocol, List<String> mode, String name) {
+    List<String> findings = new ArrayList<>();
+    Map<List<String>, Optional<RunResult>> baselines = new HashMap<>();
+    for (Setting setting :
+        SettingChanges.of(load(protocol, mode).orElseThrow().system().config())) {
+      List<String> before = with(mode, setting.sections());
+      baselines
+          .computeIfAbsent(
+              before, overrides -> load(protocol, overrides).map(SettingsTakeEffectTest::run))
+          .flatMap(baseline -> fault(protocol, before, setting, baseline))
+          .ifPresent(
+              fault -> findings.add(protocol + " " + setting.path() + " in " + name + fault));
+    }
+    return findings;
+  }
+
+  /** What is wrong with a setting, to follow its name; an empty text where it is just ignored. */
+  private static Optional<String> fault(
+      String protocol, List<String> before, Setting setting, RunResult baseline) {
+    boolean accepted = false;
+    for (String value : setting.values()) {
+      Optional<Scenario> changed = load(protocol, with(before, List.of(setting.override(value))));
+      if (changed.isEmpty()) {
+        continue;
+      }
+      accepted = true;
+      RunResult result = run(changed.get());
+      if (isInactive(changed.get(), setting)) {
+        // Not the fingerprint: a size in a message changes that, with or without a bandwidth.
+        return result.events() == baseline.events()
+            ? Optional.empty()
+            : Optional.of(": said to have no effect, but has one");
+      }
+      if (result.fingerprint() != baseline.fingerprint() || isMisfit(changed.get(), setting)) {
+        return Optional.empty();
+      }
+    }
+    return accepted ? Optional.of("") : Optional.empty();
+  }
+
+  private static boolean isInactive(Scenario scenario, Setting setting) {
+    return SettingWarnings.of(scenario, scenario.prepare(PROTOCOLS).settings(), PROTOCOLS).stream()
+        .filter(warning -> warning.contains(" has no effect: it needs "))
+        .anyMatch(warning -> covers(warning.substring(0, warning.indexOf(' ')), setting));
+  }
+
+  private static boolean isMisfit(Scenario scenario, Setting setting) {
+    PreparedRun run = scenario.prepare(PROTOCOLS);
+    return run.deployment().misfits(run.settings()).stream()
+        .anyMatch(misfit -> covers(misfit.setting(), setting));
+  }
+
+  private static boolean covers(String path, Setting setting) {
+    return new InactiveSetting(path, "").covers(setting.path());
+  }
+
+  private static List<String> with(List<String> overrides, List<String> more) {
+    return Stream.concat(overrides.stream(), more.stream()).toList();
+  }
+
+  /** Empty where it is refused. */
+  private static Optional<Scenario> load(String protocol, List<String> overrides) {
+    char letter = PROTOCOLS.require(protocol).tiers().getFirst().letter();
+    String text = String.format(Locale.ROOT, SCENARIO, protocol, letter);
+    try {
+      return Optional.of(new ScenarioLoader(PROTOCOLS).parse(text, "settings", overrides));
+    } catch (ScenarioException refused) {
+      return Optional.empty();
+    }
+  }
+
+  /** Without checks, since a violation would end it. */
+  private static RunResult run(Scenario scenario) {
+    PreparedRun run = scenario.prepare(PROTOCOLS);
+    return new Simulation(
+            run.deployment(),
+            run.settings(),
+            Options.DEFAULT.checking(Optional.of(List.of()), List.of()))
+        .run();
+  }
+}
