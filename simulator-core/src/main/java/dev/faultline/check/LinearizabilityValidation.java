@@ -41,7 +41,7 @@ public final class LinearizabilityValidation implements Validation {
     return new Judgement(
         report.verdict(),
         report.operations(),
-        why(report),
+        why(report, ending.history()),
         report.counterexample().map(LinearizabilityValidation::violation));
   }
 
@@ -49,7 +49,7 @@ public final class LinearizabilityValidation implements Validation {
     return operation.outcome() instanceof Outcome.Ok;
   }
 
-  private static Optional<String> why(Report report) {
+  private static Optional<String> why(Report report, List<Operation> history) {
     return switch (report.verdict()) {
       case PASS -> Optional.empty();
       case VIOLATION -> report.counterexample().map(Counterexample::message);
@@ -59,8 +59,34 @@ public final class LinearizabilityValidation implements Validation {
                   + report.steps()
                   + " steps on "
                   + report.operations()
-                  + " operations, at its limit of steps or memory");
+                  + " operations, at its limit of steps or memory; "
+                  + advice(history));
     };
+  }
+
+  /** The search is exponential in the operations that overlap, and linear in their total. */
+  private static String advice(List<Operation> history) {
+    long unknown =
+        history.stream().filter(each -> each.outcome() instanceof Outcome.Unknown).count();
+    return "up to "
+        + mostOpen(history.stream().filter(LinearizabilityValidation::returned).toList())
+        + " that succeeded were open at once"
+        + (unknown == 0 ? "" : ", and " + unknown + " had an unknown outcome")
+        + ". Lower workload.clients or workload.open, or else workload.rate or duration";
+  }
+
+  private static int mostOpen(List<Operation> operations) {
+    long[] starts = operations.stream().mapToLong(Operation::invoked).sorted().toArray();
+    long[] ends = operations.stream().mapToLong(Operation::completed).sorted().toArray();
+    int most = 0;
+    int ended = 0;
+    for (int i = 0; i < starts.length; i++) {
+      while (ended < i && ends[ended] <= starts[i]) {
+        ended++;
+      }
+      most = Math.max(most, i + 1 - ended);
+    }
+    return most;
   }
 
   private static Violation violation(Counterexample counterexample) {

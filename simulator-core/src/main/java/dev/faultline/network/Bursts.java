@@ -33,7 +33,12 @@ final class Bursts {
     this.choices = choices;
   }
 
+  /** Can the link lose a message now? Costs one draw for each stretch since the last call. */
   boolean isBad(long link, BurstLoss burst, long now) {
+    if (burst.loss().isNone()) {
+      // The recovery overrides bursts with these, and may last for thousands of virtual hours.
+      return false;
+    }
     Stretch stretch =
         stretches.computeIfAbsent(
             new Key(link, burst),

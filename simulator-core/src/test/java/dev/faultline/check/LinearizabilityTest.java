@@ -454,7 +454,8 @@ class LinearizabilityTest {
       assertThat(judgement.verdict()).isEqualTo(Verdict.UNDECIDED);
       assertThat(judgement.why().orElseThrow())
           .startsWith("gave up after")
-          .endsWith("at its limit of steps or memory");
+          .containsPattern("steps or memory; up to (2[0-9]|30) that succeeded were open at once")
+          .contains("Lower workload.clients");
     }
 
     private static Ending ending(Story story) {

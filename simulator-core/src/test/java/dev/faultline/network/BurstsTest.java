@@ -139,4 +139,11 @@ class BurstsTest {
           .isThrownBy(() -> new BurstLoss(Duration.ofMillis(1), wrong, Share.ALL));
     }
   }
+
+  @Test
+  @DisplayName("bursts that lose nothing are not drawn, however late it is")
+  void lossless() {
+    BurstLoss harmless = new BurstLoss(Duration.ofNanos(1), Duration.ofDays(1000), Share.NONE);
+    assertThat(bursts(1).isBad(5, harmless, 1000 * MILLI)).isFalse();
+  }
 }
