@@ -8,9 +8,7 @@ import dev.faultline.simulation.ClockAssumption;
 import dev.faultline.simulation.FaultBudget;
 import dev.faultline.simulation.RunSettings;
 import dev.faultline.values.Drift;
-import dev.faultline.values.Durations;
 import dev.faultline.values.NodeId;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -33,6 +31,7 @@ public final class FaultOutlook {
   private final List<NodeId> servers;
   private final List<NodeId> spares;
   private final List<Hold> holds;
+  private final Onsets onsets;
   private final Membership membership;
   private final Drift drift;
   private final List<Reliance.Breach> breaches;
@@ -48,6 +47,7 @@ public final class FaultOutlook {
     this.budget = budgets.whole();
     this.drift = settings.clock().drift();
     this.holds = Hold.of(settings, budgets);
+    this.onsets = new Onsets(settings, budgets);
     this.membership = new Membership(servers, holds);
     this.breaches = Reliance.breaches(settings, budgets, holds);
   }
@@ -87,8 +87,7 @@ public final class FaultOutlook {
     }
     if (!budget.diskDamage()) {
       first(Effect.CorruptDisk.class::isInstance)
-          .ifPresent(
-              hold -> warn("damage what disks hold" + at(hold.from()) + " does not tolerate that"));
+          .ifPresent(hold -> warn("damage what disks hold" + at(hold) + " does not tolerate that"));
     }
     breaches.forEach(breach -> warnings.add(breach.of(protocol)));
   }
@@ -99,7 +98,7 @@ public final class FaultOutlook {
     }
     first(effect ->
             effect instanceof Effect.ClockDrift changed && !budget.clocks().allows(changed.drift()))
-        .ifPresent(hold -> warn("change the speed of clocks" + at(hold.from()) + relies(most)));
+        .ifPresent(hold -> warn("change the speed of clocks" + at(hold) + relies(most)));
   }
 
   private String relies(Drift most) {
@@ -111,8 +110,8 @@ public final class FaultOutlook {
   }
 
   /** What can strike at any time does so from the beginning, which says nothing to people. */
-  private String at(long time) {
-    String when = time == 0 ? "" : " at " + Durations.words(Duration.ofNanos(time));
+  private String at(Hold hold) {
+    String when = hold.from() == 0 ? "" : onsets.of(hold);
     return when + "; " + protocol;
   }
 
@@ -139,28 +138,28 @@ public final class FaultOutlook {
     Overlap active = new Overlap();
     for (Hold begun : holds) {
       active.begin(begun);
-      for (Stop stop : stops(begun.from(), active)) {
+      for (Stop stop : stops(begun, active)) {
         worst.merge(stop.of(), stop, (one, next) -> next.excess() > one.excess() ? next : one);
       }
     }
     for (Stop stop : worst.values()) {
       if (stop.excess() > 0) {
         String nodes = stop.stopped() + " of " + stop.members() + " " + stop.of();
-        warn("stop " + nodes + at(stop.time()) + " tolerates " + stop.tolerated());
+        warn("stop " + nodes + at(stop.begun()) + " tolerates " + stop.tolerated());
       }
     }
   }
 
-  /** How many members can be stopped at a time in nanoseconds, and how many may be. */
-  private record Stop(String of, long time, int stopped, int members, int tolerated) {
+  /** How many members can be stopped when a fault begins, and how many may be. */
+  private record Stop(String of, Hold begun, int stopped, int members, int tolerated) {
     int excess() {
       return stopped - tolerated;
     }
   }
 
   /** In all of the system, and in each of its groups. */
-  private List<Stop> stops(long time, Overlap active) {
-    List<NodeId> members = membership.at(time);
+  private List<Stop> stops(Hold begun, Overlap active) {
+    List<NodeId> members = membership.at(begun.from());
     Budgets tolerated = members.equals(servers) ? budgets : budgetsOf.apply(members);
     Reach reach = new Reach(members);
     active.counts().keySet().forEach(strike -> stopNamed(strike.effect(), reach));
@@ -168,7 +167,7 @@ public final class FaultOutlook {
     return tolerated.scopes(members, List.of()).stream()
         .map(scope -> {
           int stopped = Math.min(scope.size(), scope.among(out).size() + drawn(active, scope));
-          return new Stop(scope.name(), time, stopped, scope.size(), scope.budget().stopped());
+          return new Stop(scope.name(), begun, stopped, scope.size(), scope.budget().stopped());
         })
         .toList();
   }

@@ -23,6 +23,7 @@ final class Reliance {
   private final RunSettings settings;
   private final Budgets budgets;
   private final List<Hold> holds;
+  private final Onsets onsets;
   private final Norm norm;
   private final Duration farthest;
 
@@ -30,6 +31,7 @@ final class Reliance {
     this.settings = settings;
     this.budgets = budgets;
     this.holds = holds;
+    this.onsets = new Onsets(settings, budgets);
     this.farthest = settings.network().geography().farthest();
     this.norm =
         new Norm(
@@ -79,8 +81,7 @@ final class Reliance {
                 .by(hold, budgets.timing(hold.effect()))
                 .map(breach ->
                     new Breach(
-                        "the faults can " + breach.what() + " at " + hold.beginning(),
-                        breach.reliedOn()))
+                        "the faults can " + breach.what() + onsets.of(hold), breach.reliedOn()))
                 .stream())
         .findFirst();
   }

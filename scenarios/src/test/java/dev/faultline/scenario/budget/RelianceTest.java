@@ -188,4 +188,24 @@ class RelianceTest {
     assertThat(warnings(NONE, both, faults(fault))).isEmpty();
     assertThat(warnings(both, NONE, faults(fault))).hasSize(1);
   }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "on: { fact: Began, node: c1, nth: 3, after: 50ms } | , 50 ms after the third Began of c1",
+        "on: { fact: Began, nth: 112 }                      | after the 112th Began",
+        "on: { disk: before-sync, node: n2, nth: 21 }      | during the 21st sync of n2",
+        "each: { fact: Began, after: 5ms..9ms }, from: 2s   | , 5 ms after any Began from 2 s on",
+        "each: { disk: after-sync }                        | after any sync",
+      })
+  @DisplayName("a fault that waits for something is told by that, not by its earliest time")
+  void triggers(String when, String words) {
+    String pause = faults("{ " + when + ", for: 8s, pause: { target: n1 } }");
+    assertThat(warnings(NONE.pausesWithin(BOUND), pause))
+        .containsExactly(
+            "the faults can pause nodes for 8 s"
+                + (words.startsWith(",") ? words : " " + words)
+                + "; grouped relies on pauses of at most 50 ms");
+  }
 }
