@@ -213,6 +213,16 @@ faultline_set_locale() {
   export LC_ALL=C.UTF-8
 }
 
+# Succeeds when the class cache may be used. The JVM refuses to start with it beside options of class
+# data sharing, which a file of options may hold too.
+faultline_wants_cache() {
+  [ -z "${FAULTLINE_NO_CACHE:-}" ] || return 1
+  case " ${FAULTLINE_JAVA_OPTS:-} ${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-} ${_JAVA_OPTIONS:-}" in
+    *-Xshare:* | *-XX:AOT* | *SharedArchive* | *SharedClassListFile* | *DumpLoadedClassList* | *ArchiveClassesAtExit* | \
+      *RecordDynamicDumpInfo* | *-XX:VMOptionsFile=* | *-XX:Flags=* | *[[:space:]]@*) return 1 ;;
+  esac
+}
+
 # Replaces this shell with the program. $1: folder that holds lib/; $2: folder of the scenario library;
 # $3: "now" to make the class cache before starting, "later" to make it in the background; $4: the command
 # as the user typed it; then the user's arguments.
@@ -227,7 +237,7 @@ faultline_start() {
   faultline_set_locale "$faultline_dist" "$PWD" "$@"
 
   faultline_cache_option=
-  if [ -z "${FAULTLINE_NO_CACHE:-}" ] && faultline_find_cache_dir "$faultline_dist"; then
+  if faultline_wants_cache && faultline_find_cache_dir "$faultline_dist"; then
     faultline_cache=$faultline_cache_dir/classes-$java_version
     if ! faultline_cache_is_fresh "$faultline_cache" "$faultline_dist"; then
       if [ "$faultline_when" = now ]; then

@@ -102,6 +102,18 @@ class LauncherTest {
     assertThat(done.exit()).isZero();
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"FAULTLINE_JAVA_OPTS", "JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS"})
+  @DisplayName("the class cache is left out beside the user's options of class data sharing")
+  void classDataSharing(String variable) throws Exception {
+    Installation here = Installation.in(folder.resolve("here")).withCache();
+    for (String option : "-Xshare:off -XX:SharedArchiveFile=a.jsa -XX:AOTMode=off @a".split(" ")) {
+      assertThat(here.with(variable, option).script("faultline_wants_cache").exit()).isEqualTo(1);
+    }
+    assertThat(here.with(variable, "-Xmx1g").script("faultline_wants_cache").exit()).isZero();
+  }
+
   @Test
   @DisplayName("commands of many runs get both compilers, with the class cache too")
   void campaigns() throws Exception {
