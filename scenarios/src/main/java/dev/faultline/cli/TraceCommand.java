@@ -1,6 +1,7 @@
 package dev.faultline.cli;
 
 import dev.faultline.cli.record.TraceFormat;
+import dev.faultline.cli.terminal.Figures;
 import dev.faultline.cli.terminal.LateBar;
 import dev.faultline.execution.Execution;
 import dev.faultline.trace.TraceEntry;
@@ -8,6 +9,8 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
+import java.util.OptionalInt;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -136,8 +139,30 @@ final class TraceCommand implements Callable<Integer> {
       surroundings.complain(
           "faultline: no step shows the story of this run; explain tells it in words");
     }
-    format.format().write(entries, surroundings.out());
+    print(entries);
     surroundings.out().flush();
     return ExitCode.AS_EXPECTED;
+  }
+
+  private void print(List<TraceEntry> entries) throws IOException {
+    TraceFormat writer = format.format();
+    OptionalInt most = writer.mostCharacters();
+    if (most.isEmpty()) {
+      writer.write(entries, surroundings.out());
+      return;
+    }
+    StringBuilder text = new StringBuilder();
+    writer.write(entries, text);
+    surroundings.out().append(text);
+    if (text.length() > most.getAsInt()) {
+      surroundings.complain(
+          "faultline: warning: the diagram has "
+              + Figures.count(text.length(), "character")
+              + ", and "
+              + format.name().toLowerCase(Locale.ROOT)
+              + " refuses more than "
+              + Figures.count(most.getAsInt())
+              + " by default; choose fewer steps with --story, --from, --to, --node or --without");
+    }
   }
 }

@@ -85,4 +85,15 @@ class TraceCommandTest {
     assertThat(format.code()).isEqualTo(ExitCode.BAD_INPUT);
     assertThat(format.err()).contains("mermade").hasLineCount(1);
   }
+
+  @Test
+  @DisplayName("a diagram that is too long for Mermaid gets a warning, and is written all the same")
+  void tooLongForMermaid() {
+    Answer whole = shell.probe("trace", scenario, "--format=mermaid", "--set=duration=20s");
+    assertThat(whole.code()).isZero();
+    assertThat(whole.out().length()).isGreaterThan(50_000);
+    assertThat(whole.err()).contains("mermaid refuses more than 50", "--story", "--from", "--to");
+
+    assertThat(shell.probe("trace", scenario, "--format=mermaid").err()).isEmpty();
+  }
 }

@@ -10,6 +10,7 @@ import dev.faultline.values.NodeId;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.SortedSet;
 
 /**
@@ -17,6 +18,14 @@ import java.util.SortedSet;
  * and what nodes report. Timers, disks and levels are left out.
  */
 final class MermaidTrace implements TraceFormat {
+  /** Mermaid's default of {@code maxTextSize}. */
+  private static final int MOST_CHARACTERS = 50_000;
+
+  @Override
+  public OptionalInt mostCharacters() {
+    return OptionalInt.of(MOST_CHARACTERS);
+  }
+
   @Override
   public void write(List<TraceEntry> entries, Appendable out) throws IOException {
     SortedSet<NodeId> nodes = TraceNodes.of(entries);

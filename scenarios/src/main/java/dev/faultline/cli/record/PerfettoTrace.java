@@ -14,6 +14,7 @@ import java.math.BigDecimal;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import tools.jackson.core.JsonGenerator;
 
@@ -25,6 +26,12 @@ import tools.jackson.core.JsonGenerator;
 final class PerfettoTrace implements TraceFormat {
   /** Handlers take no virtual time; so long they look, unless the next one comes sooner. */
   private static final long SLICE_NANOS = 50_000;
+
+  /**
+   * Handlers of one node and instant are drawn so far apart. Perfetto binds an arrow to the topmost
+   * slice of its instant, and may round a timestamp down by a nanosecond.
+   */
+  private static final long STEP_NANOS = 10;
 
   private static final int FAULTS = 0;
 
@@ -44,14 +51,26 @@ final class PerfettoTrace implements TraceFormat {
     out.append(text.getBuffer());
   }
 
+  /** Where a handler is drawn; nanoseconds. */
+  private static final class Slice {
+    private final Handled handled;
+    private final long start;
+    private long length = SLICE_NANOS;
+
+    Slice(Handled handled, long start) {
+      this.handled = handled;
+      this.start = start;
+    }
+  }
+
   /** One file as it is written. */
   private static final class Timeline {
     private final JsonGenerator json;
     private final List<TraceEntry> entries;
     private final Map<NodeId, Integer> processes = new TreeMap<>();
 
-    /** By the number of an event, when the next one of its node begins; looked up only. */
-    private final Map<Long, Long> until = new HashMap<>();
+    /** By the number of an event; never iterated. */
+    private final Map<Long, Slice> slices = new HashMap<>();
 
     Timeline(JsonGenerator json, List<TraceEntry> entries) {
       this.json = json;
@@ -59,15 +78,36 @@ final class PerfettoTrace implements TraceFormat {
       for (NodeId node : TraceNodes.of(entries)) {
         processes.put(node, processes.size() + 1);
       }
-      Map<NodeId, Handled> latest = new HashMap<>();
+      placeSlices();
+    }
+
+    private void placeSlices() {
+      Map<NodeId, Slice> latest = new HashMap<>();
+      Map<Long, Long> sentAt = new HashMap<>();
       for (TraceEntry entry : entries) {
-        if (entry instanceof Handled handled && !TraceNodes.isFault(handled)) {
-          Handled before = latest.put(handled.node(), handled);
+        if (entry instanceof Sent sent && sent.message() > 0) {
+          sentAt.put(sent.message(), drawnAt(sent.event(), sent.from(), sent.time()));
+        } else if (entry instanceof Handled handled && !TraceNodes.isFault(handled)) {
+          // Without latency, an arrow from a slice that was moved would point backwards.
+          long start = Math.max(handled.time(), sentAt.getOrDefault(handled.message(), 0L));
+          Slice before = latest.get(handled.node());
           if (before != null) {
-            until.put(before.id(), handled.time());
+            start = Math.max(start, before.start + STEP_NANOS);
+            before.length = Math.min(SLICE_NANOS, start - before.start - 1);
           }
+          Slice slice = new Slice(handled, start);
+          latest.put(handled.node(), slice);
+          slices.put(handled.id(), slice);
         }
       }
+    }
+
+    /** What a handler does is drawn at the start of its slice. */
+    private long drawnAt(long event, NodeId node, long time) {
+      Slice slice = slices.get(event);
+      return slice != null && slice.handled.node().equals(node)
+          ? Math.max(time, slice.start)
+          : time;
     }
 
     void write() {
@@ -78,9 +118,16 @@ final class PerfettoTrace implements TraceFormat {
           case Handled handled when TraceNodes.isFault(handled) -> fault(handled);
           case Handled handled -> slice(handled);
           case Reported reported -> fact(reported);
-          case Sent sent -> flow("s", sent.type(), sent.from(), sent.time(), sent.message());
+          case Sent sent ->
+              flow(
+                  "s",
+                  sent.type(),
+                  sent.from(),
+                  drawnAt(sent.event(), sent.from(), sent.time()),
+                  sent.message());
           case Lost lost -> {
-            begin("i", lost.type() + " to " + lost.to() + ": " + lost.why(), lost.from(), lost);
+            String name = lost.type() + " to " + lost.to() + ": " + lost.why();
+            begin("i", name, lost.from(), lost.event(), lost.time());
             json.writeStringProperty("s", "t");
             json.writeEndObject();
           }
@@ -101,9 +148,9 @@ final class PerfettoTrace implements TraceFormat {
     }
 
     private void slice(Handled handled) {
-      long end = until.getOrDefault(handled.id(), Long.MAX_VALUE);
-      begin("X", handled.type(), handled.node(), handled);
-      json.writeNumberProperty("dur", micros(Math.min(SLICE_NANOS, end - handled.time())));
+      Slice slice = Objects.requireNonNull(slices.get(handled.id()));
+      start("X", handled.type(), process(handled.node()), slice.start);
+      json.writeNumberProperty("dur", micros(slice.length));
       json.writeName("args");
       json.writeStartObject();
       json.writeNumberProperty("event", handled.id());
@@ -111,19 +158,19 @@ final class PerfettoTrace implements TraceFormat {
       json.writeEndObject();
       json.writeEndObject();
       if (handled.message() > 0) {
-        flow("f", handled.type(), handled.node(), handled.time(), handled.message());
+        flow("f", handled.type(), handled.node(), slice.start, handled.message());
       }
     }
 
     private void fact(Reported reported) {
       if (reported.fact() instanceof Level level) {
-        begin("C", level.level(), reported.node(), reported);
+        begin("C", level.level(), reported.node(), reported.event(), reported.time());
         json.writeName("args");
         json.writeStartObject();
         json.writeNumberProperty("value", level.value());
         json.writeEndObject();
       } else {
-        begin("i", reported.fact().inWords(), reported.node(), reported);
+        begin("i", reported.fact().inWords(), reported.node(), reported.event(), reported.time());
         json.writeStringProperty("s", "t");
       }
       json.writeEndObject();
@@ -149,8 +196,8 @@ final class PerfettoTrace implements TraceFormat {
       json.writeEndObject();
     }
 
-    private void begin(String phase, String name, NodeId node, TraceEntry entry) {
-      start(phase, name, process(node), entry.time());
+    private void begin(String phase, String name, NodeId node, long event, long time) {
+      start(phase, name, process(node), drawnAt(event, node, time));
     }
 
     private void start(String phase, String name, int process, long time) {

@@ -3,6 +3,7 @@ package dev.faultline.cli.record;
 import dev.faultline.trace.TraceEntry;
 import java.io.IOException;
 import java.util.List;
+import java.util.OptionalInt;
 
 /** A form in which people read the steps of a run, or a tool does. */
 public interface TraceFormat {
@@ -13,6 +14,11 @@ public interface TraceFormat {
    * @param out gets text with a line feed at the end of each line
    */
   void write(List<TraceEntry> entries, Appendable out) throws IOException;
+
+  /** The length in characters above which the tool refuses a text; empty for no limit. */
+  default OptionalInt mostCharacters() {
+    return OptionalInt.empty();
+  }
 
   /** The formats by their names. */
   enum Name {

@@ -108,4 +108,23 @@ class TraceFormatTest {
         .extracting(slice -> slice.get("ts").asDouble())
         .containsExactly(0.0, 1000.0);
   }
+
+  @Test
+  @DisplayName("in Perfetto handlers of one instant are apart, each with its own arrows")
+  void perfettoAtOneInstant() throws IOException {
+    List<TraceEntry> steps =
+        List.of(
+            new Handled(1, 0, EventKind.TIMER, N1, Optional.empty(), "tick", "", 0),
+            new Handled(2, 0, EventKind.TIMER, N1, Optional.empty(), "tock", "", 0),
+            new Sent(2, 0, N1, N2, "Ask", "Ask[]", 1),
+            new Handled(3, 0, EventKind.MESSAGE, N2, Optional.of(N1), "Ask", "Ask[]", 2, 1));
+    StringBuilder text = new StringBuilder();
+    TraceFormat.Name.PERFETTO.format().write(steps, text);
+    JsonNode events = JsonMapper.shared().readTree(text.toString()).get("traceEvents");
+
+    assertThat(events.valueStream().filter(event -> event.has("ts")))
+        .extracting(event -> event.get("ph").asString() + " " + event.get("ts").asDouble())
+        .containsExactly("X 0.0", "X 0.01", "s 0.01", "X 0.01", "f 0.01");
+    assertThat(events.findValues("dur").getFirst().asDouble()).isEqualTo(0.009);
+  }
 }
