@@ -48,6 +48,7 @@ final class ComparisonFiles {
   int write(Path folder, String title, List<Side> sides, String json) {
     SequencedMap<Path, RunFolder.Contents> runs = new LinkedHashMap<>();
     List<PackedRun> pages = new ArrayList<>();
+    List<String> divergences = new ArrayList<>();
     try (LateBar bar = surroundings.bar("recording")) {
       for (Side side : sides) {
         Path place = ComparisonFolder.ofRun(folder, runs.size() + 1, side.name());
@@ -55,9 +56,11 @@ final class ComparisonFiles {
         contents
             .page()
             .ifPresent(page -> pages.add(PackedRun.of(page.labelled(side.name()), sides.size())));
+        contents.nondeterminism().ifPresent(words -> divergences.add(side.name() + ": " + words));
         runs.put(place, contents.withoutPage());
       }
     }
+    divergences.forEach(words -> surroundings.complain("faultline: nondeterminism: " + words));
     try {
       ComparisonFolder.write(
           folder,
@@ -74,7 +77,7 @@ final class ComparisonFiles {
       return ExitCode.INTERNAL_ERROR;
     }
     rows.whole("files", folder.toString());
-    return ExitCode.AS_EXPECTED;
+    return divergences.isEmpty() ? ExitCode.AS_EXPECTED : ExitCode.NONDETERMINISM;
   }
 
   private RunFolder.Contents contents(CompletedRun run, Path place, LateBar bar) {

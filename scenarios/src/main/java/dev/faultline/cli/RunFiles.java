@@ -14,6 +14,7 @@ import dev.faultline.scenario.Scenario;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /** Writes the files of a run and says so. What goes wrong here changes no verdict. */
 final class RunFiles {
@@ -49,18 +50,29 @@ final class RunFiles {
     Scenario scenario = run.scenario();
     RunFolder folder = new RunFolder(out, scenario.name(), run.result().seed());
     RunFolder.Contents contents = contents(run, replay);
+    contents
+        .nondeterminism()
+        .ifPresent(words -> surroundings.complain("faultline: nondeterminism: " + words));
+    boolean diverged = contents.divergence().isPresent();
+    // Noted before the folder is in its place, where another command may be replacing it.
+    AtomicBoolean pageWritten = new AtomicBoolean();
     try {
-      folder.write(contents, place -> draw(run, place));
+      folder.write(
+          contents,
+          place -> {
+            pageWritten.set(Files.exists(place.resolve(ReportPage.FILE)));
+            draw(run, place);
+          });
     } catch (IOException e) {
       surroundings.complain(
           "faultline: cannot write " + folder.path() + ": " + FileTrouble.reason(e));
       return ExitCode.INTERNAL_ERROR;
     }
     Path page = folder.path().resolve(ReportPage.FILE);
-    boolean hasPage = Files.exists(page);
+    boolean hasPage = pageWritten.get();
     if (hasPage) {
       rows.whole("report", page.toString());
-    } else {
+    } else if (!diverged) {
       surroundings.complain(
           "faultline: no "
               + ReportPage.FILE
@@ -78,7 +90,7 @@ final class RunFiles {
     if (opened && hasPage) {
       open(page);
     }
-    return ExitCode.AS_EXPECTED;
+    return diverged ? ExitCode.NONDETERMINISM : ExitCode.AS_EXPECTED;
   }
 
   private void open(Path page) {

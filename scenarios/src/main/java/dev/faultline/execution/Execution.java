@@ -84,7 +84,12 @@ public final class Execution {
 
   /** Runs the scenario up to its first violation and shows every step to somebody. */
   public void runToViolation(Consumer<TraceEntry> trace, Progress progress) {
-    new Execution(scenario, protocols, false, vigil)
+    traceTo(trace, progress);
+  }
+
+  /** Like {@link #runToViolation}, and returns the run. */
+  public CompletedRun traceTo(Consumer<TraceEntry> trace, Progress progress) {
+    return new Execution(scenario, protocols, false, vigil)
         .run(Options.DEFAULT.tracing(trace), null, progress);
   }
 

@@ -41,6 +41,8 @@ public final class ProbeProtocol implements Protocol<ProbeProtocol.Config> {
     SOUND,
     /** A static counter shows in its answers. */
     COUNTING,
+    /** A static counter shows in its versions, from the fifth on. */
+    REMEMBERING,
     /** The identity of an object shows in its answers. */
     IDENTIFYING,
     /** Whether it runs on a thread of a campaign shows in its versions. */
@@ -242,6 +244,9 @@ public final class ProbeProtocol implements Protocol<ProbeProtocol.Config> {
     }
 
     private long reported() {
+      if (behaviour == Behaviour.REMEMBERING && version >= 5) {
+        return 5 + SURVIVOR.incrementAndGet();
+      }
       if (behaviour == Behaviour.THREADED && Thread.currentThread().isDaemon()) {
         return 2 * version;
       }
@@ -257,6 +262,7 @@ public final class ProbeProtocol implements Protocol<ProbeProtocol.Config> {
           yield 0;
         }
         case SOUND,
+            REMEMBERING,
             THREADED,
             SCATTERING,
             THROWING,

@@ -1,6 +1,7 @@
 package dev.faultline.cli.record;
 
 import dev.faultline.execution.CompletedRun;
+import dev.faultline.execution.Divergence;
 import dev.faultline.execution.Execution;
 import dev.faultline.execution.Progress;
 import dev.faultline.execution.Reserve;
@@ -55,6 +56,8 @@ public final class RunFolder {
    * @param service what clients used, if there were any
    * @param trace what led to the first violation, or to the end if somebody asked for that
    * @param page what the page shows; empty when there is no memory for it
+   * @param divergence where the run that was made for page and trace differed from this one; there
+   *     is neither then
    */
   public record Contents(
       CompletedRun run,
@@ -62,7 +65,19 @@ public final class RunFolder {
       String yaml,
       Optional<Service> service,
       Optional<Trace> trace,
-      Optional<PageRun> page) {
+      Optional<PageRun> page,
+      Optional<Divergence> divergence) {
+    /** Of a run that repeats exactly. */
+    public Contents(
+        CompletedRun run,
+        String json,
+        String yaml,
+        Optional<Service> service,
+        Optional<Trace> trace,
+        Optional<PageRun> page) {
+      this(run, json, yaml, service, trace, page, Optional.empty());
+    }
+
     /**
      * Everything that can be written about a run.
      *
@@ -83,19 +98,22 @@ public final class RunFolder {
       String yaml = writer.print(recording, Optional.empty());
       Optional<Service> service = execution.protocols().service(run.scenario());
       String json = ResultJson.of(run, version, replay);
+      Contents plain = new Contents(run, json, yaml, service, Optional.empty(), Optional.empty());
       if (Reserve.isNeededAfter(run.result())) {
-        return new Contents(run, json, yaml, service, Optional.empty(), Optional.empty());
+        return plain;
       }
       boolean violated = !run.result().violations().isEmpty();
       Optional<String> end =
           violated || traced ? Optional.of(violated ? "violation" : "end") : Optional.empty();
-      Optional<Recording> recorded = recorded(run, execution, progress);
+      Optional<Repetition> recorded = recorded(run, execution, progress);
       if (recorded.isEmpty()) {
-        Optional<Trace> trace = end.map(Trace::new);
-        trace.ifPresent(steps -> execution.runToViolation(steps, progress));
-        return new Contents(run, json, yaml, service, trace, Optional.empty());
+        return end.isEmpty() ? plain : plain.traced(new Trace(end.get()), execution, progress);
       }
-      Recording all = recorded.get();
+      Optional<Divergence> divergence = Divergence.between(run, recorded.get().run());
+      if (divergence.isPresent()) {
+        return plain.diverged(divergence);
+      }
+      Recording all = recorded.get().recording();
       PageRun page = PageRuns.of(run, all, execution.protocols(), version, replay);
       return new Contents(
           run, json, yaml, service, end.map(kept -> Trace.of(all, kept)), Optional.of(page));
@@ -103,21 +121,54 @@ public final class RunFolder {
 
     /** The same without the page and all that was recorded for it. */
     public Contents withoutPage() {
-      return new Contents(run, json, yaml, service, trace, Optional.empty());
+      return new Contents(run, json, yaml, service, trace, Optional.empty(), divergence);
+    }
+
+    /** A sentence on the {@link #divergence}, if there is one. */
+    public Optional<String> nondeterminism() {
+      return divergence.map(where ->
+          "the same seed gave another run when it was repeated for "
+              + ReportPage.FILE
+              + " and "
+              + TRACE
+              + ", so they are left out. The runs differ between event "
+              + where.same().events()
+              + " and event "
+              + where.different().events()
+              + "; look for state that outlives a run, such as a static field");
+    }
+
+    private Contents traced(Trace steps, Execution execution, Progress progress) {
+      CompletedRun again = execution.traceTo(steps, progress);
+      if (Reserve.isNeededAfter(again.result())) {
+        return this;
+      }
+      Optional<Divergence> found = Divergence.between(run, again);
+      return found.isPresent()
+          ? diverged(found)
+          : new Contents(run, json, yaml, service, Optional.of(steps), Optional.empty());
+    }
+
+    private Contents diverged(Optional<Divergence> found) {
+      return new Contents(run, json, yaml, service, Optional.empty(), Optional.empty(), found);
     }
 
     /** Empty when a run is too long for the memory: a trace needs little, and has to do then. */
-    private static Optional<Recording> recorded(
+    private static Optional<Repetition> recorded(
         CompletedRun run, Execution execution, Progress progress) {
       Recording recording = new Recording();
       try {
         CompletedRun again = execution.recordAgain(run.result(), recording, progress);
-        return Reserve.isNeededAfter(again.result()) ? Optional.empty() : Optional.of(recording);
+        return Reserve.isNeededAfter(again.result())
+            ? Optional.empty()
+            : Optional.of(new Repetition(again, recording));
       } catch (OutOfMemoryError full) {
         return Optional.empty();
       }
     }
   }
+
+  private record Repetition(CompletedRun run, Recording recording) {}
 
   /**
    * @param out the folder of all results

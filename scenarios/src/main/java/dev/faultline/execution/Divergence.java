@@ -1,0 +1,52 @@
+package dev.faultline.execution;
+
+import dev.faultline.check.Violation;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The stretch in which a repetition of a run first differed from it. The same scenario and seed
+ * give the same run, so the system under test is nondeterministic.
+ *
+ * @param same the last checkpoint at which both runs were equal
+ * @param different a checkpoint of the first run by which they differed
+ */
+public record Divergence(Checkpoint same, Checkpoint different) {
+  /**
+   * Compares two runs of one scenario.
+   *
+   * @param again stops at its first violation, even if the first run went on
+   * @return empty when they are equal as far as both went
+   */
+  public static Optional<Divergence> between(CompletedRun first, CompletedRun again) {
+    List<Checkpoint> expected = first.checkpoints();
+    List<Checkpoint> actual = again.checkpoints();
+    boolean cutShort = first.keepGoing() && !again.result().violations().isEmpty();
+    // The last checkpoint of a run is its end, which the first run does not have if it went on.
+    int compared = Math.min(expected.size(), actual.size() - (cutShort ? 1 : 0));
+    Checkpoint same = new Checkpoint(0, 0, 0);
+    for (int i = 0; i < compared; i++) {
+      if (!expected.get(i).equals(actual.get(i))) {
+        return Optional.of(new Divergence(same, expected.get(i)));
+      }
+      same = expected.get(i);
+    }
+    if (agreeOnViolation(first.result().violations(), again.result().violations())) {
+      return Optional.empty();
+    }
+    // An invariant with static state leaves all fingerprints equal, and says nothing of where.
+    return Optional.of(
+        compared < expected.size()
+            ? new Divergence(same, expected.get(compared))
+            : new Divergence(new Checkpoint(0, 0, 0), same));
+  }
+
+  private static boolean agreeOnViolation(List<Violation> first, List<Violation> again) {
+    if (again.isEmpty()) {
+      return first.isEmpty();
+    }
+    Violation found = again.getFirst();
+    return first.stream()
+        .anyMatch(other -> other.check().equals(found.check()) && other.event() == found.event());
+  }
+}
