@@ -1,6 +1,7 @@
 package dev.faultline.cli;
 
 import dev.faultline.cli.fuzz.FailureText;
+import dev.faultline.cli.record.FolderLock;
 import dev.faultline.cli.sweep.SweepFolder;
 import dev.faultline.cli.sweep.SweepJson;
 import dev.faultline.cli.sweep.SweepReport;
@@ -8,14 +9,18 @@ import dev.faultline.cli.sweep.SweepSummary;
 import dev.faultline.cli.terminal.Figures;
 import dev.faultline.cli.terminal.Rows;
 import dev.faultline.scenario.Protocols;
+import dev.faultline.sweep.Axis;
 import dev.faultline.sweep.Point;
 import dev.faultline.sweep.Standing;
 import dev.faultline.sweep.Sweep;
 import dev.faultline.sweep.SweepResult;
+import dev.faultline.workload.WorkloadSettings;
 import java.io.IOException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
@@ -49,6 +54,7 @@ import picocli.CommandLine.Spec;
 final class SweepCommand implements Callable<Integer> {
   private static final int MOST_JOBS = 1000;
   private static final int MOST_WARNINGS = 5;
+  private static final List<String> SERVICE_PATHS = List.of("workload", "workload.service");
 
   /** Scripts often read both streams as one, so a short sweep prints nothing beside its JSON. */
   private static final Duration QUIET_FOR_JSON = Duration.ofSeconds(10);
@@ -97,9 +103,12 @@ final class SweepCommand implements Callable<Integer> {
     Protocols protocols = options.protocols();
     Sweep sweep = options.sweep(surroundings, protocols, out);
     warn(sweep, protocols);
+    warnOfServices(sweep);
     Optional<SweepFolder> folder =
         noFiles ? Optional.empty() : Optional.of(new SweepFolder(out, sweep));
     SweepWork work = new SweepWork(surroundings, protocols, folder, log());
+    Optional<FolderLock> lock =
+        folder.isPresent() ? Optional.of(lock(folder.get())) : Optional.empty();
     try {
       SweepResult result = work.run(sweep, jobs, hangAfter);
       tell(result, work, folder);
@@ -107,6 +116,18 @@ final class SweepCommand implements Callable<Integer> {
       return work.unended().isPresent() ? ExitCode.NOT_AS_EXPECTED : code(result);
     } catch (IOException e) {
       throw FileTrouble.cannotWrite(folder.map(SweepFolder::path).orElse(out), e);
+    } finally {
+      if (lock.isPresent()) {
+        lock.get().close();
+      }
+    }
+  }
+
+  private static FolderLock lock(SweepFolder folder) throws IOException {
+    try {
+      return folder.lock();
+    } catch (FileSystemException e) {
+      throw FileTrouble.cannotWrite(folder.path(), e);
     }
   }
 
@@ -130,6 +151,23 @@ final class SweepCommand implements Callable<Integer> {
                   + warning);
         }
       }
+    }
+  }
+
+  /** A scenario that names no service gets the first one of each protocol. */
+  private void warnOfServices(Sweep sweep) {
+    List<String> services =
+        sweep.points().stream()
+            .flatMap(point -> point.scenario().workload().stream())
+            .map(WorkloadSettings::service)
+            .distinct()
+            .toList();
+    boolean asked = sweep.grid().axes().stream().map(Axis::path).anyMatch(SERVICE_PATHS::contains);
+    if (services.size() > 1 && !asked) {
+      surroundings.complain(
+          "faultline: warning: the points run different services ("
+              + String.join(", ", services)
+              + "); set workload.service to compare them under one");
     }
   }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.within;
 
 import dev.faultline.cli.ProbeProtocol.Behaviour;
 import dev.faultline.cli.Shell.Answer;
+import dev.faultline.cli.record.FolderLock;
 import dev.faultline.cli.record.WholeFolder;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -306,5 +307,17 @@ class SweepCommandTest {
   @Test
   void aRangeWithoutItsNumberGetsAHint() {
     assertThat(sweep(shell, GRID + "100/s..900/s").err()).contains("add :N", "100/s..900/s:5");
+  }
+
+  @Test
+  void oneSweepAtATimeHasAFolder() throws IOException {
+    FolderLock lock = FolderLock.take(result(""), "sweep");
+    Answer refused = sweep(shell, GRID + "100/s");
+    lock.close();
+
+    assertThat(refused)
+        .isEqualTo(
+            new Answer(70, "", "faultline: another sweep is writing to " + result("") + "\n"));
+    assertThat(result("runs.journal")).doesNotExist();
   }
 }

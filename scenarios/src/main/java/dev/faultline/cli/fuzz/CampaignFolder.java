@@ -1,20 +1,16 @@
 package dev.faultline.cli.fuzz;
 
+import dev.faultline.cli.record.FolderLock;
 import dev.faultline.cli.record.RunFolder;
 import dev.faultline.cli.record.WholeFolder;
 import dev.faultline.reports.page.ReportPage;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
-import java.nio.channels.FileLock;
-import java.nio.channels.OverlappingFileLockException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** The folder of a campaign, which belongs to one campaign at a time. */
 public final class CampaignFolder implements AutoCloseable {
@@ -34,12 +30,11 @@ public final class CampaignFolder implements AutoCloseable {
   public static final String GRAVEYARD = "graveyard";
 
   private static final String NAME = "fuzz";
-  private static final String LOCK = ".lock";
 
   private final Path folder;
-  private final FileChannel lock;
+  private final FolderLock lock;
 
-  private CampaignFolder(Path folder, FileChannel lock) {
+  private CampaignFolder(Path folder, FolderLock lock) {
     this.folder = folder;
     this.lock = lock;
   }
@@ -53,22 +48,7 @@ public final class CampaignFolder implements AutoCloseable {
    */
   public static CampaignFolder open(Path out, String scenario) throws IOException {
     Path folder = RunFolder.ofScenario(out, scenario).resolve(NAME);
-    Files.createDirectories(folder);
-    FileChannel channel =
-        FileChannel.open(folder.resolve(LOCK), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
-    if (take(channel) == null) {
-      channel.close();
-      throw new IOException("another campaign is writing to " + folder);
-    }
-    return new CampaignFolder(folder, channel);
-  }
-
-  private static @Nullable FileLock take(FileChannel channel) throws IOException {
-    try {
-      return channel.tryLock();
-    } catch (OverlappingFileLockException e) {
-      return null;
-    }
+    return new CampaignFolder(folder, FolderLock.take(folder, "campaign"));
   }
 
   /** Where it is. */

@@ -8,6 +8,7 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.concurrent.ThreadLocalRandom;
 
 /**
  * Writes files as a whole, in place of those that are there. A pipe, a device and a symbolic link
@@ -28,7 +29,9 @@ public final class WholeFile {
     }
     Path folder = file.toAbsolutePath().resolveSibling("");
     Files.createDirectories(folder);
-    Path fresh = folder.resolve("." + file.getFileName() + ".new");
+    // Another command may write the same file. Files.createTempFile would make it private.
+    String unique = Long.toHexString(ThreadLocalRandom.current().nextLong());
+    Path fresh = folder.resolve("." + unique + ".new");
     try {
       Files.writeString(fresh, text, StandardCharsets.UTF_8);
       move(fresh, file);

@@ -1,5 +1,6 @@
 package dev.faultline.cli.sweep;
 
+import dev.faultline.cli.record.FolderLock;
 import dev.faultline.cli.record.RunFolder;
 import dev.faultline.cli.record.WholeFile;
 import dev.faultline.reports.Flow;
@@ -50,6 +51,15 @@ public final class SweepFolder {
 
   public Path path() {
     return path;
+  }
+
+  /**
+   * Locks the folder for this sweep.
+   *
+   * @throws IOException when another sweep is writing to it, or it cannot be written
+   */
+  public FolderLock lock() throws IOException {
+    return FolderLock.take(path, "sweep");
   }
 
   /**

@@ -7,6 +7,12 @@ import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -44,5 +50,32 @@ class WholeFolderTest {
         .isInstanceOf(FileAlreadyExistsException.class);
 
     assertThat(file).hasContent("mine");
+  }
+
+  @Test
+  void writersOfOneFolderOrFileAllSucceedAndLeaveTheResultOfOne() throws Exception {
+    Path folder = parent.resolve("result");
+    List<Callable<Path>> writers = new ArrayList<>();
+    for (int i = 0; i < 400; i++) {
+      String name = "writer " + i;
+      writers.add(() -> {
+        WholeFolder.write(
+            folder,
+            fresh -> {
+              Files.writeString(fresh.resolve("one"), name);
+              Files.writeString(fresh.resolve("other"), name);
+            });
+        WholeFile.write(parent.resolve("file"), name);
+        return folder;
+      });
+    }
+    try (ExecutorService threads = Executors.newFixedThreadPool(8)) {
+      for (Future<Path> written : threads.invokeAll(writers)) {
+        assertThat(written.get()).isDirectory();
+      }
+    }
+
+    assertThat(folder.resolve("one")).hasSameTextualContentAs(folder.resolve("other"));
+    assertThat(parent.toFile().list()).containsExactlyInAnyOrder("result", "file");
   }
 }
