@@ -71,7 +71,9 @@ final class CompareCommand implements Callable<Integer> {
       description = {
         "one more system: the first scenario with this PATH=VALUE, or with",
         "several, separated by spaces; can be repeated. With another",
-        "system.protocol, its config, flaw, checks and expect start from nothing"
+        "system.protocol, its config, flaw, checks and expect are that protocol's",
+        "defaults, and a warning names what was left out. The steps of a saga",
+        "are kept; a protocol that cannot run them is refused"
       })
   private List<String> variants = List.of();
 

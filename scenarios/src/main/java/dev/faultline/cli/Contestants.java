@@ -1,23 +1,21 @@
 package dev.faultline.cli;
 
+import dev.faultline.scenario.ProtocolChange;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioException;
 import dev.faultline.scenario.ScenarioLoader;
-import dev.faultline.values.RecordShape;
-import dev.faultline.values.Shared;
+import dev.faultline.scenario.tree.InputException;
+import dev.faultline.scenario.tree.Place;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The scenarios that are compared, by what tables and charts call them. */
 final class Contestants {
@@ -25,25 +23,22 @@ final class Contestants {
   private static final Pattern BETWEEN_SETTINGS =
       Pattern.compile("\\s+(?=[A-Za-z][A-Za-z0-9_.\\[\\]]*=)");
 
-  private static final String OTHER_PROTOCOL = "system.protocol=";
-
-  /** What belongs to a protocol: with another one it starts from that one's own. */
-  private static final List<String> OF_A_PROTOCOL =
-      List.of("system.flaw=null", "checks=null", "expect=null");
-
+  private final Surroundings surroundings;
   private final ScenarioFinder finder;
   private final ScenarioLoader loader;
   private final Protocols protocols;
 
   /** What they are is looked up here. */
   Contestants(Surroundings surroundings, Protocols protocols) {
+    this.surroundings = surroundings;
     this.finder = new ScenarioFinder(surroundings.library());
     this.loader = new ScenarioLoader(protocols);
     this.protocols = protocols;
   }
 
   /**
-   * Loads them: the scenarios, then the variants of the first one.
+   * Loads them: the scenarios, then the variants of the first one. Warns of the settings that a
+   * variant with another protocol runs without.
    *
    * @param names as they were typed
    * @param settings that replace those of all scenarios
@@ -65,9 +60,13 @@ final class Contestants {
       put(distinct ? loaded.get(i).name() : names.get(i), loaded.get(i), scenarios);
     }
     Path first = finder.find(names.getFirst());
+    List<String> warnings = new ArrayList<>();
     for (String variant : variants) {
-      put(shortened(variant), variant(first, settings, variant, loaded.getFirst()), scenarios);
+      Scenario changed = variant(first, settings, variant, loaded.getFirst(), warnings);
+      requireSameCircumstances(loaded.getFirst(), changed, variant);
+      put(shortened(variant), changed, scenarios);
     }
+    warnings.forEach(warning -> surroundings.complain("faultline: warning: " + warning));
     return scenarios;
   }
 
@@ -81,47 +80,40 @@ final class Contestants {
     return "with " + variant.replaceAll("(?<![^\\s])system\\.(config\\.)?", "");
   }
 
-  private Scenario variant(Path file, List<String> settings, String variant, Scenario original) {
+  private Scenario variant(
+      Path file, List<String> settings, String variant, Scenario original, List<String> warnings) {
     List<String> own = List.of(BETWEEN_SETTINGS.split(variant.strip()));
-    List<String> all = new ArrayList<>(settings);
-    Optional<String> protocol =
-        own.stream()
-            .filter(setting -> setting.startsWith(OTHER_PROTOCOL))
-            .map(setting -> setting.substring(OTHER_PROTOCOL.length()))
-            .findFirst();
-    if (protocol.isPresent()) {
-      all.addAll(OF_A_PROTOCOL);
-      all.addAll(withoutConfig(original.system().config(), protocol.get()));
+    List<String> added = new ArrayList<>(own);
+    try {
+      ProtocolChange change = ProtocolChange.of(file, settings, original, own, protocols);
+      added.addAll(0, change.overrides());
+      if (!change.dropped().isEmpty()) {
+        warnings.add(
+            shortened(variant)
+                + ": runs without "
+                + String.join(", ", change.dropped())
+                + " of the first scenario; --with can set its own");
+      }
+      return loader.load(file, Stream.concat(settings.stream(), added.stream()).toList());
+    } catch (ScenarioException e) {
+      throw blamed(variant, added, String.valueOf(e.getMessage()));
     }
-    all.addAll(own);
-    Scenario changed = loader.load(file, all);
-    requireSameCircumstances(original, changed, variant);
-    return changed;
   }
 
   /**
-   * Leaves behind how a protocol is set up, but for what clients are served with, where the other
-   * one has that too: {@link Shared}.
+   * The scenario loads without the variant, so the variant is the cause. The loader takes every
+   * override for a {@code --set}.
    */
-  private List<String> withoutConfig(Record config, String other) {
-    Set<String> shared = shared(config);
-    shared.retainAll(
-        protocols.find(other).map(protocol -> shared(protocol.defaults())).orElse(Set.of()));
-    if (shared.isEmpty()) {
-      return List.of("system.config=null");
-    }
-    return Arrays.stream(config.getClass().getRecordComponents())
-        .map(RecordShape::key)
-        .filter(key -> !shared.contains(key))
-        .map(key -> "system.config." + key + "=null")
-        .toList();
-  }
-
-  private static Set<String> shared(Record config) {
-    return Arrays.stream(config.getClass().getRecordComponents())
-        .filter(component -> component.isAnnotationPresent(Shared.class))
-        .map(RecordShape::key)
-        .collect(Collectors.toCollection(TreeSet::new));
+  private static ScenarioException blamed(String variant, List<String> added, String message) {
+    String problem =
+        added.stream()
+            .map(setting -> new InputException(Place.whole("--set " + setting), "").line())
+            .filter(message::startsWith)
+            .findFirst()
+            .map(place -> message.substring(place.length()))
+            .orElse(message);
+    return new ScenarioException(
+        new InputException(Place.whole("--with " + variant), "").line() + problem);
   }
 
   private static void requireSameCircumstances(

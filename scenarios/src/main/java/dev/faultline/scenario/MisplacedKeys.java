@@ -45,10 +45,7 @@ final class MisplacedKeys {
   /** Throws an {@link InputException} at the first such key. */
   static void refuse(Value root, Protocols protocols, Forms forms) {
     Optional<Record> config =
-        root.get("system")
-            .flatMap(system -> system.get("protocol"))
-            .map(name -> name.tree() instanceof Tree.Scalar scalar ? scalar.text() : "")
-            .filter(protocols.names()::contains)
+        ProtocolChange.protocol(root.tree(), protocols)
             .map(name -> NetworkPace.defaults(protocols.guarded(name), Optional.empty()));
     new MisplacedKeys(config, forms).check("", root.tree());
   }

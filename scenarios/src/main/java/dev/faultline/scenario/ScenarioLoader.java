@@ -10,6 +10,7 @@ import dev.faultline.scenario.tree.TreeReader;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 
 /** Reads scenario files. */
 public final class ScenarioLoader {
@@ -52,18 +53,34 @@ public final class ScenarioLoader {
   private Scenario read(
       String source, String text, String name, Path folder, List<String> overrides) {
     try {
-      Tree tree =
-          TreeReader.file(source, text)
-              .orElseThrow(() ->
-                  new InputException(
-                      new Place(source, 1, 1), "expected a scenario, got an empty document"));
-      for (String override : overrides) {
-        tree = Overrides.apply(override, tree);
-      }
+      Tree tree = overridden(tree(source, text), overrides);
       return new ScenarioReader(protocols, folder).read(new Value(tree, ""), name);
     } catch (InputException e) {
       throw new ScenarioException(e.line() + LookAlikes.hint(text, e.place()));
     }
+  }
+
+  static Tree tree(String source, String text) {
+    return TreeReader.file(source, text)
+        .orElseThrow(() ->
+            new InputException(
+                new Place(source, 1, 1), "expected a scenario, got an empty document"));
+  }
+
+  private Tree overridden(Tree original, List<String> overrides) {
+    Tree tree = original;
+    Optional<String> replaced = Optional.empty();
+    for (String override : overrides) {
+      Optional<String> before = ProtocolChange.protocol(tree, protocols);
+      tree = Overrides.apply(override, tree);
+      if (!before.equals(ProtocolChange.protocol(tree, protocols))) {
+        replaced = before;
+      }
+    }
+    if (replaced.isPresent()) {
+      ProtocolChange.refuseLeftovers(replaced.get(), tree, protocols);
+    }
+    return tree;
   }
 
   /** The name of a scenario that says none: its file's, without what names cannot have. */

@@ -205,7 +205,7 @@ class CompareCommandTest {
             "--out",
             shell.file("out").toString());
 
-    assertThat(answer.err()).isEqualTo("");
+    assertThat(answer.err()).contains("runs without system.config.patience of").hasLineCount(1);
     String other =
         Shell.read(
             shell.file("out/loan/comparison-seed-1/2-with-protocol-saga-by-events/scenario.yaml"));

@@ -1,0 +1,207 @@
+package dev.faultline.scenario;
+
+import dev.faultline.check.Validation;
+import dev.faultline.scenario.form.Value;
+import dev.faultline.scenario.form.Words;
+import dev.faultline.scenario.tree.InputException;
+import dev.faultline.scenario.tree.Overrides;
+import dev.faultline.scenario.tree.Tree;
+import dev.faultline.values.RecordShape;
+import dev.faultline.values.Shared;
+import java.lang.reflect.RecordComponent;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * What becomes of a scenario's settings when an override names another protocol. A {@link Shared}
+ * setting describes the application, such as the steps of a saga: it is kept, or the change is
+ * refused.
+ *
+ * @param overrides remove what belongs to the first protocol, and keep the clients' service
+ * @param dropped what the user had set and is removed, by its path or name
+ */
+public record ProtocolChange(List<String> overrides, List<String> dropped) {
+  private static final String PROTOCOL = "system.protocol=";
+  private static final String CONFIG = "system.config";
+
+  public ProtocolChange {
+    overrides = List.copyOf(overrides);
+    dropped = List.copyOf(dropped);
+  }
+
+  /**
+   * The change that a variant makes; nothing is removed if it keeps the protocol.
+   *
+   * @param original the scenario of the file with {@code settings}
+   * @param variant the overrides that follow the settings and those of the change
+   * @throws ScenarioException when the file or an override cannot be used
+   */
+  public static ProtocolChange of(
+      Path file,
+      List<String> settings,
+      Scenario original,
+      List<String> variant,
+      Protocols protocols) {
+    Optional<String> other;
+    Tree tree;
+    try {
+      tree = ScenarioLoader.tree(file.toString(), SourceText.read(file));
+      for (String setting : settings) {
+        tree = Overrides.apply(setting, tree);
+      }
+      for (String setting : variant) {
+        tree = setting.startsWith(PROTOCOL) ? Overrides.apply(setting, tree) : tree;
+      }
+      other = protocol(tree, protocols);
+    } catch (InputException e) {
+      throw new ScenarioException(e.line());
+    }
+    if (other.isEmpty() || other.get().equals(original.system().protocol())) {
+      return new ProtocolChange(List.of(), List.of());
+    }
+    return between(original, configKeys(tree), other.get(), variant, protocols);
+  }
+
+  private static ProtocolChange between(
+      Scenario original,
+      List<String> written,
+      String other,
+      List<String> variant,
+      Protocols protocols) {
+    List<String> overrides =
+        new ArrayList<>(List.of("system.flaw=null", "checks=null", "expect=null"));
+    if (original.workload().isPresent()) {
+      // Left out, the service would be the other protocol's first. A workload needs its clients.
+      overrides.add("workload.service=" + original.workload().get().service());
+      overrides.add("workload.clients=" + original.workload().get().clients());
+    }
+    List<String> dropped = new ArrayList<>();
+    String first = original.system().protocol();
+    List<String> changed = changedKeys(original, protocols);
+    // A stored scenario spells out every default; the user chose only what differs.
+    boolean stored = original.recorded().isPresent() || original.found().isPresent();
+    for (String key : written) {
+      String path = CONFIG + "." + key;
+      if (!sharedKeys(first, protocols).contains(key)) {
+        overrides.add(path + "=null");
+        if ((!stored || changed.contains(key)) && !sets(variant, path) && !sets(variant, CONFIG)) {
+          dropped.add(path);
+        }
+      } else if (!changed.contains(key) && !sharedKeys(other, protocols).contains(key)) {
+        overrides.add(path + "=null");
+      }
+    }
+    if (original.system().flaw().isPresent() && !sets(variant, "system.flaw")) {
+      dropped.add("system.flaw");
+    }
+    if (!sets(variant, "checks")) {
+      original.thresholds().stream()
+          .map(Validation::name)
+          .distinct()
+          .forEach(name -> dropped.add("the check " + name));
+    }
+    return new ProtocolChange(overrides, dropped);
+  }
+
+  private static boolean sets(List<String> overrides, String path) {
+    return overrides.stream().anyMatch(override -> override.startsWith(path + "="));
+  }
+
+  private static List<String> changedKeys(Scenario scenario, Protocols protocols) {
+    Record config = scenario.system().config();
+    RecordShape shape = RecordShape.of(config.getClass());
+    return shape.differing(config, defaults(scenario.system().protocol(), protocols)).stream()
+        .map(shape::key)
+        .toList();
+  }
+
+  /** The installed protocol that a scenario's tree names. */
+  static Optional<String> protocol(Tree root, Protocols protocols) {
+    return inSystem(root, "protocol")
+        .map(name -> name.tree() instanceof Tree.Scalar scalar ? scalar.text() : "")
+        .filter(protocols.names()::contains);
+  }
+
+  /**
+   * Refuses settings of an earlier protocol that the present one lacks. The reader would call them
+   * unknown keys, and blame the file.
+   *
+   * @param root with all overrides applied
+   * @throws InputException at the override that names the present protocol
+   */
+  static void refuseLeftovers(String earlier, Tree root, Protocols protocols) {
+    Optional<String> present = protocol(root, protocols);
+    if (present.isEmpty()) {
+      return;
+    }
+    List<String> left = new ArrayList<>(configKeys(root));
+    left.retainAll(keys(earlier, protocols));
+    left.removeAll(keys(present.get(), protocols));
+    if (!left.isEmpty()) {
+      throw new InputException(
+          inSystem(root, "protocol").orElseThrow().tree().place(),
+          refusal(earlier, present.get(), left, protocols));
+    }
+  }
+
+  private static String refusal(
+      String earlier, String present, List<String> left, Protocols protocols) {
+    List<String> shared = left.stream().filter(sharedKeys(earlier, protocols)::contains).toList();
+    if (shared.isEmpty()) {
+      return present
+          + " has no setting "
+          + Words.either(left)
+          + ", which the scenario sets for "
+          + earlier
+          + "; set "
+          + CONFIG
+          + (left.size() == 1 ? "." + left.getFirst() : "")
+          + "=null to run without";
+    }
+    List<String> able =
+        protocols.names().stream()
+            .filter(name -> sharedKeys(name, protocols).containsAll(shared))
+            .toList();
+    return present
+        + " cannot run the scenario's own "
+        + String.join(", ", shared)
+        + ": it has only its built-in ones. Expected "
+        + Words.either(able)
+        + ", or also set "
+        + CONFIG
+        + "=null to run the built-in ones";
+  }
+
+  private static Optional<Value> inSystem(Tree root, String key) {
+    return new Value(root, "").get("system").flatMap(system -> system.get(key));
+  }
+
+  private static List<String> configKeys(Tree root) {
+    return inSystem(root, "config").map(Value::tree).orElse(null) instanceof Tree.Mapping config
+        ? config.entries().stream().map(Tree.Entry::key).toList()
+        : List.of();
+  }
+
+  private static List<String> keys(String protocol, Protocols protocols) {
+    return components(protocol, protocols).map(RecordShape::key).toList();
+  }
+
+  private static List<String> sharedKeys(String protocol, Protocols protocols) {
+    return components(protocol, protocols)
+        .filter(component -> component.isAnnotationPresent(Shared.class))
+        .map(RecordShape::key)
+        .toList();
+  }
+
+  private static Stream<RecordComponent> components(String protocol, Protocols protocols) {
+    return Arrays.stream(defaults(protocol, protocols).getClass().getRecordComponents());
+  }
+
+  private static Record defaults(String protocol, Protocols protocols) {
+    return NetworkPace.defaults(protocols.guarded(protocol), Optional.empty());
+  }
+}

@@ -1,0 +1,137 @@
+package dev.faultline.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.faultline.cli.Shell.Answer;
+import java.nio.file.Path;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** An override that names another protocol drops none of the user's settings silently. */
+class OtherProtocolTest {
+  private static final String LOAN =
+      """
+      name: loan
+      duration: 1s
+      system:
+        protocol: saga
+        config:
+          patience: 700ms
+          services: [bank]
+          steps: [{ do: reserve, undo: free, at: bank }, { do: pay-out, at: bank }]
+      operations: [{ at: 1ms, client: c1, order: { customer: a, item: b } }]
+      """;
+
+  private static final String LOCK =
+      """
+      name: lease
+      duration: 1s
+      system: { protocol: redlock, config: { backOff: 5ms..10ms } }
+      operations: [{ at: 500ms, client: c1, hold: { lock: a, work: 1ms } }]
+      checks: [{ latency: { max: "< 1s" } }]
+      """;
+
+  private static final String COMMIT = "system.protocol=two-phase-commit";
+
+  private static final String REFUSAL =
+      COMMIT
+          + ": two-phase-commit cannot run the scenario's own services, steps: it has only its"
+          + " built-in ones. Expected saga, saga-by-events or try-confirm-cancel, or also set"
+          + " system.config=null to run the built-in ones\n";
+
+  @TempDir private Path folder;
+  private Shell shell;
+
+  @BeforeEach
+  void open() {
+    shell = Shell.in(folder);
+  }
+
+  private Answer type(String command, String scenario, String option, String value) {
+    String file = shell.write("case.yaml", scenario).toString();
+    return shell.run(command, file, option, value, "--no-files");
+  }
+
+  @Test
+  void aProtocolThatCannotRunTheStepsIsRefusedUnderTheOptionThatNamedIt() {
+    String aimed = LOAN + "faults: [{ at: 5ms, for: 5ms, crash: { target: bank } }]\n";
+    assertThat(type("compare", aimed, "--with", COMMIT))
+        .isEqualTo(new Answer(64, "", "--with " + REFUSAL));
+    assertThat(type("run", LOAN, "--set", COMMIT))
+        .isEqualTo(new Answer(64, "", "--set " + REFUSAL));
+    assertThat(type("sweep", LOAN, "--vary", "system.protocol=saga,two-phase-commit"))
+        .isEqualTo(new Answer(64, "", "--vary " + REFUSAL));
+  }
+
+  @Test
+  void theBuiltInStepsRunOnRequest() {
+    Answer answer = type("compare", LOAN, "--with", COMMIT + " system.config=null");
+
+    assertThat(answer.err()).isEmpty();
+    assertThat(answer.code()).isZero();
+  }
+
+  @Test
+  void aStoredScenarioWithTheDefaultsHasNothingToLose() {
+    String plain = LOAN.replaceAll("(?s)  config:.*operations", "operations");
+    String out = shell.file("out").toString();
+    shell.run("run", shell.write("loan.yaml", plain).toString(), "--out", out);
+    Answer answer =
+        shell.run("compare", shell.results("loan", 1).toString(), "--with", COMMIT, "--no-files");
+
+    assertThat(answer.err()).isEmpty();
+    assertThat(answer.code()).isZero();
+  }
+
+  @Test
+  void settingsAndGatesThatAreLeftOutAreNamed() {
+    assertThat(type("compare", LOCK, "--with", "system.protocol=lock").err())
+        .isEqualTo(
+            "faultline: warning: with protocol=lock: runs without system.config.backOff, the check"
+                + " latency.max of the first scenario; --with can set its own\n");
+    String own = "system.protocol=saga-by-events system.config.patience=700ms";
+    assertThat(type("compare", LOAN, "--with", own).err()).isEmpty();
+  }
+
+  @Test
+  void aSettingOfTheFirstProtocolIsNoUnknownKey() {
+    assertThat(type("run", LOCK, "--set", "system.protocol=lock").err())
+        .isEqualTo(
+            "--set system.protocol=lock: lock has no setting backOff, which the scenario sets for"
+                + " redlock; set system.config.backOff=null to run without\n");
+  }
+
+  @Test
+  void theSameProtocolKeepsEverything() {
+    String strict = LOCK.replace("< 1s", "< 1us");
+    Answer answer = type("compare", strict, "--with", "system.protocol=redlock");
+
+    assertThat(answer.err()).isEmpty();
+    assertThat(answer.out()).contains("with protocol=redlock: latency.max");
+  }
+
+  @Test
+  void everyErrorOfAVariantNamesIt() {
+    assertThat(type("compare", LOCK, "--with", "disk.sync=1ms network.los=2%").err())
+        .isEqualTo(
+            "--with disk.sync=1ms network.los=2%: network.los: unknown key; did you mean 'loss'?\n");
+    assertThat(type("compare", LOCK, "--with", "system.protocol=lokc").err())
+        .startsWith("--with system.protocol=lokc: ")
+        .doesNotContain("--set");
+    assertThat(type("compare", LOCK, "--with", "system.protocol=raft").err())
+        .startsWith("--with system.protocol=raft: ")
+        .contains("workload.service", "locks")
+        .doesNotContain("--set")
+        .hasLineCount(1);
+  }
+
+  @Test
+  void aServiceThatIsLeftOutChangesWithTheProtocolOnlyWithAWarning() {
+    String shop = "duration: 1s\nsystem: { protocol: saga }\nworkload: { clients: 2, rate: 9/s }";
+
+    assertThat(type("compare", shop, "--with", COMMIT).code()).isZero();
+    assertThat(type("sweep", shop, "--vary", "system.protocol=saga,two-phase-commit").err())
+        .contains("warning: the points run different services (orders, txn)");
+  }
+}
