@@ -2,6 +2,7 @@ package dev.faultline.check;
 
 import static dev.faultline.check.Partition.NONE;
 
+import dev.faultline.check.Contradiction.Kind;
 import dev.faultline.history.Operation;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -56,13 +57,14 @@ final class Contradictions {
     int later = companies.producer(partition.needed(i));
     if (later != NONE) {
       return contradiction(
-          partition.describe(i) + " before " + partition.describe(later), i, later);
+          Kind.TOO_EARLY, partition.describe(i) + " before " + partition.describe(later), i, later);
     }
     Optional<Operation> failed = partition.failedThatLeaves(partition.needed(i));
     String who = partition.describe(i);
     return failed.isPresent()
-        ? contradiction(partition.describe(failed.get()) + ", and yet " + who, i).and(failed.get())
-        : contradiction(who + ", but nobody ever wrote what it found", i);
+        ? contradiction(Kind.FAILED_WRITE, partition.describe(failed.get()) + ", and yet " + who, i)
+            .and(failed.get())
+        : contradiction(Kind.NEVER_WRITTEN, who + ", but nobody ever wrote what it found", i);
   }
 
   /** Within a company, somebody needed a state after it had been changed into another. */
@@ -95,6 +97,7 @@ final class Contradictions {
 
   private Contradiction tellTwice(int producer, int one, int other) {
     return contradiction(
+        Kind.TWICE,
         partition.describe(producer)
             + " once, but "
             + partition.describe(one)
@@ -205,6 +208,7 @@ final class Contradictions {
       return tellRelapse(firstOfOther, firstOfOne, thenOther);
     }
     return contradiction(
+        Kind.BOTH_ORDERS,
         partition.describe(firstOfOne)
             + " before "
             + partition.describe(thenOther)
@@ -221,11 +225,13 @@ final class Contradictions {
   private Contradiction tellRelapse(int first, int between, int last) {
     if (first == NONE) {
       return contradiction(
+          Kind.OUTDATED,
           partition.describe(between) + ", and after that " + partition.describe(last),
           between,
           last);
     }
     return contradiction(
+        Kind.OUTDATED,
         partition.describe(first)
             + ", then "
             + partition.describe(between)
@@ -256,7 +262,7 @@ final class Contradictions {
   }
 
   /** A contradiction between operations, and those whose results tell about them. */
-  private Contradiction contradiction(String message, int... operations) {
+  private Contradiction contradiction(Kind kind, String message, int... operations) {
     int[] others =
         Arrays.stream(operations)
             .map(partition::witness)
@@ -266,9 +272,9 @@ final class Contradictions {
     String shown =
         Arrays.stream(others).mapToObj(partition::describe).collect(Collectors.joining(" and "));
     return new Contradiction(
-        IntStream.concat(Arrays.stream(operations), Arrays.stream(others))
-            .mapToObj(partition::at)
-            .toList(),
+        kind,
+        Arrays.stream(operations).mapToObj(partition::at).toList(),
+        Arrays.stream(others).mapToObj(partition::at).toList(),
         shown.isEmpty() ? message : message + "; compare " + shown);
   }
 }

@@ -71,12 +71,23 @@ public final class Linearizability<S, O, R> {
    * @param unplaced the operation whose result no longer fits
    * @param culprits the few operations that the message names
    * @param message what is wrong, in one sentence
+   * @param anomaly how it looks to clients
    */
   public record Counterexample(
-      List<Operation> prefix, Operation unplaced, List<Operation> culprits, String message) {
+      List<Operation> prefix,
+      Operation unplaced,
+      List<Operation> culprits,
+      String message,
+      Optional<Anomaly> anomaly) {
     public Counterexample {
       prefix = List.copyOf(prefix);
       culprits = List.copyOf(culprits);
+    }
+
+    /** One whose anomaly has no name. */
+    public Counterexample(
+        List<Operation> prefix, Operation unplaced, List<Operation> culprits, String message) {
+      this(prefix, unplaced, culprits, message, Optional.empty());
     }
 
     /** When the last of the culprits was over, virtual nanoseconds. */

@@ -98,6 +98,8 @@ public final class LinearizabilityValidation implements Validation {
         List.of(),
         Optional.empty(),
         false,
-        counterexample.culprits());
+        counterexample.culprits(),
+        Optional.empty(),
+        counterexample.anomaly());
   }
 }

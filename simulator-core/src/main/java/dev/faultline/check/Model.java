@@ -137,6 +137,16 @@ public interface Model<S, O, R> {
   }
 
   /**
+   * The same for a headline, which names several operations on one thing: {@code read v17}. It
+   * begins with a verb, which is left out where it would be repeated.
+   *
+   * @param result what it returned; empty when nobody saw it
+   */
+  default String describeBriefly(O operation, Optional<R> result) {
+    return describe(operation, result);
+  }
+
+  /**
    * An operation and its result.
    *
    * @param result what it returned; empty when nobody saw it

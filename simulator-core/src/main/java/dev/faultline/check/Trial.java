@@ -1,5 +1,6 @@
 package dev.faultline.check;
 
+import dev.faultline.check.Contradiction.Kind;
 import dev.faultline.check.Linearizability.Counterexample;
 import java.util.List;
 import java.util.Optional;
@@ -95,7 +96,11 @@ final class Trial {
     counterexample =
         Optional.of(
             new Counterexample(
-                prefix.order(), prefix.next(), reason.operations(), reason.message()));
+                prefix.order(),
+                prefix.next(),
+                reason.operations(),
+                reason.message(),
+                Optional.of(new Anomalies<>(part).of(reason, prefix))));
   }
 
   /** What to say when no few operations show what is wrong. */
@@ -105,9 +110,11 @@ final class Trial {
             ? "no order explains that " + partition.describe(prefix.next())
             : "no order explains all " + partition.size() + " operations";
     return prefix.order().isEmpty()
-        ? new Contradiction(List.of(prefix.next()), what)
+        ? new Contradiction(Kind.NO_ORDER, List.of(prefix.next()), List.of(), what)
         : new Contradiction(
+            Kind.NO_ORDER,
             List.of(prefix.order().getLast(), prefix.next()),
+            List.of(),
             what
                 + "; one that explains the "
                 + prefix.order().size()

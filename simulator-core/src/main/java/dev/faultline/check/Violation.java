@@ -18,6 +18,7 @@ import java.util.Optional;
  * @param operations those that contradict each other, as clients saw them, in the order in which
  *     the message names them
  * @param standstill what goes on where nothing gets done any more; the message may end with it
+ * @param anomaly of a history that is not linearizable, how it looks to clients
  */
 public record Violation(
     String check,
@@ -28,7 +29,8 @@ public record Violation(
     Optional<String> stack,
     boolean needsRecovery,
     List<Operation> operations,
-    Optional<Standstill> standstill) {
+    Optional<Standstill> standstill,
+    Optional<Anomaly> anomaly) {
   /** The event of a violation that was found when the run was over, by a {@link Validation}. */
   public static final long AT_THE_END = -1;
 
@@ -45,6 +47,30 @@ public record Violation(
   public Violation {
     evidence = List.copyOf(evidence);
     operations = List.copyOf(operations);
+  }
+
+  /** One without an anomaly. */
+  public Violation(
+      String check,
+      String message,
+      long time,
+      long event,
+      List<Sighting> evidence,
+      Optional<String> stack,
+      boolean needsRecovery,
+      List<Operation> operations,
+      Optional<Standstill> standstill) {
+    this(
+        check,
+        message,
+        time,
+        event,
+        evidence,
+        stack,
+        needsRecovery,
+        operations,
+        standstill,
+        Optional.empty());
   }
 
   /** One of a system that goes on, as far as this check sees. */
@@ -86,7 +112,15 @@ public record Violation(
   /** The same, which shows in a recovery alone. */
   public Violation foundInRecovery() {
     return new Violation(
-        check, message, time, event, evidence, stack, true, operations, standstill);
+        check, message, time, event, evidence, stack, true, operations, standstill, anomaly);
+  }
+
+  /**
+   * What people read first: the anomaly where there is one, otherwise the message. Failures are
+   * recognised by their {@link #message}, so this may be worded anew.
+   */
+  public String headline() {
+    return anomaly.map(Anomaly::headline).orElse(message);
   }
 
   /** Did the system fail to recover because it has more work than it can do? */
@@ -113,7 +147,16 @@ public record Violation(
    */
   public Violation foundAtTheEnd(long end) {
     return new Violation(
-        check, message, end, AT_THE_END, evidence, stack, needsRecovery, operations, standstill);
+        check,
+        message,
+        end,
+        AT_THE_END,
+        evidence,
+        stack,
+        needsRecovery,
+        operations,
+        standstill,
+        anomaly);
   }
 
   /**

@@ -180,6 +180,13 @@ public final class KvModel implements Model<Optional<String>, KvOperation, KvRes
     };
   }
 
+  @Override
+  public String describeBriefly(KvOperation operation, Optional<KvResult> result) {
+    return result.orElse(null) instanceof Found(Optional<String> value) && value.isEmpty()
+        ? "got nothing for " + operation.key()
+        : describe(operation, result);
+  }
+
   private static boolean matched(KvResult result) {
     return result instanceof Swapped(boolean matched) && matched;
   }

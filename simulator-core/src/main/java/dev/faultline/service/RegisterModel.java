@@ -104,6 +104,16 @@ public final class RegisterModel
     };
   }
 
+  @Override
+  public String describeBriefly(RegisterOperation operation, Optional<RegisterResult> result) {
+    if (result.orElse(null) instanceof Found(Optional<String> value)) {
+      return "read " + value.map(Words::shorten).orElse("nothing");
+    }
+    return operation instanceof Write write
+        ? "wrote " + Words.shorten(write.value())
+        : describe(operation, result);
+  }
+
   private static boolean matched(RegisterResult result) {
     return result instanceof Swapped(boolean matched) && matched;
   }

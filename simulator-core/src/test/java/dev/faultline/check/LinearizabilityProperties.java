@@ -91,6 +91,9 @@ class LinearizabilityProperties {
     BruteForce<S, O, R> judge = new BruteForce<>(model);
     assertThat(history).contains(found.unplaced()).containsAll(found.culprits());
     assertThat(found.prefix()).doesNotContain(found.unplaced());
+    Anomaly anomaly = found.anomaly().orElseThrow();
+    assertThat(anomaly.operations()).contains(anomaly.offender());
+    assertThat(history).containsAll(anomaly.operations());
     assertThat(judge.accepts(found.prefix())).isTrue();
     if (!found.message().startsWith("no order explains")) {
       assertThat(judge.accepts(found.culprits())).as(found.message()).isFalse();

@@ -433,7 +433,13 @@ class LinearizabilityTest {
                           List.of(),
                           Optional.empty(),
                           false,
-                          List.of(story.list().getFirst(), story.list().getLast())))));
+                          List.of(story.list().getFirst(), story.list().getLast()),
+                          Optional.empty(),
+                          Optional.of(
+                              new Anomaly(
+                                  "Stale read: c1 put k = a, then got nothing for k",
+                                  story.list().getLast(),
+                                  List.of(story.list().getFirst(), story.list().getLast())))))));
     }
 
     @Test

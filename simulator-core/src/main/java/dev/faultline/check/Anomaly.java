@@ -1,0 +1,18 @@
+package dev.faultline.check;
+
+import dev.faultline.history.Operation;
+import java.util.List;
+
+/**
+ * How a history that is not linearizable looks to clients.
+ *
+ * @param headline its usual name and what clients saw, without times: {@code "Stale read: c2 read
+ *     v5, then nothing"}
+ * @param offender the operation whose result does not fit
+ * @param operations those that show it, the offender among them
+ */
+public record Anomaly(String headline, Operation offender, List<Operation> operations) {
+  public Anomaly {
+    operations = List.copyOf(operations);
+  }
+}
