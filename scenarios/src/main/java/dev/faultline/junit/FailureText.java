@@ -61,7 +61,7 @@ final class FailureText {
   }
 
   private static String headline(Violation violation) {
-    return violation.check() + ": " + violation.message();
+    return violation.check() + ": " + violation.headline();
   }
 
   private String again(CompletedRun run, Execution execution) {

@@ -10,12 +10,14 @@ import dev.faultline.campaign.Seeds;
 import dev.faultline.campaign.Shift;
 import dev.faultline.campaign.run.SeedRun;
 import dev.faultline.campaign.run.SeedRunner;
+import dev.faultline.check.Verdict;
 import dev.faultline.cli.LastWords;
 import dev.faultline.execution.Reserve;
 import dev.faultline.execution.Vigil;
 import dev.faultline.scenario.Expectation;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
+import dev.faultline.simulation.RunResult;
 import dev.faultline.values.Share;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -26,6 +28,7 @@ import java.util.Spliterators.AbstractSpliterator;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Runs seeds as findings are asked for, and keeps no more of a run than what the report needs. */
 final class Findings extends AbstractSpliterator<Finding> {
@@ -35,6 +38,7 @@ final class Findings extends AbstractSpliterator<Finding> {
   private final int stopAfter;
   private final LongFunction<Scenario> scenarios;
   private final Duration patience;
+  private final boolean regression;
   private final SeedRunner runner;
   private final FailureText text;
 
@@ -46,6 +50,7 @@ final class Findings extends AbstractSpliterator<Finding> {
   private final List<Long> failed = new ArrayList<>();
   private final CoverageCount coverage = new CoverageCount(List.of());
   private SeedCounts counts = SeedCounts.NONE;
+  private List<String> doubtsOfFirst = List.of();
   private boolean expectsPass = true;
   private boolean over;
 
@@ -53,6 +58,8 @@ final class Findings extends AbstractSpliterator<Finding> {
    * @param stopAfter after so many failed seeds no more are run
    * @param patience a handler or a check that works or waits longer never returns
    * @param scenarios the scenario of a seed, complete
+   * @param regression is the first seed that of a minimal scenario? Then it alone decides whether
+   *     the test is undecided: such a scenario is too small to cover a protocol
    * @param text tells of failed seeds
    */
   Findings(
@@ -60,6 +67,7 @@ final class Findings extends AbstractSpliterator<Finding> {
       int stopAfter,
       Duration patience,
       LongFunction<Scenario> scenarios,
+      boolean regression,
       Protocols protocols,
       FailureText text) {
     super(Long.MAX_VALUE, Spliterator.ORDERED | Spliterator.NONNULL);
@@ -67,6 +75,7 @@ final class Findings extends AbstractSpliterator<Finding> {
     this.stopAfter = stopAfter;
     this.scenarios = scenarios;
     this.patience = patience;
+    this.regression = regression;
     this.runner = new SeedRunner(protocols);
     this.text = text;
   }
@@ -113,6 +122,9 @@ final class Findings extends AbstractSpliterator<Finding> {
     if (Reserve.isNeededAfter(run.result())) {
       over = true;
       reserve.release();
+    }
+    if (counts.total() == 0) {
+      doubtsOfFirst = doubts(run.result());
     }
     counts = counts.plus(run.outcome());
     coverage.add(run);
@@ -164,9 +176,23 @@ final class Findings extends AbstractSpliterator<Finding> {
     return failed.isEmpty() ? all : all + ", " + failed.size() + " failed";
   }
 
+  /** Why {@code faultline run} calls a run undecided; empty when it does not. */
+  private static List<String> doubts(RunResult result) {
+    Stream<String> ofChecks =
+        result.checks().stream()
+            .filter(check -> check.verdict() == Verdict.UNDECIDED)
+            .map(check -> check.name() + ": " + check.why().orElse("nothing to judge"));
+    return result.verdict() == Verdict.UNDECIDED
+        ? Stream.concat(result.undecided().stream(), ofChecks).toList()
+        : List.of();
+  }
+
   /** What speaks against a pass, where nothing else does. */
   private Optional<String> doubts(SimulationReport report) {
-    List<String> doubts = CampaignVerdict.doubts(report.counts(), report.coverage(), MAX_UNDECIDED);
+    List<String> doubts =
+        regression
+            ? doubtsOfFirst
+            : CampaignVerdict.doubts(report.counts(), report.coverage(), MAX_UNDECIDED);
     return doubts.isEmpty() || !failed.isEmpty() || !expectsPass
         ? Optional.empty()
         : Optional.of("undecided: " + String.join("; ", doubts));

@@ -37,7 +37,10 @@ public @interface SimulationTest {
   /** How many seeds are run; at least 1. */
   int seeds() default 100;
 
-  /** The first seed; the others follow it. */
+  /**
+   * The first seed; the others follow it. For a minimal scenario, which has a section {@code
+   * found}, the default stands for the scenario's own seed.
+   */
   long firstSeed() default 1;
 
   /** Settings that replace the scenario's: {@code network.loss=2%}. */

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.LongFunction;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
@@ -31,10 +32,12 @@ import org.opentest4j.AssertionFailedError;
  * <p>The system properties are those of {@link SimulationTest}.
  */
 public final class Simulations {
+  private static final long FIRST_SEED = 1;
+
   private final Subject subject;
   private final List<String> overrides = new ArrayList<>();
   private int seeds = 100;
-  private long firstSeed = 1;
+  private long firstSeed = FIRST_SEED;
   private int stopAfter = 3;
   private Duration patience = Duration.ofSeconds(10);
   private boolean swarm;
@@ -81,7 +84,7 @@ public final class Simulations {
     return this;
   }
 
-  /** The first seed; 1 when nothing is said. */
+  /** The first seed; 1 when nothing is said, which for a minimal scenario stands for its own. */
   public Simulations from(long seed) {
     firstSeed = seed;
     return this;
@@ -132,18 +135,36 @@ public final class Simulations {
 
   Stream<Finding> findings() {
     Scenario scenario = subject.base().apply(overrides);
-    Seeds range = SeedProperties.orElse(new Seeds(firstSeed, seeds));
+    // A minimal scenario is known to reach its bug under its own seed only.
+    boolean minimal = scenario.found().isPresent() && !isDrawn(scenario);
+    long first = minimal && firstSeed == FIRST_SEED ? scenario.seed() : firstSeed;
+    Seeds range = SeedProperties.orElse(new Seeds(first, seeds));
+    boolean regression = minimal && range.first() == scenario.seed();
     Findings findings =
         new Findings(
-            range, stopAfter, patience, drawing(scenario), subject.protocols(), failureText());
+            range,
+            stopAfter,
+            patience,
+            regression ? witnessedOnce(scenario) : drawing(scenario),
+            regression,
+            subject.protocols(),
+            failureText());
     return StreamSupport.stream(findings, false);
+  }
+
+  private boolean isDrawn(Scenario scenario) {
+    return swarm || scenario.fuzz().isPresent();
+  }
+
+  /** Other seeds take another course, so they need not reach the witness. */
+  private static LongFunction<Scenario> witnessedOnce(Scenario minimal) {
+    Scenario plain = minimal.edited(draft -> draft.found = Optional.empty());
+    return seed -> seed == minimal.seed() ? minimal : plain.withSeed(seed);
   }
 
   private LongFunction<Scenario> drawing(Scenario scenario) {
     Swarm drawer = new Swarm(subject.protocols());
-    return swarm || scenario.fuzz().isPresent()
-        ? seed -> drawer.draw(scenario, seed)
-        : scenario::withSeed;
+    return isDrawn(scenario) ? seed -> drawer.draw(scenario, seed) : scenario::withSeed;
   }
 
   /**

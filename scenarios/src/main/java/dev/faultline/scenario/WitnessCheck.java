@@ -48,8 +48,9 @@ final class WitnessCheck implements FactObserver, Validation {
 
   @Override
   public Judgement judge(Ending ending) {
+    // A witness without facts before the last is reached by every run, which is a judgement too.
     return reached == lead.size()
-        ? new Judgement(Verdict.PASS, reached, Optional.empty(), Optional.empty())
+        ? new Judgement(Verdict.PASS, Math.max(1, reached), Optional.empty(), Optional.empty())
         : new Judgement(
             Verdict.UNDECIDED,
             lead.size(),
