@@ -190,7 +190,7 @@ export interface NodeData {
 }
 
 export interface Story {
-  /** At most seven, in order of time; for a passing run none, and the faults take their place. */
+  /** At most 20, in order of time; for a passing run none, and the faults take their place. */
   steps: StoryStep[];
   /** The events of the diagram, ascending; among them those of the steps. */
   events: number[];
@@ -263,6 +263,8 @@ export interface FaultData {
   sides: number[][];
   from: number;
   to: number;
+  /** Of a `stop`: when each of its nodes exited, which worked until then. Empty otherwise. */
+  exits?: number[];
   /** The event in which it began; 0 when none is known. */
   event: number;
   /** Does the story need it? */

@@ -8,6 +8,9 @@ import { firstUntil } from './under-load.ts';
 import { withFewValues } from './values.ts';
 import type { View } from './view.ts';
 
+/** So many steps fit the first screen at the usual size. */
+const FEW_STEPS = 10;
+
 /** All about one run. */
 export function RunPage({ data: written, program }: { data: RunData; program: string }) {
   const data = useMemo(() => ({ ...written, story: withFewValues(written.story) }), [written]);
@@ -15,7 +18,7 @@ export function RunPage({ data: written, program }: { data: RunData; program: st
   const view = useView(data);
   return (
     <main>
-      <div class="first">
+      <div class={data.story.steps.length > FEW_STEPS ? 'first detailed' : 'first'}>
         <StoryText data={data} view={view} />
         <section class="seen" aria-label="Diagram">
           {run && <Diagram run={run} view={view} />}

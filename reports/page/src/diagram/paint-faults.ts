@@ -86,12 +86,16 @@ function paintEverywhere(
   label(pen, fault, [from, to], edge + 5, edge + 24, space);
 }
 
-/** Crosses where nodes crashed, two bars where they paused; these lie on the lanes. */
+/** On the lanes: crosses for crashes and kills, squares for orderly stops, two bars for pauses. */
 export function paintStrikes(pen: Pen, strikes: StrikeBox[], space: Space): void {
   const stroke = { colour: pen.colours.text, width: 2.5 };
   for (const { box } of strikes) space.take(box);
-  for (const { deadly, place } of strikes) {
+  for (const { fault, deadly, place } of strikes) {
     const [at, across] = place;
+    if (fault.kind === 'stop') {
+      pen.area([at - 4.5, across - 4.5], [at + 4.5, across + 4.5], pen.colours.text);
+      continue;
+    }
     if (deadly) {
       pen.cross(place, 5, stroke);
       continue;

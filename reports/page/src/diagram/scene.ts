@@ -54,7 +54,8 @@ export function sceneOf(run: Run): Scene {
     if (run.steps.kind[row] !== MESSAGE || !known.has(cause)) return [];
     const from = { node: run.steps.node[cause], time: timeOf(cause) };
     const to = { node: run.steps.node[row], time: timeOf(row) };
-    const role = chain.has(row) ? 'cause' : 'context';
+    // A story of operations has every reply of a quorum, though only the last is a cause.
+    const role = chain.has(row) || run.data.opening === 'operations' ? 'cause' : 'context';
     return [{ event: run.steps.event[row], from, to, role }];
   });
   const all = [...arrows, ...lostOf(run, known, timeOf)].filter(

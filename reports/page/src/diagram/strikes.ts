@@ -1,7 +1,7 @@
 import type { FaultData } from '../data.ts';
 
 /** Kinds after which a node's program starts anew. */
-const ENDS_LIFE = ['crash', 'wipe', 'upgrade'];
+const ENDS_LIFE = ['crash', 'wipe', 'kill', 'stop', 'upgrade'];
 
 /** A stretch in which a node did nothing. */
 export interface Strike {
@@ -17,8 +17,14 @@ export interface Strike {
 export function strikesOf(faults: FaultData[]): Strike[] {
   return faults
     .filter((fault) => isStrike(fault) && !fault.skipped)
-    .flatMap(({ kind, nodes, from, to, event }) =>
-      nodes.map((node) => ({ node, from, to, event, deadly: ENDS_LIFE.includes(kind) })),
+    .flatMap(({ kind, nodes, from, to, exits, event }) =>
+      nodes.map((node, place) => ({
+        node,
+        from: exits?.[place] ?? from,
+        to,
+        event,
+        deadly: ENDS_LIFE.includes(kind),
+      })),
     );
 }
 

@@ -41,7 +41,7 @@ export function deed(run: Run, row: number): string {
     case 'message':
       return cause < 0 ? type : `${type} from ${nodeName(run, run.steps.node[cause])}`;
     case 'timer':
-      return `timer: ${type}`;
+      return SIGNALS.includes(type) ? type : `timer: ${type}`;
     case 'sync':
       return 'its writes are durable';
     case 'sync failed':
@@ -87,11 +87,16 @@ export function lostMessage(run: Run, place: number): string {
   return `${run.data.names[run.lost.type[place]]} to ${nodeName(run, run.lost.to[place])} got lost`;
 }
 
+/** News from the operating system, which a run keeps as events of the kind of timers. */
+const SIGNALS = ['stop signal', 'connection refused', 'connection lost'];
+
 const WHY_LOST: Record<string, string> = {
   lost: 'by chance',
   dropped: 'a fault dropped it',
   cut: 'the link was cut',
   down: 'the receiver was down',
+  refused: 'the connection was refused',
+  disconnected: 'its connection broke',
   corrupt: 'damaged on its way',
 };
 

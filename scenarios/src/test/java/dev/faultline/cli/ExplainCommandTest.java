@@ -60,7 +60,7 @@ class ExplainCommandTest {
               - { at: 1900ms, for: 5ms, pause: { target: n1 } }
             """);
 
-    assertThat(explained(scenario)).containsOnlyOnce("n1 stands still").doesNotContain("n2", "n3");
+    assertThat(explained(scenario)).containsOnlyOnce("n1 pauses").doesNotContain("n2", "n3");
   }
 
   @Test

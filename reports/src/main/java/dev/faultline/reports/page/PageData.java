@@ -84,6 +84,7 @@ record PageData(int format, String program, String title) {
       List<List<Integer>> sides,
       long from,
       long to,
+      List<Long> exits,
       long event,
       boolean inStory,
       List<String> effects,

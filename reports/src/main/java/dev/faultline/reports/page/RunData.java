@@ -195,7 +195,7 @@ final class RunData {
         nodes.of(bar.operation().client()),
         Micros.of(bar.operation().invoked()),
         Micros.of(bar.operation().completed()),
-        account.words(bar.operation()),
+        account.briefWords(bar.operation()),
         DetailTables.result(bar.operation()),
         switch (bar.operation().outcome()) {
           case Outcome.Ok<?> ok -> "ok";
@@ -237,11 +237,26 @@ final class RunData {
         Sides.of(account, fault).stream().map(nodes::of).toList(),
         Micros.of(fault.from()),
         Micros.of(end(fault)),
+        exits(fault),
         FaultEvents.of(recording, fault),
         story.picture().faults().contains(fault),
         effects(fault),
         fault.skipped(),
         impact);
+  }
+
+  /** A server that is asked to stop works on until it exits. */
+  private List<Long> exits(FaultSpan fault) {
+    if (!fault.kind().equals("stop")) {
+      return List.of();
+    }
+    List<Recording.Stop> stops = Restarts.before(recording, fault);
+    // One that has not exited where the recording ends is not known to be down.
+    long unknown = fault.to() > recorded ? fault.to() : fault.from();
+    return fault.nodes().stream()
+        .map(node -> stops.stream().filter(stop -> stop.node().equals(node)).findFirst())
+        .map(stop -> Micros.of(stop.map(Recording.Stop::time).orElse(unknown)))
+        .toList();
   }
 
   /** A server that stopped is back when it has started again, not when the fault has ended. */

@@ -26,16 +26,28 @@ import java.util.TreeSet;
  * @param system the servers of the system, members and spares
  * @param rules the rules that it was judged by; only what they say of themselves is asked
  * @param service what its clients used, if there were any
+ * @param minimal was its scenario shrunk, so that the violation needs every fault?
  */
 public record Account(
     RunResult result,
     Recording recording,
     List<NodeId> system,
     List<Invariant> rules,
-    Optional<Service> service) {
+    Optional<Service> service,
+    boolean minimal) {
   public Account {
     system = List.copyOf(system);
     rules = List.copyOf(rules);
+  }
+
+  /** Of a scenario that was not shrunk. */
+  public Account(
+      RunResult result,
+      Recording recording,
+      List<NodeId> system,
+      List<Invariant> rules,
+      Optional<Service> service) {
+    this(result, recording, system, rules, service, false);
   }
 
   /** The violation that the story is about: the first. */
@@ -86,18 +98,36 @@ public record Account(
 
   /** What a client did, to be read after its name: {@code "got k4 = v17"}. */
   public String words(Operation operation) {
-    return service
-        .flatMap(Service::model)
-        .map(model -> words(model, operation))
+    return model()
+        .map(model -> model.describe(operation.operation(), result(operation)))
         .orElseGet(() -> "did " + operation.operation());
   }
 
+  /** The same in the words of a headline: {@code "read v17"}. */
+  public String briefWords(Operation operation) {
+    return model()
+        .map(model -> model.describeBriefly(operation.operation(), result(operation)))
+        .orElseGet(() -> words(operation));
+  }
+
+  /** What a client asked for: {@code "put k4 v17"}. */
+  String request(Operation operation) {
+    Record asked = operation.operation();
+    return service
+        .map(used ->
+            (used.kindOf(asked) + " " + String.join(" ", used.fields(asked).values())).strip())
+        .orElseGet(asked::toString);
+  }
+
   @SuppressWarnings("unchecked") // a history of a service holds the service's operations
-  private static String words(Model<?, ?, ?> model, Operation operation) {
-    Optional<Object> result =
-        operation.outcome() instanceof Outcome.Ok<?> ok
-            ? Optional.of(ok.result())
-            : Optional.empty();
-    return ((Model<Object, Object, Object>) model).describe(operation.operation(), result);
+  Optional<Model<Object, Object, Object>> model() {
+    return service.flatMap(Service::model).map(model -> (Model<Object, Object, Object>) model);
+  }
+
+  /** What an operation returned; empty when it failed, or nobody knows. */
+  static Optional<Object> result(Operation operation) {
+    return operation.outcome() instanceof Outcome.Ok<?> ok
+        ? Optional.of(ok.result())
+        : Optional.empty();
   }
 }

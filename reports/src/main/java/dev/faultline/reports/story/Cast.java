@@ -29,12 +29,21 @@ final class Cast {
     }
   }
 
+  /** A node that did nothing, but belongs to the story for what it missed or lost. */
+  void add(NodeId node) {
+    nodes.add(node);
+  }
+
   List<NodeId> nodes() {
     return List.copyOf(nodes);
   }
 
   /** The servers of one side of the first partition stand together, so that no arrow crosses it. */
   List<NodeId> lanes(List<FaultSpan> faults) {
+    faults.stream()
+        .filter(fault -> fault.takesNodesDown() || fault.kind().equals("pause"))
+        .filter(fault -> account.minimal() || fault.nodes().stream().noneMatch(nodes::contains))
+        .forEach(fault -> nodes.addAll(fault.nodes()));
     List<List<NodeId>> sides =
         faults.stream()
             .map(fault -> Sides.of(account, fault))

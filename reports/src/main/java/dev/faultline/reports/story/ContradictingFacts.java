@@ -4,6 +4,7 @@ import dev.faultline.check.Invariant;
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Violation;
 import dev.faultline.fault.FaultSpan;
+import dev.faultline.recording.Happening.Step;
 import dev.faultline.recording.Recording;
 import dev.faultline.reports.story.Sentence.Weight;
 import dev.faultline.reports.story.Story.Picture;
@@ -12,9 +13,13 @@ import dev.faultline.trace.Leadership;
 import dev.faultline.trace.TraceEntry.Reported;
 import dev.faultline.values.NodeId;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -40,17 +45,21 @@ final class ContradictingFacts {
   Story story() {
     List<Reported> about = subject.facts(knownFacts());
     gatherEvents(about);
+    Set<Long> senders = about.stream().map(Reported::event).collect(Collectors.toSet());
+    Optional<UnsyncedReply> unsynced = UnsyncedReply.first(account, senders, violation.time());
+    unsynced.ifPresent(reply -> events.add(reply.arrival().event()));
     Cast cast = new Cast(account, events);
     long from = events.isEmpty() ? violation.time() : recording.timeOf(events.first());
     long since = about.isEmpty() ? from : about.getFirst().time();
     Impact impact = new Impact(account, cast.nodes(), from, since, violation.time());
+    List<Story.Step> steps = steps(about, unsynced, impact);
     return new Story(
         Story.Opening.FACTS,
         Headline.of(violation.message()),
         account.rule(violation.check()).map(Invariant::reason).orElse(""),
         "",
-        steps(about, impact),
-        Picture.of(events, cast.lanes(impact.faults()), impact.faults())
+        steps,
+        Picture.of(events, new Cast(account, events).lanes(impact.faults()), impact.faults())
             .with(subject.name(), Marks.of(subject, about)));
   }
 
@@ -86,11 +95,25 @@ final class ContradictingFacts {
     events.removeIf(event -> recording.step(event).isEmpty());
   }
 
-  private List<Story.Step> steps(List<Reported> about, Impact impact) {
+  private List<Story.Step> steps(
+      List<Reported> about, Optional<UnsyncedReply> unsynced, Impact impact) {
     Telling telling = new Telling();
-    about.forEach(fact -> telling.fact(fact, weight(fact, about)));
+    about.forEach(fact -> telling.fact(fact, subject.value(fact).orElse(""), weight(fact, about)));
     leaders(about).forEach(fact -> telling.fact(fact, Weight.LEADER));
-    impact.tell(telling, fault -> Restarts.areNeededAfter(fault) && isFollowedByActs(fault, about));
+    Set<FaultSpan> causes = new HashSet<>();
+    unsynced.ifPresent(reply -> {
+      causes.add(reply.crash());
+      telling.add(
+          reply.arrival().time(), reply.arrival().event(), List.of(), reply.text(), Weight.CAUSE);
+    });
+    impact.faults().stream()
+        .filter(this::pausesChain)
+        .max(Comparator.comparingLong(fault -> fault.to() - fault.from()))
+        .ifPresent(pause -> {
+          causes.add(pause);
+          tellConclusion(pause, about, telling);
+        });
+    impact.tell(telling, fault -> causes.contains(fault) ? Weight.CAUSE : weight(fault, about));
     if (impact.faults().stream().noneMatch(fault -> fault.kind().equals("duplicate"))) {
       Interference.secondArrivals(recording, step -> chain.contains(step.event()))
           .forEach(again ->
@@ -99,11 +122,42 @@ final class ContradictingFacts {
     return telling.steps();
   }
 
+  private void tellConclusion(FaultSpan pause, List<Reported> about, Telling telling) {
+    List<Reported> same = Absence.conclusion(recording, pause);
+    if (same.isEmpty() || about.contains(same.getFirst())) {
+      return;
+    }
+    Reported first = same.getFirst();
+    events.add(first.event());
+    List<NodeId> who = same.stream().map(Reported::node).toList();
+    telling.add(first.time(), first.event(), who, first.fact().inWords(), Weight.CAUSE);
+  }
+
+  /** Did it pause a node in the middle of what led to the evidence? */
+  private boolean pausesChain(FaultSpan fault) {
+    List<Long> times =
+        chain.stream()
+            .flatMap(event -> recording.step(event).stream())
+            .filter(step -> !step.isFault() && fault.nodes().contains(step.node()))
+            .map(Step::time)
+            .toList();
+    return fault.kind().equals("pause")
+        && times.stream().anyMatch(time -> time <= fault.from())
+        && times.stream().anyMatch(time -> time >= fault.to());
+  }
+
+  private Weight weight(FaultSpan fault, List<Reported> about) {
+    return Restarts.areNeededAfter(fault) && isFollowedByActs(fault, about)
+        ? Weight.SUBJECT
+        : Weight.FAULT;
+  }
+
   private Weight weight(Reported fact, List<Reported> about) {
     if (subject.isEvidence(fact)) {
       return Weight.CULPRIT;
     }
-    return isRestart(fact) && !actsAfter(fact.node(), fact.time(), about)
+    return subject.isOfThirdParty(fact)
+            || (isRestart(fact) && !actsAfter(fact.node(), fact.time(), about))
         ? Weight.CONTEXT
         : Weight.SUBJECT;
   }

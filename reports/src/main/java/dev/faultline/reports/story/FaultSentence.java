@@ -1,5 +1,6 @@
 package dev.faultline.reports.story;
 
+import dev.faultline.fault.Effect;
 import dev.faultline.fault.FaultSpan;
 import dev.faultline.recording.Recording;
 import dev.faultline.recording.Recording.Stop;
@@ -12,11 +13,16 @@ final class FaultSentence {
   private final FaultSpan fault;
   private final long until;
 
+  /** Of a {@code stop}, nanoseconds; otherwise 0. */
+  private final long grace;
+
   /**
    * @param until when the story ends, virtual nanoseconds: what comes later is not told
    */
-  FaultSentence(Recording recording, FaultSpan fault, long until) {
-    this.recording = recording;
+  FaultSentence(Account account, FaultSpan fault, long until) {
+    this.recording = account.recording();
+    this.grace =
+        account.effect(fault).orElse(null) instanceof Effect.Stop stop ? stop.grace().toNanos() : 0;
     this.fault = fault;
     this.until = until;
   }
@@ -27,9 +33,11 @@ final class FaultSentence {
     return switch (fault.kind()) {
       case "partition" -> partition(names);
       case "crash" -> names + verb(" crashes", " crash") + lostWrites() + restart();
+      case "kill" -> names + verb(" is killed", " are killed") + restart();
+      case "stop" -> names + verb(" is asked to stop", " are asked to stop") + exit() + restart();
       case "wipe" ->
           names + verb(" crashes and loses its disk", " crash and lose their disks") + restart();
-      case "pause" -> names + verb(" stands still", " stand still") + length;
+      case "pause" -> names + verb(" pauses", " pause") + length;
       case "upgrade" -> names + verb(" is upgraded", " are upgraded");
       case "add", "remove", "replace", "transfer" -> "Operators ask: " + fault.label();
       default -> "A fault: " + fault.label();
@@ -56,6 +64,22 @@ final class FaultSentence {
   private String lostWrites() {
     long lost = Restarts.before(recording, fault).stream().mapToLong(Stop::writes).sum();
     return lost == 0 ? "" : ", losing " + Losses.writes(lost);
+  }
+
+  /** When the last of them was gone, if that took a while. */
+  private String exit() {
+    long last =
+        Restarts.before(recording, fault).stream().mapToLong(Stop::time).max().orElse(fault.from());
+    if (last == fault.from() || last > until) {
+      return "";
+    }
+    // A node that uses up its time is killed; one that exits at that very moment looks the same.
+    boolean killed = last == fault.to() || last - fault.from() == grace;
+    return (restart().isEmpty() ? ", and " : ", ")
+        + (killed
+            ? verb("is killed after ", "are killed after ")
+            : verb("exits after ", "exit after "))
+        + Durations.format(rounded(last - fault.from()));
   }
 
   private String restart() {

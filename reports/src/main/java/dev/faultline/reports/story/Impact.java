@@ -10,16 +10,18 @@ import dev.faultline.trace.Tape;
 import dev.faultline.trace.TraceEntry.Lost;
 import dev.faultline.values.NodeId;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
  * Which faults a story needs: those that hit somebody in it while it went on. A run with random
- * faults has dozens, and most of them struck elsewhere.
+ * faults has dozens, and most of them struck elsewhere. A minimal scenario needs all of its own.
  */
 final class Impact {
   /** More messages than these are told as what the fault does to all. */
@@ -48,9 +50,13 @@ final class Impact {
     this.to = to;
     List<FaultSpan> meanwhile =
         account.faults().stream()
-            .filter(fault -> fault.from() <= to && (fault.to() >= from || isLoss(fault)))
+            .filter(fault -> fault.from() <= to)
+            .filter(fault -> account.minimal() || fault.to() >= from || isLoss(fault))
             .toList();
-    this.faults = meanwhile.stream().filter(fault -> mattered(fault, meanwhile)).toList();
+    this.faults =
+        meanwhile.stream()
+            .filter(fault -> account.minimal() || mattered(fault, meanwhile))
+            .toList();
   }
 
   /** The faults, in order of time. */
@@ -60,13 +66,15 @@ final class Impact {
 
   private boolean mattered(FaultSpan fault, List<FaultSpan> meanwhile) {
     return switch (fault.kind()) {
-      case "partition" -> hasLost(fault, Set.of("cut"));
-      case "network" -> hasLost(fault, Set.of("lost", "corrupt")) || hasSlowed(fault);
+      case "partition" -> hasLost(fault, Set.of("cut")) || hasStalled(fault);
+      case "network" ->
+          hasLost(fault, Set.of("lost", "corrupt")) || hasSlowed(fault) || hasStalled(fault);
       case "drop", "corrupt", "duplicate", "delay" ->
           isFirstOfItsKind(fault, meanwhile) && !mishaps(fault).isEmpty();
       case "clog" -> hasHeld(fault);
       case "wipe" -> hitsSomebody(fault);
-      case "crash" -> hitsSomebody(fault) && (fault.from() >= since || hasLostWrites(fault));
+      case "crash", "kill", "stop" ->
+          hitsSomebody(fault) && (fault.from() >= since || hasLostWrites(fault));
       default -> hitsSomebody(fault) && (fault.from() >= from || isStillFelt(fault));
     };
   }
@@ -121,6 +129,22 @@ final class Impact {
         .anyMatch(message -> reasons.contains(message.why()) && isBetween(message));
   }
 
+  /** Over TCP a message is sent again instead of lost, until its connection breaks. */
+  private boolean hasStalled(FaultSpan fault) {
+    Predicate<Wait> meanwhile =
+        wait ->
+            wait.why().equals(Tape.RETRANSMITTED)
+                && wait.from() >= fault.from()
+                && wait.from() <= end(fault);
+    return Moments.since(begin(fault), recording.waits(), Wait::to).stream()
+            .filter(meanwhile)
+            .flatMap(wait -> recording.step(wait.event()).stream())
+            .anyMatch(step ->
+                nodes.contains(step.node()) && step.peer() != null && nodes.contains(step.peer()))
+        || (hitsSomebody(fault) && recording.unhandled().stream().anyMatch(meanwhile))
+        || hasLost(fault, Set.of("disconnected"));
+  }
+
   private boolean isBetween(Lost message) {
     return nodes.contains(message.from()) && nodes.contains(message.to());
   }
@@ -148,23 +172,31 @@ final class Impact {
     return new Interference(recording, nodes, begin(fault), to).of(fault);
   }
 
+  /** Tells of the faults, of which none matters more than the others. */
+  void tell(Telling telling) {
+    tell(telling, fault -> Weight.FAULT);
+  }
+
   /**
    * Tells of the faults.
    *
-   * @param essential those without which the story cannot be understood
+   * @param weigher how much each matters; of a minimal scenario all are needed
    */
-  void tell(Telling telling, Predicate<FaultSpan> essential) {
+  void tell(Telling telling, Function<FaultSpan, Weight> weigher) {
+    Set<Mishap> told = new HashSet<>();
     for (FaultSpan fault : faults) {
       List<Mishap> mishaps = mishaps(fault);
       if (mishaps.isEmpty() || mishaps.size() > TOLD_MISHAPS) {
         long event = FaultEvents.of(recording, fault);
-        String text = new FaultSentence(recording, fault, to).text();
-        Weight weight = essential.test(fault) ? Weight.SUBJECT : Weight.FAULT;
+        String text = new FaultSentence(account, fault, to).text();
+        Weight weight = account.minimal() ? Weight.CAUSE : weigher.apply(fault);
         telling.add(fault.from(), event, List.of(), text, weight);
       } else {
-        for (Mishap mishap : mishaps) {
-          telling.add(mishap.time(), mishap.event(), List.of(), mishap.text(), Weight.SUBJECT);
-        }
+        Weight weight = account.minimal() ? Weight.CAUSE : Weight.SUBJECT;
+        mishaps.stream()
+            .filter(told::add)
+            .forEach(
+                each -> telling.add(each.time(), each.event(), List.of(), each.text(), weight));
       }
     }
   }

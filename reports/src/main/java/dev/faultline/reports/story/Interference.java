@@ -39,10 +39,11 @@ final class Interference {
   /** What a fault of this kind did, in order of time. */
   List<Mishap> of(FaultSpan fault) {
     return switch (fault.kind()) {
-      case "drop" -> lost("dropped", " is lost");
-      case "corrupt" -> lost("corrupt", " arrives damaged and is thrown away");
+      case "drop" -> orRetransmitted(lost("dropped", " is lost"), fault);
+      case "corrupt" ->
+          orRetransmitted(lost("corrupt", " arrives damaged and is thrown away"), fault);
       case "duplicate" -> repeated();
-      case "delay" -> late();
+      case "delay" -> late(wait -> wait.why().equals(Tape.DELAYED), " late, after ");
       default -> List.of();
     };
   }
@@ -83,16 +84,27 @@ final class Interference {
         .toList();
   }
 
-  private List<Mishap> late() {
+  /** Over TCP nothing is lost, and the fault shows as delay. */
+  private List<Mishap> orRetransmitted(List<Mishap> lost, FaultSpan fault) {
+    return lost.isEmpty()
+        ? late(
+            wait ->
+                wait.why().equals(Tape.RETRANSMITTED)
+                    && wait.from() >= fault.from()
+                    && wait.from() <= fault.to(),
+            " only after a retransmission, late by ")
+        : lost;
+  }
+
+  private List<Mishap> late(Predicate<Wait> wanted, String how) {
     List<Mishap> mishaps = new ArrayList<>();
     for (Wait wait : recording.waits()) {
       recording
           .step(wait.event())
-          .filter(step -> wait.why().equals(Tape.DELAYED))
+          .filter(step -> wanted.test(wait))
           .filter(step -> isWithin(step.time()) && isBetween(step))
-          .ifPresent(step ->
-              mishaps.add(
-                  mishap(step, " late, after " + Durations.format(wait.to() - wait.from()))));
+          .ifPresent(
+              step -> mishaps.add(mishap(step, how + Durations.format(wait.to() - wait.from()))));
     }
     return mishaps;
   }

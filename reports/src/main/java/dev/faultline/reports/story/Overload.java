@@ -121,7 +121,7 @@ final class Overload {
 
   private void tell(FaultSpan fault) {
     Recording recording = account.recording();
-    String text = new FaultSentence(recording, fault, result.end()).text();
+    String text = new FaultSentence(account, fault, result.end()).text();
     telling.add(fault.from(), FaultEvents.of(recording, fault), List.of(), text, Weight.FAULT);
   }
 

@@ -19,8 +19,11 @@ public final class Restarts {
 
   /** The servers that a fault stopped, with what each lost. */
   public static List<Stop> before(Recording recording, FaultSpan fault) {
+    // A node that is asked to stop may take until the end of the fault.
+    long latest = fault.kind().equals("stop") ? fault.to() : fault.from();
     return recording.stops().stream()
-        .filter(stop -> stop.time() == fault.from() && fault.nodes().contains(stop.node()))
+        .filter(stop -> stop.time() >= fault.from() && stop.time() <= latest)
+        .filter(stop -> fault.nodes().contains(stop.node()))
         .toList();
   }
 

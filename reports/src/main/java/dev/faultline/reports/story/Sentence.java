@@ -11,8 +11,10 @@ import java.util.regex.Pattern;
  * What one or several nodes said or did.
  *
  * @param who whose names come before the words; may be empty
+ * @param value what it says of the subject, which its words may leave out; may be empty
  */
-record Sentence(long time, List<Long> events, Set<NodeId> who, String words, Weight weight) {
+record Sentence(
+    long time, List<Long> events, Set<NodeId> who, String words, String value, Weight weight) {
   /** A number by itself, which no name contains. */
   private static final Pattern NUMBER = Pattern.compile("(?<![\\w.-])\\d+(?![\\w.-])");
 
@@ -22,6 +24,11 @@ record Sentence(long time, List<Long> events, Set<NodeId> who, String words, Wei
     LEADER,
     FAULT,
     SUBJECT,
+    /**
+     * A fault, or what came of it, without which the story is not understood; it takes no room from
+     * the others.
+     */
+    CAUSE,
     CULPRIT
   }
 
@@ -29,6 +36,7 @@ record Sentence(long time, List<Long> events, Set<NodeId> who, String words, Wei
   boolean isLike(Sentence other) {
     return words.equals(other.words)
         && !who.isEmpty()
+        && (value.equals(other.value) || weight == Weight.CULPRIT)
         && (weight == Weight.CULPRIT) == (other.weight == Weight.CULPRIT)
         && other.who.stream().noneMatch(who::contains);
   }
@@ -56,7 +64,7 @@ record Sentence(long time, List<Long> events, Set<NodeId> who, String words, Wei
     Set<NodeId> nodes = new LinkedHashSet<>(who);
     nodes.addAll(later.who);
     Weight heavier = weight.compareTo(later.weight) >= 0 ? weight : later.weight;
-    return new Sentence(time, all, nodes, words, heavier);
+    return new Sentence(time, all, nodes, words, value, heavier);
   }
 
   Story.Step step() {

@@ -149,7 +149,7 @@ final class Standstill {
     Set<NodeId> all = account.servers();
     all.addAll(account.clients());
     Impact impact = new Impact(account, all, from, 0, gap.to());
-    impact.tell(telling, fault -> false);
+    impact.tell(telling);
     events.removeIf(event -> recording.step(event).isEmpty());
     return new Story(
         Story.Opening.OUTAGE,

@@ -1,6 +1,8 @@
 package dev.faultline.reports.story;
 
 import dev.faultline.recording.Happening.Step;
+import dev.faultline.values.RecordShape;
+import java.util.Optional;
 
 /** What a node did in an event, to be read after its name. */
 public final class StepWords {
@@ -12,12 +14,26 @@ public final class StepWords {
       case START -> "starts";
       case MESSAGE ->
           "handles " + step.type() + (step.peer() == null ? "" : " from " + step.peer());
-      case TIMER -> "has its timer " + step.type() + " fire";
+      case TIMER -> signal(step).orElse("has its timer " + step.type() + " fire");
       case SYNC -> "has its writes on disk";
       case SYNC_FAILED -> "cannot write to its disk";
       case OPERATION -> "begins " + step.type();
       case FAULT -> "fault " + step.type() + " begins";
       case FAULT_END -> "fault " + step.type() + " ends";
+    };
+  }
+
+  /** News from the operating system is an event of the kind of timers; empty for a real timer. */
+  static Optional<String> signal(Step step) {
+    String peer =
+        step.content() instanceof Record news && RecordShape.of(news.getClass()).size() == 1
+            ? " to " + RecordShape.of(news.getClass()).read(news, 0)
+            : "";
+    return switch (step.type()) {
+      case "stop signal" -> Optional.of("gets the signal to stop");
+      case "connection refused" -> Optional.of("has its connection" + peer + " refused");
+      case "connection lost" -> Optional.of("loses its connection" + peer);
+      default -> Optional.empty();
     };
   }
 }

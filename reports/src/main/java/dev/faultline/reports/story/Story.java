@@ -13,7 +13,8 @@ import java.util.SortedSet;
  * @param headline what is wrong, or how the run went, in one sentence
  * @param reason why the broken rule matters; may be empty
  * @param stack of a handler that threw; may be empty
- * @param steps at most {@link #MOST_STEPS}, in order of time
+ * @param steps in order of time; at most {@link #MOST_STEPS} beside the faults that it needs, but
+ *     for a story of operations, which has their messages
  * @param picture what a diagram of the story shows
  */
 public record Story(
@@ -25,6 +26,9 @@ public record Story(
     Picture picture) {
   /** More than a reader keeps in mind. */
   public static final int MOST_STEPS = 7;
+
+  /** No story has more, with all its faults and messages. */
+  static final int MOST_DETAILED_STEPS = 20;
 
   public Story {
     steps = List.copyOf(steps);

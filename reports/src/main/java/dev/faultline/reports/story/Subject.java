@@ -24,6 +24,9 @@ final class Subject {
   /** Usually one; an entry and an election, for a rule that ties two things together. */
   private final List<String> names;
 
+  /** What the evidence says of the subject. */
+  private final List<String> disputed;
+
   Subject(Account account, Violation violation) {
     this.rule = account.rule(violation.check());
     this.violation = violation;
@@ -33,6 +36,19 @@ final class Subject {
             .map(Claim::subject)
             .distinct()
             .toList();
+    this.disputed =
+        violation.evidence().stream()
+            .flatMap(seen -> claim(seen.fact(), seen.node()).stream())
+            .map(Claim::value)
+            .distinct()
+            .toList();
+  }
+
+  /** Where the evidence has two values, such as two holders of a lock, a third one matters less. */
+  boolean isOfThirdParty(Reported fact) {
+    return names.size() == 1
+        && disputed.size() > 1
+        && value(fact).filter(disputed::contains).isEmpty();
   }
 
   /** {@code "entry 15"}; empty when the rule does not say, or is about several things. */
@@ -72,6 +88,9 @@ final class Subject {
   List<Reported> facts(List<Reported> all) {
     List<Reported> about =
         all.stream().filter(fact -> isEvidence(fact) || value(fact).isPresent()).toList();
+    if (about.size() > MOST) {
+      about = about.stream().filter(fact -> isEvidence(fact) || !isOfThirdParty(fact)).toList();
+    }
     if (about.size() <= MOST) {
       return about;
     }

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 
 /** Collects the sentences of a story and keeps the few that matter most. */
 final class Telling {
@@ -14,7 +15,24 @@ final class Telling {
 
   /** A node reported a fact. */
   void fact(Reported fact, Weight weight) {
-    add(fact.time(), fact.event(), List.of(fact.node()), fact.fact().inWords(), weight);
+    fact(fact, "", weight);
+  }
+
+  /** A node reported a fact that says this of the subject. */
+  void fact(Reported fact, String value, Weight weight) {
+    List<Long> events = fact.event() > 0 ? List.of(fact.event()) : List.of();
+    Set<NodeId> who = new LinkedHashSet<>(List.of(fact.node()));
+    sentences.add(new Sentence(fact.time(), events, who, fact.fact().inWords(), value, weight));
+  }
+
+  /** Something happened in several events, and is never merged with another sentence. */
+  void add(long time, List<Long> events, String text, Weight weight) {
+    sentences.add(new Sentence(time, events, new LinkedHashSet<>(), text, "", weight));
+  }
+
+  /** How many sentences there are to choose from. */
+  int size() {
+    return sentences.size();
   }
 
   /**
@@ -25,18 +43,24 @@ final class Telling {
    */
   void add(long time, long event, List<NodeId> who, String words, Weight weight) {
     List<Long> events = event > 0 ? List.of(event) : List.of();
-    sentences.add(new Sentence(time, events, new LinkedHashSet<>(who), words, weight));
+    sentences.add(new Sentence(time, events, new LinkedHashSet<>(who), words, "", weight));
   }
 
   /** The sentences that matter most, in order of time. */
   List<Story.Step> steps() {
+    long causes = sentences.stream().filter(each -> each.weight() == Weight.CAUSE).count();
+    return steps((int) Math.min(Story.MOST_STEPS + causes, Story.MOST_DETAILED_STEPS));
+  }
+
+  /** The same, so many at most. */
+  List<Story.Step> steps(int most) {
     sentences.sort(
         Comparator.comparingLong(Sentence::time).thenComparingLong(Sentence::firstEvent));
     List<Sentence> told = merged(sentences);
-    if (told.size() > Story.MOST_STEPS) {
+    if (told.size() > most) {
       shortenSeries(told);
     }
-    while (told.size() > Story.MOST_STEPS) {
+    while (told.size() > most) {
       told.remove(leastOf(told));
       told = merged(told);
     }
@@ -60,12 +84,16 @@ final class Telling {
     return candidates.get(keepsFirst ? 1 : 0);
   }
 
+  private static boolean isFault(Sentence sentence) {
+    return sentence.weight() == Weight.FAULT || sentence.weight() == Weight.CAUSE;
+  }
+
   /** What several did is told once, also when a fault began meanwhile. */
   private static List<Sentence> merged(List<Sentence> all) {
     List<Sentence> result = new ArrayList<>();
     for (Sentence each : all) {
       int last = result.size() - 1;
-      while (last > 0 && result.get(last).weight() == Weight.FAULT) {
+      while (last > 0 && isFault(result.get(last))) {
         last--;
       }
       if (last >= 0 && result.get(last).isLike(each)) {

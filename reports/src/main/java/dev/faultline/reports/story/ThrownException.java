@@ -44,7 +44,7 @@ final class ThrownException {
     Cast cast = new Cast(account, events);
     long from = events.isEmpty() ? 0 : recording.timeOf(events.first());
     Impact impact = new Impact(account, cast.nodes(), from, from, violation.time());
-    impact.tell(telling, fault -> false);
+    impact.tell(telling);
     return new Story(
         Story.Opening.EXCEPTION,
         Headline.of(violation.message()),

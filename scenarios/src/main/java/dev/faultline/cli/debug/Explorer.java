@@ -1,5 +1,6 @@
 package dev.faultline.cli.debug;
 
+import dev.faultline.history.Operation;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioWriter;
@@ -14,6 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Predicate;
 
 /**
@@ -149,6 +151,14 @@ final class Explorer implements AutoCloseable {
   /** The last steps up to an event, as many as are kept; the run stays where it is. */
   List<Step> stepsUpTo(long event) {
     return track.elsewhere(event - StepLog.KEPT, Stop.atEvent(event, StepLog.KEPT), HeldRun::steps);
+  }
+
+  /** The event in which an operation ended, if it did in one; the run stays where it is. */
+  OptionalLong ending(Operation operation) {
+    return track.elsewhere(0, Stop.atTime(operation.completed()), HeldRun::steps).stream()
+        .filter(step -> step.ended().contains(operation.id()))
+        .mapToLong(step -> step.events().getLast().id())
+        .findFirst();
   }
 
   /** What was sent together with a message. */

@@ -1,6 +1,8 @@
 package dev.faultline.cli.debug;
 
+import dev.faultline.check.Violation;
 import dev.faultline.cli.terminal.Figures;
+import dev.faultline.simulation.RunResult;
 import dev.faultline.values.NodeId;
 import java.util.ArrayList;
 import java.util.List;
@@ -64,7 +66,32 @@ final class Moves {
   private void next(Words words) {
     String first = words.next("a fact such as BecameLeader, or 'violation'");
     boolean toTheEnd = words.isEmpty() && cast.factOrViolation(first).equals(Cast.VIOLATION);
-    explorer.track().goOn(toTheEnd ? Stop.NEVER : Stop.atFact(List.of(wanted(first, words))));
+    if (toTheEnd) {
+      nextViolation();
+    } else {
+      explorer.track().goOn(Stop.atFact(List.of(wanted(first, words))));
+      tell();
+    }
+  }
+
+  /** A history is judged when the run is over, so the way to its offender leads through the end. */
+  private void nextViolation() {
+    long from = explorer.here().events();
+    explorer.track().goOn(Stop.NEVER);
+    for (Violation violation :
+        explorer.here().result().map(RunResult::violations).orElse(List.of())) {
+      long event =
+          violation
+              .anomaly()
+              .map(anomaly -> explorer.ending(anomaly.offender()).orElse(0))
+              .orElse(0L);
+      if (event > from) {
+        explorer.track().goTo(event);
+        narrator.tell(explorer.here().steps().getLast());
+        narrator.tellOffence(violation);
+        return;
+      }
+    }
     tell();
   }
 

@@ -169,8 +169,18 @@ final class Narrator {
     result.violations().forEach(this::tell);
   }
 
+  /** A violation whose offending operation has just returned; the run goes on from there. */
+  void tellOffence(Violation violation) {
+    say("");
+    say("", "VIOLATION by the operation that returns here", ink::bad);
+    tell(violation);
+  }
+
   private void tell(Violation violation) {
-    say("", violation.check() + ": " + violation.message(), ink::strong);
+    say("", violation.check() + ": " + violation.headline(), ink::strong);
+    if (violation.anomaly().isPresent()) {
+      detail(violation.message());
+    }
     for (Sighting fact : violation.evidence()) {
       detail(
           "#"

@@ -8,10 +8,17 @@ import java.util.List;
 /**
  * What happened between two places at which a run can stand: one event, seldom more. Few steps are
  * ever told, so only those become text.
+ *
+ * @param ended the operations that ended in it, by their numbers
  */
-record Step(List<Happening> happenings) {
+record Step(List<Happening> happenings, List<Long> ended) {
   Step {
     happenings = List.copyOf(happenings);
+    ended = List.copyOf(ended);
+  }
+
+  Step(List<Happening> happenings) {
+    this(happenings, List.of());
   }
 
   /** Everything in the order in which it happened. */

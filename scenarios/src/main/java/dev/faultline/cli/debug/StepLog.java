@@ -20,6 +20,7 @@ final class StepLog implements Tape {
 
   private final Deque<Step> steps = new ArrayDeque<>();
   private final List<Happening> present = new ArrayList<>();
+  private final List<Long> ended = new ArrayList<>();
   private boolean isOld;
 
   @Override
@@ -53,6 +54,11 @@ final class StepLog implements Tape {
     present.add(new Happening.Told(message));
   }
 
+  @Override
+  public void ended(long event, long operation) {
+    ended.add(operation);
+  }
+
   /**
    * Another event is over, and the run could stand here. Entries of the queue that are no events
    * belong to the next one.
@@ -63,13 +69,14 @@ final class StepLog implements Tape {
       steps.clear();
     }
     if (told) {
-      steps.add(new Step(present));
+      steps.add(new Step(present, ended));
       present.clear();
       isOld = false;
       if (steps.size() > KEPT) {
         steps.remove();
       }
     }
+    ended.clear();
   }
 
   /** The run goes on: what is known is forgotten with the next event. */

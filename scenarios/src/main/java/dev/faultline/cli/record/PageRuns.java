@@ -69,7 +69,8 @@ public final class PageRuns {
         recording,
         prepared.settings().servers(),
         prepared.invariants(),
-        protocols.service(scenario));
+        protocols.service(scenario),
+        scenario.found().isPresent());
   }
 
   private static String expected(CompletedRun run) {

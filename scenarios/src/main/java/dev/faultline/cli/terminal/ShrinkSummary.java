@@ -28,7 +28,7 @@ public final class ShrinkSummary {
       Ink ink) {
     Rows rows = new Rows(ink);
     rows.line(0, ink.strong(minimal.violation().check()));
-    Rows.wrap(minimal.violation().message(), WIDTH).forEach(line -> rows.line(2, line));
+    Rows.wrap(minimal.violation().headline(), WIDTH).forEach(line -> rows.line(2, line));
     rows.gap();
     rows.row("before", size(minimal.before()));
     rows.row("after", size(minimal.after()));

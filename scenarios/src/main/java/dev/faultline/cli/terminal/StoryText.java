@@ -58,10 +58,17 @@ public final class StoryText {
             .mapToInt(step -> Figures.moment(step.time()).length())
             .max()
             .orElse(0);
+    int digits = Integer.toString(story.steps().size()).length();
     int number = 1;
     for (Story.Step step : story.steps()) {
       String moment = Figures.moment(step.time());
-      String place = "  " + number++ + "  " + " ".repeat(time - moment.length()) + moment + "  ";
+      String count = Integer.toString(number++);
+      String place =
+          " ".repeat(2 + digits - count.length())
+              + count
+              + " ".repeat(2 + time - moment.length())
+              + moment
+              + "  ";
       List<String> lines = Rows.wrap(step.text(), WIDTH - place.length());
       for (int i = 0; i < lines.size(); i++) {
         String line = step.culprit() ? ink.bad(lines.get(i)) : lines.get(i);

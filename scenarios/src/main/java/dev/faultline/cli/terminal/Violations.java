@@ -1,5 +1,6 @@
 package dev.faultline.cli.terminal;
 
+import dev.faultline.check.Anomaly;
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Violation;
 import java.util.List;
@@ -36,12 +37,17 @@ public final class Violations {
 
   private void write(Violation violation) {
     rows.gap().line(2, violation.check() + "  " + where(violation));
-    Rows.wrap(violation.message(), WIDTH - INDENT).forEach(line -> rows.line(INDENT, line));
+    violation.anomaly().map(Anomaly::headline).ifPresent(this::sentence);
+    sentence(violation.message());
     if (!violation.evidence().isEmpty()) {
       rows.gap();
       evidence(violation.evidence());
     }
     violation.stack().ifPresent(this::stack);
+  }
+
+  private void sentence(String text) {
+    Rows.wrap(text, WIDTH - INDENT).forEach(line -> rows.line(INDENT, line));
   }
 
   private static String where(Violation violation) {

@@ -129,6 +129,31 @@ class StoriesTest {
   }
 
   @Test
+  @DisplayName(
+      "of a lock that changed hands often it tells the two holders, the pause and the expiry")
+  void pausedHolder() {
+    Story story =
+        Told.text(
+                """
+                duration: 20s
+                system: { protocol: redlock, nodes: { servers: 1, resources: 1 }, config: { lease: 2s } }
+                workload: { service: locks, clients: 3, rate: 7/s, keys: { count: 1 }, work: 100ms, timeout: 9s }
+                faults:
+                  - { on: { fact: Locked, node: c2, nth: 7, after: 20ms }, for: 4s, pause: { target: c2 } }
+                """)
+            .story();
+
+    assertThat(story.steps())
+        .extracting(step -> step.text().replaceAll(" = \\d+| #\\d+", ""))
+        .startsWith(
+            "c2 got the lock k1.",
+            "r1 let c2 read k1.",
+            "c2 pauses for 4s.",
+            "n1 found that k1 of c2 had run out.")
+        .endsWith("r1 let c2 write k1.");
+  }
+
+  @Test
   @DisplayName("a measure that is not met is no outage")
   void measure() {
     Story story =

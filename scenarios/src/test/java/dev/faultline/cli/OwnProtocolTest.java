@@ -1,0 +1,235 @@
+package dev.faultline.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.faultline.cli.Shell.Answer;
+import dev.faultline.junit.Simulations;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** From a failure of a user's own protocol to its regression test. */
+class OwnProtocolTest {
+  /** Only n1 gets the write; the first read hears of it from n1, the second asks n2 and n3. */
+  private static final String STALE =
+      """
+      name: stale
+      seed: 41
+      duration: 400ms
+      system: { protocol: quorum, flaw: Q1 }
+      operations:
+        - { at: 10ms, client: c1, write: { value: apple } }
+        - { at: 150ms, client: c2, read: {} }
+        - { at: 280ms, client: c2, read: {} }
+      faults:
+        - { at: 0s, for: 270ms, crash: { target: n3 } }
+        - { at: 13ms, for: 220ms, crash: { target: n2 } }
+        - { at: 275ms, for: 50ms, pause: { target: n1 } }
+      checks: [linearizable]
+      found: { check: linearizable, version: "9.9", witness: [c2 read nothing] }
+      """;
+
+  /** The same without the mark of a minimal scenario. */
+  private static final String UNSHRUNK = STALE.replaceFirst("found:.*", "");
+
+  @TempDir private Path folder;
+  private Shell shell;
+
+  @BeforeEach
+  void open() {
+    shell = Shell.in(folder);
+    shell.write(
+        "classpath/META-INF/services/dev.faultline.simulation.Protocol",
+        QuorumRegister.class.getName());
+  }
+
+  private Answer command(String name, String scenario, String... more) {
+    Answer answer = shell.probe(name, shell.write("case.yaml", scenario), more);
+    assertThat(answer.err()).isEmpty();
+    return answer;
+  }
+
+  /** The sentences, without their numbers and times. */
+  private List<String> steps(String scenario) {
+    String told = command("explain", scenario).out();
+
+    return told.replaceAll("\n {8,}", " ")
+        .lines()
+        .filter(line -> line.matches(" +\\d+ +[0-9.]+ s .*"))
+        .map(line -> line.replaceFirst(" +\\d+ +[0-9.]+ s +", ""))
+        .toList();
+  }
+
+  @Test
+  @DisplayName("the story has the write, each fault and each reply of a quorum, and no late reply")
+  void story() {
+    assertThat(steps(STALE))
+        .containsExactly(
+            "n3 crashes, and starts again after 270ms.",
+            "c1 asks: write apple; it is still open when the story ends.",
+            "Fetch from c1 reaches n1 and n2, but not n3.",
+            "c1 gets Fetched from n1 and n2 without apple.",
+            "n2 crashes, and starts again after 220ms.",
+            "Keep from c1 with apple reaches n1, but not n2 and n3.",
+            "c1 gets Kept from n1.",
+            "c2 asks: read.",
+            "Fetch from c2 reaches n1, but not n2 and n3.",
+            "c2 gets Fetched from n1 with apple.",
+            "The timer 'again' of c2 fires.",
+            "Fetch from c2 reaches n2, but not n3.",
+            "c2 read apple, after Fetched from n1 with apple, and Fetched from n2 without apple.",
+            "n1 pauses for 50ms.",
+            "c2 asks: read.",
+            "Fetch from c2 reaches n2 and n3.",
+            "c2 read nothing, after Fetched from n2 and n3 without apple.");
+  }
+
+  @Test
+  @DisplayName("a server that was down all the while is told, also of a run that was not shrunk")
+  void downBefore() {
+    assertThat(steps(UNSHRUNK)).contains("n3 crashes, and starts again after 270ms.");
+  }
+
+  @Test
+  @DisplayName("of a minimal scenario every fault is told, also one that was over before")
+  void everyFault() {
+    String early = "faults:\n  - { at: 1ms, for: 2ms, pause: { target: n2 } }\n";
+
+    assertThat(steps(STALE.replace("faults:\n", early))).contains("n2 pauses for 2ms.");
+    assertThat(steps(UNSHRUNK.replace("faults:\n", early))).doesNotContain("n2 pauses for 2ms.");
+  }
+
+  @Test
+  @DisplayName("the quorum of a server that coordinates is told as well")
+  void coordinated() {
+    String scenario =
+        """
+        duration: 400ms
+        system: { protocol: quorum, nodes: 4, flaw: Q1, config: { coordinated: true } }
+        operations:
+          - { at: 10ms, client: c1, write: { value: apple } }
+          - { at: 50ms, client: c2, read: {} }
+          - { at: 80ms, client: c2, read: {} }
+        faults:
+          - { at: 0s, for: 40ms, drop: { to: [n2, n3], message: Keep, count: 2 } }
+          - { at: 70ms, for: 50ms, pause: { target: n1 } }
+        checks: [linearizable]
+        """;
+
+    assertThat(steps(scenario))
+        .contains(
+            "Keep from n4 with apple reaches n1, but not n2 and n3.",
+            "n4 gets Fetched from n1 with apple, and Fetched from n2 without apple.",
+            "n4 gets Fetched from n2 and n3 without apple.");
+  }
+
+  @Test
+  @DisplayName("a killed server refuses, and one that is asked to stop exits or is killed")
+  void killAndStop() {
+    String scenario =
+        UNSHRUNK
+            .replace("crash: { target: n3", "kill: { target: n3")
+            .replace("275ms, for: 50ms, pause", "255ms, for: 70ms, stop");
+
+    assertThat(steps(scenario))
+        .contains(
+            "n3 is killed, and starts again after 270ms.",
+            "Keep from c1 with apple reaches n1, but not n2, and is refused by n3.",
+            "n1 is asked to stop, and exits after 20ms.");
+    assertThat(steps(scenario.replace("stop: { target: n1", "stop: { grace: 5ms, target: n1")))
+        .contains("n1 is asked to stop, and is killed after 5ms.");
+  }
+
+  @Test
+  @DisplayName("over TCP a partition that loses no message is told")
+  void tcp() {
+    String scenario =
+        UNSHRUNK
+                .replace("pause: { target: n1 }", "partition: [[n1], [c1, c2, n2, n3]]")
+                .replace("crash", "kill")
+            + "network: { tcp: true }";
+
+    assertThat(steps(scenario)).anyMatch(step -> step.startsWith("The network"));
+  }
+
+  @Test
+  @DisplayName("a server that confirmed what it then lost is told, though it caused nothing later")
+  void unsynced() {
+    String scenario =
+        """
+        duration: 400ms
+        system: { protocol: quorum, flaw: Q2 }
+        operations:
+          - { at: 10ms, client: c1, write: { value: apple } }
+          - { at: 100ms, client: c2, read: {} }
+        faults:
+          - { at: 0s, for: 50ms, drop: { to: [n2, n3], message: Keep, count: 2 } }
+          - { at: 20ms, for: 300ms, crash: { target: n1 } }
+        """;
+
+    assertThat(steps(scenario))
+        .containsSubsequence(
+            "n1 handles Keep from c1, and answers Kept without waiting for a sync.",
+            "n1 crashes, losing a write that was not yet durable.");
+  }
+
+  @Test
+  @DisplayName("explain, run and the page name the anomaly; the message stays as failures store it")
+  void headline() {
+    String headline = "Stale read: c2 read apple, then nothing";
+
+    assertThat(command("explain", STALE).out()).startsWith(headline + "\n");
+    assertThat(command("run", STALE).out()).contains(headline, "c2 read the register absent");
+    assertThat(Shell.read(shell.results("stale", 41).resolve("report.html"))).contains(headline);
+  }
+
+  @Test
+  @DisplayName("next violation stops where the offending operation returns, and then at the end")
+  void debugger() {
+    shell = shell.typing("next violation", "why", "next violation");
+
+    assertThat(command("debug", STALE).out())
+        .containsSubsequence(
+            "0.282 s  c2 handles Fetched from n3",
+            "VIOLATION by the operation that returns here",
+            "Stale read",
+            "c2 is asked for Read",
+            "VIOLATION after");
+  }
+
+  private List<DynamicTest> tests(String scenario, int seeds) {
+    return Simulations.of(new QuorumRegister(), shell.write("case.yaml", scenario))
+        .seeds(seeds)
+        .tests()
+        .toList();
+  }
+
+  @Test
+  @DisplayName("the test of a minimal scenario runs its own seed, and fails until the bug is fixed")
+  void regression() throws Throwable {
+    DynamicTest broken = tests(STALE, 1).getFirst();
+    assertThat(broken.getDisplayName()).isEqualTo("seed 41");
+    assertThatThrownBy(broken.getExecutable()::execute)
+        .hasMessageStartingWith("linearizable: Stale read");
+
+    for (int seeds : List.of(1, 5)) {
+      for (DynamicTest test : tests(STALE.replace(", flaw: Q1", ""), seeds)) {
+        test.getExecutable().execute();
+      }
+    }
+  }
+
+  @Test
+  @DisplayName("it is undecided when its own seed no longer reaches the witness")
+  void witnessMissed() {
+    String scenario = STALE.replace(", flaw: Q1", "").replace("witness: [", "witness: [n1 flew, ");
+
+    assertThatThrownBy(tests(scenario, 3).getLast().getExecutable()::execute)
+        .hasMessage("undecided: witness: no longer reaches \"n1 flew\"");
+  }
+}
