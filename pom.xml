@@ -50,6 +50,7 @@
     <!-- Libraries. -->
     <asm.version>9.10.1</asm.version>
     <batik.version>1.19</batik.version>
+    <fastcsv.version>4.1.0</fastcsv.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <jackson.version>3.2.4</jackson.version>
     <jfreechart.version>1.5.6</jfreechart.version>
@@ -167,6 +168,11 @@
         <groupId>org.ow2.asm</groupId>
         <artifactId>asm</artifactId>
         <version>${asm.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>de.siegmar</groupId>
+        <artifactId>fastcsv</artifactId>
+        <version>${fastcsv.version}</version>
       </dependency>
       <dependency>
         <groupId>com.github.victools</groupId>

@@ -54,6 +54,10 @@
       <groupId>org.ow2.asm</groupId>
       <artifactId>asm</artifactId>
     </dependency>
+    <dependency>
+      <groupId>de.siegmar</groupId>
+      <artifactId>fastcsv</artifactId>
+    </dependency>
     <!-- The JUnit extension and the arbitraries: whoever uses them has JUnit and jqwik. -->
     <dependency>
       <groupId>org.junit.jupiter</groupId>

@@ -1,2 +1,2 @@
-system: &s { protocol: toy }
-about: *s
+system: &system { protocol: toy }
+about: *sytem

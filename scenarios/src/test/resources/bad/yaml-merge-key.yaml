@@ -1,2 +1,2 @@
 system: { protocol: toy, nodes: 5 }
-<<: { seed: 2 }
+<<: [{ seed: 2 }, 3]

@@ -7,7 +7,9 @@ public final class Main {
   /** Runs a command and ends the process with its exit code. */
   public static void main(String[] arguments) {
     CtrlC interruption = new CtrlC();
-    Surroundings surroundings = Surroundings.ofProcess(interruption);
+    // The first JVM compares what its twin prints with its own text, character by character.
+    boolean verbatim = arguments.length > 0 && arguments[0].equals(TwinCommand.NAME);
+    Surroundings surroundings = Surroundings.ofProcess(interruption, verbatim);
     // What a system under test prints is for people who debug it, not part of a result.
     System.setOut(System.err);
     interruption.exit(new Faultline(surroundings).run(arguments));

@@ -39,7 +39,8 @@ final class ScenarioSource {
     this.surroundings = surroundings;
     this.protocols = options.classPath().protocols();
     this.file = new ScenarioFinder(surroundings.library()).find(options.scenario());
-    Scenario loaded = new ScenarioLoader(protocols).load(file, options.overrides());
+    Scenario loaded =
+        new ScenarioLoader(protocols, surroundings::remark).load(file, options.overrides());
     Scenario seeded = options.seed().map(loaded::withSeed).orElse(loaded);
     this.drawn = options.swarm();
     this.scenario = drawn ? new Swarm(protocols).draw(seeded, seeded.seed()) : seeded;

@@ -2,10 +2,13 @@ package dev.faultline.cli;
 
 import dev.faultline.campaign.CampaignSettings;
 import dev.faultline.cli.terminal.CampaignBar;
+import dev.faultline.cli.terminal.ControlCharacters;
 import dev.faultline.cli.terminal.Ink;
 import dev.faultline.cli.terminal.LateBar;
+import java.io.BufferedWriter;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.io.OutputStreamWriter;
 import java.io.PrintWriter;
 import java.nio.charset.Charset;
 import java.nio.file.Path;
@@ -42,15 +45,21 @@ record Surroundings(
     Map<String, String> environment,
     Interruption interruption) {
 
-  /** Those of this process. */
-  static Surroundings ofProcess(Interruption interruption) {
+  /**
+   * Those of this process.
+   *
+   * @param verbatim do control characters in results stay as they are?
+   */
+  static Surroundings ofProcess(Interruption interruption, boolean verbatim) {
     // Editors and build servers say so when they show control codes as they are.
     boolean able = !"dumb".equals(System.getenv("TERM"));
     boolean colours = able && Ansi.AUTO.enabled();
     return new Surroundings(
         System.in,
-        writer(new StandardOutput(), System.out.charset()),
-        writer(System.err, System.err.charset()),
+        verbatim
+            ? new PrintWriter(new StandardOutput(), false, System.out.charset())
+            : writer(new StandardOutput(), System.out.charset(), colours),
+        writer(System.err, System.err.charset(), colours),
         new Ink(colours, System.out.charset().newEncoder().canEncode('→')),
         // The launcher knows whether errors go to a terminal; Java can only guess.
         able
@@ -64,8 +73,10 @@ record Surroundings(
         interruption);
   }
 
-  private static PrintWriter writer(OutputStream stream, Charset charset) {
-    return new PrintWriter(stream, false, charset);
+  static PrintWriter writer(OutputStream stream, Charset charset, boolean colours) {
+    return new PrintWriter(
+        ControlCharacters.escaping(
+            new BufferedWriter(new OutputStreamWriter(stream, charset)), colours));
   }
 
   /** A progress bar for a task that may take long. */
@@ -76,6 +87,11 @@ record Surroundings(
   /** A progress bar for a campaign. */
   CampaignBar bar(CampaignSettings settings) {
     return new CampaignBar(settings, ink, interactive);
+  }
+
+  /** Passes on what a loader says about data files. */
+  void remark(String line) {
+    complain("faultline: " + line);
   }
 
   /** A message for people, in characters that they see. */

@@ -43,7 +43,9 @@ final class ValidateCommand implements Callable<Integer> {
   private int validate(String argument, Protocols protocols) {
     try {
       Path file = new ScenarioFinder(surroundings.library()).find(argument);
-      Scenario scenario = new ScenarioLoader(protocols).load(file, List.of());
+      Scenario scenario =
+          new ScenarioLoader(protocols, remark -> surroundings.complain(argument + ": " + remark))
+              .load(file, List.of());
       ScenarioSource.warnings(scenario, protocols)
           .forEach(warning -> surroundings.complain(argument + ": warning: " + warning));
       surroundings.out().println("ok  " + argument + "  (" + scenario.name() + ")");

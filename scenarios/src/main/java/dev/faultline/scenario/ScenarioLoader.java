@@ -1,5 +1,6 @@
 package dev.faultline.scenario;
 
+import dev.faultline.scenario.form.DataFiles;
 import dev.faultline.scenario.form.Value;
 import dev.faultline.scenario.tree.InputException;
 import dev.faultline.scenario.tree.LookAlikes;
@@ -11,14 +12,30 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 
 /** Reads scenario files. */
 public final class ScenarioLoader {
   private final Protocols protocols;
+  private final Consumer<String> remarks;
+  private final DataFiles files = new DataFiles();
+  private final Set<String> reported = ConcurrentHashMap.newKeySet();
 
   /** Scenarios may name these protocols. */
   public ScenarioLoader(Protocols protocols) {
+    this(protocols, remark -> {});
+  }
+
+  /**
+   * A loader that says how it reads the data files that scenarios name.
+   *
+   * @param remarks gets each line once; it begins with {@code note: } or {@code warning: }
+   */
+  public ScenarioLoader(Protocols protocols, Consumer<String> remarks) {
     this.protocols = protocols;
+    this.remarks = remarks;
   }
 
   /**
@@ -54,7 +71,13 @@ public final class ScenarioLoader {
       String source, String text, String name, Path folder, List<String> overrides) {
     try {
       Tree tree = overridden(tree(source, text), overrides);
-      return new ScenarioReader(protocols, folder).read(new Value(tree, ""), name);
+      DataFiles ofThis = files.fork();
+      Scenario scenario =
+          new ScenarioReader(protocols, folder)
+              .read(new Value(tree, "", Optional.of(ofThis)), name);
+      // Only now, because bad input is answered with one line.
+      ofThis.remarks().stream().filter(reported::add).forEach(remarks);
+      return scenario;
     } catch (InputException e) {
       throw new ScenarioException(e.line() + LookAlikes.hint(text, e.place()));
     }
@@ -62,6 +85,7 @@ public final class ScenarioLoader {
 
   static Tree tree(String source, String text) {
     return TreeReader.file(source, text)
+        .map(ScenarioLoader::withoutDefinitions)
         .orElseThrow(() ->
             new InputException(
                 new Place(source, 1, 1), "expected a scenario, got an empty document"));
@@ -81,6 +105,15 @@ public final class ScenarioLoader {
       ProtocolChange.refuseLeftovers(replaced.get(), tree, protocols);
     }
     return tree;
+  }
+
+  /** Keys at the top that begin with {@code x-} only hold anchors, as in Docker Compose. */
+  private static Tree withoutDefinitions(Tree tree) {
+    return tree instanceof Tree.Mapping top
+        ? new Tree.Mapping(
+            top.entries().stream().filter(entry -> !entry.key().startsWith("x-")).toList(),
+            top.place())
+        : tree;
   }
 
   /** The name of a scenario that says none: its file's, without what names cannot have. */

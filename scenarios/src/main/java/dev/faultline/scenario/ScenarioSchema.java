@@ -27,7 +27,10 @@ public final class ScenarioSchema {
             .put("title", "A Faultline scenario");
     // Draft-07 ignores what stands beside a reference, so the reference stands alone.
     schema.setAll(schemas.allOf(List.of(scenario)));
-    schema.set("definitions", schemas.definitions());
+    ObjectNode definitions = schemas.definitions();
+    // Such keys hold anchors, and the loader passes over them.
+    definitions.withObjectProperty("Scenario").putObject("patternProperties").putObject("^x-");
+    schema.set("definitions", definitions);
     return JsonMapper.builder()
             .enable(SerializationFeature.INDENT_OUTPUT)
             .build()

@@ -33,7 +33,11 @@ class MisleadingInputTest {
   private Answer run(String scenario, String rows) {
     Shell shell = Shell.in(folder);
     shell.write("data.csv", rows.replace(' ', '\n'));
-    return shell.run("run", shell.write("scenario.yaml", scenario).toString(), "--no-files");
+    Answer answer =
+        shell.run("run", shell.write("scenario.yaml", scenario).toString(), "--no-files");
+    // Every file that is read gets a note; these tests are about what else is said.
+    return new Answer(
+        answer.code(), answer.out(), answer.err().replaceAll("faultline: note: .*\\R", ""));
   }
 
   @ParameterizedTest
@@ -98,7 +102,7 @@ class MisleadingInputTest {
   void theMeasuredDirectionHoldsForOneThatIsZero() {
     Answer answer = run(REGIONS, "from,eu,us,moon eu,0,0,0 us,80,0,0 moon,0,0,0");
 
-    assertThat(answer.err()).isEmpty();
+    assertThat(answer.err()).hasLineCount(1).contains("warning", "line 2 has 0 between eu and us");
     assertThat(answer.out()).contains("p50 83 ms");
   }
 

@@ -103,9 +103,7 @@ class BadScenariosTest {
       bomb.append("a").append(i).append(": &a").append(i).append(" [").append(inner).append("x]\n");
     }
     assertThat(messageOf(write("bomb.yaml", bomb.toString())))
-        .isEqualTo(
-            "bomb.yaml:1:5: anchors and aliases are not part of the scenario language;"
-                + " write the value out");
+        .isEqualTo("bomb.yaml:6:45: the aliases up to here expand to more than 1 MiB");
   }
 
   @Test

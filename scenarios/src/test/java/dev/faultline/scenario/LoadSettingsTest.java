@@ -140,9 +140,8 @@ class LoadSettingsTest {
       delimiter = '|',
       textBlock =
           """
-          1s 2s 1.5s | file: line 3: expected times in ascending order, got 1.5s after 2s
           time 1 2   | file: line 2: expected a time such as 1.5s
-          t_s 1,5    | no commas in numbers
+          t_s 1,500  | can mean 1.500 or 1500
           id,x 1,2   | a heading with time, date or arriv
           time       | expected at least one time
           9s         | which ends at 3s, and the first is 9s

@@ -185,9 +185,9 @@ class RegionsTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        ",eu,us-east/eu,0,1 | square matrix, got 1 by 2",
-        ",eu,us-east/eu,0,1,5/us-east,1,0 | line 2: expected a square",
-        ",eu,us-east/eu,0,1/us-east,1 | line 3: expected a square",
+        ",eu,x/eu,0,1/us-east,,1 | between eu and us-east, got none",
+        ",eu,us-east/eu,0,1,5/us-east,1,0 | line 2: expected a cell for each of 2 regions, got 3",
+        ",eu,us-east/eu,0,1/us-east,1 | line 3: expected a cell for each of 2 regions, got 1",
         ",eu,us-east/eu,0,-1/us-east,1,0 | line 2: expected a round trip",
         ",eu,us-east/eu,0,1/eu,1,0 | two rows",
         ";eu;us-east/eu;0;80,5/us-east;1.230;0 | line 3: expected numbers with points or",

@@ -41,8 +41,9 @@ public record Ink(boolean colours, boolean unicode) {
     return colours && !text.isEmpty() ? code + text + RESET : text;
   }
 
-  /** The same text in characters that the terminal shows. */
-  public String legible(String text) {
+  /** The same text in characters that the terminal shows, and none that steer it. */
+  public String legible(String raw) {
+    String text = ControlCharacters.escaped(raw, colours);
     if (unicode) {
       return text;
     }
@@ -59,7 +60,7 @@ public record Ink(boolean colours, boolean unicode) {
       case '…' -> "...";
       case '×' -> "x";
       case '≠' -> "!=";
-      case 'µ' -> "u";
+      case 'µ', 'μ' -> "u";
       case '‘', '’' -> "'";
       case '“', '”' -> "\"";
       default -> character < 128 ? Character.toString(character) : "?";

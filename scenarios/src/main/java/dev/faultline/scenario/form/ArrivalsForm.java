@@ -13,9 +13,7 @@ import tools.jackson.databind.node.ObjectNode;
  * When operations are due. A file of times is written as a list, so that what is written stands
  * alone.
  */
-final class ArrivalsForm {
-  private static final int MEBIBYTES = 128;
-
+final class ArrivalsForm implements Form<Arrivals> {
   private static final Form<Double> RATE_OR_NONE =
       Forms.text(
           "a rate such as 200/s or 0/s",
@@ -23,39 +21,72 @@ final class ArrivalsForm {
           text -> text.matches("0(\\.0*)? */ *(s|m|min|h)") ? 0 : Rate.parse(text).perSecond(),
           rate -> rate == 0 ? "0/s" : new Rate(rate).toString());
 
-  private ArrivalsForm() {}
+  private final Path folder;
+  private final Form<Arrivals> variants;
+
+  private ArrivalsForm(Path folder, Form<Arrivals> variants) {
+    this.folder = folder;
+    this.variants = variants;
+  }
 
   static Form<Arrivals> of(Path folder, Forms forms) {
     SequencedMap<String, Arrivals> words = new LinkedHashMap<>();
     words.put("poisson", new Arrivals.Poisson());
     words.put("constant", new Arrivals.Constant());
     Form<Arrivals.Point> point = forms.record(Arrivals.Point.class).with("rate", RATE_OR_NONE);
-    return new VariantForm<>(
-        "Arrivals",
-        new EnumForm<>(words),
-        OneOfForm.<Arrivals>of("a mapping of one key")
-            .or(
-                "bursts",
-                "At random for a while, then none; the rate is the mean over both.",
-                Arrivals.Bursts.class,
-                forms.record(Arrivals.Bursts.class))
-            .or(
-                "curve",
-                "At random, at a rate that goes straight from point to point.",
-                Arrivals.Curve.class,
-                Forms.list(point, "a list of points such as { at: 10s, rate: 200/s }")
-                    .as(Arrivals.Curve::new, Arrivals.Curve::points))
-            .or(
-                "times",
-                "At these times after the start, in ascending order.",
-                Arrivals.Times.class,
-                Forms.list(Forms.DURATION, "a list of times")
-                    .as(Arrivals.Times::new, Arrivals.Times::times))
-            .or(
-                "file",
-                "The same from a file beside the scenario, one time a line.",
-                arrivals -> false,
-                new FileForm(folder)));
+    Form<Arrivals> variants =
+        new VariantForm<>(
+            "Arrivals",
+            new EnumForm<>(words),
+            OneOfForm.<Arrivals>of("a mapping of one key")
+                .or(
+                    "bursts",
+                    "At random for a while, then none; the rate is the mean over both.",
+                    Arrivals.Bursts.class,
+                    forms.record(Arrivals.Bursts.class))
+                .or(
+                    "curve",
+                    "At random, at a rate that goes straight from point to point.",
+                    Arrivals.Curve.class,
+                    Forms.list(point, "a list of points such as { at: 10s, rate: 200/s }")
+                        .as(Arrivals.Curve::new, Arrivals.Curve::points))
+                .or(
+                    "times",
+                    "At these times after the start, in ascending order.",
+                    Arrivals.Times.class,
+                    Forms.list(Forms.DURATION, "a list of times")
+                        .as(Arrivals.Times::new, Arrivals.Times::times))
+                .or(
+                    "file",
+                    "The same from a table or a log beside the scenario.",
+                    arrivals -> false,
+                    new FileForm(folder)));
+    return new ArrivalsForm(folder, variants);
+  }
+
+  @Override
+  public String what() {
+    return variants.what();
+  }
+
+  /** A file is the only variant with further keys beside its own. */
+  @Override
+  public Arrivals read(Value value) {
+    if (value.get("file").isEmpty()) {
+      return variants.read(value);
+    }
+    return new FileForm(folder).read(Keys.of(value, FileOptions.OF_COLUMN, this).mapping());
+  }
+
+  @Override
+  public Tree write(Arrivals value) {
+    return variants.write(value);
+  }
+
+  @Override
+  public ObjectNode schema(Schemas schemas) {
+    return schemas.anyOf(
+        List.of(variants.schema(schemas), FileOptions.schema(FileOptions.OF_COLUMN, schemas)));
   }
 
   private record FileForm(Path folder) implements Form<Arrivals> {
@@ -66,9 +97,7 @@ final class ArrivalsForm {
 
     @Override
     public Arrivals read(Value file) {
-      ArrivalLog log = new ArrivalLog();
-      new TimesFile(folder, MEBIBYTES, List.of("time", "date", "arriv")).read(file, log::add);
-      return file.checked(() -> new Arrivals.Times(log.times()));
+      return new Arrivals.Times(TimesFile.read(new FileOptions(folder, file), Quantity.ARRIVALS));
     }
 
     @Override

@@ -58,7 +58,7 @@ final class DistributionForm implements Form<Distribution> {
                 forms.record(Pareto.class))
             .or(
                 "empirical",
-                "Measured durations, as a list or as { file: x.csv } with one a line.",
+                "Measured durations, as a list or as { file: x.csv }, a table or a log.",
                 Empirical.class,
                 new EmpiricalForm(folder)));
   }

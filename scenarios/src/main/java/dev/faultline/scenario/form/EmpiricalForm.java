@@ -5,18 +5,16 @@ import dev.faultline.scenario.tree.Tree;
 import dev.faultline.scenario.tree.Tree.Sequence;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Measured durations: a list, or a file with one a line. They are written as a list, so that what
- * is written stands alone.
+ * Measured durations: a list, or a column of a file. They are written as a list, so that what is
+ * written stands alone.
  *
  * @param folder where the file is looked up
  */
 record EmpiricalForm(Path folder) implements Form<Empirical> {
-  private static final int MEBIBYTES = 1;
   private static final Form<List<Duration>> LIST =
       new ListForm<>(Forms.DURATION, "a list of durations, or { file: x.csv }", 1);
 
@@ -30,12 +28,10 @@ record EmpiricalForm(Path folder) implements Form<Empirical> {
     if (value.tree() instanceof Sequence) {
       return new Empirical(LIST.read(value));
     }
-    Value file =
-        Keys.of(value, List.of("file"), this).get("file").orElseThrow(() -> value.expected(what()));
-    List<Duration> durations = new ArrayList<>();
-    new TimesFile(folder, MEBIBYTES, List.of("latency", "duration"))
-        .read(file, (text, unit) -> durations.add(TimesFile.duration(text, unit)));
-    return file.checked(() -> new Empirical(durations));
+    if (Keys.of(value, FileOptions.OF_COLUMN, this).get("file").isEmpty()) {
+      throw value.expected(what());
+    }
+    return new Empirical(TimesFile.read(new FileOptions(folder, value), Quantity.DURATIONS));
   }
 
   @Override
@@ -45,10 +41,7 @@ record EmpiricalForm(Path folder) implements Form<Empirical> {
 
   @Override
   public ObjectNode schema(Schemas schemas) {
-    ObjectNode properties = schemas.object();
-    properties.set(
-        "file", schemas.described("Relative to the scenario.", Forms.TEXT.schema(schemas)));
     return schemas.anyOf(
-        List.of(LIST.schema(schemas), schemas.closedObject(properties, List.of("file"))));
+        List.of(LIST.schema(schemas), FileOptions.schema(FileOptions.OF_COLUMN, schemas)));
   }
 }

@@ -1,15 +1,13 @@
 package dev.faultline.scenario.form;
 
 import dev.faultline.network.Geography.RoundTrip;
-import dev.faultline.scenario.tree.InputException;
+import dev.faultline.scenario.form.Amounts.Amount;
 import dev.faultline.scenario.tree.Spelling;
-import dev.faultline.scenario.tree.TextBytes;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.nio.file.Path;
+import java.nio.file.Files;
+import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -18,193 +16,272 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
- * A square table of round trips, with the names of regions in its first row and its first column.
- * Plain numbers are milliseconds, unless the corner names a unit: {@code rtt (us)}.
+ * A table of round trips, with the names of regions in its first row and its first column. Plain
+ * numbers are milliseconds, unless the corner or a title names a unit: {@code rtt (us)}.
  */
 final class MatrixFile {
   /** The name of the matrix that comes with the program. */
   static final String BUILT_IN = "azure";
 
   private static final int MEBIBYTES = 1;
-  private static final Pattern NO_ROW = Pattern.compile("[\\h\",;]*+(#.*|sep=.\"?)?");
-  private static final Pattern NO_TIME = Pattern.compile("(?i)[-–—]?|n/?a|nan");
-  private static final Pattern DECIMAL_MARK = Pattern.compile("(?<=[0-9])[.,](?=[0-9])");
+  private static final Duration LONGEST = Duration.ofDays(1);
+  private static final Pattern BLANK = Pattern.compile("[-–—]?");
+  private static final Pattern NOT_MEASURED = Pattern.compile("(?i)#?n/?a|nan|null");
 
-  private final Value file;
+  private final FileOptions options;
+  private final TableText text;
+  private final Table table;
+  private final int margin;
+  private final List<String> headings;
+  private final Amounts amounts;
+  private final Optional<Unit> statedUnit;
   private final Map<String, Row> rows = new LinkedHashMap<>();
   private final Map<String, Integer> columns = new LinkedHashMap<>();
-  private final String unit;
+  private final List<Remark> warnings = new ArrayList<>();
+  private boolean plainNumbers;
+  private boolean warnedOfReverse;
 
-  private record Row(int line, List<String> cells, long separators) {
-    /** Empty cells at the end are not in the list. */
-    String cell(int column) {
-      return column < cells.size() ? cells.get(column) : "";
+  private MatrixFile(FileOptions options, TableText.Source source) throws IOException {
+    this.options = options;
+    this.text = new TableText(source, MEBIBYTES);
+    this.table = Table.of(text);
+    this.margin = margin(table);
+    this.headings = table.headings().stream().skip(margin).toList();
+    if (headings.size() < 2) {
+      throw new IllegalArgumentException(
+          "expected a first line that names the regions, such as from,eu,us");
     }
-  }
-
-  /**
-   * Reads the table.
-   *
-   * @param file its name
-   */
-  MatrixFile(Path folder, Value file) {
-    this.file = file;
-    List<Row> table =
-        table(
-            Forms.TEXT.read(file).equals(BUILT_IN)
-                ? builtIn()
-                : CsvFile.lines(folder, file, MEBIBYTES));
-    if (table.isEmpty()) {
-      throw file.error("expected a first line that names the regions, such as from,eu,us");
-    }
-    Row heading = table.getFirst();
-    this.unit = CsvFile.unit(heading.cell(0)).orElse("ms");
-    for (int i = 1; i < heading.cells().size(); i++) {
-      if (columns.put(key(heading.cell(i)), i) != null) {
-        throw error(heading, "there are two columns for '" + heading.cell(i) + "'");
+    this.amounts = new Amounts(options.decimal(), table.separator());
+    this.statedUnit = statedUnit(options, headings.getFirst(), table.titles());
+    for (int i = 1; i < headings.size(); i++) {
+      if (!headings.get(i).isEmpty() && columns.put(key(headings.get(i)), i) != null) {
+        throw new IllegalArgumentException("there are two columns for '" + headings.get(i) + "'");
       }
     }
-    if (table.size() - 1 != columns.size()) {
-      throw file.error(
-          "expected a square matrix, got "
-              + (table.size() - 1)
-              + " by "
-              + columns.size()
-              + " (rows by columns, without the names)");
-    }
-    table.stream().skip(1).forEach(row -> add(row, heading));
+    table.read(this::add);
   }
 
-  private static List<String> builtIn() {
-    try (InputStream in =
-        Objects.requireNonNull(MatrixFile.class.getResourceAsStream(BUILT_IN + ".csv"))) {
-      return TextBytes.decode(in.readAllBytes()).lines().toList();
+  /** The round trips between some regions, from the file that a scenario names. */
+  static List<RoundTrip> read(FileOptions options, List<String> regions) {
+    if (!options.name().equals(BUILT_IN)) {
+      return options.read(
+          MEBIBYTES,
+          file -> {
+            MatrixFile matrix = new MatrixFile(options, () -> Files.newInputStream(file));
+            List<RoundTrip> cells = matrix.between(regions);
+            matrix.report(cells);
+            return cells;
+          });
+    }
+    try {
+      MatrixFile matrix =
+          new MatrixFile(
+              options,
+              () ->
+                  Objects.requireNonNull(MatrixFile.class.getResourceAsStream(BUILT_IN + ".csv")));
+      return options.file().checked(() -> matrix.between(regions));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
   }
 
-  /** Where the heading has semicolons or tabs between its cells, a comma is a decimal point. */
-  private List<Row> table(List<String> lines) {
-    List<Row> table = new ArrayList<>();
-    boolean decimalComma = false;
-    for (int i = 0; i < lines.size(); i++) {
-      String line = lines.get(i);
-      boolean title = table.isEmpty() && CsvFile.cells(line).size() < 2;
-      if (!title && !NO_ROW.matcher(line).matches()) {
-        decimalComma |= table.isEmpty() && (line.contains(";") || line.strip().contains("\t"));
-        String plain = decimalComma ? line.replace(',', '.') : line;
-        table.add(
-            new Row(
-                i + 1,
-                CsvFile.cells(plain),
-                plain.chars().filter(c -> ",;\t".indexOf(c) >= 0).count()));
-      }
-    }
-    if (decimalComma) {
-      requireOneMark(table, lines);
-    }
-    return table;
+  /** How many empty columns stand to the left of the table. */
+  private static int margin(Table table) {
+    return table.sample().stream()
+        .filter(row -> !row.beginsWithHash())
+        .mapToInt(row -> (int) row.cells().stream().takeWhile(String::isEmpty).count())
+        .min()
+        .orElse(0);
   }
 
-  /** Beside {@code 80,5}, {@code 1.230} is hardly a little more than one. */
-  private void requireOneMark(List<Row> table, List<String> lines) {
-    Set<String> marks = new HashSet<>();
-    for (Row row : table) {
-      DECIMAL_MARK
-          .matcher(lines.get(row.line() - 1))
-          .results()
-          .forEach(mark -> marks.add(mark.group()));
-      if (marks.size() > 1) {
-        throw error(
-            row,
-            "expected numbers with points or with commas, got both; write thousands without a separator");
-      }
-    }
+  private static Optional<Unit> statedUnit(FileOptions options, String corner, List<Row> titles) {
+    return options
+        .unit()
+        .or(() -> Unit.ofHeading(corner))
+        .or(() ->
+            titles.stream()
+                .filter(title -> !title.beginsWithHash())
+                .flatMap(title -> Unit.ofTitle(String.join(" ", title.cells())).stream())
+                .findFirst());
   }
 
-  private void add(Row row, Row heading) {
-    String name = row.cell(0);
-    if (!columns.containsKey(key(name))) {
-      throw error(
-          row,
-          "expected a region of the first line, got '"
-              + name
-              + "'"
-              + Spelling.hint(name, heading.cells()));
+  private boolean add(Row written) {
+    if (written.beginsWithHash()) {
+      return true;
     }
-    if (row.cells().size() > heading.cells().size() || row.separators() < columns.size()) {
-      throw error(
-          row,
-          "expected a square matrix, got "
-              + (row.cells().size() - 1)
-              + " round trips for "
-              + columns.size()
-              + " regions");
+    Row row =
+        new Row(
+            written.line(),
+            written.cells().stream().skip(margin).toList(),
+            written.width() - margin);
+    if (row.cells().size() < 2 && !columns.containsKey(key(row.cell(0)))) {
+      return true;
     }
-    if (rows.put(key(name), row) != null) {
-      throw error(row, "there are two rows for '" + name + "'");
+    int width = headings.size();
+    // A missing cell would shift those after it to other regions.
+    if (row.cells().size() > width || (row.width() < width && row.hasValue())) {
+      throw new IllegalArgumentException(
+          "expected a cell for each of "
+              + (width - 1)
+              + " regions, got "
+              + (Math.max(row.cells().size(), Math.min(row.width(), width)) - 1));
     }
+    if (rows.put(key(row.cell(0)), row) != null) {
+      throw new IllegalArgumentException("there are two rows for '" + row.cell(0) + "'");
+    }
+    row.cells().stream().skip(1).forEach(amounts::survey);
+    return true;
   }
 
-  /** The round trips that it has between some regions. */
-  List<RoundTrip> between(List<String> regions) {
+  private List<RoundTrip> between(List<String> regions) {
     regions.forEach(this::requireKnown);
-    List<RoundTrip> cells =
-        regions.stream()
-            .flatMap(from -> regions.stream().flatMap(to -> cell(from, to).stream()))
-            .toList();
-    cells.stream().filter(cell -> cell.time().isZero()).forEach(this::requireMeasuredReverse);
-    return cells.stream().filter(cell -> cell.time().isPositive()).toList();
+    warnOfMisspelling(regions, "row", rows.keySet(), columns.keySet());
+    warnOfMisspelling(regions, "column", columns.keySet(), rows.keySet());
+    List<RoundTrip> cells = new ArrayList<>();
+    for (String from : regions) {
+      for (String to : regions) {
+        Optional<Duration> time = time(from, to);
+        time.ifPresent(measured -> cells.add(new RoundTrip(from, to, measured)));
+        if (time.isEmpty() && !from.equals(to) && !BLANK.matcher(cell(from, to)).matches()) {
+          useReverse(from, to);
+        }
+      }
+    }
+    return cells;
   }
 
-  /** Published tables have a zero where nothing was measured; the other direction then holds. */
-  private void requireMeasuredReverse(RoundTrip zero) {
-    if (cell(zero.to(), zero.from()).filter(back -> back.time().isPositive()).isEmpty()) {
-      throw error(
-          Objects.requireNonNull(rows.get(key(zero.from()))),
-          "expected a round trip between "
-              + zero.from()
-              + " and "
-              + zero.to()
-              + ", got 0, which means that it was not measured");
+  /** A region may lack its row or column, but that may also be there under another spelling. */
+  private void warnOfMisspelling(
+      List<String> regions, String side, Set<String> here, Set<String> opposite) {
+    List<String> used = regions.stream().map(MatrixFile::key).toList();
+    if (here.stream().allMatch(name -> opposite.contains(name) || used.contains(name))) {
+      return;
+    }
+    for (String region : regions) {
+      if (!here.contains(key(region))) {
+        warnings.add(
+            Remark.warning(
+                "there is no " + side + " for " + region + ", so the other direction is used"));
+      }
+    }
+  }
+
+  /** Published tables have a zero or N/A where nothing was measured. */
+  private void useReverse(String from, String to) {
+    String pair = "between " + from + " and " + to;
+    if (time(to, from).isEmpty()) {
+      throw row(from)
+          .error(
+              "expected a round trip "
+                  + pair
+                  + ", got "
+                  + cell(from, to)
+                  + ", which means that it was not measured");
+    }
+    if (!warnedOfReverse) {
+      warnedOfReverse = true;
+      warnings.add(
+          Remark.warning(
+              "line "
+                  + row(from).line()
+                  + " has "
+                  + cell(from, to)
+                  + " "
+                  + pair
+                  + "; where a round trip was not measured, that of the other direction is used"));
     }
   }
 
   private void requireKnown(String region) {
-    if (!rows.containsKey(key(region))) {
-      List<String> known = rows.values().stream().map(row -> spelled(row.cell(0))).toList();
+    if (!rows.containsKey(key(region)) && !columns.containsKey(key(region))) {
+      List<String> known =
+          Stream.concat(headings.stream().skip(1), rows.values().stream().map(row -> row.cell(0)))
+              .map(MatrixFile::spelled)
+              .distinct()
+              .toList();
       String hint = Spelling.hint(region, known);
-      throw file.error(
-          file.tree().description()
-              + " has no region '"
+      throw new IllegalArgumentException(
+          "'"
+              + options.name()
+              + "' has no region '"
               + region
               + "'"
               + (hint.isEmpty() ? "; expected " + Words.either(known) : hint));
     }
   }
 
-  /** A zero on the diagonal only fills its place. */
-  private Optional<RoundTrip> cell(String from, String to) {
-    Row row = Objects.requireNonNull(rows.get(key(from)));
-    String text = row.cell(Objects.requireNonNull(columns.get(key(to))));
-    if (NO_TIME.matcher(text).matches()) {
+  private Row row(String region) {
+    return Objects.requireNonNull(rows.get(key(region)));
+  }
+
+  private String cell(String from, String to) {
+    Row row = rows.get(key(from));
+    Integer column = columns.get(key(to));
+    return row == null || column == null ? "" : row.cell(column);
+  }
+
+  /** Empty where nothing was measured. */
+  private Optional<Duration> time(String from, String to) {
+    String cell = cell(from, to);
+    if (BLANK.matcher(cell).matches() || NOT_MEASURED.matcher(cell).matches()) {
       return Optional.empty();
     }
+    Optional<Duration> time;
     try {
-      return Optional.of(new RoundTrip(from, to, TimesFile.duration(text, unit)))
-          .filter(cell -> !from.equals(to) || cell.time().isPositive());
+      time = amounts.read(cell).map(this::duration).filter(read -> read.compareTo(LONGEST) <= 0);
     } catch (IllegalArgumentException e) {
-      throw error(
-          row,
-          "expected a round trip to "
-              + to
-              + " such as 80 or 80.5ms, at most 24h, got '"
-              + text
-              + "'");
+      throw row(from).error(String.valueOf(e.getMessage()));
     }
+    if (time.isEmpty()) {
+      throw row(from)
+          .error(
+              "expected a round trip to "
+                  + to
+                  + " such as 80 or 80.5ms, at most 24h, got '"
+                  + cell
+                  + "'");
+    }
+    return time.filter(Duration::isPositive);
+  }
+
+  private Duration duration(Amount amount) {
+    plainNumbers |= amount.unit().isEmpty();
+    return Duration.ofNanos(
+        amount.unit().or(() -> statedUnit).orElse(Unit.MS).toNanos(amount.number()));
+  }
+
+  private void report(List<RoundTrip> cells) {
+    List<Remark> remarks = new ArrayList<>();
+    remarks.add(
+        Remark.note(
+            cells.size()
+                + (cells.size() == 1 ? " round trip from " : " round trips from ")
+                + options.name()
+                + (plainNumbers
+                    ? ": in " + statedUnit.orElse(Unit.MS)
+                    : ": with units of their own")
+                + (plainNumbers && statedUnit.isEmpty() ? " (the default)" : "")
+                + (amounts.hasDecimalCommas() ? ", decimal commas" : "")
+                + (text.isWindows1252() ? ", Windows-1252" : "")));
+    List<String> brackets = Unit.brackets(headings.getFirst());
+    if (plainNumbers && statedUnit.isEmpty() && !brackets.isEmpty()) {
+      remarks.add(
+          Remark.warning(
+              "'"
+                  + brackets.getLast()
+                  + "' in the corner is no known unit, so numbers are read as ms; to choose, write { file: "
+                  + options.name()
+                  + ", unit: ms }"));
+    }
+    if (!plainNumbers && options.unit().isPresent()) {
+      remarks.add(Remark.warning("unit has no effect, because the table has no plain numbers"));
+    }
+    amounts.doubt().map(Remark::warning).ifPresent(remarks::add);
+    remarks.addAll(warnings);
+    options.report(remarks);
   }
 
   /** As a scenario would have it: {@code west-europe} for {@code West Europe}. */
@@ -214,9 +291,5 @@ final class MatrixFile {
 
   private static String key(String name) {
     return spelled(name).replace("-", "");
-  }
-
-  private InputException error(Row row, String problem) {
-    return file.error("line " + row.line() + ": " + problem);
   }
 }

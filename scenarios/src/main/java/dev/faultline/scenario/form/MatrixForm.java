@@ -31,11 +31,18 @@ record MatrixForm(Path folder, List<String> regions) implements Form<List<RoundT
       throw value.error("the network has no regions");
     }
     List<RoundTrip> cells =
-        value.tree() instanceof Tree.Scalar name && name.kind() == Tree.Kind.TEXT
-            ? new MatrixFile(folder, value).between(regions)
-            : inline(value);
+        namesFile(value) ? MatrixFile.read(new FileOptions(folder, value), regions) : inline(value);
     requireAllPairs(cells, value);
     return cells;
+  }
+
+  /** A region may be called {@code file} too; its value is then a mapping. */
+  private boolean namesFile(Value value) {
+    if (value.get("file").filter(file -> file.tree() instanceof Tree.Scalar).isPresent()) {
+      Keys.of(value, FileOptions.OF_MATRIX, this);
+      return true;
+    }
+    return value.tree() instanceof Tree.Scalar name && name.kind() == Tree.Kind.TEXT;
   }
 
   private List<RoundTrip> inline(Value matrix) {
@@ -103,6 +110,7 @@ record MatrixForm(Path folder, List<String> regions) implements Form<List<RoundT
     return schemas.anyOf(
         List.of(
             schemas.types(List.of("string")),
+            FileOptions.schema(FileOptions.OF_MATRIX, schemas),
             byRegion(byRegion(Forms.DURATION.schema(schemas), schemas), schemas)));
   }
 

@@ -75,7 +75,11 @@ final class RowShape {
               + firstMetric
               + " and "
               + metric
-              + "; keep the heading and the rows of one metric");
+              + "; select one with where: { "
+              + headings.get(metricColumn)
+              + ": "
+              + firstMetric
+              + " }");
     }
   }
 }

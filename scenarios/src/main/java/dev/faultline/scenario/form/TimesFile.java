@@ -1,88 +1,241 @@
 package dev.faultline.scenario.form;
 
+import dev.faultline.random.Distribution;
 import dev.faultline.values.Durations;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
-import java.util.function.BiConsumer;
+import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
-/**
- * A file beside a scenario with a time on each line. The first line may be a heading, which can
- * name the unit of plain numbers below it: {@code time (ms)}.
- *
- * @param folder where it is looked up
- * @param mebibytes how large it may be
- * @param topics of several columns, the first is meant that has one of these in its heading
- */
-record TimesFile(Path folder, int mebibytes, List<String> topics) {
-  private static final Pattern HEADING = Pattern.compile("[\\h\",;@_]*+\\p{L}");
+/** Reads one column of a data file with a row for each request: arrivals, or durations. */
+final class TimesFile {
+  private static final int MEBIBYTES = 128;
 
-  /** What a heading says: which of how many columns has the times, and their unit, if any. */
-  private record Layout(int column, int columns, String unit) {}
+  /** So many fit into a recording. */
+  private static final int MOST_TIMES = 1_000_000;
 
-  /**
-   * Reads it.
-   *
-   * @param file its name
-   * @param each gets a time as it is written and the unit of its heading; may throw an {@link
-   *     IllegalArgumentException}
-   */
-  void read(Value file, BiConsumer<String, String> each) {
-    List<String> lines = CsvFile.lines(folder, file, mebibytes);
-    Layout layout = null;
-    RowShape shape = new RowShape(List.of());
-    for (int i = 0; i < lines.size(); i++) {
-      List<String> cells = CsvFile.cells(lines.get(i).strip());
-      if (cells.isEmpty() || cells.getFirst().startsWith("#")) {
-        continue;
-      }
-      try {
-        if (layout == null && HEADING.matcher(lines.get(i)).lookingAt()) {
-          layout = layout(cells);
-          shape = new RowShape(cells);
-        } else {
-          layout = layout == null ? new Layout(0, 1, "") : layout;
-          String time = cell(cells, layout);
-          shape.requireOneRequest(cells);
-          each.accept(time, layout.unit());
-        }
-      } catch (IllegalArgumentException e) {
-        throw file.error("line " + (i + 1) + ": " + e.getMessage());
-      }
+  /** So many durations fit into a scenario, such as that of a stored failure. */
+  private static final int QUANTILES = 50_000;
+
+  /** A file above this size is parsed only once, and its durations are reduced to quantiles. */
+  private static final int LARGE = 1 << 20;
+
+  /** No run lasts so long: a later time is one since 1970. */
+  private static final long TIMESTAMPS_FROM = Duration.ofDays(3650).toNanos();
+
+  private static final long HALF_A_DAY = Duration.ofHours(12).toNanos();
+  private static final Pattern TOTAL = Pattern.compile("(?i)((grand )?totals?|sum|average|mean):?");
+
+  /** The times in ascending order, and what the user is told about them. */
+  record Result(List<Duration> times, List<Remark> remarks) {}
+
+  private final FileOptions options;
+  private final Quantity quantity;
+  private final TableText text;
+  private final Table table;
+  private final Selection selection;
+  private final Amounts amounts;
+  private final TimeCells cells;
+  private final RowShape shape;
+  private final List<String> details = new ArrayList<>();
+  private long[] nanos = new long[64];
+  private int count;
+  private int rows;
+  private int comments;
+  private @Nullable Row last;
+  private long least = Long.MAX_VALUE;
+  private long greatest = Long.MIN_VALUE;
+  private boolean unordered;
+
+  private TimesFile(Path file, FileOptions options, Quantity quantity) throws IOException {
+    this.options = options;
+    this.quantity = quantity;
+    this.text = new TableText(() -> Files.newInputStream(file), MEBIBYTES);
+    this.table = Table.of(text);
+    this.selection = Selection.of(table, options, quantity);
+    this.amounts = new Amounts(options.decimal(), table.separator());
+    this.cells = new TimeCells(quantity, selection, amounts);
+    this.shape = new RowShape(table.headings());
+  }
+
+  /** Reads the file that a scenario names, and reports how. */
+  static List<Duration> read(FileOptions options, Quantity quantity) {
+    Result result = options.read(MEBIBYTES, file -> cached(file, options, quantity));
+    options.report(result.remarks());
+    return result.times();
+  }
+
+  private static Result cached(Path file, FileOptions options, Quantity quantity)
+      throws IOException {
+    long size = Files.size(file);
+    Optional<DataFiles> files = options.value().files();
+    if (size <= LARGE || files.isEmpty()) {
+      return new TimesFile(file, options, quantity).parse();
     }
-  }
-
-  /** A duration with a unit of its own, or with that of its heading. */
-  static Duration duration(String text, String unit) {
-    return Durations.parse(Character.isDigit(text.charAt(text.length() - 1)) ? text + unit : text);
-  }
-
-  private Layout layout(List<String> headings) {
-    for (int column = 0; column < headings.size(); column++) {
-      String heading = headings.get(column).toLowerCase(Locale.ROOT);
-      if (headings.size() == 1 || topics.stream().anyMatch(heading::contains)) {
-
-        return new Layout(column, headings.size(), CsvFile.unit(heading).orElse(""));
-      }
+    List<?> key = List.of(file, size, Files.getLastModifiedTime(file), quantity, options.choices());
+    Result result = files.get().parsed().get(key);
+    if (result == null) {
+      result = new TimesFile(file, options, quantity).parse();
+      files.get().parsed().put(key, result);
     }
-    throw new IllegalArgumentException(
-        "expected one column, or a heading with " + Words.either(topics) + " in it");
+    return result;
   }
 
-  /** A cell too many may be the half of a number with a comma, so it is not passed over. */
-  private static String cell(List<String> cells, Layout layout) {
-    if (cells.size() > layout.columns()) {
+  private Result parse() throws IOException {
+    table.read(this::survey);
+    table.read(this::add);
+    if (count == 0) {
       throw new IllegalArgumentException(
-          "expected a heading for each of "
-              + cells.size()
-              + " columns in the first line, and no commas in numbers");
+          rows == 0
+              ? "expected at least one time, got none"
+              : selection.filter().unmatched().stream()
+                  .findFirst()
+                  .orElse("there is no row where " + selection.filter().description()));
     }
-    if (cells.size() <= layout.column() || cells.get(layout.column()).isEmpty()) {
+    if (last != null && TOTAL.matcher(last.cell(0)).matches()) {
+      throw last.error("expected a row for each request, got '" + last.cell(0) + "'; remove it");
+    }
+    Arrays.sort(nanos, 0, count);
+    List<Duration> times = quantity == Quantity.ARRIVALS ? arrivals() : durations();
+    return new Result(times, remarks());
+  }
+
+  /** Returns whether a further row may still show the decimal mark. */
+  private boolean survey(Row row) {
+    String cell = selection.cell(row);
+    return row.isComment(selection.column()) || (!cell.contains(":") && amounts.survey(cell));
+  }
+
+  private boolean add(Row row) {
+    if (row.isComment(selection.column())) {
+      comments++;
+      return true;
+    }
+    rows++;
+    // A cell too many may be the half of a number with a comma, and shifts the others.
+    if (row.cells().size() > selection.columns().count()) {
       throw new IllegalArgumentException(
-          "expected a time in column " + (layout.column() + 1) + ", got nothing");
+          "expected at most "
+              + selection.columns().count()
+              + " cells, got "
+              + row.cells().size()
+              + "; a cell that contains the separator needs quotes");
     }
-    return cells.get(layout.column());
+    if (!selection.filter().accepts(row)) {
+      return true;
+    }
+    shape.requireOneRequest(row.cells());
+    if (count == MOST_TIMES) {
+      throw new IllegalArgumentException("expected at most a million times, got more");
+    }
+    String cell = selection.cell(row);
+    long time = cells.nanos(cell);
+    unordered |= time < greatest;
+    least = Math.min(least, time);
+    greatest = Math.max(greatest, time);
+    requireInRange(cell);
+    nanos = count == nanos.length ? Arrays.copyOf(nanos, 2 * count) : nanos;
+    nanos[count++] = time;
+    last = row;
+    return true;
+  }
+
+  private long origin() {
+    return quantity == Quantity.ARRIVALS && least > TIMESTAMPS_FROM ? least : 0;
+  }
+
+  private void requireInRange(String cell) {
+    if (least < 0 || greatest - origin() > Distribution.MAX_NANOS) {
+      throw new IllegalArgumentException(
+          (quantity == Quantity.ARRIVALS
+                  ? "expected a time within 1000h of the start"
+                  : "expected a duration of at most 1000h")
+              + ", got '"
+              + cell
+              + "' in "
+              + selection.columnName()
+              + ", read "
+              + cells.description());
+    }
+    if (cells.lackDates() && greatest - least > HALF_A_DAY) {
+      throw new IllegalArgumentException(
+          "expected a date with '" + cell + "', because the times may pass midnight");
+    }
+  }
+
+  private List<Duration> arrivals() {
+    long origin = origin();
+    if (origin > 0) {
+      details.add("counted from the earliest");
+    }
+    if (unordered) {
+      details.add("sorted");
+    }
+    details.add("the last at " + Durations.format(greatest - origin));
+    return Arrays.stream(nanos, 0, count).mapToObj(at -> Duration.ofNanos(at - origin)).toList();
+  }
+
+  private List<Duration> durations() {
+    details.add("median " + Durations.format(nanos[(count - 1) / 2]));
+    int kept = text.length() > LARGE ? Math.min(count, QUANTILES) : count;
+    if (kept < count) {
+      details.add("reduced to " + kept + " quantiles");
+    }
+    return IntStream.range(0, kept)
+        .mapToObj(i -> Duration.ofNanos(nanos[(int) ((2L * i + 1) * count / (2L * kept))]))
+        .toList();
+  }
+
+  private List<Remark> remarks() {
+    List<Remark> remarks = new ArrayList<>(List.of(Remark.note(note())));
+    if (!selection.rivals().isEmpty()) {
+      remarks.add(
+          Remark.warning(
+              selection.columnName()
+                  + " is read, not "
+                  + Words.either(
+                      selection.rivals().stream().map(selection.columns()::name).toList())
+                  + "; to choose, put column beside file"));
+    }
+    if (options.unit().isPresent() && !cells.hadPlainNumbers()) {
+      remarks.add(Remark.warning("unit has no effect, because the column has no plain numbers"));
+    }
+    amounts.doubt().map(Remark::warning).ifPresent(remarks::add);
+    selection.filter().unmatched().stream().map(Remark::warning).forEach(remarks::add);
+    return List.copyOf(remarks);
+  }
+
+  private String note() {
+    List<String> parts = new ArrayList<>();
+    parts.add(selection.columnName() + " " + cells.description());
+    if (!selection.filter().isEmpty()) {
+      parts.add("of " + rows + " rows those where " + selection.filter().description());
+    }
+    if (amounts.hasDecimalCommas()) {
+      parts.add("decimal commas");
+    }
+    if (text.isWindows1252()) {
+      parts.add("Windows-1252");
+    }
+    int skipped = comments + table.titles().size();
+    if (skipped > 0) {
+      parts.add(skipped + (skipped == 1 ? " line" : " lines") + " of titles or comments skipped");
+    }
+    parts.addAll(details);
+    return count
+        + " "
+        + (count == 1 ? quantity.plural().replaceFirst("s$", "") : quantity.plural())
+        + " from "
+        + options.name()
+        + selection.tool().map(tool -> " (" + tool + ")").orElse("")
+        + ": "
+        + String.join(", ", parts);
   }
 }

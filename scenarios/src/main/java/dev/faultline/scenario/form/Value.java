@@ -20,10 +20,17 @@ import java.util.regex.Pattern;
  *
  * @param tree what was written
  * @param path from the top of the scenario, for messages: {@code faults[0].at}; empty at the top
+ * @param files is told how the data files that the value names are read
  */
-public record Value(Tree tree, String path) {
+public record Value(Tree tree, String path, Optional<DataFiles> files) {
   private static final Pattern NUMBER = Pattern.compile("[+-]?[0-9]*\\.?[0-9]+");
   private static final Pattern TRUTH = Pattern.compile("(?i)true|false");
+  private static final Pattern LEADING_ZERO = Pattern.compile("[+-]?0[0-9].*");
+
+  /** A value about whose data files nobody is told. */
+  public Value(Tree tree, String path) {
+    this(tree, path, Optional.empty());
+  }
 
   /** An error about this value, at its place. */
   public InputException error(String problem) {
@@ -103,6 +110,15 @@ public record Value(Tree tree, String path) {
           ? ", which YAML takes for " + taken + "; put it in quotes"
           : "";
     }
+    if (wanted.contains(Kind.NUMBER) && NUMBER.matcher(scalar.text()).matches()) {
+      // These are text even without quotes.
+      if (LEADING_ZERO.matcher(scalar.text()).matches()) {
+        return ", which can be decimal or octal; leave out the leading zero";
+      }
+      if (scalar.text().matches("\\+.*|-?\\..*")) {
+        return "; write it as " + scalar.text().replace("+", "").replaceFirst("^(-?)\\.", "$10.");
+      }
+    }
     boolean meant =
         (wanted.contains(Kind.NUMBER) && NUMBER.matcher(scalar.text()).matches())
             || (wanted.contains(Kind.BOOLEAN) && TRUTH.matcher(scalar.text()).matches());
@@ -112,7 +128,7 @@ public record Value(Tree tree, String path) {
   /** The value of a key, if this is a mapping and has it. */
   public Optional<Value> get(String key) {
     return tree instanceof Mapping mapping
-        ? mapping.find(key).map(entry -> new Value(entry.value(), child(key)))
+        ? mapping.find(key).map(entry -> new Value(entry.value(), child(key), files))
         : Optional.empty();
   }
 
@@ -138,7 +154,7 @@ public record Value(Tree tree, String path) {
     List<Value> items = new ArrayList<>();
     if (tree instanceof Sequence sequence) {
       for (Tree item : sequence.items()) {
-        items.add(new Value(item, child("[" + items.size() + "]")));
+        items.add(new Value(item, child("[" + items.size() + "]"), files));
       }
     }
     return items;

@@ -26,7 +26,7 @@ public final class InputException extends RuntimeException {
   }
 
   private static String oneLine(String text) {
-    return text.replaceAll("[\\s\\p{Cntrl}]+", " ").strip();
+    return text.replaceAll("[\\s\\p{Cc}]+", " ").strip();
   }
 
   /** Leaves out the middle: the end says what was written, and what was probably meant. */

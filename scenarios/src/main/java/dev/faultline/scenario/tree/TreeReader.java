@@ -9,20 +9,15 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.function.Supplier;
-import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.exceptions.Mark;
 import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonToken;
-import tools.jackson.core.ObjectReadContext;
-import tools.jackson.core.StreamReadFeature;
 import tools.jackson.core.TokenStreamLocation;
-import tools.jackson.dataformat.yaml.YAMLFactory;
-import tools.jackson.dataformat.yaml.YAMLParser;
 
 /**
- * Reads one YAML document. Anchors, aliases and tags are refused: no scenario needs them, and an
- * alias can stand for any amount of data.
+ * Reads one YAML document. Aliases and merge keys are expanded, within a limit, so the tree shows
+ * nothing of them. Tags are refused.
  */
 public final class TreeReader {
   private static final int DEEPEST = 40;
@@ -30,18 +25,14 @@ public final class TreeReader {
   /** YAML 1.2 knows these spellings too (core schema); the parser takes them for text. */
   private static final Set<String> TRUTHS = Set.of("True", "TRUE", "False", "FALSE");
 
-  private final String text;
-  private final YAMLParser parser;
+  private static final String MERGE = "<<";
+
+  private final EventParser parser;
   private final Places places;
+  private final Anchors anchors = new Anchors();
   private int depth;
 
-  /** Where a quote was looked for last: the parser counts code points, a text its characters. */
-  private int quoteCodePoint;
-
-  private int quoteIndex;
-
-  private TreeReader(String text, YAMLParser parser, Places places) {
-    this.text = text;
+  private TreeReader(EventParser parser, Places places) {
     this.parser = parser;
     this.places = places;
   }
@@ -70,16 +61,8 @@ public final class TreeReader {
   }
 
   private static Optional<Tree> read(String text, Places places) {
-    // Whoever has the text in memory has judged its size.
-    LoadSettings settings = LoadSettings.builder().setCodePointLimit(Integer.MAX_VALUE).build();
-    // Keys that come twice are found here, where both places are known.
-    YAMLFactory factory =
-        YAMLFactory.builder()
-            .loadSettings(settings)
-            .disable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
-            .build();
-    try (YAMLParser parser = (YAMLParser) factory.createParser(ObjectReadContext.empty(), text)) {
-      return new TreeReader(text, parser, places).document();
+    try (EventParser parser = EventParser.of(text)) {
+      return new TreeReader(parser, places).document();
     } catch (JacksonException e) {
       throw notYaml(e, places);
     }
@@ -100,26 +83,26 @@ public final class TreeReader {
 
   private Tree value(JsonToken token) {
     Place place = place();
-    refuseIndirection(place);
-    return switch (token) {
-      case START_OBJECT -> deeper(place, () -> mapping(place));
-      case START_ARRAY -> deeper(place, () -> sequence(place));
-      default -> scalar(token, place);
-    };
+    if (parser.isCurrentAlias()) {
+      return anchors.expand(parser.getString(), place, DEEPEST - depth);
+    }
+    refuseTag(place);
+    Optional<String> anchor = parser.anchor();
+    anchor.ifPresent(anchors::begin);
+    Tree tree =
+        switch (token) {
+          case START_OBJECT -> deeper(place, () -> mapping(place));
+          case START_ARRAY -> deeper(place, () -> sequence(place));
+          default -> scalar(token, place);
+        };
+    anchor.ifPresent(name -> anchors.define(name, tree));
+    return tree;
   }
 
   private Tree scalar(JsonToken token, Place place) {
     String value = parser.getString();
-    boolean truth = TRUTHS.contains(value) && !isQuoted();
+    boolean truth = TRUTHS.contains(value) && parser.isPlain();
     return new Tree.Scalar(value, truth ? Kind.BOOLEAN : kind(token), place);
-  }
-
-  private boolean isQuoted() {
-    int codePoint = (int) parser.currentTokenLocation().getCharOffset();
-    quoteIndex = text.offsetByCodePoints(quoteIndex, codePoint - quoteCodePoint);
-    quoteCodePoint = codePoint;
-    char first = text.charAt(quoteIndex);
-    return first == '"' || first == '\'';
   }
 
   private Tree deeper(Place place, Supplier<Tree> inner) {
@@ -143,10 +126,15 @@ public final class TreeReader {
 
   private Tree mapping(Place place) {
     SequencedMap<String, Entry> entries = new LinkedHashMap<>();
+    boolean merges = false;
     while (parser.nextToken() != JsonToken.END_OBJECT) {
       String key = parser.currentName();
       Place keyPlace = place();
-      refuseIndirection(keyPlace);
+      refuseTag(keyPlace);
+      parser
+          .anchor()
+          .ifPresent(name -> anchors.define(name, new Tree.Scalar(key, Kind.TEXT, keyPlace)));
+      merges |= key.equals(MERGE) && parser.isPlain();
       Entry twin = entries.get(key);
       if (twin != null) {
         throw new InputException(
@@ -154,14 +142,31 @@ public final class TreeReader {
       }
       entries.put(key, new Entry(key, value(parser.nextToken()), keyPlace));
     }
-    return new Tree.Mapping(List.copyOf(entries.values()), place);
+    return new Tree.Mapping(merges ? merged(entries) : List.copyOf(entries.values()), place);
   }
 
-  private void refuseIndirection(Place place) {
-    if (parser.isCurrentAlias() || parser.getObjectId() != null) {
-      throw new InputException(
-          place, "anchors and aliases are not part of the scenario language; write the value out");
+  /** A mapping's own keys win over merged ones, and an earlier source wins over a later one. */
+  private static List<Entry> merged(SequencedMap<String, Entry> own) {
+    SequencedMap<String, Entry> all = new LinkedHashMap<>();
+    for (Entry entry : own.values()) {
+      if (!entry.key().equals(MERGE)) {
+        all.put(entry.key(), entry);
+        continue;
+      }
+      for (Tree source :
+          entry.value() instanceof Tree.Sequence list ? list.items() : List.of(entry.value())) {
+        if (!(source instanceof Tree.Mapping mapping)) {
+          throw new InputException(
+              source.place(),
+              "expected a mapping to merge, or a list of mappings, got " + source.description());
+        }
+        mapping.entries().forEach(inherited -> all.putIfAbsent(inherited.key(), inherited));
+      }
     }
+    return List.copyOf(all.values());
+  }
+
+  private void refuseTag(Place place) {
     if (parser.getTypeId() != null) {
       throw new InputException(place, "tags are not part of the scenario language");
     }

@@ -1,0 +1,148 @@
+package dev.faultline.scenario.form;
+
+import java.io.IOException;
+import java.io.Reader;
+import java.io.StringReader;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+
+/**
+ * A table of separated values. Its first rows decide the separator and which row has the headings.
+ *
+ * @param heading without cells and in line 0 if there is none
+ */
+record CsvTable(TableText text, CsvDialect dialect, List<Row> titles, Row heading, List<Row> sample)
+    implements Table {
+  /** The comma is last, because it also occurs in numbers and text. */
+  private static final String SEPARATORS = "\t;|,";
+
+  private static final int SAMPLE_ROWS = 200;
+  private static final int MOST_TITLES = 20;
+  private static final Row NO_HEADING = new Row(0, List.of(), 0);
+  private static final Pattern NO_NAME = Pattern.compile("(?i)[^\\p{L}]*|#.*|n/?a|nan|null|none");
+
+  /** Tries each separator on the start of a text, and takes the one that fits most rows. */
+  static CsvTable of(TableText text, String start) throws IOException {
+    CsvTable best = split(text, CsvDialect.of(',', start), start);
+    long bestFit = 0;
+    for (int i = 0; i < SEPARATORS.length(); i++) {
+      CsvTable table = split(text, CsvDialect.of(SEPARATORS.charAt(i), start), start);
+      if (table.fit() > bestFit) {
+        best = table;
+        bestFit = table.fit();
+      }
+    }
+    return best;
+  }
+
+  /** How many rows have as many cells as the first; several headings count for more than any. */
+  private long fit() {
+    int width = sample.isEmpty() || heading.width() > 1 ? heading.width() : widthOfData();
+    long even = sample.stream().filter(row -> width > 1 && row.width() == width).count();
+    return heading.cells().size() > 1 ? SAMPLE_ROWS + even : even;
+  }
+
+  private int widthOfData() {
+    return sample.stream().filter(Row::hasValue).findFirst().map(Row::width).orElse(0);
+  }
+
+  private static CsvTable split(TableText text, CsvDialect dialect, String start)
+      throws IOException {
+    List<Row> rows = firstRows(dialect, start);
+    Row heading = heading(rows).or(() -> commentedHeading(rows)).orElse(NO_HEADING);
+    return new CsvTable(
+        text,
+        dialect,
+        rows.stream().filter(row -> row.line() < heading.line()).toList(),
+        heading,
+        rows.stream().filter(row -> row.line() > heading.line()).toList());
+  }
+
+  private static List<Row> firstRows(CsvDialect dialect, String start) throws IOException {
+    List<Row> rows = new ArrayList<>();
+    try {
+      dialect.read(
+          new StringReader(start), true, row -> rows.add(row) && rows.size() < SAMPLE_ROWS);
+      return rows;
+    } catch (IllegalArgumentException mismatchedQuotes) {
+      // Either the separator is wrong, or reading the whole table will report it.
+      return rows;
+    }
+  }
+
+  /**
+   * The widest row of names above the data. Of equally wide ones the first; in a single column the
+   * last, because a title looks the same there.
+   */
+  private static Optional<Row> heading(List<Row> rows) {
+    Row best = NO_HEADING;
+    boolean belowValues = false;
+    for (Row row : rows.stream().filter(row -> !isRemark(row)).limit(MOST_TITLES).toList()) {
+      int width = row.cells().size();
+      if (Row.isValue(row.cell(0))) {
+        break;
+      }
+      if (row.hasValue()) {
+        belowValues = true;
+      } else if (width > 1
+          ? width > best.cells().size()
+          : best.cells().size() <= 1 && !belowValues && !NO_NAME.matcher(row.cell(0)).matches()) {
+        best = row;
+      }
+    }
+    return Optional.of(best).filter(row -> row.line() > 0);
+  }
+
+  /** A column may be called {@code #}; Excel takes a first line {@code sep=;} as a directive. */
+  private static boolean isRemark(Row row) {
+    return (row.beginsWithHash() && !row.cell(0).equals("#")) || row.cell(0).startsWith("sep=");
+  }
+
+  /** NumPy and gnuplot put the headings into the last comment above the data. */
+  private static Optional<Row> commentedHeading(List<Row> rows) {
+    int data = (int) rows.stream().takeWhile(row -> isRemark(row) && !row.hasValue()).count();
+    if (data == 0 || data == rows.size()) {
+      return Optional.empty();
+    }
+    Row comment = rows.get(data - 1);
+    List<String> names = new ArrayList<>(comment.cells());
+    names.set(0, comment.cell(0).substring(1).strip());
+    return comment.beginsWithHash() && comment.width() == rows.get(data).width()
+        ? Optional.of(new Row(comment.line(), names, comment.width()))
+        : Optional.empty();
+  }
+
+  @Override
+  public List<String> headings() {
+    return heading.cells();
+  }
+
+  @Override
+  public char separator() {
+    return dialect.separator();
+  }
+
+  /** Leaves out headings that recur, as they do where files were concatenated. */
+  @Override
+  public void read(Predicate<Row> visitor) throws IOException {
+    try (Reader in = text.open()) {
+      dialect.read(
+          in,
+          text.endsWithQuote(),
+          row ->
+              row.line() <= heading.line()
+                  || row.cells().equals(heading.cells())
+                  || visitor.test(rejoined(row)));
+    }
+  }
+
+  /** A spreadsheet does not quote a decimal comma in a table of one column. */
+  private Row rejoined(Row row) {
+    return headings().size() == 1 && separator() == ',' && row.cells().size() > 1
+        ? new Row(row.line(), List.of(String.join(",", row.cells())), 1)
+        : row;
+  }
+}

@@ -1,0 +1,134 @@
+package dev.faultline.scenario.form;
+
+import dev.faultline.scenario.tree.Tree.Mapping;
+import dev.faultline.scenario.tree.Tree.Sequence;
+import java.io.IOException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * A data file as a scenario names it, with what overrides the reader's own choices.
+ *
+ * @param value the mapping with these keys, or the name alone
+ */
+record FileOptions(Path folder, Value value) {
+  /** The keys for a file of which one column is read. */
+  static final List<String> OF_COLUMN = List.of("file", "column", "unit", "decimal", "where");
+
+  /** The keys for a file of which all columns are read. */
+  static final List<String> OF_MATRIX = List.of("file", "unit", "decimal");
+
+  private static final Form<Unit> UNIT = EnumForm.of(Unit.class);
+  private static final Form<Amounts.Mark> DECIMAL = EnumForm.of(Amounts.Mark.class);
+
+  /** Reads a table. It refuses with an {@link IllegalArgumentException}. */
+  interface Reading<T> {
+    T from(Path file) throws IOException;
+  }
+
+  /** Where the name of the file stands. */
+  Value file() {
+    return value.get("file").orElse(value);
+  }
+
+  String name() {
+    return Forms.TEXT.read(file());
+  }
+
+  Optional<Value> column() {
+    return value.get("column");
+  }
+
+  Optional<Unit> unit() {
+    return value.get("unit").map(UNIT::read);
+  }
+
+  Optional<Amounts.Mark> decimal() {
+    return value.get("decimal").map(DECIMAL::read);
+  }
+
+  /** The keys of {@code where}, each with the values that a row may have in that column. */
+  Map<Value, List<String>> where() {
+    Map<Value, List<String>> conditions = new LinkedHashMap<>();
+    value
+        .get("where")
+        .ifPresent(where -> {
+          if (!(where.tree() instanceof Mapping)) {
+            throw where.expected("columns with values, such as { status: 200 }");
+          }
+          for (Value key : where.keys(Forms.TEXT)) {
+            Value wanted = where.get(Forms.TEXT.read(key)).orElseThrow();
+            conditions.put(
+                key,
+                wanted.tree() instanceof Sequence
+                    ? Forms.list(Forms.TEXT, "a list of values").read(wanted)
+                    : List.of(Forms.TEXT.read(wanted)));
+          }
+        });
+    return conditions;
+  }
+
+  /** All that the scenario chooses, without the places where it says so. */
+  List<?> choices() {
+    Map<String, List<String>> where = new LinkedHashMap<>();
+    where().forEach((key, wanted) -> where.put(Forms.TEXT.read(key), wanted));
+    return List.of(column().map(Forms.TEXT::read), unit(), decimal(), where);
+  }
+
+  /** Reads the file, which may be so large; whatever goes wrong becomes an error at its name. */
+  <T> T read(int mebibytes, Reading<T> reading) {
+    String name = name();
+    try {
+      Path path = folder.resolve(name);
+      if (!Files.isRegularFile(path)) {
+        throw file().error("there is no file '" + name + "' beside the scenario");
+      }
+      if (Files.size(path) > (long) mebibytes << 20) {
+        throw file().error("'" + name + "' is larger than " + mebibytes + " MiB");
+      }
+      return reading.from(path);
+    } catch (InvalidPathException e) {
+      throw file().error("'" + name + "' is not the name of a file");
+    } catch (IllegalArgumentException e) {
+      throw file().error(String.valueOf(e.getMessage()));
+    } catch (AccessDeniedException e) {
+      throw file().error("'" + name + "' cannot be read: access denied");
+    } catch (IOException e) {
+      throw file().error("'" + name + "' cannot be read: " + e.getMessage());
+    }
+  }
+
+  /** Reports how the file was read. */
+  void report(List<Remark> remarks) {
+    value.files().ifPresent(files -> remarks.forEach(each -> files.report(value.path(), each)));
+  }
+
+  /** The schema of a mapping with these of the keys. */
+  static ObjectNode schema(List<String> keys, Schemas schemas) {
+    ObjectNode text = Forms.TEXT.schema(schemas);
+    ObjectNode values = schemas.anyOf(List.of(text, Forms.list(Forms.TEXT, "").schema(schemas)));
+    ObjectNode where = schemas.object().put("type", "object").set("additionalProperties", values);
+    ObjectNode properties = schemas.object();
+    properties.set(
+        "file", schemas.described("A table or a log, relative to the scenario.", text.deepCopy()));
+    properties.set(
+        "column",
+        schemas.described("The heading of the column, or its number from 1.", text.deepCopy()));
+    properties.set("unit", schemas.described("The unit of plain numbers.", UNIT.schema(schemas)));
+    properties.set(
+        "decimal",
+        schemas.described(
+            "The decimal mark; the other one separates thousands.", DECIMAL.schema(schemas)));
+    properties.set(
+        "where",
+        schemas.described("Only rows with these values in these columns; * is any text.", where));
+    return schemas.closedObject(properties.retain(keys), List.of("file"));
+  }
+}

@@ -1,0 +1,70 @@
+package dev.faultline.scenario.form;
+
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+
+/**
+ * A row of a {@link Table}.
+ *
+ * @param line where it begins, from 1
+ * @param cells without quotes, surrounding space and empty cells at the end
+ * @param width how many cells were written, empty ones included
+ */
+record Row(long line, List<String> cells, int width) {
+  /** What spreadsheets write for a failed formula, in any language: #N/A, #DIV/0!, #WERT!. */
+  private static final Pattern ERROR =
+      Pattern.compile("#(N/[ADB]|NV|[¡¿]?\\p{Lu}[\\p{Lu}/0_]*+[!?])");
+
+  private static final Pattern VALUE = Pattern.compile("[+-]?[.,]?[0-9]");
+
+  static Row of(long line, List<String> fields) {
+    String[] cells = new String[fields.size()];
+    int used = 0;
+    for (int i = 0; i < cells.length; i++) {
+      cells[i] = fields.get(i).replace('\u00A0', ' ').replace('\u202F', ' ').strip();
+      used = cells[i].isEmpty() ? used : i + 1;
+    }
+    return new Row(line, List.of(cells).subList(0, used), cells.length);
+  }
+
+  /** Does a cell begin like a number or a date? */
+  static boolean isValue(String cell) {
+    return VALUE.matcher(cell).lookingAt();
+  }
+
+  /** The cell of a column, from 0; empty beyond the last. */
+  String cell(int column) {
+    return column < cells.size() ? cells.get(column) : "";
+  }
+
+  boolean hasValue() {
+    return cells.stream().anyMatch(Row::isValue);
+  }
+
+  /** Does it begin with a {@code #} that is not the error value of a spreadsheet? */
+  boolean beginsWithHash() {
+    return cell(0).startsWith("#") && !ERROR.matcher(cell(0)).matches();
+  }
+
+  /** A first cell such as {@code #17} is an id if the column in use holds data. */
+  boolean isComment(int column) {
+    return beginsWithHash()
+        && (cell(0).startsWith("# ")
+            || !(isValue(cell(column)) || ERROR.matcher(cell(column)).matches()));
+  }
+
+  /** Passes it to a visitor, whose refusal gets the line. */
+  boolean visit(Predicate<Row> visitor) {
+    try {
+      return visitor.test(this);
+    } catch (IllegalArgumentException e) {
+      throw new IllegalArgumentException("line " + line + ": " + e.getMessage(), e);
+    }
+  }
+
+  /** A refusal of this row. */
+  IllegalArgumentException error(String problem) {
+    return new IllegalArgumentException("line " + line + ": " + problem);
+  }
+}

@@ -1,0 +1,101 @@
+package dev.faultline.scenario.form;
+
+import dev.faultline.scenario.tree.Spelling;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Selects the rows that have one of some values in each of some columns. */
+final class RowFilter {
+  private static final int MOST_SEEN = 30;
+
+  private final List<Condition> conditions = new ArrayList<>();
+
+  /**
+   * @param seen the first other values of the column, for the message when no row is left
+   * @param matched those of the wanted values that a row had
+   */
+  private record Condition(
+      int column, String name, List<String> wanted, Set<String> seen, Set<String> matched) {
+    boolean accepts(Row row) {
+      String cell = row.cell(column);
+      boolean accepted = false;
+      for (String pattern : wanted) {
+        if (matches(pattern, cell)) {
+          matched.add(pattern);
+          accepted = true;
+        }
+      }
+      if (!accepted && seen.size() < MOST_SEEN) {
+        seen.add(cell);
+      }
+      return accepted;
+    }
+  }
+
+  /** Adds a condition; {@code *} in a value stands for any text. */
+  void require(int column, String name, List<String> wanted) {
+    conditions.add(
+        new Condition(column, name, wanted, new LinkedHashSet<>(), new LinkedHashSet<>()));
+  }
+
+  boolean looksAt(int column) {
+    return conditions.stream().anyMatch(condition -> condition.column() == column);
+  }
+
+  boolean isEmpty() {
+    return conditions.isEmpty();
+  }
+
+  boolean accepts(Row row) {
+    boolean accepted = true;
+    for (Condition condition : conditions) {
+      accepted &= condition.accepts(row);
+    }
+    return accepted;
+  }
+
+  private static boolean matches(String pattern, String cell) {
+    if (!pattern.contains("*")) {
+      return pattern.equals(cell);
+    }
+    String[] parts = pattern.split("\\*", -1);
+    int at = cell.startsWith(parts[0]) ? parts[0].length() : -1;
+    for (int i = 1; i < parts.length - 1 && at >= 0; i++) {
+      int found = cell.indexOf(parts[i], at);
+      at = found < 0 ? -1 : found + parts[i].length();
+    }
+    return at >= 0 && cell.substring(at).endsWith(parts[parts.length - 1]);
+  }
+
+  /** A sentence for each wanted value that no row had. */
+  List<String> unmatched() {
+    List<String> sentences = new ArrayList<>();
+    for (Condition condition : conditions) {
+      for (String value : condition.wanted()) {
+        if (!condition.matched().contains(value)) {
+          String hint = Spelling.hint(value, condition.seen());
+          List<String> others = condition.seen().stream().limit(5).map(v -> "'" + v + "'").toList();
+          sentences.add(
+              "no row has '"
+                  + value
+                  + "' in column "
+                  + condition.name()
+                  + (hint.isEmpty() && !others.isEmpty()
+                      ? "; select rows with where, by values such as " + Words.either(others)
+                      : hint));
+        }
+      }
+    }
+    return sentences;
+  }
+
+  /** The conditions in words. */
+  String description() {
+    return conditions.stream()
+        .map(condition -> condition.name() + " is " + Words.either(condition.wanted()))
+        .collect(Collectors.joining(" and "));
+  }
+}

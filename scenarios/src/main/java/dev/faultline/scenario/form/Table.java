@@ -1,0 +1,44 @@
+package dev.faultline.scenario.form;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+
+/** A data file as rows of cells. Rows are streamed; only the first ones are held in memory. */
+interface Table {
+  /**
+   * Recognises the format of a text.
+   *
+   * @throws IllegalArgumentException when it is not a table
+   */
+  static Table of(TableText text) throws IOException {
+    String start = text.start(1 << 16);
+    if (Pattern.compile("\\s*(\\[\\s*)?\\{\\s*\"|\\s*<[?a-zA-Z!]").matcher(start).lookingAt()) {
+      throw new IllegalArgumentException(
+          "expected CSV or an access log, got JSON or XML; export it as CSV");
+    }
+    Optional<Table> log = AccessLog.of(text, start);
+    return log.isPresent() ? log.get() : CsvTable.of(text, start);
+  }
+
+  /** The names of the columns; empty if the file has none. */
+  List<String> headings();
+
+  /** The rows above the headings. */
+  List<Row> titles();
+
+  /** The first rows below the headings. */
+  List<Row> sample();
+
+  /** What stands between cells. */
+  char separator();
+
+  /**
+   * Streams the rows below the headings, comments included, until the visitor returns false.
+   *
+   * @throws IllegalArgumentException with the line, when the text or the visitor refuses a row
+   */
+  void read(Predicate<Row> visitor) throws IOException;
+}

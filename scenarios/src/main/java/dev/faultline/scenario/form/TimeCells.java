@@ -1,0 +1,109 @@
+package dev.faultline.scenario.form;
+
+import dev.faultline.scenario.form.Amounts.Amount;
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/** Turns the cells of one column into nanoseconds, and remembers how it read them. */
+final class TimeCells {
+  /** The years 2001 to 2100 in seconds since 1970; they overlap in no two units. */
+  private static final BigDecimal EPOCH_FROM = new BigDecimal("1e9");
+
+  private static final BigDecimal EPOCH_TO = new BigDecimal("4.1e9");
+  private static final List<Unit> EPOCH_UNITS = List.of(Unit.S, Unit.MS, Unit.US, Unit.NS);
+
+  /** Spreadsheets show long numbers with so many digits, and save what they show. */
+  private static final int ROUNDED_DIGITS = 6;
+
+  private final Quantity quantity;
+  private final Selection selection;
+  private final Amounts amounts;
+  private final Timestamps timestamps = new Timestamps();
+  private Optional<Unit> plainUnit = Optional.empty();
+  private boolean ownUnits;
+  private boolean dates;
+
+  TimeCells(Quantity quantity, Selection selection, Amounts amounts) {
+    this.quantity = quantity;
+    this.selection = selection;
+    this.amounts = amounts;
+  }
+
+  /**
+   * Reads the next cell.
+   *
+   * @throws IllegalArgumentException when it is no time, or its unit is unknown
+   */
+  long nanos(String cell) {
+    OptionalLong timestamp =
+        quantity == Quantity.ARRIVALS ? timestamps.read(cell) : OptionalLong.empty();
+    if (timestamp.isPresent()) {
+      dates = true;
+      return timestamp.getAsLong();
+    }
+    Amount amount = amounts.read(cell).orElseThrow(() -> unreadable(cell, ""));
+    if (amount.unit().isPresent()) {
+      ownUnits = true;
+      return amount.unit().get().toNanos(amount.number());
+    }
+    Optional<Unit> epoch = epochUnit(amount.number());
+    if (epoch.isPresent()
+        && amount.number().scale() < 0
+        && amount.number().precision() <= ROUNDED_DIGITS
+        && selection.unit().orElse(epoch.get()) == epoch.get()) {
+      throw unreadable(cell, ", a timestamp that was rounded; use the original file");
+    }
+    Optional<Unit> unit = selection.unit().or(() -> epoch);
+    if (unit.isEmpty() || (plainUnit.isPresent() && !plainUnit.equals(unit))) {
+      throw unreadable(cell, "; put its unit beside file, such as unit: ms");
+    }
+    plainUnit = unit;
+    return unit.get().toNanos(amount.number());
+  }
+
+  private Optional<Unit> epochUnit(BigDecimal number) {
+    for (int i = 0; quantity == Quantity.ARRIVALS && i < EPOCH_UNITS.size(); i++) {
+      BigDecimal seconds = number.scaleByPowerOfTen(-3 * i);
+      if (seconds.compareTo(EPOCH_FROM) >= 0 && seconds.compareTo(EPOCH_TO) < 0) {
+        return Optional.of(EPOCH_UNITS.get(i));
+      }
+    }
+    return Optional.empty();
+  }
+
+  private IllegalArgumentException unreadable(String cell, String advice) {
+    return new IllegalArgumentException(
+        (quantity == Quantity.ARRIVALS
+                ? "expected a time such as 1.5s or 2026-03-01T12:00:01.5Z"
+                : "expected a duration with a unit such as 150ms, 2s or 1m")
+            + (selection.columns().count() > 1 ? " in " + selection.columnName() : "")
+            + ", got "
+            + (cell.isEmpty() ? "nothing" : "'" + cell + "'")
+            + advice);
+  }
+
+  /** Were they times of day without a date? */
+  boolean lackDates() {
+    return timestamps.lackDates();
+  }
+
+  boolean hadPlainNumbers() {
+    return plainUnit.isPresent();
+  }
+
+  /** How the cells were read, in words. */
+  String description() {
+    List<String> ways = new ArrayList<>();
+    plainUnit.ifPresent(unit -> ways.add("in " + unit));
+    if (ownUnits) {
+      ways.add("with units of their own");
+    }
+    if (dates) {
+      ways.add(lackDates() ? "as times of day" : "as dates and times");
+    }
+    return String.join(" or ", ways);
+  }
+}

@@ -1,0 +1,97 @@
+package dev.faultline.scenario.form;
+
+import java.math.BigDecimal;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+
+/** The units of time in data files, with their spellings. */
+enum Unit {
+  NS(1L, "ns|nsecs?|nanos|nanoseconds?"),
+  US(1_000L, "[uµμ]s|[uµμ]secs?|micros|microseconds?"),
+  MS(1_000_000L, "ms|msecs?|millis|millisecs?|milliseconds?"),
+  S(1_000_000_000L, "s|secs?|seconds?"),
+  M(60_000_000_000L, "m|mins?|minutes?"),
+  H(3_600_000_000_000L, "h|hrs?|hours?");
+
+  private static final Pattern BRACKETS = Pattern.compile("[(\\[]([^)\\]]+)[)\\]]");
+  private static final Pattern BETWEEN_WORDS =
+      Pattern.compile("[^\\p{L}]+|(?<=\\p{Ll})(?=\\p{Lu}\\p{Ll})|(?<=\\p{Ll}{2})(?=\\p{Lu})");
+
+  private final long nanos;
+  private final String spellings;
+
+  Unit(long nanos, String spellings) {
+    this.nanos = nanos;
+    this.spellings = spellings;
+  }
+
+  /** The unit with this spelling, in any case. */
+  static Optional<Unit> named(String word) {
+    String lower = word.toLowerCase(Locale.ROOT);
+    return Arrays.stream(values()).filter(unit -> lower.matches(unit.spellings)).findFirst();
+  }
+
+  /** The unit of a heading: {@code time (ms)}, {@code latency_us}, {@code durationSeconds}. */
+  static Optional<Unit> ofHeading(String heading) {
+    List<String> words = words(heading);
+    return ofTitle(heading)
+        .or(() -> words.isEmpty() ? Optional.empty() : belowMinutes(words.getLast()));
+  }
+
+  /** The unit in brackets, or a word that can be nothing else, unlike "US", "min" or "second". */
+  static Optional<Unit> ofTitle(String title) {
+    return brackets(title).stream()
+        .flatMap(inside -> named(inside.replaceFirst("^in ", "")).stream())
+        .findFirst()
+        .or(() ->
+            words(title).stream()
+                .filter(word -> !word.matches("s|us|second"))
+                .flatMap(word -> belowMinutes(word).stream())
+                .findFirst());
+  }
+
+  private static Optional<Unit> belowMinutes(String word) {
+    return named(word).filter(unit -> unit.nanos < M.nanos);
+  }
+
+  /** What a heading has in brackets, where a unit would stand. */
+  static List<String> brackets(String heading) {
+    return BRACKETS
+        .matcher(heading)
+        .results()
+        .map((MatchResult inside) -> inside.group(1).strip())
+        .toList();
+  }
+
+  /** The words of a heading in lower case, also those of {@code camelCase}. */
+  static List<String> words(String heading) {
+    return BETWEEN_WORDS
+        .splitAsStream(heading)
+        .filter(word -> !word.isEmpty())
+        .map(word -> word.toLowerCase(Locale.ROOT))
+        .toList();
+  }
+
+  /**
+   * So many of this unit in whole nanoseconds.
+   *
+   * @throws IllegalArgumentException when that does not fit into 64 bits
+   */
+  long toNanos(BigDecimal amount) {
+    try {
+      return amount.multiply(BigDecimal.valueOf(nanos)).toBigInteger().longValueExact();
+    } catch (ArithmeticException e) {
+      throw new IllegalArgumentException(
+          amount + this.toString() + " is too long; check the unit", e);
+    }
+  }
+
+  @Override
+  public String toString() {
+    return name().toLowerCase(Locale.ROOT);
+  }
+}

@@ -1,0 +1,73 @@
+package dev.faultline.scenario.tree;
+
+import java.io.Reader;
+import java.io.StringReader;
+import java.util.Optional;
+import org.snakeyaml.engine.v2.api.LoadSettings;
+import org.snakeyaml.engine.v2.common.Anchor;
+import org.snakeyaml.engine.v2.events.NodeEvent;
+import org.snakeyaml.engine.v2.events.ScalarEvent;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.StreamReadFeature;
+import tools.jackson.core.io.IOContext;
+import tools.jackson.core.util.BufferRecycler;
+import tools.jackson.dataformat.yaml.YAMLFactory;
+import tools.jackson.dataformat.yaml.YAMLParser;
+
+/** Jackson's YAML parser, with what its tokens leave out: the anchors and quotes of scalars. */
+final class EventParser extends YAMLParser {
+  private EventParser(
+      ObjectReadContext context,
+      IOContext io,
+      BufferRecycler buffers,
+      int features,
+      int yamlFeatures,
+      Reader text) {
+    super(
+        context,
+        io,
+        buffers,
+        features,
+        yamlFeatures,
+        // Whoever has the text in memory has judged its size.
+        LoadSettings.builder().setCodePointLimit(Integer.MAX_VALUE).build(),
+        text);
+  }
+
+  static EventParser of(String text) {
+    return (EventParser)
+        new Factory().createParser(ObjectReadContext.empty(), new StringReader(text));
+  }
+
+  /** The anchor of the current key or value, which is not an alias. */
+  Optional<String> anchor() {
+    return _lastEvent instanceof NodeEvent node
+        ? node.getAnchor().map(Anchor::getValue)
+        : Optional.empty();
+  }
+
+  /** Is the current key or value a scalar without quotes? */
+  boolean isPlain() {
+    return _lastEvent instanceof ScalarEvent scalar && scalar.isPlain();
+  }
+
+  private static final class Factory extends YAMLFactory {
+    private static final long serialVersionUID = 1L;
+
+    Factory() {
+      // Keys that come twice are found by the reader, which knows both places.
+      super(YAMLFactory.builder().disable(StreamReadFeature.STRICT_DUPLICATE_DETECTION));
+    }
+
+    @Override
+    protected YAMLParser _createParser(ObjectReadContext context, IOContext io, Reader text) {
+      return new EventParser(
+          context,
+          io,
+          _getBufferRecycler(),
+          getStreamReadFeatures(),
+          getFormatReadFeatures(),
+          text);
+    }
+  }
+}

@@ -1,0 +1,33 @@
+package dev.faultline.execution;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What a second JVM prints is compared with the first one's text, so nothing may alter it. */
+@Tag("system")
+class TwinOutputTest {
+  @Test
+  void controlCharactersAreNotEscaped(@TempDir Path folder) throws IOException {
+    Path scenario =
+        Files.writeString(
+            folder.resolve("s.yaml"),
+            """
+            duration: 1s
+            system: { protocol: raft }
+            operations: [{ at: 500ms, client: c1, put: { key: "k\\x9b", value: "v\\e" } }]
+            """);
+
+    try (SecondJvm twin =
+        SecondJvm.start(List.of("twin", scenario.toString(), Verification.STEPS))) {
+      assertThat(new String(twin.output().readAllBytes(), UTF_8)).contains("k\u009b", "v\u001b");
+    }
+  }
+}
