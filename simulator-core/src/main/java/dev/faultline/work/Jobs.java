@@ -20,7 +20,10 @@ public interface Jobs<J> {
     return true;
   }
 
-  /** Was a job called off while it waited? Then it is shed as expired when its turn comes. */
+  /**
+   * Was a job called off while it waited? Then it is shed as expired when its turn comes, and
+   * counted as cancelled.
+   */
   default boolean isWithdrawn(J job) {
     return false;
   }

@@ -41,6 +41,7 @@ public final class LoadMeter {
   private long arrived;
   private long served;
   private long shed;
+  private long cancelled;
   private long lost;
   private long begun;
   private long delayed;
@@ -90,6 +91,10 @@ public final class LoadMeter {
 
   void shed() {
     shed += counted(1);
+  }
+
+  void cancelled() {
+    cancelled += counted(1);
   }
 
   private long counted(long amount) {
@@ -174,7 +179,8 @@ public final class LoadMeter {
     return new ServerLoad(
         server.name(),
         workers,
-        new ServerLoad.Requests(arrived, served, shed, lost, begun, delayed, waitedNanos),
+        new ServerLoad.Requests(
+            arrived, served, shed, lost, begun, delayed, waitedNanos, cancelled),
         utilisation(),
         waitingNanos / length,
         longestQueue,

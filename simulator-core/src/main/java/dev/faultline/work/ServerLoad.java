@@ -33,6 +33,7 @@ public record ServerLoad(
    * @param begun taken up by a worker
    * @param delayed those of them that had waited
    * @param waitedNanos how long, taken together
+   * @param cancelled withdrawn by their senders while they waited; these do not count as shed
    */
   public record Requests(
       long arrived,
@@ -41,7 +42,20 @@ public record ServerLoad(
       long lost,
       long begun,
       long delayed,
-      double waitedNanos) {
+      double waitedNanos,
+      long cancelled) {
+    /** Where none was cancelled. */
+    public Requests(
+        long arrived,
+        long served,
+        long shed,
+        long lost,
+        long begun,
+        long delayed,
+        double waitedNanos) {
+      this(arrived, served, shed, lost, begun, delayed, waitedNanos, 0);
+    }
+
     private Requests plus(Requests other) {
       return new Requests(
           arrived + other.arrived,
@@ -50,7 +64,8 @@ public record ServerLoad(
           lost + other.lost,
           begun + other.begun,
           delayed + other.delayed,
-          waitedNanos + other.waitedNanos);
+          waitedNanos + other.waitedNanos,
+          cancelled + other.cancelled);
     }
   }
 

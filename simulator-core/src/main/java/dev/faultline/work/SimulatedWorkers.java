@@ -113,7 +113,11 @@ public final class SimulatedWorkers<J> implements Workers<J> {
   }
 
   private void shed(Waiting<J> waiting, Jobs.Shed why) {
-    meter.shed();
+    if (jobs.isWithdrawn(waiting.job())) {
+      meter.cancelled();
+    } else {
+      meter.shed();
+    }
     jobs.shed(waiting.job(), why);
   }
 

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.faultline.scenario.ScenarioException;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.work.ServerLoad;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -104,6 +105,45 @@ class CallsTest {
         run(1, 0, "queue: 0, clients: { attemptTimeout: 50ms, " + RETRIES + " }", "request 500ms");
 
     assertThat(endings(result)).containsExactly("Unknown after " + (50 + 10 + 2 + 20 + 2));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "'balancers: { attemptTimeout: 50ms }'",
+    "'balancers: { attemptTimeout: 50ms, retries: {} }'",
+    "'balancers: { attemptTimeout: 50ms, hedging: { after: 10ms } }'",
+    "'balancers: { attemptTimeout: 50ms }, clients: { retries: {} }'",
+    "'balancers: { attemptTimeout: 50ms, breaker: { window: 1 } }, clients: { retries: {} }'",
+    "'balancers: { attemptTimeout: 50ms, retries: {} }, health: { outliers: { maxFails: 1, maxShare: 100% }, panicThreshold: 0% }'",
+    "'clients: { attemptTimeout: 50ms, hedging: { attempts: 3, after: 40ms } }'"
+  })
+  void aRequestWithAnAttemptThatTimedOutNeverCountsAsFailed(String calls) {
+    RunResult result = run(1, 1, "queue: 0, " + calls, "request 500ms");
+
+    assertThat(endings(result)).singleElement().asString().startsWith("Unknown");
+    assertThat(atServers(result).served()).isEqualTo(1);
+  }
+
+  @Test
+  void retriesBeyondTheCapAreNotMadeUntilOneHasEnded() {
+    String config =
+        "workers: 9, errors: { s1: 100% }, clients: { retries: { attempts: 3, backoff: 1ms, jitter: none, maxConcurrent: 1 } }";
+    String[] requests = Collections.nCopies(10, "request 5ms").toArray(String[]::new);
+
+    List<String> endings = endings(run(1, 0, config, requests));
+
+    assertThat(endings.getFirst()).isEqualTo("Failed after 11");
+    assertThat(endings.subList(1, 8)).containsOnly("Failed after 3");
+    assertThat(endings).filteredOn("Failed after 11"::equals).hasSize(2);
+  }
+
+  @Test
+  void aCancelledHedgeIsNotShed() {
+    RunResult result =
+        run(1, 0, "clients: { hedging: { attempts: 5, after: 30ms } }", "request 100ms");
+
+    assertThat(atServers(result).cancelled()).isEqualTo(2);
+    assertThat(atServers(result).shed()).isZero();
   }
 
   @ParameterizedTest

@@ -85,7 +85,7 @@ class HealthStoriesTest {
         IntStream.rangeClosed(1, 3)
             .mapToObj(i -> "{ at: " + (4 * i - 2) + "s, for: 1s, crash: { target: s" + i + " } }")
             .toList();
-    assertThat(failedShare(run("draining", "faults=" + crashes))).isCloseTo(0.03, within(0.01));
+    assertThat(failedShare(run("draining", "faults=" + crashes))).isCloseTo(0.04, within(0.01));
   }
 
   @ParameterizedTest
@@ -157,9 +157,37 @@ class HealthStoriesTest {
   @Test
   void aFullZoneSpillsToTheServersOfADeadBalancer() {
     String fault = "faults=[{ at: 1ms, crash: { target: b1 } }]";
-    assertThat(shareOfFirst(4, run("zone-dies-at-peak", fault))).isZero();
-    assertThat(shareOfFirst(4, run("zone-dies-at-peak", fault, CONFIG + "routing.spillAt=1")))
-        .isGreaterThan(0.1);
+    String unchecked = CONFIG + "health=false";
+    assertThat(shareOfFirst(4, run("zone-dies-at-peak", fault, unchecked))).isZero();
+    assertThat(
+            shareOfFirst(
+                4, run("zone-dies-at-peak", fault, unchecked, CONFIG + "routing.spillAt=1")))
+        .isGreaterThan(0.05);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"3, 0", "4, 0.333"})
+  void balancersThatFindAnotherDeadTakeOverItsZone(int semantics, double share) {
+    RunResult result =
+        run(
+            "zone-dies-at-peak",
+            "semantics=" + semantics,
+            "duration=10s",
+            "measure.from=3s",
+            "faults=[{ at: 1s, crash: { target: b1 } }]");
+    assertThat(shareOfFirst(4, result)).isCloseTo(share, within(0.03));
+  }
+
+  @Test
+  void tooFewHealthyServersAreNotDividedByZones() {
+    RunResult result =
+        run(
+            "zone-dies-at-peak",
+            "duration=3s",
+            "faults=[]",
+            "workload.work=1us",
+            CONFIG + "routing.zoneMinHosts=13");
+    assertThat(measured("p50", result)).isGreaterThan(2);
   }
 
   @Test
@@ -183,15 +211,17 @@ class HealthStoriesTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "health.outliers.maxShare=100% | can eject every server",
+        "health.passive={} | either outliers, as in Envoy, or passive",
         "health.outliers.consecutiveErrors=0 | would eject every server",
         "health.outliers.maxFails=0 | would eject every server",
         "health.check.unhealthyThreshold=0 | would eject every server",
         "health.check.timeout=0s | would eject every server",
-        "health.check.timeout=2s | at most the interval of 1s",
+        "health.check={ timeout: 2s, fixedRate: true } | at most the interval of 1s",
         "health.outliers.maxEjectionTime=1s | at least the baseEjectionTime of 4s",
         "health.drain={} | expected check beside it",
         "routing.priorities.b1=1 | expected a server",
+        "probeErrors.b1=1% | expected a server",
+        "balancers.retries.maxConcurrent=0 | at least 1",
         "routing.subset=0 | at least 1"
       })
   void badSettingsAreRefused(String setting, String message) {

@@ -8,6 +8,7 @@ import dev.faultline.protocols.balancer.policy.StandardPolicy;
 import dev.faultline.protocols.business.Countermeasure;
 import dev.faultline.protocols.business.Step;
 import dev.faultline.protocols.quorum.Quorum;
+import dev.faultline.random.Distribution;
 import dev.faultline.values.Capacity;
 import dev.faultline.values.Drift;
 import dev.faultline.values.DurationRange;
@@ -106,6 +107,10 @@ final class SettingDraws {
   private String scalar(Class<?> type) {
     if (type == Duration.class) {
       return nanos() + "ns";
+    }
+    if (type == Distribution.class) {
+      // Short, because work adds to a load that the scenario has chosen.
+      return "0s.." + between(1, 10 * MILLISECOND) + "ns";
     }
     if (type == DurationRange.class) {
       long one = nanos();

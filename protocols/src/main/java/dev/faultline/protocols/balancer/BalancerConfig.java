@@ -7,6 +7,7 @@ import dev.faultline.protocols.balancer.policy.HashSettings;
 import dev.faultline.protocols.balancer.policy.PolicyName;
 import dev.faultline.protocols.balancer.policy.PolicySettings;
 import dev.faultline.protocols.balancer.policy.StandardPolicy;
+import dev.faultline.random.Distribution;
 import dev.faultline.values.About;
 import dev.faultline.values.Capacity;
 import dev.faultline.values.NodeId;
@@ -19,7 +20,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** How servers work, and how one of them is picked. A policy ignores the settings of the others. */
+/** How servers work, and how one of them is picked. Settings of other policies get a warning. */
 public record BalancerConfig(
     @About(
             "Who gets a request: random, round-robin, weighted-random, weighted-round-robin,"
@@ -81,7 +82,12 @@ public record BalancerConfig(
             "Servers remember keys, and take longer for others. A request without a key has its client as one.")
         Optional<Cache.Settings> cache,
     @About("The sizes of requests and answers; left out, a bandwidth does not hold them up.")
-        Optional<Sizes> bytes)
+        Optional<Sizes> bytes,
+    @About("The share of health probes that servers answer with an error; 0% for those left out.")
+        SortedMap<NodeId, Share> probeErrors,
+    @About(
+            "Work that is drawn anew for each attempt and added to the request's own, which is the same in all its attempts; none when left out.")
+        Optional<Distribution> attemptWork)
     implements PolicySettings {
   private static final int MOST = 1_000_000;
   private static final int MOST_CHOICES = 10_000;
@@ -126,6 +132,7 @@ public record BalancerConfig(
     weights = Collections.unmodifiableSortedMap(new TreeMap<>(weights));
     speeds = Collections.unmodifiableSortedMap(new TreeMap<>(speeds));
     errors = Collections.unmodifiableSortedMap(new TreeMap<>(errors));
+    probeErrors = Collections.unmodifiableSortedMap(new TreeMap<>(probeErrors));
     weights.forEach((server, weight) -> Require.between("weights." + server, weight, 0, MOST));
     speeds.forEach((server, speed) -> Require.between("speeds." + server, speed, 0.001, 1000));
     Require.between("choices", choices, 1, MOST_CHOICES);
@@ -148,6 +155,67 @@ public record BalancerConfig(
       Require.positive("recoverWithin", recoverWithin.get());
       Require.withinADay("recoverWithin", recoverWithin.get());
     }
+  }
+
+  /** Without errors of probes and work for each attempt. */
+  public BalancerConfig(
+      PolicyName policy,
+      SortedMap<NodeId, Integer> weights,
+      int choices,
+      double activeRequestBias,
+      Duration decay,
+      Duration failurePenalty,
+      Duration reportPeriod,
+      Duration reportDelay,
+      Metric reportMetric,
+      Capacity reportChoices,
+      int workers,
+      Capacity queue,
+      QueuePolicy queuePolicy,
+      SortedMap<NodeId, Double> speeds,
+      Duration coldStart,
+      Share coldSpeed,
+      SortedMap<NodeId, Share> errors,
+      Duration errorTime,
+      Optional<Duration> recoverWithin,
+      Optional<HashSettings> hashing,
+      Optional<HealthSettings> health,
+      Optional<RoutingSettings> routing,
+      Optional<CallSettings> clients,
+      Optional<CallSettings> balancers,
+      Optional<Shedding> shedding,
+      Optional<Cache.Settings> cache,
+      Optional<Sizes> bytes) {
+    this(
+        policy,
+        weights,
+        choices,
+        activeRequestBias,
+        decay,
+        failurePenalty,
+        reportPeriod,
+        reportDelay,
+        reportMetric,
+        reportChoices,
+        workers,
+        queue,
+        queuePolicy,
+        speeds,
+        coldStart,
+        coldSpeed,
+        errors,
+        errorTime,
+        recoverWithin,
+        hashing,
+        health,
+        routing,
+        clients,
+        balancers,
+        shedding,
+        cache,
+        bytes,
+        new TreeMap<>(),
+        Optional.empty());
   }
 
   public CallSettings clientCalls() {

@@ -1,7 +1,9 @@
 package dev.faultline.protocols.balancer;
 
+import dev.faultline.node.ConnectionListener;
 import dev.faultline.node.Context;
 import dev.faultline.node.Node;
+import dev.faultline.node.Shutdown;
 import dev.faultline.protocols.balancer.BalancerMessage.Call;
 import dev.faultline.protocols.balancer.BalancerMessage.Cancel;
 import dev.faultline.protocols.balancer.BalancerMessage.Health;
@@ -14,7 +16,8 @@ import dev.faultline.protocols.balancer.health.HealthEndpoint;
 import dev.faultline.values.NodeId;
 
 /** A proxy: passes each request on to a server, and the answer back. */
-public final class BalancerNode implements Node<BalancerMessage> {
+public final class BalancerNode
+    implements Node<BalancerMessage>, ConnectionListener<BalancerMessage> {
   private final Context<BalancerMessage> context;
   private final BalancerRules rules;
   private final Dispatcher dispatcher;
@@ -58,7 +61,12 @@ public final class BalancerNode implements Node<BalancerMessage> {
   }
 
   private void forward(NodeId client, Call call) {
-    if (rules.takes(duplicates.isFirstCopy(client, call))) {
+    if (!rules.takes(duplicates.isFirstCopy(client, call))) {
+      return;
+    }
+    if (endpoint.isStopping()) {
+      context.send(client, call.reply(Answer.REFUSED));
+    } else {
       Caller.Exchange exchange =
           caller.exchange(
               call.demand(),
@@ -82,6 +90,21 @@ public final class BalancerNode implements Node<BalancerMessage> {
       context.send(client, call.reply(answer));
     }
     endpoint.loadChanged(--requests);
+  }
+
+  @Override
+  public void refused(NodeId peer, BalancerMessage message) {
+    dispatcher.refused(peer, message);
+  }
+
+  @Override
+  public void disconnected(NodeId peer) {
+    dispatcher.disconnected(peer);
+  }
+
+  @Override
+  public void stop(Shutdown shutdown) {
+    endpoint.stop(shutdown);
   }
 
   @Override

@@ -27,6 +27,9 @@ final class Caller {
   private final @Nullable CircuitBreaker breaker;
   private final Alarms<Exchange> nextAttempts;
 
+  /** How many requests wait for a retry or have one open. */
+  private int retrying;
+
   Caller(Context<?> context, Dispatcher dispatcher, CallSettings settings) {
     this.context = context;
     this.dispatcher = dispatcher;
@@ -67,6 +70,7 @@ final class Caller {
     private int admittedIn;
     private long pauseNanos;
     private boolean hasAlarm;
+    private boolean isRetrying;
     private boolean mayBeExecuted;
 
     private Exchange(Demand demand, int firstNumber, long deadlineNanos, Consumer<Answer> done) {
@@ -127,14 +131,14 @@ final class Caller {
 
     private void failed(Answer answer) {
       mayBeExecuted |= answer.status() == Status.TIMED_OUT;
-      boolean retryable = retries == null || retries.retries(answer.status());
+      boolean retryable = retries == null || answer.failure().isAmong(retries.on());
       if (retryable && throttle != null) {
         throttle.failed();
       }
       boolean goesOn = retryable && (backOff() || hedge());
       if (!goesOn && open == 0) {
         // Whoever hears of a failure may rely on it that nothing was done.
-        end(mayBeExecuted ? unknown() : answer);
+        end(mayBeExecuted ? unknown(answer) : answer);
       }
     }
 
@@ -144,8 +148,13 @@ final class Caller {
         return false;
       }
       pauseNanos = retries.pauseNanos(attempts, pauseNanos, context.random());
-      if (pauseNanos >= leftNanos() || !affordsAnother()) {
+      boolean overflows = !isRetrying && retrying >= retries.maxConcurrent().most();
+      if (pauseNanos >= leftNanos() || overflows || !affordsAnother()) {
         return false;
+      }
+      if (!isRetrying) {
+        isRetrying = true;
+        retrying++;
       }
       await(Duration.ofNanos(pauseNanos));
       return true;
@@ -183,8 +192,11 @@ final class Caller {
       return deadlineNanos - context.nanoTime();
     }
 
-    private Answer unknown() {
-      return leftNanos() > 0 ? Answer.GAVE_UP : Answer.NONE;
+    private Answer unknown(Answer latest) {
+      if (leftNanos() <= 0) {
+        return Answer.NONE;
+      }
+      return latest == Answer.RESET ? Answer.RESET : Answer.GAVE_UP;
     }
 
     private void end(Answer answer) {
@@ -197,6 +209,10 @@ final class Caller {
 
     /** Gives up what is open or planned. */
     void cancel() {
+      if (isRetrying) {
+        isRetrying = false;
+        retrying--;
+      }
       if (hasAlarm) {
         nextAttempts.cancel(this);
       }

@@ -9,6 +9,9 @@ import dev.faultline.protocols.balancer.BalancerMessage.LoadReport;
 import dev.faultline.protocols.balancer.BalancerMessage.Reply;
 import dev.faultline.protocols.balancer.BalancerMessage.Subscribe;
 import dev.faultline.protocols.balancer.calls.CallSettings;
+import dev.faultline.protocols.balancer.calls.RetryPolicy;
+import dev.faultline.protocols.balancer.health.HealthMessage.Probe;
+import dev.faultline.protocols.balancer.health.HealthMessage.ProbeFailed;
 import dev.faultline.protocols.balancer.health.HostSet;
 import dev.faultline.protocols.balancer.policy.Feedback;
 import dev.faultline.protocols.balancer.policy.Host;
@@ -34,6 +37,7 @@ final class Dispatcher {
   private final Route route;
   private final int session;
   private final CallSettings calls;
+  private final boolean retriesAnywhere;
   private final SequencedMap<NodeId, Upstream> upstreams = new LinkedHashMap<>();
   private final List<Host> hosts;
   private final Deadlines deadlines;
@@ -52,6 +56,8 @@ final class Dispatcher {
     this.route = route;
     this.session = context.random().nextInt(Integer.MAX_VALUE);
     this.calls = calls;
+    this.retriesAnywhere =
+        calls.retries().filter(its -> its.host() == RetryPolicy.Target.ANY).isPresent();
     for (NodeId id : route.hostsOf(context.self())) {
       upstreams.put(
           id,
@@ -87,13 +93,17 @@ final class Dispatcher {
    */
   @Nullable Attempt dispatch(
       Demand demand, int number, long leftNanos, @Nullable Attempt earlier, Consumer<Answer> done) {
-    Upstream upstream = picker.pick(demand.key(), Call.attemptsBefore(number), earlier);
+    Upstream upstream =
+        retriesAnywhere
+            ? picker.pick(demand.key(), 0, null)
+            : picker.pick(demand.key(), Call.attemptsBefore(number), earlier);
     if (upstream == null) {
       return null;
     }
     long patienceNanos = calls.patienceNanos(leftNanos);
     Attempt attempt = upstream.begin(context.nanoTime(), patienceNanos, done, earlier);
     deadlines.add(attempt);
+    hostSet.sent(upstream, attempt.sentNanos);
     context.send(
         upstream.id(),
         new Call(demand, session, attempt.sequence, number, calls.toldNanos(patienceNanos)));
@@ -123,6 +133,30 @@ final class Dispatcher {
     }
   }
 
+  /** A message did not reach a process that is down. */
+  void refused(NodeId peer, BalancerMessage message) {
+    if (message instanceof Call call) {
+      answered(Objects.requireNonNull(upstreams.get(peer)), call.reply(Answer.REFUSED));
+    } else if (message instanceof Health(Probe(long round))) {
+      hostSet.receive(peer, new ProbeFailed(round));
+    }
+  }
+
+  /** The connection with a peer broke; what is open there may have been executed. */
+  void disconnected(NodeId peer) {
+    Upstream upstream = upstreams.get(peer);
+    if (upstream == null) {
+      return;
+    }
+    for (Attempt attempt : upstream.openAttempts()) {
+      // The end of one attempt may have cancelled another.
+      if (attempt.isOpen()) {
+        deadlines.remove(attempt);
+        end(attempt, Answer.RESET);
+      }
+    }
+  }
+
   private Upstream heard(NodeId from) {
     Upstream upstream = Objects.requireNonNull(upstreams.get(from));
     subscriptions.heard(upstream);
@@ -144,6 +178,9 @@ final class Dispatcher {
     attempt.upstream.end(attempt, status, latencyNanos, now);
     policy.ended(attempt.upstream, status, latencyNanos, now);
     hostSet.ended(attempt.upstream, status, now);
+    if (answer != Answer.SERVED) {
+      hostSet.failed(attempt.upstream, answer.failure(), now);
+    }
     attempt.done.accept(answer);
   }
 

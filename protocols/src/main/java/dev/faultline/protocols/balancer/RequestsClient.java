@@ -1,6 +1,7 @@
 package dev.faultline.protocols.balancer;
 
 import dev.faultline.history.Outcome;
+import dev.faultline.node.ConnectionListener;
 import dev.faultline.node.Context;
 import dev.faultline.protocols.balancer.RequestsService.Background;
 import dev.faultline.protocols.balancer.RequestsService.Critical;
@@ -16,7 +17,8 @@ import dev.faultline.workload.Client;
 import java.util.function.Consumer;
 
 /** Sends requests to a balancer or straight to a server. */
-public final class RequestsClient implements Client<BalancerMessage, Operation, Served> {
+public final class RequestsClient
+    implements Client<BalancerMessage, Operation, Served>, ConnectionListener<BalancerMessage> {
   private static final Outcome<Served> SERVED = new Outcome.Ok<>(new Served());
 
   private final NodeId self;
@@ -68,7 +70,8 @@ public final class RequestsClient implements Client<BalancerMessage, Operation, 
       case ERROR -> done.accept(new Outcome.Failed<>("the server answered with an error"));
       case BREAKER_OPEN -> done.accept(new Outcome.Failed<>("a circuit breaker was open"));
       case NO_HOST -> done.accept(new Outcome.Failed<>("no server was healthy"));
-      case GAVE_UP -> done.accept(new Outcome.Unknown<>());
+      case REFUSED -> done.accept(new Outcome.Failed<>("the connection was refused"));
+      case GAVE_UP, RESET -> done.accept(new Outcome.Unknown<>());
       case NONE -> {} // the caller gives up by itself, on a clock that runs true
     }
   }
@@ -76,6 +79,16 @@ public final class RequestsClient implements Client<BalancerMessage, Operation, 
   @Override
   public void receive(NodeId from, BalancerMessage message) {
     dispatcher.receive(from, message);
+  }
+
+  @Override
+  public void refused(NodeId peer, BalancerMessage message) {
+    dispatcher.refused(peer, message);
+  }
+
+  @Override
+  public void disconnected(NodeId peer) {
+    dispatcher.disconnected(peer);
   }
 
   @Override

@@ -12,6 +12,7 @@ import dev.faultline.protocols.balancer.policy.Host;
 import dev.faultline.protocols.balancer.policy.PolicyProvider;
 import dev.faultline.protocols.balancer.policy.StandardPolicy;
 import dev.faultline.values.NodeId;
+import dev.faultline.values.Share;
 import java.util.List;
 
 /**
@@ -82,7 +83,8 @@ public record Route(
   }
 
   HealthEndpoint endpoint(Context<HealthMessage> context) {
-    return new HealthEndpoint(context, health());
+    return new HealthEndpoint(
+        context, health(), config.probeErrors().getOrDefault(context.self(), Share.NONE));
   }
 
   /** How many requests of each cycle the policy promises a host. */

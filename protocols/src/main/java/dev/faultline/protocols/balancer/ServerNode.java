@@ -2,6 +2,7 @@ package dev.faultline.protocols.balancer;
 
 import dev.faultline.node.Context;
 import dev.faultline.node.Node;
+import dev.faultline.node.Shutdown;
 import dev.faultline.protocols.balancer.BalancerFact.Executed;
 import dev.faultline.protocols.balancer.BalancerMessage.Call;
 import dev.faultline.protocols.balancer.BalancerMessage.Cancel;
@@ -12,6 +13,7 @@ import dev.faultline.protocols.balancer.BalancerMessage.Reply;
 import dev.faultline.protocols.balancer.BalancerMessage.Subscribe;
 import dev.faultline.protocols.balancer.health.HealthEndpoint;
 import dev.faultline.random.Distribution;
+import dev.faultline.random.Sampler;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.Share;
 import dev.faultline.work.Jobs;
@@ -32,6 +34,7 @@ public final class ServerNode implements Node<BalancerMessage> {
   private final Account account;
   private final Cancellable<Job> open;
   private final @Nullable Cache cache;
+  private final @Nullable Sampler attemptWork;
   private final Workers<Job> workers;
   private final Reporter reporter;
   private final HealthEndpoint endpoint;
@@ -51,6 +54,7 @@ public final class ServerNode implements Node<BalancerMessage> {
     this.errorShare = config.errors().getOrDefault(context.self(), Share.NONE).value();
     this.open = new Cancellable<>(config);
     this.cache = config.cache().map(Cache::new).orElse(null);
+    this.attemptWork = config.attemptWork().map(Distribution::sampler).orElse(null);
     this.account = new Account(context, context.self());
     this.workers =
         context.workers(
@@ -78,7 +82,12 @@ public final class ServerNode implements Node<BalancerMessage> {
   }
 
   private void take(NodeId from, Call call) {
-    if (rules.takes(duplicates.isFirstCopy(from, call))) {
+    if (!rules.takes(duplicates.isFirstCopy(from, call))) {
+      return;
+    }
+    if (endpoint.isStopping()) {
+      context.send(from, call.reply(Answer.REFUSED));
+    } else {
       long now = context.nanoTime();
       boolean fails = errorShare > 0 && context.random().nextDouble() < errorShare;
       account.began(now);
@@ -134,6 +143,9 @@ public final class ServerNode implements Node<BalancerMessage> {
       }
       Demand demand = job.call().demand();
       long workNanos = demand.workNanos() + (cache == null ? 0 : cache.fetch(demand.key()));
+      if (attemptWork != null) {
+        workNanos += attemptWork.sample(context.random().nextLong());
+      }
       return Math.clamp(Math.round(workNanos / presentSpeed()), 0, Distribution.MAX_NANOS);
     }
 
@@ -153,6 +165,11 @@ public final class ServerNode implements Node<BalancerMessage> {
     public void shed(Job job, Shed why) {
       end(job, why == Shed.FULL ? Answer.QUEUE_FULL : Answer.NONE, context.nanoTime());
     }
+  }
+
+  @Override
+  public void stop(Shutdown shutdown) {
+    endpoint.stop(shutdown);
   }
 
   @Override

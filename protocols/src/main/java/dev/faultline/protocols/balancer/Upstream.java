@@ -4,6 +4,9 @@ import dev.faultline.node.Context;
 import dev.faultline.protocols.balancer.policy.Host;
 import dev.faultline.protocols.balancer.policy.Status;
 import dev.faultline.values.NodeId;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -45,6 +48,18 @@ final class Upstream implements Host {
   @Nullable Attempt find(long number) {
     Attempt attempt = open[place(number)];
     return attempt != null && attempt.sequence == number ? attempt : null;
+  }
+
+  /** The attempts that are open now, in the order of sending. */
+  List<Attempt> openAttempts() {
+    List<Attempt> attempts = new ArrayList<>();
+    for (Attempt attempt : open) {
+      if (attempt != null) {
+        attempts.add(attempt);
+      }
+    }
+    attempts.sort(Comparator.comparingLong(attempt -> attempt.sequence));
+    return attempts;
   }
 
   void end(Attempt attempt, Status status, long latencyNanos, long now) {

@@ -2,6 +2,7 @@ package dev.faultline.protocols.balancer.calls;
 
 import dev.faultline.protocols.balancer.policy.Status;
 import dev.faultline.values.About;
+import dev.faultline.values.Capacity;
 import dev.faultline.values.Defaults;
 import dev.faultline.values.DurationRange;
 import dev.faultline.values.Require;
@@ -12,11 +13,18 @@ import java.util.random.RandomGenerator;
 /** What is tried again, how often, and after which pause (gRPC A6, "Retry Policy Capabilities"). */
 public record RetryPolicy(
     @About("How often a request is sent at most, the first time included; 1 to 100.") int attempts,
-    @About("Which failures are retried. After a timeout the request may be executed twice.")
+    @About(
+            "Which failures are retried. Rejected includes refused. After a timeout or a reset the request may be executed twice.")
         List<Failure> on,
     @About("The first pause and the longest; each is twice the one before. At most 24h.")
         DurationRange backoff,
-    @About("How much of a pause is left to chance.") Jitter jitter) {
+    @About("How much of a pause is random.") Jitter jitter,
+    @About(
+            "How many requests of a node may be in a retry at once, pauses included; at least 1. Envoy's max_retries, 3 by default there.")
+        Capacity maxConcurrent,
+    @About(
+            "Where a retry goes: to a host that the request has not tried, or to any that the policy picks, as in Envoy without a host predicate.")
+        Target host) {
 
   @Defaults
   public static final RetryPolicy DEFAULT =
@@ -26,11 +34,27 @@ public record RetryPolicy(
           new DurationRange(Duration.ofMillis(25), Duration.ofMillis(250)),
           Jitter.FULL);
 
+  /** Which hosts may get a retry. */
+  public enum Target {
+    UNTRIED,
+    ANY
+  }
+
   /** How an attempt can fail. */
   public enum Failure {
     ERROR,
+    /** By a full queue or a breaker, for lack of a healthy host, or as {@link #REFUSED}. */
     REJECTED,
-    TIMEOUT
+    TIMEOUT,
+    /** The host's process is down or shutting down, so the request was not executed. */
+    REFUSED,
+    /** The connection broke while the attempt was open, so it may have been executed. */
+    RESET;
+
+    /** Does a setting that lists these failures apply to this one? */
+    public boolean isAmong(List<Failure> listed) {
+      return listed.contains(this) || (this == REFUSED && listed.contains(REJECTED));
+    }
   }
 
   /** After Brooker, "Exponential Backoff And Jitter". */
@@ -41,21 +65,29 @@ public record RetryPolicy(
     /** From half the pause to all of it. */
     EQUAL,
     /** From the first pause to three times the last one. */
-    DECORRELATED
+    DECORRELATED,
+    /** From 80% to 120% of the pause, as in gRPC A6. */
+    PROPORTIONAL
   }
 
   public RetryPolicy {
     on = List.copyOf(on);
     Require.between("attempts", attempts, 1, CallSettings.MOST_ATTEMPTS);
     Require.withinADay("backoff", backoff.max());
+    Require.atLeast(1, "maxConcurrent", maxConcurrent.most());
     if (on.isEmpty()) {
       throw new IllegalArgumentException(
-          "on: expected some of error, rejected and timeout, got none");
+          "on: expected some of error, rejected, timeout, refused and reset, got none");
     }
     if (backoff.min().isZero() && !backoff.max().isZero()) {
       throw new IllegalArgumentException(
           "backoff: a first pause of 0s never grows; expected 0s alone or a range such as 25ms..250ms");
     }
+  }
+
+  /** Without a limit on concurrent retries, and to untried hosts. */
+  public RetryPolicy(int attempts, List<Failure> on, DurationRange backoff, Jitter jitter) {
+    this(attempts, on, backoff, jitter, Capacity.UNLIMITED, Target.UNTRIED);
   }
 
   public boolean retries(Status status) {
@@ -81,6 +113,7 @@ public record RetryPolicy(
       case NONE -> doubled;
       case FULL -> between(0, doubled, random);
       case EQUAL -> between(doubled / 2, doubled, random);
+      case PROPORTIONAL -> between(doubled - doubled / 5, doubled + doubled / 5, random);
       case DECORRELATED ->
           Math.min(longest, between(first, 3 * Math.max(first, lastNanos), random));
     };

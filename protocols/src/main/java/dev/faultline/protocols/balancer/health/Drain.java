@@ -6,6 +6,7 @@ import dev.faultline.node.Timer;
 import dev.faultline.protocols.balancer.health.HealthMessage.OrderDone;
 import dev.faultline.protocols.balancer.health.HealthMessage.SetDraining;
 import dev.faultline.values.NodeId;
+import dev.faultline.values.Semantics;
 
 /**
  * A host that drains fails its health checks, and serves what still reaches it. A restart does not
@@ -55,8 +56,9 @@ final class Drain {
 
   /** Whoever has had no answer to its probes in this time takes the host for unhealthy. */
   private boolean isKnownToAll() {
+    Semantics semantics = context.semantics();
     return context.nanoTime() - sinceNanos
-        >= (isOn() ? check.timeToDetect() : check.timeToReturn()).toNanos();
+        >= (isOn() ? check.timeToDetect(semantics) : check.timeToReturn(semantics)).toNanos();
   }
 
   private void adopt(SetDraining order) {

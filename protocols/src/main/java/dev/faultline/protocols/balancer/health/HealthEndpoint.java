@@ -1,21 +1,34 @@
 package dev.faultline.protocols.balancer.health;
 
 import dev.faultline.node.Context;
+import dev.faultline.node.Shutdown;
 import dev.faultline.protocols.balancer.health.HealthMessage.OrderDone;
 import dev.faultline.protocols.balancer.health.HealthMessage.Probe;
+import dev.faultline.protocols.balancer.health.HealthMessage.ProbeFailed;
 import dev.faultline.protocols.balancer.health.HealthMessage.ProbeReply;
 import dev.faultline.protocols.balancer.health.HealthMessage.SetDraining;
 import dev.faultline.values.NodeId;
+import dev.faultline.values.Share;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
-/** Answers for the health of a server or balancer. Probes need no worker and never get an error. */
+/** Answers the probes of a server or balancer, which need no worker, and ends its orderly stop. */
 public final class HealthEndpoint {
   private final Context<HealthMessage> context;
   private final Optional<Drain> drain;
+  private final double errorShare;
   private int requests;
+  private @Nullable Shutdown shutdown;
 
+  /** One that answers no probe with an error. */
   public HealthEndpoint(Context<HealthMessage> context, HealthSettings settings) {
+    this(context, settings, Share.NONE);
+  }
+
+  /** One that answers a share of the probes with an error. */
+  public HealthEndpoint(Context<HealthMessage> context, HealthSettings settings, Share errors) {
     this.context = context;
+    this.errorShare = errors.value();
     this.drain =
         settings.drain().map(its -> new Drain(context, its, settings.check().orElseThrow()));
   }
@@ -26,16 +39,38 @@ public final class HealthEndpoint {
 
   public void receive(NodeId from, HealthMessage message) {
     switch (message) {
-      case Probe(long round) ->
-          context.send(from, new ProbeReply(round, drain.isPresent() && drain.get().isOn()));
+      case Probe(long round) -> context.send(from, answer(round));
       case SetDraining order -> drain.orElseThrow().obey(from, order, requests);
       case ProbeReply reply -> {}
+      case ProbeFailed failed -> {}
       case OrderDone done -> {}
     }
+  }
+
+  private HealthMessage answer(long round) {
+    if (drain.isPresent() && drain.get().isOn()) {
+      return new ProbeReply(round, true);
+    }
+    boolean fails = isStopping() || (errorShare > 0 && context.random().nextDouble() < errorShare);
+    return fails ? new ProbeFailed(round) : new ProbeReply(round, false);
   }
 
   /** The node now holds so many requests. */
   public void loadChanged(int requests) {
     this.requests = requests;
+    if (shutdown != null && requests == 0) {
+      shutdown.exit();
+    }
+  }
+
+  /** Fails probes from now on, and exits once the node holds no request. */
+  public void stop(Shutdown requested) {
+    shutdown = requested;
+    loadChanged(requests);
+  }
+
+  /** A node that is stopping takes no new request. */
+  public boolean isStopping() {
+    return shutdown != null;
   }
 }

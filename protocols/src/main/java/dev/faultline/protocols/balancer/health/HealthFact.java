@@ -16,7 +16,7 @@ public sealed interface HealthFact extends Fact {
     }
   }
 
-  /** A host has missed too many probes. */
+  /** Too many probes of a host have failed. */
   record FoundUnhealthy(NodeId suspect) implements HealthFact, Detection {
     @Override
     public String inWords() {

@@ -20,7 +20,9 @@ public record HealthSettings(
     @About("A host that comes back gets its share gradually; at once when left out.")
         Optional<SlowStartSettings> slowStart,
     @About("Lets the orders remove and add drain a server and bring it back; needs check.")
-        Optional<DrainSettings> drain)
+        Optional<DrainSettings> drain,
+    @About("Passive checks as in nginx, instead of outliers; none when left out.")
+        Optional<PassiveSettings> passive)
     implements Varied {
   @Defaults
   public static final HealthSettings DEFAULT =
@@ -31,20 +33,38 @@ public record HealthSettings(
   private static final int ENOUGH_TO_EJECT = 5;
 
   public HealthSettings {
-    if (panicThreshold.isNone()
-        && outliers.isPresent()
-        && outliers.get().maxShare().equals(Share.ALL)) {
+    if (outliers.isPresent() && passive.isPresent()) {
       throw new IllegalArgumentException(
-          "outliers.maxShare: 100% with a panicThreshold of 0% can eject every server; expected a lower share, or a threshold such as 50%");
+          "passive: expected either outliers, as in Envoy, or passive, as in nginx, got both");
     }
     if (drain.isPresent() && check.isEmpty()) {
       throw new IllegalArgumentException(
           "drain: balancers learn of it by their probes; expected check beside it");
     }
-    if (slowStart.isPresent() && check.isEmpty() && outliers.isEmpty()) {
+    if (slowStart.isPresent() && check.isEmpty() && outliers.isEmpty() && passive.isEmpty()) {
       throw new IllegalArgumentException(
-          "slowStart: nobody would notice that a server is back; expected check or outliers beside it");
+          "slowStart: nobody would notice that a server is back; expected check, outliers or passive beside it");
     }
+  }
+
+  /** Without nginx's passive checks. */
+  public HealthSettings(
+      Optional<CheckSettings> check,
+      Optional<OutlierSettings> outliers,
+      Share panicThreshold,
+      Optional<SlowStartSettings> slowStart,
+      Optional<DrainSettings> drain) {
+    this(check, outliers, panicThreshold, slowStart, drain, Optional.empty());
+  }
+
+  /** Can a host be taken out? */
+  public boolean detectsFailures() {
+    return check.isPresent() || outliers.isPresent() || passive.isPresent();
+  }
+
+  /** Can a host be out for a reason that panic overrides? */
+  public boolean mayPanic() {
+    return check.isPresent() || outliers.isPresent();
   }
 
   /**
@@ -59,6 +79,7 @@ public record HealthSettings(
     return Stream.of(
             check.map(CheckSettings::timeToReturn),
             outliers.map(OutlierSettings::timeToReturn),
+            passive.map(PassiveSettings::failTimeout),
             slowStart.map(SlowStartSettings::window),
             drain.map(DrainSettings::expiry))
         .flatMap(Optional::stream)

@@ -20,7 +20,9 @@ final class HostHealth {
   enum Reason {
     UNHEALTHY(1),
     DRAINING(2),
-    EJECTED(4);
+    EJECTED(4),
+    /** By nginx's passive checks, which have no panic mode. */
+    UNAVAILABLE(8);
     private final int bit;
 
     Reason(int bit) {

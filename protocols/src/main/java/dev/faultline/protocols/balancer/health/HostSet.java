@@ -1,6 +1,7 @@
 package dev.faultline.protocols.balancer.health;
 
 import dev.faultline.node.Context;
+import dev.faultline.protocols.balancer.calls.RetryPolicy.Failure;
 import dev.faultline.protocols.balancer.policy.Host;
 import dev.faultline.protocols.balancer.policy.Status;
 import dev.faultline.values.NodeId;
@@ -41,8 +42,14 @@ public interface HostSet {
     return Optional.empty();
   }
 
+  /** A call was sent. */
+  default void sent(Host host, long nowNanos) {}
+
   /** A call has ended. */
   default void ended(Host host, Status status, long nowNanos) {}
+
+  /** Follows {@link #ended} for a call that did not succeed, with the kind of failure. */
+  default void failed(Host host, Failure failure, long nowNanos) {}
 
   default void receive(NodeId from, HealthMessage message) {}
 }

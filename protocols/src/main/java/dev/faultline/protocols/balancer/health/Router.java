@@ -8,6 +8,7 @@ import dev.faultline.protocols.balancer.health.PriorityLoad.Census;
 import dev.faultline.protocols.balancer.policy.Host;
 import dev.faultline.values.Hash;
 import dev.faultline.values.Semantics;
+import dev.faultline.values.Share;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -32,7 +33,7 @@ final class Router {
   private final Cluster cluster;
   private final HostHealth health;
   private final List<List<Host>> levels;
-  private final List<Zones> zones;
+  private final Callers callers;
   private final int[] levelOfHost;
   private final WarmUpQuota quota;
   private final BitSet panicking = new BitSet();
@@ -58,20 +59,15 @@ final class Router {
             .thenComparing(Rank::region);
   }
 
-  Router(Context<?> context, Cluster cluster, List<Host> hosts, HostHealth health) {
+  Router(
+      Context<?> context, Cluster cluster, List<Host> hosts, HostHealth health, Callers callers) {
     this.context = context;
     this.cluster = cluster;
     this.health = health;
     SortedMap<Rank, List<Host>> ranked = new TreeMap<>(Rank.ORDER);
     hosts.forEach(host -> ranked.computeIfAbsent(rank(host), any -> new ArrayList<>()).add(host));
     this.levels = List.copyOf(ranked.values());
-    this.zones =
-        cluster.routing().zoneAware()
-            ? levels.stream()
-                .map(level ->
-                    new Zones(context.topology(), context.self(), cluster.callers(), level))
-                .toList()
-            : List.of();
+    this.callers = callers;
     this.quota = new WarmUpQuota(hosts.size());
     this.levelOfHost = new int[hosts.size()];
     for (int level = 0; level < levels.size(); level++) {
@@ -139,7 +135,7 @@ final class Router {
         PriorityLoad.of(
             levels.stream().map(this::census).toList(),
             cluster.routing().overprovisioning(),
-            cluster.health().panicThreshold());
+            cluster.health().mayPanic() ? cluster.health().panicThreshold() : Share.NONE);
     for (int level = 0; level < levels.size(); level++) {
       PriorityLoad load = loads.get(level);
       if (load.panics() != panicking.get(level)) {
@@ -154,17 +150,17 @@ final class Router {
     return new Census(
         level.size(),
         (int) level.stream().filter(health::isIn).count(),
-        (int) level.stream().filter(this::drains).count());
+        (int) level.stream().filter(this::staysOutInPanic).count());
   }
 
-  private boolean drains(Host host) {
-    return health.is(host, Reason.DRAINING);
+  private boolean staysOutInPanic(Host host) {
+    return health.is(host, Reason.DRAINING) || health.is(host, Reason.UNAVAILABLE);
   }
 
   private void offer(int level, PriorityLoad load) {
     List<Host> usable =
         levels.get(level).stream()
-            .filter(host -> load.panics() ? !drains(host) : health.isIn(host))
+            .filter(host -> load.panics() ? !staysOutInPanic(host) : health.isIn(host))
             .toList();
     // A level in panic without a share has no healthy host: no place for a retry or a spill either.
     if (usable.isEmpty() || (load.panics() && load.percent() == 0)) {
@@ -172,11 +168,14 @@ final class Router {
     }
     Pool whole = pool(level, usable);
     overflow.add(whole);
-    if (zones.isEmpty() || load.panics()) {
+    RoutingSettings routing = cluster.routing();
+    if (!routing.zoneAware() || load.panics() || usable.size() < routing.zoneMinHosts()) {
       pools.add(whole, load.percent());
       return;
     }
-    for (Zones.Part part : zones.get(level).divide(usable)) {
+    Zones zones =
+        new Zones(context.topology(), context.self(), callers.healthy(), levels.get(level));
+    for (Zones.Part part : zones.divide(usable)) {
       pools.add(pool(level, part.hosts()), load.percent() * part.share());
     }
   }

@@ -25,7 +25,10 @@ public record RoutingSettings(
         Capacity spillAt,
     @About(
             "How many servers of each priority a balancer knows, or a client without balancers; at least 1.")
-        Capacity subset) {
+        Capacity subset,
+    @About(
+            "A level with fewer healthy servers is not divided by zones; at least 1. Envoy's min_cluster_size, 6 by default there.")
+        int zoneMinHosts) {
   @Defaults
   public static final RoutingSettings DEFAULT =
       new RoutingSettings(
@@ -38,6 +41,18 @@ public record RoutingSettings(
     Require.between("overprovisioning", overprovisioning, 1, 100);
     Require.atLeast(1, "spillAt", spillAt.most());
     Require.atLeast(1, "subset", subset.most());
+    Require.atLeast(1, "zoneMinHosts", zoneMinHosts);
+  }
+
+  /** Zone-aware routing, if it is on, applies to any number of hosts. */
+  public RoutingSettings(
+      SortedMap<NodeId, Integer> priorities,
+      double overprovisioning,
+      boolean nearestRegion,
+      boolean zoneAware,
+      Capacity spillAt,
+      Capacity subset) {
+    this(priorities, overprovisioning, nearestRegion, zoneAware, spillAt, subset, 1);
   }
 
   int priority(NodeId host) {

@@ -11,13 +11,13 @@ final class SlowStart {
 
   private final Optional<SlowStartSettings> settings;
   private final Runnable changed;
-  private final Timer timer;
+  private final Optional<Timer> timer;
   private final byte[] stepsLeft;
 
   SlowStart(Context<?> context, Optional<SlowStartSettings> settings, int hosts, Runnable changed) {
     this.settings = settings;
     this.changed = changed;
-    this.timer = context.timer("slow start", this::step);
+    this.timer = settings.map(any -> context.timer("slow start", this::step));
     this.stepsLeft = new byte[hosts];
   }
 
@@ -44,8 +44,9 @@ final class SlowStart {
   }
 
   private void awaitStep() {
-    if (!timer.isRunning()) {
-      timer.restart(settings.orElseThrow().window().toNanos() / STEPS);
+    Timer next = timer.orElseThrow();
+    if (!next.isRunning()) {
+      next.restart(settings.orElseThrow().window().toNanos() / STEPS);
     }
   }
 }

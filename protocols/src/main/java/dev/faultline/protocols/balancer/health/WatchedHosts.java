@@ -1,13 +1,14 @@
 package dev.faultline.protocols.balancer.health;
 
 import dev.faultline.node.Context;
+import dev.faultline.protocols.balancer.calls.RetryPolicy.Failure;
 import dev.faultline.protocols.balancer.health.HealthFact.PickedWhileOut;
 import dev.faultline.protocols.balancer.health.HealthFact.Watching;
-import dev.faultline.protocols.balancer.health.HealthMessage.ProbeReply;
 import dev.faultline.protocols.balancer.policy.Host;
 import dev.faultline.protocols.balancer.policy.Status;
 import dev.faultline.values.Hash;
 import dev.faultline.values.NodeId;
+import dev.faultline.values.Semantics;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -26,6 +27,7 @@ final class WatchedHosts implements HostSet {
   private final Router router;
   private final Optional<HealthChecker> checker;
   private final Optional<OutlierDetector> outliers;
+  private final Optional<PassiveChecker> passive;
 
   /** Hosts often change together, so the router hears of it with the next request. */
   private boolean changed = true;
@@ -35,11 +37,21 @@ final class WatchedHosts implements HostSet {
     this.byKey = cluster.byKey();
     this.size = hosts.size();
     this.health = new HostHealth(context, cluster, size, () -> changed = true);
-    this.router = new Router(context, cluster, hosts, health);
-    this.checker =
-        cluster.health().check().map(its -> new HealthChecker(context, its, hosts, health));
+    Callers callers = new Callers(context, cluster, () -> changed = true);
+    this.router = new Router(context, cluster, hosts, health, callers);
+    HealthChecker.Group own = new HealthChecker.Group(hosts, health);
+    List<HealthChecker.Group> probed =
+        context.semantics().isAtLeast(Semantics.V4) ? List.of(own, callers.peers()) : List.of(own);
+    this.checker = cluster.health().check().map(its -> new HealthChecker(context, its, probed));
     this.outliers =
         cluster.health().outliers().map(its -> new OutlierDetector(context, its, hosts, health));
+    // nginx never takes an only server out.
+    this.passive =
+        cluster
+            .health()
+            .passive()
+            .filter(any -> hosts.size() > 1)
+            .map(its -> new PassiveChecker(context, its, hosts, health));
   }
 
   @Override
@@ -68,16 +80,33 @@ final class WatchedHosts implements HostSet {
   }
 
   @Override
+  public void sent(Host host, long nowNanos) {
+    if (passive.isPresent()) {
+      passive.get().sent(host, nowNanos);
+    }
+  }
+
+  @Override
   public void ended(Host host, Status status, long nowNanos) {
     if (outliers.isPresent()) {
       outliers.get().ended(host, status == Status.OK, nowNanos);
+    }
+    if (passive.isPresent() && status == Status.OK) {
+      passive.get().succeeded(host);
+    }
+  }
+
+  @Override
+  public void failed(Host host, Failure failure, long nowNanos) {
+    if (passive.isPresent()) {
+      passive.get().failed(host, failure, nowNanos);
     }
   }
 
   @Override
   public void receive(NodeId from, HealthMessage message) {
-    if (message instanceof ProbeReply reply && checker.isPresent()) {
-      checker.get().answered(from, reply);
+    if (checker.isPresent()) {
+      checker.get().receive(from, message);
     }
   }
 }

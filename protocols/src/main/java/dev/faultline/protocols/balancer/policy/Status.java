@@ -4,10 +4,10 @@ package dev.faultline.protocols.balancer.policy;
 public enum Status {
   /** It was executed. */
   OK,
-  /** The server's queue had no room for it. */
+  /** The server's queue had no room for it, or the connection was refused. */
   REJECTED,
   /** The server answered with an error instead of executing it. */
   ERROR,
-  /** Its deadline passed without an answer. */
+  /** No answer came: its deadline passed, or the connection was reset. */
   TIMED_OUT
 }

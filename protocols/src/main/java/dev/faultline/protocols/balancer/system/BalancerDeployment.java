@@ -115,7 +115,7 @@ record BalancerDeployment(List<NodeId> servers, List<NodeId> balancers, Route ro
 
   @Override
   public boolean detectsFailures() {
-    return route.health().check().isPresent() || route.health().outliers().isPresent();
+    return route.health().detectsFailures();
   }
 
   @Override

@@ -10,13 +10,16 @@ import dev.faultline.protocols.balancer.policy.PolicyProvider;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.Extensible;
 import dev.faultline.simulation.Flaw;
+import dev.faultline.simulation.InactiveSetting;
 import dev.faultline.simulation.KnownFlaw;
 import dev.faultline.simulation.Protocol;
+import dev.faultline.simulation.RunSettings;
 import dev.faultline.simulation.Tier;
 import dev.faultline.values.NodeId;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Load balancing under its name. */
 public final class BalancerProtocol
@@ -100,12 +103,30 @@ public final class BalancerProtocol
   }
 
   @Override
+  public List<InactiveSetting> inactiveSettings(BalancerConfig config, RunSettings run) {
+    Route route = deployment(config, run.nodes(), Optional.empty()).route();
+    return Stream.of(
+            new InactivePolicySettings(route).all(),
+            new InactiveServerSettings(config, run).all(),
+            new InactiveHealthSettings(route, run).all(),
+            InactiveCallSettings.of(route, run))
+        .flatMap(each -> each)
+        .toList();
+  }
+
+  @Override
   public Deployment<?> deploy(BalancerConfig config, List<NodeId> nodes, Optional<String> flaw) {
+    return deployment(config, nodes, flaw);
+  }
+
+  private BalancerDeployment deployment(
+      BalancerConfig config, List<NodeId> nodes, Optional<String> flaw) {
     BalancerRules rules = KnownFlaw.rules(NAME, FLAWS, flaw, BalancerRules::new);
     List<NodeId> servers = SERVERS.among(nodes);
     requireServers("weights", config.weights().keySet(), servers);
     requireServers("speeds", config.speeds().keySet(), servers);
     requireServers("errors", config.errors().keySet(), servers);
+    requireServers("probeErrors", config.probeErrors().keySet(), servers);
     config
         .routing()
         .ifPresent(routing ->

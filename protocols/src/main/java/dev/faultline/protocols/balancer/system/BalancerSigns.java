@@ -48,7 +48,7 @@ final class BalancerSigns {
       signs.add(new Sign<>("balancer/found-healthy", HealthFact.FoundHealthy.class));
       signs.add(new Sign<>("balancer/panicked", HealthFact.Panic.class));
     }
-    if (health.outliers().isPresent()) {
+    if (health.outliers().isPresent() || health.passive().isPresent()) {
       signs.add(new Sign<>("balancer/ejected", HealthFact.Ejected.class));
       signs.add(new Sign<>("balancer/readmitted", HealthFact.Readmitted.class));
     }

@@ -6,14 +6,18 @@ import dev.faultline.fault.FaultRule;
 import dev.faultline.network.Locality;
 import dev.faultline.network.Placement;
 import dev.faultline.network.RoundTrips;
+import dev.faultline.protocols.balancer.BalancerConfig;
 import dev.faultline.protocols.balancer.Route;
 import dev.faultline.protocols.balancer.calls.CallSettings;
 import dev.faultline.protocols.balancer.health.CheckSettings;
+import dev.faultline.protocols.balancer.health.HealthSettings;
 import dev.faultline.protocols.balancer.policy.Status;
+import dev.faultline.random.Distribution;
 import dev.faultline.simulation.Misfit;
 import dev.faultline.simulation.RunSettings;
 import dev.faultline.values.Durations;
 import dev.faultline.values.NodeId;
+import dev.faultline.values.Share;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -23,8 +27,8 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Finds probes that are not answered in time, retries that never happen, and clients that are not
- * spread as zone-aware routing assumes.
+ * Finds probes that are not answered in time or miss errors, retries that never happen, hedges that
+ * cannot help, and clients that are not spread as zone-aware routing assumes.
  */
 final class Misfits {
   private static final String PROBE_TIMEOUT = "health.check.timeout";
@@ -51,6 +55,10 @@ final class Misfits {
             ofRetries("clients", route.config().clientCalls())
                 .filter(any -> balancers.attemptTimeout().isEmpty()),
             ofRetries("balancers", balancers),
+            ofHedges("clients", route.config().clientCalls()),
+            ofHedges("balancers", balancers),
+            ofEmptyHealth(),
+            ofUnseenErrors(),
             ofZones())
         .flatMap(Optional::stream)
         .toList();
@@ -59,7 +67,7 @@ final class Misfits {
   /** Clients know nothing of each other, so each assumes that all zones have equally many. */
   private Optional<Misfit> ofZones() {
     Route first = route.ofClients();
-    if (!first.routing().zoneAware()) {
+    if (!first.routing().zoneAware() || first.hosts().size() < first.routing().zoneMinHosts()) {
       return Optional.empty();
     }
     Placement placement = run.placement();
@@ -154,11 +162,80 @@ final class Misfits {
                 /* refused= */ false));
   }
 
+  /** The tail that users see in {@code work} is the same in each attempt, so no hedge cuts it. */
+  private Optional<Misfit> ofHedges(String callers, CallSettings calls) {
+    BalancerConfig config = route.config();
+    boolean requestsDiffer =
+        !run.replayed()
+            && run.operations().isEmpty()
+            && run.workload()
+                .filter(load -> load.work().map(Misfits::varies).orElse(true))
+                .isPresent();
+    boolean attemptsDiffer =
+        config.attemptWork().filter(Misfits::varies).isPresent()
+            || route.hosts().stream()
+                    .map(server -> config.speeds().getOrDefault(server, 1.0))
+                    .distinct()
+                    .count()
+                > 1
+            || !config.errors().isEmpty()
+            || !run.actions().isEmpty()
+            || !run.rules().isEmpty()
+            || !run.network().link().loss().isNone();
+    return calls
+        .hedging()
+        .filter(hedging -> hedging.attempts() > 1 && requestsDiffer && !attemptsDiffer)
+        .map(any ->
+            new Misfit(
+                callers + ".hedging",
+                "cannot shorten long work, because workload.work is drawn once for all attempts of a request; put the part that varies between attempts into attemptWork",
+                /* refused= */ false));
+  }
+
+  private static boolean varies(Distribution work) {
+    return work.sample(0) != work.sample(-1);
+  }
+
+  /** Its sections are off by default, unlike those of most settings. */
+  private Optional<Misfit> ofEmptyHealth() {
+    return route
+        .config()
+        .health()
+        .filter(HealthSettings.DEFAULT::equals)
+        .map(any ->
+            new Misfit(
+                "health",
+                "watches nothing without check, outliers or passive in it",
+                /* refused= */ false));
+  }
+
+  private Optional<Misfit> ofUnseenErrors() {
+    BalancerConfig config = route.config();
+    HealthSettings health = route.health();
+    if (health.check().isEmpty() || health.outliers().isPresent() || health.passive().isPresent()) {
+      return Optional.empty();
+    }
+    return route.hosts().stream()
+        .filter(server -> Share.ALL.equals(config.errors().get(server)))
+        .filter(server -> !config.probeErrors().containsKey(server))
+        .findFirst()
+        .map(server ->
+            new Misfit(
+                "health.check",
+                server
+                    + " fails every request but passes its probes, since errors applies to requests only; set probeErrors: { "
+                    + server
+                    + ": 100% }, or use health.outliers",
+                /* refused= */ false));
+  }
+
   private boolean mayGoUnanswered() {
     return !run.network().link().loss().isNone()
         || Stream.concat(
                 run.actions().stream().map(FaultAction::effect),
                 run.rules().stream().map(FaultRule::effect))
+            .map(
+                effect -> effect instanceof Effect.RollingRestart rolling ? rolling.each() : effect)
             .anyMatch(effect ->
                 effect instanceof Effect.Crash
                     || effect instanceof Effect.Pause

@@ -20,6 +20,7 @@ class RetryPolicyTest {
     "FULL, 2, 0, 0, 20",
     "FULL, 9, 0, 0, 100",
     "EQUAL, 3, 0, 20, 40",
+    "PROPORTIONAL, 3, 0, 32, 48",
     "DECORRELATED, 1, 0, 10, 30",
     "DECORRELATED, 2, 25, 10, 75",
     "DECORRELATED, 3, 70, 10, 100"

@@ -7,6 +7,7 @@ import dev.faultline.trace.Level;
 import dev.faultline.values.Capacity;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.Share;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,7 +23,9 @@ class HealthCheckerTest {
     return new Fleet(
         4,
         new HealthSettings(
-            Optional.of(CheckSettings.DEFAULT),
+            Optional.of(
+                new CheckSettings(
+                    Duration.ofSeconds(1), Optional.empty(), 2, 2, /* fixedRate= */ true)),
             Optional.empty(),
             new Share(panicThreshold),
             Optional.empty(),

@@ -1,0 +1,50 @@
+package dev.faultline.protocols.balancer.health;
+
+import dev.faultline.node.Context;
+import dev.faultline.protocols.balancer.policy.Host;
+import dev.faultline.values.NodeId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * The balancers among which zone-aware routing divides the servers. With active checks they probe
+ * each other, so that the servers of a dead balancer's zone get requests from the others. Envoy
+ * learns the same from its local cluster.
+ */
+final class Callers {
+  private final NodeId self;
+  private final List<NodeId> all;
+  private final List<Host> peers = new ArrayList<>();
+  private final HostHealth health;
+
+  /** Another balancer; it gets probes and no requests. */
+  private record Peer(NodeId id, int index, int weight, int active) implements Host {}
+
+  Callers(Context<?> context, Cluster cluster, Runnable changed) {
+    this.self = context.self();
+    this.all = cluster.routing().zoneAware() ? cluster.callers() : List.of();
+    for (NodeId caller : all) {
+      if (!caller.equals(self)) {
+        peers.add(new Peer(caller, peers.size(), 1, 0));
+      }
+    }
+    Cluster balancers =
+        new Cluster(
+            "balancers", cluster.health().ofBalancers(), cluster.routing(), List.of(), false);
+    this.health = new HostHealth(context, balancers, peers.size(), changed);
+  }
+
+  /** The others, for the health checker. */
+  HealthChecker.Group peers() {
+    return new HealthChecker.Group(peers, health);
+  }
+
+  /** Those taken for healthy, this node included; empty where the callers are clients. */
+  List<NodeId> healthy() {
+    return all.isEmpty()
+        ? all
+        : Stream.concat(Stream.of(self), peers.stream().filter(health::isIn).map(Host::id))
+            .toList();
+  }
+}

@@ -1,0 +1,32 @@
+package dev.faultline.protocols.balancer.health;
+
+import dev.faultline.protocols.balancer.calls.RetryPolicy.Failure;
+import dev.faultline.values.About;
+import dev.faultline.values.Defaults;
+import java.time.Duration;
+import java.util.List;
+
+/** nginx's passive checks, with its defaults. */
+public record PassiveSettings(
+    @About("So many failures take a server out, as max_fails; at least 1.") int maxFails,
+    @About("How long it is out before one request tests it, as fail_timeout; 1ms to 24h.")
+        Duration failTimeout,
+    @About("Which failures count. Rejected includes refused.") List<Failure> on) {
+  @Defaults
+  public static final PassiveSettings DEFAULT =
+      new PassiveSettings(
+          1, Duration.ofSeconds(10), List.of(Failure.REFUSED, Failure.RESET, Failure.TIMEOUT));
+
+  public PassiveSettings {
+    on = List.copyOf(on);
+    if (maxFails < 1) {
+      throw new IllegalArgumentException(
+          "maxFails: expected at least 1, got " + maxFails + "; nginx's 0 is passive: false");
+    }
+    Thresholds.period("failTimeout", failTimeout);
+    if (on.isEmpty()) {
+      throw new IllegalArgumentException(
+          "on: expected some of error, rejected, timeout, refused and reset, got none");
+    }
+  }
+}

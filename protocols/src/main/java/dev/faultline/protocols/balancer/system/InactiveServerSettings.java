@@ -1,0 +1,68 @@
+package dev.faultline.protocols.balancer.system;
+
+import static dev.faultline.simulation.InactiveSetting.unless;
+
+import dev.faultline.network.NetworkSettings;
+import dev.faultline.protocols.balancer.BalancerConfig;
+import dev.faultline.protocols.balancer.Shedding;
+import dev.faultline.simulation.Healing;
+import dev.faultline.simulation.InactiveSetting;
+import dev.faultline.simulation.RunSettings;
+import dev.faultline.values.Capacity;
+import dev.faultline.values.Share;
+import java.util.stream.Stream;
+
+/** Finds the settings of the servers and of the recovery that lack what they need. */
+final class InactiveServerSettings {
+  private final BalancerConfig config;
+  private final RunSettings run;
+
+  InactiveServerSettings(BalancerConfig config, RunSettings run) {
+    this.config = config;
+    this.run = run;
+  }
+
+  Stream<InactiveSetting> all() {
+    boolean hasErrors = config.errors().values().stream().anyMatch(share -> !share.isNone());
+    return Stream.of(
+            unless(config.coldStart().isPositive(), "coldStart above 0s", "coldSpeed"),
+            unless(!config.coldSpeed().equals(Share.ALL), "coldSpeed below 100%", "coldStart"),
+            unless(hasErrors, "errors", "errorTime"),
+            unless(config.queue().most() > 0, "queue above 0", "queuePolicy"),
+            config.shedding().stream().flatMap(this::ofShedding),
+            unless(
+                config.bytes().isEmpty() || hasBandwidth(run.network()),
+                "a bandwidth in network",
+                "bytes"),
+            unless(run.recovery() != Healing.NONE, "recovery: true", "recoverWithin"))
+        .flatMap(each -> each);
+  }
+
+  private Stream<InactiveSetting> ofShedding(Shedding shedding) {
+    String needsLess = "a value below the queue of " + config.queue();
+    boolean sendsBackground =
+        !run.operations().isEmpty()
+            || run.workload()
+                .filter(load -> !load.mix().getOrDefault("background", Share.NONE).isNone())
+                .isPresent();
+    return Stream.of(
+            unless(isReachable(shedding.normal()), needsLess, "shedding.normal"),
+            unless(isReachable(shedding.background()), needsLess, "shedding.background"),
+            // Without a limit for normal requests, the whole section is about background ones.
+            unless(
+                sendsBackground,
+                "background requests in workload.mix",
+                shedding.normal().isUnlimited() ? "shedding" : "shedding.background"))
+        .flatMap(each -> each);
+  }
+
+  /** An unlimited one is meant to have no effect. */
+  private boolean isReachable(Capacity limit) {
+    return limit.isUnlimited() || limit.most() < config.queue().most();
+  }
+
+  private static boolean hasBandwidth(NetworkSettings network) {
+    return network.link().bandwidth().or(network.geography()::regionBandwidth).isPresent()
+        || network.classes().stream().anyMatch(each -> each.settings().bandwidth().isPresent());
+  }
+}
