@@ -1,5 +1,6 @@
 package dev.faultline.execution;
 
+import dev.faultline.trace.Signals;
 import dev.faultline.trace.TraceEntry;
 import dev.faultline.values.NodeId;
 import java.util.Optional;
@@ -40,7 +41,10 @@ public final class StepText {
               + " handles "
               + contents(handled.type(), handled.content())
               + from(handled.peer());
-      case TIMER -> "timer '" + handled.type() + "' of " + handled.node() + " fires";
+      case TIMER ->
+          Signals.include(handled.type())
+              ? handled.node() + " handles '" + handled.type() + "'"
+              : "timer '" + handled.type() + "' of " + handled.node() + " fires";
       case SYNC -> "a sync of " + handled.node() + " is complete";
       case SYNC_FAILED -> "a sync of " + handled.node() + " has failed";
       case OPERATION ->

@@ -22,6 +22,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.Arrays;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -61,16 +62,20 @@ final class FailureFiles {
   /**
    * Records a run.
    *
+   * @param nondeterminism gets a sentence if the run was another one when it was repeated
    * @return its folder
    * @throws IOException when it cannot be written
    */
-  Path write(CompletedRun run, Execution execution) throws IOException {
+  Path write(CompletedRun run, Execution execution, Consumer<String> nondeterminism)
+      throws IOException {
     RunFolder folder = new RunFolder(out, run.scenario().name(), run.result().seed());
     String version = Version.current().toString();
     String replay = replay(folder.path());
+    RunFolder.Contents contents =
+        RunFolder.Contents.of(run, execution, false, version, replay, Progress.NONE);
+    contents.nondeterminism().ifPresent(nondeterminism);
     // Charts would double the time that a failure takes; a replay by `run` draws them.
-    folder.write(
-        RunFolder.Contents.of(run, execution, false, version, replay, Progress.NONE), place -> {});
+    folder.write(contents, place -> {});
     writeStarter();
     return folder.path();
   }

@@ -67,7 +67,7 @@ final class FailureText {
   private String again(CompletedRun run, Execution execution) {
     Rows rows = new Rows(INK);
     try {
-      Path folder = files.write(run, execution);
+      Path folder = files.write(run, execution, words -> rows.row("differs", words));
       page(folder, rows);
       rows.whole("files", folder.toString());
       rows.whole("replay", files.replay(folder)).whole("make small", files.shrink(folder));

@@ -52,6 +52,17 @@ class ProcessFaultScenariosTest {
     assertThat(run("network={ loss: 2%, tcp: " + tcp + " }").out()).startsWith("PASS");
   }
 
+  @Test
+  void aRestartOverTcpBreaksABoundOnDelay() {
+    assertThat(
+            run(
+                    "system={ protocol: three-phase-commit }",
+                    "workload={ clients: 1, rate: 5/s }",
+                    "network.tcp=true")
+                .err())
+        .contains("can break TCP connections");
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"fifo: true", "duplicate: 1%"})
   void whatTcpMakesPointlessGetsAWarning(String setting) {

@@ -230,7 +230,8 @@ public final class FaultInjector {
   /** The action is over with the last turn that begins while it lasts. */
   private void roll(
       FaultAction action, Effect.RollingRestart rolling, List<NodeId> nodes, Runnable over) {
-    long start = engine.now();
+    // A replay has a fault of the same instant before the sync, and not after it.
+    long start = engine.now() + (action.anchor() instanceof Anchor.OnDisk ? 1 : 0);
     long every = rolling.every().toNanos();
     List<List<NodeId>> batches = rolling.batches(nodes);
     long turns = Math.clamp(Math.ceilDiv(patience(action), every), 1, batches.size());

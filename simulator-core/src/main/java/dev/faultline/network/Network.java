@@ -31,8 +31,8 @@ public final class Network implements Receiver {
   static final byte INTACT = 0;
   private static final byte CORRUPT = 1;
 
-  /** Intact, and one of several copies. */
-  private static final byte COPIED = 2;
+  /** Intact, but never reported as refused: it has a copy, or its sender has ended. */
+  private static final byte UNRETURNABLE = 2;
 
   private final Engine engine;
   private final Recorder recorder;
@@ -133,9 +133,12 @@ public final class Network implements Receiver {
     return routes.topology();
   }
 
-  /** A node went down, and with it what it had waiting for bandwidth. */
+  /** A node went down. What it had waiting for bandwidth is lost if its machine did too. */
   public void stopped(NodeId node) {
-    queues.stopped(node, engine.now());
+    Endpoint endpoint = directory.find(node);
+    if (endpoint == null || !endpoint.isRefusing()) {
+      queues.stopped(node, engine.now());
+    }
     noticeCalm();
   }
 
@@ -145,13 +148,21 @@ public final class Network implements Receiver {
       tcp.close(node, recorder.current());
     } else {
       resets.broadcast(node, recorder.current());
+      clogs.stream()
+          .flatMap(clog -> clog.held.stream())
+          .filter(message -> origin(message).equals(node.id()))
+          .forEach(message -> outliveSender(message, node, engine.now()));
     }
   }
 
   /** Lets a message on a {@code fifo} link arrive although its sender's process is about to end. */
-  void outliveSender(Event message, Endpoint from) {
-    if (anyFifo && route(from, destination(message)).link().fifo) {
+  void outliveSender(Event message, Endpoint from, long arrival) {
+    Endpoint to = destination(message);
+    if (anyFifo && route(from, to).link().fifo) {
       message.life++;
+      message.code = message.code == INTACT ? UNRETURNABLE : message.code;
+      lastArrivals.merge(
+          Hash.combine(Hash.combine(from.key(), to.key()), message.life), arrival, Math::max);
     }
   }
 
@@ -173,6 +184,11 @@ public final class Network implements Receiver {
 
   private List<TcpSocket> sockets() {
     return tcp == null ? List.of() : tcp.sockets();
+  }
+
+  /** Over TCP a refusal always arrives: without it the sender would not know of a gap. */
+  boolean carriesReset(Endpoint from, Endpoint to) {
+    return tcp != null || isFree(from, to);
   }
 
   Resets resets() {
@@ -320,7 +336,7 @@ public final class Network implements Receiver {
             || happens(link.corrupt, Decision.CORRUPTION, who, now, ordinal);
     boolean isForcedCopy = forced.isPresent() && forced.get().copyAfterNanos() >= 0;
     boolean isCopied = happens(link.duplicate, Decision.DUPLICATE, who, now, ordinal);
-    byte state = corrupt ? CORRUPT : isForcedCopy || isCopied ? COPIED : INTACT;
+    byte state = corrupt ? CORRUPT : isForcedCopy || isCopied ? UNRETURNABLE : INTACT;
     int lives = link.fifo ? lives(from, to) : from.life();
     long delay = delay(link, who, now, ordinal);
     long extra = forced.isPresent() ? forced.get().delayNanos() : 0;
@@ -446,9 +462,9 @@ public final class Network implements Receiver {
     if (from == null || origin == null || message == null || event.code == CORRUPT) {
       return;
     }
-    // On a fifo link a message of an earlier incarnation does not come this far.
+    // On a fifo link a message of an earlier incarnation is dropped before, or unreturnable.
     if (event.life == from.life() || route(from, to).link().fifo) {
-      if (event.code == COPIED) {
+      if (event.code == UNRETURNABLE) {
         resets.reset(from, to, event.cause);
       } else {
         resets.refuse(from, to, origin, message, event.cause);
@@ -596,7 +612,7 @@ public final class Network implements Receiver {
     return isFree(one, other) && isFree(other, one);
   }
 
-  boolean isFree(Endpoint from, Endpoint to) {
+  private boolean isFree(Endpoint from, Endpoint to) {
     return !isCut(from, to)
         && (clogs.isEmpty() || clogs.stream().noneMatch(clog -> clog.links.covers(from, to)));
   }

@@ -31,7 +31,7 @@ final class Resets {
       if (Engine.receiverOf(event) == network && Network.origin(event).equals(closed.id())) {
         int to = Network.destination(event).index();
         lastArrival[to] = Math.max(lastArrival[to], time);
-        network.outliveSender(event, closed);
+        network.outliveSender(event, closed, time);
       }
     });
     for (Endpoint peer : endpoints) {
@@ -68,7 +68,7 @@ final class Resets {
         engine.schedule(
             time,
             event -> {
-              if (to.life() == life && network.isFree(from, to)) {
+              if (to.life() == life && network.carriesReset(from, to)) {
                 tell.accept(event);
               }
             });

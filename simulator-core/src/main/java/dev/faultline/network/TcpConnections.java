@@ -3,6 +3,7 @@ package dev.faultline.network;
 import dev.faultline.engine.Engine;
 import java.util.List;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /** One TCP connection for each pair of nodes; the first message in either direction opens it. */
@@ -47,13 +48,20 @@ final class TcpConnections {
    * @return false if the node first has to learn, at this instant, that its old connection is dead
    */
   boolean accept(TcpSocket socket, long cause) {
-    TcpSocket old = sockets.get(key(socket.local().index(), socket.peer().local().index()));
-    if (old != null && old.isInUse()) {
-      old.abort(engine.now(), cause);
+    Optional<TcpSocket> old = inUse(socket);
+    if (old.isPresent()) {
+      old.get().abort(engine.now(), cause);
       return false;
     }
     bind(socket);
     return true;
+  }
+
+  /** The socket that the node of this one uses for the same peer. */
+  Optional<TcpSocket> inUse(TcpSocket socket) {
+    return Optional.ofNullable(
+            sockets.get(key(socket.local().index(), socket.peer().local().index())))
+        .filter(TcpSocket::isInUse);
   }
 
   /** The process of a node is about to end, while its machine stays up. */

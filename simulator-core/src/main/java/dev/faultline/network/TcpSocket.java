@@ -123,8 +123,9 @@ final class TcpSocket implements Receiver {
   public void fire(Event event) {
     next = null;
     Segment first = unreceived.element();
-    if (life != local.life() && !isClosing) {
-      discard(); // Its machine lost power.
+    boolean hasPower = local.isUp() || local.isRefusing();
+    if (life != local.life() && !(isClosing && hasPower)) {
+      discard();
     } else if (!getsThrough(first)) {
       backOff(first);
     } else {
@@ -190,6 +191,8 @@ final class TcpSocket implements Receiver {
       if (isInUse()) {
         network.resets().refuse(local, peer.local, first.origin(), message, first.cause());
       }
+    } else if (peer.life == UNBOUND && isClosing && connections.inUse(peer).isPresent()) {
+      discard(); // A dead process must not break a connection that may be newer.
     } else if (peer.life != UNBOUND || connections.accept(peer, first.cause())) {
       unreceived.remove();
       scheduleFirst();

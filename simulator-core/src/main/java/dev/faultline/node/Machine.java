@@ -18,6 +18,7 @@ import dev.faultline.random.Distribution;
 import dev.faultline.random.Sampler;
 import dev.faultline.trace.EventKind;
 import dev.faultline.trace.Recorder;
+import dev.faultline.trace.Signals;
 import dev.faultline.trace.Tape;
 import dev.faultline.trace.TypeName;
 import dev.faultline.values.Drift;
@@ -43,9 +44,9 @@ public final class Machine<M> implements Endpoint, Prefetchable, DiskHost, WorkH
   private static final TypeName START = TypeName.of("start");
   private static final TypeName SYNC = TypeName.of("sync");
   private static final TypeName WORK = TypeName.of("work");
-  private static final TypeName STOP = TypeName.of("stop signal");
-  private static final TypeName REFUSED = TypeName.of("connection refused");
-  private static final TypeName DISCONNECTED = TypeName.of("connection lost");
+  private static final TypeName STOP = TypeName.of(Signals.STOP);
+  private static final TypeName REFUSED = TypeName.of(Signals.REFUSED);
+  private static final TypeName DISCONNECTED = TypeName.of(Signals.DISCONNECTED);
 
   private final World world;
   private final NodeId id;
@@ -140,6 +141,7 @@ public final class Machine<M> implements Endpoint, Prefetchable, DiskHost, WorkH
    * when it is down or has been asked already.
    */
   public void stop(long graceNanos) {
+    startsAtResume = false;
     Node<M> running = node;
     if (running == null || stopping != null) {
       return;
@@ -751,8 +753,9 @@ public final class Machine<M> implements Endpoint, Prefetchable, DiskHost, WorkH
 
   @Override
   public void crashOfFailedSync() {
+    boolean wasStopping = stopping != null;
     crash();
-    if (!disk().isBroken()) {
+    if (!disk().isBroken() && !wasStopping) {
       start(0);
     }
   }

@@ -54,6 +54,9 @@ record RecoveryBounds(Simulation simulation) {
     long nanos = nanos(recovery.rest().plus(recovery.catchUp().multipliedBy(operations)));
     long now = simulation.engine().now();
     long last = simulation.inFlight().stream().mapToLong(Flight::arrives).max().orElse(now);
+    if (simulation.settings().network().tcp().isPresent()) {
+      last = Math.max(last, simulation.network().lastArrivalInOrder());
+    }
     // All of this time is waited for, and one fault that slowed a server can make a backlog of
     // days.
     return onSlowClock(nanos)

@@ -110,9 +110,21 @@ class ProcessFaultsTest {
   }
 
   @Test
-  void aNewIncarnationIsNotToldWhatItsPredecessorSent() {
-    runs.link(link(new Distribution.Constant(Duration.ofMillis(5)), 0, false));
-    play(fault("k", 1, 40, kill("n1")), fault("c", 11, 1, crash("n2")));
+  void aNodeThatWaitsForTheEndOfAPauseDoesNotStartDuringAStop() {
+    play(
+        fault("c", 1, 10, crash("n1")),
+        fault("p", 5, 20, pause("n1")),
+        fault("s", 15, 50, stop("n1", 5)));
+    run(40);
+
+    assertThat(simulation.isUp(NodeId.of("n1"))).isFalse();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aNewIncarnationIsNotToldWhatItsPredecessorSent(boolean fifo) {
+    runs.link(link(new Distribution.Constant(Duration.ofMillis(5)), 0, fifo));
+    play(fault("k", 1, 40, kill("n1")), fault("c", 11, 1, kill("n2")));
     run(10);
     stage.say("n2", "n1", "a");
     run(30);

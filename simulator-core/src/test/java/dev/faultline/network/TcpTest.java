@@ -134,6 +134,34 @@ class TcpTest {
             "201ms n2 hears c from n1");
   }
 
+  @Test
+  void aDeadProcessDoesNotBreakTheConnectionThatItsPeerHasJustOpened() {
+    link = LinkSettings.calm(new Distribution.Constant(Duration.ofMillis(10)));
+    play(fault("k", 3, 1, new Effect.Kill(named("n1"))));
+    sayAt(1, "n1", "n2", "a");
+    sayAt(5, "n2", "n1", "b");
+
+    assertThat(log()).containsExactly("3ms n1 ends by KILL", "15ms n1 hears b from n2");
+  }
+
+  @Test
+  void aRefusalIsNotLostToAPartitionThatBeginsBehindIt() {
+    link = LinkSettings.calm(new Distribution.Constant(Duration.ofMillis(10)));
+    play(fault("k", 1, 20, new Effect.Kill(named("n2"))), fault("p", 18, 10, ISOLATE));
+    sayAt(5, "n1", "n2", "a");
+
+    assertThat(log()).contains("25ms n1 is refused a by n2");
+  }
+
+  @Test
+  void aMachineWithoutPowerSendsNothingForItsDeadProcess() {
+    link = LinkSettings.calm(new Distribution.Constant(Duration.ofMillis(10)));
+    play(fault("k", 3, new Effect.Kill(named("n1"))), fault("c", 5, crash("n1")));
+    sayAt(1, "n1", "n2", "a");
+
+    assertThat(log()).containsExactly("3ms n1 ends by KILL");
+  }
+
   static IntStream seeds() {
     return IntStream.range(0, 60);
   }

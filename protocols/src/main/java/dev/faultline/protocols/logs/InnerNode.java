@@ -2,6 +2,8 @@ package dev.faultline.protocols.logs;
 
 import dev.faultline.network.Envelope;
 import dev.faultline.node.Node;
+import dev.faultline.node.Shutdown;
+import dev.faultline.node.Termination;
 import dev.faultline.values.NodeId;
 
 /**
@@ -21,6 +23,16 @@ public record InnerNode<M, N>(Node<N> program, Class<N> messages) implements Nod
     if (message instanceof Envelope envelope && messages.isInstance(envelope.content())) {
       program.receive(from, messages.cast(envelope.content()));
     }
+  }
+
+  @Override
+  public void stop(Shutdown shutdown) {
+    program.stop(shutdown);
+  }
+
+  @Override
+  public void terminated(Termination how) {
+    program.terminated(how);
   }
 
   @Override

@@ -1,6 +1,7 @@
 package dev.faultline.reports.story;
 
 import dev.faultline.recording.Happening.Step;
+import dev.faultline.trace.Signals;
 import dev.faultline.values.RecordShape;
 import java.util.Optional;
 
@@ -30,9 +31,9 @@ public final class StepWords {
             ? " to " + RecordShape.of(news.getClass()).read(news, 0)
             : "";
     return switch (step.type()) {
-      case "stop signal" -> Optional.of("gets the signal to stop");
-      case "connection refused" -> Optional.of("has its connection" + peer + " refused");
-      case "connection lost" -> Optional.of("loses its connection" + peer);
+      case Signals.STOP -> Optional.of("gets the signal to stop");
+      case Signals.REFUSED -> Optional.of("has its connection" + peer + " refused");
+      case Signals.DISCONNECTED -> Optional.of("loses its connection" + peer);
       default -> Optional.empty();
     };
   }

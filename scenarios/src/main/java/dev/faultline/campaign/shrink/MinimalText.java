@@ -38,7 +38,7 @@ public final class MinimalText {
   }
 
   private void write(Minimal minimal, String command, Optional<String> goOn) {
-    comment(minimal.violation().check() + " is broken: " + minimal.violation().message(), 0);
+    comment(minimal.violation().check() + " is broken: " + minimal.violation().headline(), 0);
     comment("Run it: " + command, 0);
     if (!minimal.isCutShort()) {
       comment("Nothing simpler that breaks the rule in the same way was found.", 0);

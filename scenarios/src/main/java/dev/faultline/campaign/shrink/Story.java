@@ -6,6 +6,7 @@ import dev.faultline.history.Operation;
 import dev.faultline.history.Outcome;
 import dev.faultline.service.Service;
 import dev.faultline.trace.EventKind;
+import dev.faultline.trace.Signals;
 import dev.faultline.trace.TraceEntry.Handled;
 import dev.faultline.trace.TraceEntry.Reported;
 import dev.faultline.values.NodeId;
@@ -147,7 +148,7 @@ final class Story {
           isToItself(event)
               ? event.type() + " to itself arrives"
               : event.type() + " from " + event.peer().orElseThrow() + " arrives";
-      case TIMER -> event.type() + " fires";
+      case TIMER -> event.type() + (Signals.include(event.type()) ? "" : " fires");
       case OPERATION -> request(event);
       case FAULT -> strikes.words(event).orElse(event.type());
       case START -> "starts again";

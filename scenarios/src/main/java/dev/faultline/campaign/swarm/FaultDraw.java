@@ -138,7 +138,10 @@ final class FaultDraw {
       stops.add(
           new Fault.Once(
               new FaultAction(
-                  "stop-" + i, anchor, Optional.empty(), new Effect.Crash(target, false))));
+                  "crash-for-good-" + i,
+                  anchor,
+                  Optional.empty(),
+                  new Effect.Crash(target, false))));
     }
     return stops;
   }

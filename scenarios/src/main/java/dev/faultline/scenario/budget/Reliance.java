@@ -110,6 +110,7 @@ final class Reliance {
     return links
         .flatMap(Optional::stream)
         .findFirst()
+        .or(this::brokenConnection)
         .or(() ->
             first((hold, reliedOn) ->
                 reliedOn.connected() && hold.effect() instanceof Effect.Partition
@@ -120,6 +121,16 @@ final class Reliance {
                         reliedOn,
                         "lose messages",
                         "make messages take ")));
+  }
+
+  /**
+   * What is sent over the old connection is lost even after the restart, or waits for a back-off.
+   */
+  private Optional<Breach> brokenConnection() {
+    return first((hold, reliedOn) ->
+        settings.network().tcp().isPresent() && hold.effect().keepsDown()
+            ? late(Norm.NEVER, reliedOn, "break TCP connections", "")
+            : Optional.empty());
   }
 
   private Optional<Breach> late(LinkClass links) {
