@@ -32,7 +32,7 @@ final class Contestants {
   Contestants(Surroundings surroundings, Protocols protocols) {
     this.surroundings = surroundings;
     this.finder = new ScenarioFinder(surroundings.library());
-    this.loader = new ScenarioLoader(protocols);
+    this.loader = new ScenarioLoader(protocols, surroundings::remark);
     this.protocols = protocols;
   }
 

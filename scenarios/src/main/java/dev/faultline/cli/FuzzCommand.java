@@ -93,7 +93,7 @@ final class FuzzCommand implements Callable<Integer> {
 
   /** The scenarios by what a person calls them. */
   private Map<String, Scenario> load(Protocols protocols) {
-    ScenarioLoader loader = new ScenarioLoader(protocols);
+    ScenarioLoader loader = new ScenarioLoader(protocols, surroundings::remark);
     ScenarioFinder finder = new ScenarioFinder(surroundings.library());
     Map<String, Scenario> scenarios = new LinkedHashMap<>();
     Map<String, String> argumentOfName = new TreeMap<>();

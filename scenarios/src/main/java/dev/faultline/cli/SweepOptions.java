@@ -93,7 +93,8 @@ final class SweepOptions {
       Optional<Integer> place = Optional.ofNullable(at).map(grid::place);
       Path file = new ScenarioFinder(surroundings.library()).find(scenario);
       String code = CodeDigest.of(surroundings.version().toString(), classPath.path(), out);
-      List<Point> points = new Points(protocols, code).load(file, settings, grid);
+      List<Point> points =
+          new Points(protocols, code, surroundings::remark).load(file, settings, grid);
       return new Sweep(grid, points, seeds(points.getFirst().scenario().seed()), place);
     } catch (InputException e) {
       throw new ScenarioException(e.line());

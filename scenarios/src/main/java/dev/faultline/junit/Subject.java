@@ -36,7 +36,8 @@ record Subject(Protocols protocols, Function<List<String>, Scenario> base) {
   }
 
   private static Subject of(Protocols protocols, Path scenario) {
-    ScenarioLoader loader = new ScenarioLoader(protocols);
+    ScenarioLoader loader =
+        new ScenarioLoader(protocols, remark -> System.err.println("faultline: " + remark));
     return new Subject(protocols, set -> loader.load(scenario, set));
   }
 

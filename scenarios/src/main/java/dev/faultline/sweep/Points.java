@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -22,6 +23,7 @@ public final class Points {
 
   private final Protocols protocols;
   private final String code;
+  private final ScenarioLoader loader;
 
   /** Points share equal workloads, which may list a million arrivals. */
   private final Map<WorkloadSettings, WorkloadSettings> workloads = new HashMap<>();
@@ -30,6 +32,15 @@ public final class Points {
    * @param code a digest of the program and of the user's classes
    */
   public Points(Protocols protocols, String code) {
+    this(protocols, code, remark -> {});
+  }
+
+  /**
+   * @param code a digest of the program and of the user's classes
+   * @param remarks gets what {@link ScenarioLoader} says about data files
+   */
+  public Points(Protocols protocols, String code, Consumer<String> remarks) {
+    this.loader = new ScenarioLoader(protocols, remarks);
     this.protocols = protocols;
     this.code = code;
   }
@@ -68,7 +79,7 @@ public final class Points {
 
   private Scenario scenario(Path file, List<String> overrides, List<String> varied) {
     try {
-      return new ScenarioLoader(protocols)
+      return loader
           .load(file, overrides)
           .keeping(Retention.SUMMARY)
           .edited(draft -> draft.workload = draft.workload.map(this::shared));

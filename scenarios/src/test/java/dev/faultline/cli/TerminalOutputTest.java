@@ -7,6 +7,7 @@ import dev.faultline.cli.terminal.Ink;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintWriter;
 import java.nio.file.Path;
+import java.util.Arrays;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -45,7 +46,15 @@ class TerminalOutputTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"run --no-files", "validate", "show --effective"})
+  @ValueSource(
+      strings = {
+        "run --no-files",
+        "validate",
+        "show --effective",
+        "sweep --seeds=1 --vary=workload.work=1ms,2ms --out=OUT",
+        "compare --with=system.config.policy=p2c --out=OUT",
+        "fuzz --seeds=1 --out=OUT"
+      })
   void aCommandSaysOnceHowItReadAFile(String command) {
     Shell shell = Shell.in(folder);
     shell.write("data.csv", "id,time\u001b]0;x (ms)\n1,5\n2,900\n");
@@ -58,11 +67,11 @@ class TerminalOutputTest {
             workload: { arrivals: { file: data.csv } }
             """);
     String[] words = (command + " SCENARIO").split(" ");
+    Arrays.setAll(words, i -> words[i].replace("OUT", folder.resolve("out").toString()));
     words[words.length - 1] = scenario.toString();
 
     assertThat(shell.run(words).err())
-        .hasLineCount(1)
-        .contains(
+        .containsOnlyOnce(
             "note: workload.arrivals: 2 arrivals from data.csv: column 'time\\u001b]0;x (ms)' in ms");
   }
 }
