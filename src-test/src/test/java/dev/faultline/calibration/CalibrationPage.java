@@ -1,5 +1,6 @@
 package dev.faultline.calibration;
 
+import dev.faultline.reality.RealityBenchmark;
 import dev.faultline.simulation.RunResult;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -24,11 +25,11 @@ public final class CalibrationPage {
       work (constant in M/D/1), one balancer, a network that takes no time. ρ is the load, N the number of servers, and times are
       multiples of the mean work. *Measured* is the mean of the seeds 1 to 10 with its 95 %% confidence interval (Student's t), so
       about one interval in twenty misses by chance. After a warm-up each seed has 50 000 requests, 100 000 with several workers,
-      and 400 000 at ρ = 0.9. No figure depends on the machine.
+      and 400 000 at ρ = 0.9. No figure but nginx's depends on the machine.
 
       `CalibrationTest` holds each row to its tolerance; those at ρ = 0.9 run [every night](../CONTRIBUTING.md#the-checks).
 
-      ## One server
+      %s## One server
 
       %s
       In Little's law, L is measured at the server, λ and W at the clients.
@@ -77,12 +78,15 @@ public final class CalibrationPage {
 
   /** Writes the page to the file that is named. */
   public static void main(String[] arguments) throws IOException {
-    Files.writeString(Path.of(arguments[0]), new CalibrationPage().text());
+    Path page = Path.of(arguments[0]);
+    Files.writeString(
+        page, new CalibrationPage().text(RealityBenchmark.sectionOf(Files.readString(page))));
     System.out.println("wrote " + arguments[0]);
   }
 
-  String text() {
-    return PAGE.formatted(table(Experiments.queues()), table(Experiments.balancers()), ranking())
+  String text(String nginx) {
+    return PAGE.formatted(
+            nginx, table(Experiments.queues()), table(Experiments.balancers()), ranking())
         + beyondQueues();
   }
 

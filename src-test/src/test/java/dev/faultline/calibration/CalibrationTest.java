@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import dev.faultline.check.Verdict;
+import dev.faultline.reality.RealityBenchmark;
 import dev.faultline.simulation.RunResult;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -81,9 +82,10 @@ class CalibrationTest {
   @Test
   void thePageIsCurrent() throws IOException {
     Path page = Path.of(System.getProperty("faultline.root"), "docs", "calibration.md");
-    assertThat(Files.readString(page))
+    String text = Files.readString(page);
+    assertThat(text)
         .as("src-test/benchmark calibrate writes it anew")
-        .isEqualTo(new CalibrationPage().text());
+        .isEqualTo(new CalibrationPage().text(RealityBenchmark.sectionOf(text)));
   }
 
   @Test
