@@ -68,6 +68,15 @@ class SettingsTakeEffectTest {
   /** What a protocol needs beside, for all its settings to matter. */
   private static final Map<String, List<String>> CIRCUMSTANCES =
       Map.ofEntries(
+          Map.entry(
+              "balancer",
+              List.of(
+                  "workload.work={ exponential: { mean: 45ms } }",
+                  "workload.timeout=150ms",
+                  "faults[0].for=400ms",
+                  "system.config.health.check={ interval: 200ms, healthyThreshold: 1 }",
+                  "system.config.clients.breaker={ window: 8, openFor: 50ms, trials: 1 }",
+                  "system.config.balancers.breaker={ window: 4, openFor: 50ms, trials: 1 }")),
           Map.entry("paxos", DECISIONS),
           Map.entry("consensus", DECISIONS),
           Map.entry("redlock", LONG_WORK),
@@ -97,11 +106,19 @@ class SettingsTakeEffectTest {
       Map.of(
           ".* steps\\[\\d]\\.undo in .*",
               "only says that a step can be undone; its text is a name for readers",
+          "balancer health\\.outliers\\.maxEjectionTime in .*",
+              "limits repeated ejections, which take longer than this run",
+          "balancer health\\.drain\\.expiry in .*",
+              "applies after the order remove, which this run lacks",
+          "balancer routing\\.overprovisioning in .*",
+              "with one level it applies only while most servers are out",
+          "balancer .* in clients\\.propagateDeadline=false",
+              "the balancer then waits longer than this run, so it sees no failure",
           "saga.* steps\\[0]\\.after in .*",
               "the only valid value for the first step is its default");
 
   static Stream<String> protocols() {
-    Pattern only = Pattern.compile(System.getProperty("faultline.settings.only", "(?!balancer).*"));
+    Pattern only = Pattern.compile(System.getProperty("faultline.settings.only", ".*"));
     return PROTOCOLS.names().stream().filter(only.asMatchPredicate());
   }
 
@@ -179,7 +196,9 @@ class SettingsTakeEffectTest {
   }
 
   private static boolean covers(String path, Setting setting) {
-    return new InactiveSetting(path, "").covers(setting.path());
+    // A warning may name one entry of a mapping, such as weights.s1.
+    return new InactiveSetting(path, "").covers(setting.path())
+        || new InactiveSetting(setting.path(), "").covers(path);
   }
 
   private static List<String> with(List<String> overrides, List<String> more) {

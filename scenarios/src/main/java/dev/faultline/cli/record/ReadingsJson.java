@@ -37,6 +37,7 @@ final class ReadingsJson {
       json.writeNumberProperty("served", load.requests().served());
       json.writeNumberProperty("shed", load.requests().shed());
       json.writeNumberProperty("lost", load.requests().lost());
+      json.writeNumberProperty("cancelled", load.requests().cancelled());
       json.writeEndObject();
     }
     json.writeEndArray();

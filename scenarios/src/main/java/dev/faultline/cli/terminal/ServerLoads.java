@@ -45,6 +45,7 @@ final class ServerLoads {
         + " · "
         + Figures.count(requests.arrived(), "request")
         + ifAny(requests.shed(), "shed")
+        + ifAny(requests.cancelled(), "cancelled")
         + ifAny(requests.lost(), "lost");
   }
 

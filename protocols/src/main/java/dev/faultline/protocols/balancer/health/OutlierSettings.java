@@ -27,7 +27,7 @@ public record OutlierSettings(
         Duration maxEjectionTime,
     @About("The share of hosts that may be ejected at once. Above 0%, one of several always may.")
         Share maxShare) {
-  private static final Duration USUAL_MAXIMUM = Duration.ofSeconds(300);
+  private static final Duration USUAL_MAXIMUM = Duration.ofMinutes(5);
 
   @Defaults
   public static final OutlierSettings DEFAULT =
