@@ -24,7 +24,8 @@ public final class PrimaryBackupInvariants {
     rules.addAll(
         switch (config.mode()) {
           case SYNCHRONOUS -> List.of(WritesSurvive.always());
-          case SEMI_SYNCHRONOUS -> List.of(WritesSurvive.always(), new SecondCopy());
+          case SEMI_SYNCHRONOUS ->
+              List.of(WritesSurvive.always(), new SecondCopy(config.awaitedBackups()));
           case ASYNCHRONOUS -> List.of(WritesSurvive.withAnyCopy(), new LossWithinLag());
         });
     if (config.whenUnreachable() == PrimaryBackupConfig.Unreachable.DIVERGE) {

@@ -5,36 +5,44 @@ import dev.faultline.protocols.primarybackup.PrimaryBackupFact.Acknowledged;
 import dev.faultline.protocols.primarybackup.PrimaryBackupFact.InSync;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
 
 /**
- * A write is acknowledged only when a backup in sync has it, unless the monitors know that there is
- * none.
+ * A write is acknowledged only when so many backups in sync have it as the primary waits for, or
+ * all of them where the monitors know that there are fewer.
  */
 final class SecondCopy extends Promise {
-  private final Set<NodeId> alone = new HashSet<>();
+  private final int awaited;
 
-  SecondCopy() {
+  /** By primary, the backups on its latest roster; never iterated. */
+  private final Map<NodeId, Integer> backups = new HashMap<>();
+
+  SecondCopy(int awaited) {
     super(
         "second-copy",
         "A write that only the primary has is lost with that one server, which waiting for a backup is meant to prevent.",
         List.of(InSync.class, Acknowledged.class));
+    this.awaited = awaited;
   }
 
   @Override
   public void on(Fact fact, NodeId node, Verdicts verdicts) {
     switch (fact) {
-      case InSync roster when roster.servers().size() == 1 -> alone.add(node);
-      case InSync roster -> alone.remove(node);
-      case Acknowledged write when write.copies().size() < 2 && !alone.contains(node) ->
+      case InSync roster -> backups.put(node, roster.servers().size() - 1);
+      case Acknowledged write when write.copies().size() <= needed(node) ->
           verdicts.violated(
               List.of(verdicts.sighting()),
-              "%s acknowledged %s before a backup had it",
+              "%s acknowledged %s before %s had it",
               node,
-              write.write());
+              write.write(),
+              needed(node) == 1 ? "a backup" : needed(node) + " backups");
       default -> {}
     }
+  }
+
+  private int needed(NodeId primary) {
+    return Math.min(awaited, backups.getOrDefault(primary, awaited));
   }
 }

@@ -322,4 +322,18 @@ class FailoverTest {
     assertThat(story.facts("n3", Hinted.class)).hasSize(2);
     assertThat(story.found()).isEqualTo("ab");
   }
+
+  @Test
+  void semiSynchronousWaitsForAsManyAsItIsTold() {
+    needsRule(
+        Mode.SEMI_SYNCHRONOUS,
+        "second-copy",
+        story -> crashAfterWrite(story.with("acknowledgements", 2), "n1 n2 c1 n4", "n3"),
+        new PrimaryBackupRules() {
+          @Override
+          protected boolean enoughHaveIt(int confirmed, int inSync, int wanted) {
+            return anotherHasIt(confirmed, inSync);
+          }
+        });
+  }
 }
