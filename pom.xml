@@ -387,7 +387,7 @@
             <licenseMerges>
               <licenseMerge>Apache-2.0|Apache License, Version 2.0|Apache License Version 2.0|The Apache License, Version 2.0|The Apache Software License, Version 2.0|The Apache Software License, version 2.0</licenseMerge>
               <licenseMerge>BSD|BSD-2-Clause|BSD-3-Clause|The BSD License</licenseMerge>
-              <licenseMerge>MIT|The MIT License</licenseMerge>
+              <licenseMerge>MIT|MIT License|The MIT License</licenseMerge>
               <licenseMerge>CC0|Public Domain, per Creative Commons CC0</licenseMerge>
               <licenseMerge>LGPL|GNU Lesser General Public Licence</licenseMerge>
               <licenseMerge>EPL|Eclipse Public License - v 2.0|Eclipse Public License v2.0</licenseMerge>
