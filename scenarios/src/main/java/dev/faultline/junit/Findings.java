@@ -15,6 +15,7 @@ import dev.faultline.cli.LastWords;
 import dev.faultline.execution.Reserve;
 import dev.faultline.execution.Vigil;
 import dev.faultline.scenario.Expectation;
+import dev.faultline.scenario.Found;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.simulation.RunResult;
@@ -124,7 +125,8 @@ final class Findings extends AbstractSpliterator<Finding> {
       reserve.release();
     }
     if (counts.total() == 0) {
-      doubtsOfFirst = doubts(run.result());
+      doubtsOfFirst =
+          Stream.concat(doubts(run.result()).stream(), unchecked(run).stream()).toList();
     }
     counts = counts.plus(run.outcome());
     coverage.add(run);
@@ -177,6 +179,17 @@ final class Findings extends AbstractSpliterator<Finding> {
   }
 
   /** Why {@code faultline run} calls a run undecided; empty when it does not. */
+  /** A regression test proves nothing without the invariant or the validation that was broken. */
+  private static Optional<String> unchecked(SeedRun run) {
+    return run.scenario()
+        .found()
+        .map(Found::check)
+        .filter(name -> name.contains("/") || name.equals("linearizable"))
+        .filter(
+            name -> run.result().checks().stream().noneMatch(check -> check.name().equals(name)))
+        .map(name -> name + " was not checked");
+  }
+
   private static List<String> doubts(RunResult result) {
     Stream<String> ofChecks =
         result.checks().stream()

@@ -119,6 +119,12 @@ class DataFilesTest {
   }
 
   @Test
+  void aWordAmongMeasurementsIsNoHeading() throws IOException {
+    write("latency~timeout~12ms~timeout~9ms");
+    assertThatThrownBy(() -> durations(null)).hasMessageContaining("line 2");
+  }
+
+  @Test
   void jmeterWritesInOrderOfCompletion() throws IOException {
     write(JMETER);
     assertThat(arrivals(null)).isEqualTo("0s 250ms");
@@ -166,6 +172,8 @@ class DataFilesTest {
           end_time_s,start_time_s~3,1~4,2                               |           | 1s 2s        | is read, not 'end_time_s'
           id,time (ms)~#1,0~# 2,20~#3,40~4,50                           |           | 0s 40ms 50ms | 1 line of titles or comments
           Load test~Exported,2026-03-01~~id,time (ms)~1,5~id,time (ms)~2,6 |        | 5ms 6ms      | 2 lines of titles
+          path,time (ms)~#GET /slow,9000~/,5                            |           | 5ms          | 1 line of titles or comments
+          time (ms),2nd_try~5,no                                        |           | 5ms          | 'time (ms)' in ms
           sep=;~id;startMs~1;5                                          |           | 5ms          | 'startMs' in ms
           "# t (s)"~1.5e+00~2.0e+00                                     |           | 1.5s 2s      | in s
           a,5~b,7                                                       | column: 2, unit: s | 5s 7s | column 2 in s
@@ -263,6 +271,9 @@ class DataFilesTest {
           rtt (μs),eu,us~eu,,800~us,,                  |                | 800us     | in us
           Round trips in seconds~,eu,us~eu,,0.08       |                | 80ms      | in s
           US and EU~,eu,us~eu,,80                      |                | 80ms      | in ms (the default)
+          AWS regions (US)~,eu,us~eu,,80               |                | 80ms      | in ms (the default)
+          Median over 60 seconds~,eu,us~eu,,80         |                | 80ms      | in ms (the default)
+          RTT (min),eu,us~eu,,80                       |                | 80ms      | 'min' in the corner is no known unit
           rtt (ticks),eu,us~eu,,80                     |                | 80ms      | 'ticks' in the corner is no known unit
           rtt (ticks),eu,us~eu,,80                     | unit: us       | 80us      | in us
           from,eu,x,us~y,1,2,3~us,80,4,                |                | 80ms      | 1 round trip

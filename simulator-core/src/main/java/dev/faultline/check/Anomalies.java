@@ -35,6 +35,7 @@ final class Anomalies<S, O, R> {
         history.stream().filter(each -> effect(each) instanceof Model.Effect.Varies).toList();
     Function<S, List<Integer>> authors = model.authors(varying.stream().map(this::asked).toList());
     Set<S> whole = new HashSet<>();
+    whole.add(model.initial());
     for (Operation each : history) {
       if (effect(each) instanceof Model.Effect.Leaves<S> leaves) {
         whole.add(leaves.state());

@@ -43,7 +43,8 @@ public record NetworkSettings(
             each.loss().value() > 0 || each.corrupt().value() > 0 || each.burst().isPresent());
   }
 
-  boolean hasBandwidth() {
+  /** Whether any link limits messages that have a size. */
+  public boolean hasBandwidth() {
     return link.bandwidth().or(geography::regionBandwidth).isPresent()
         || classes.stream().anyMatch(each -> each.settings().bandwidth().isPresent());
   }

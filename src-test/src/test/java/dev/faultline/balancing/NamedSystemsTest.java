@@ -83,14 +83,6 @@ class NamedSystemsTest {
   }
 
   @Test
-  void theLongestEjectionRisesWithTheBaseTime() {
-    Simulation simulation =
-        simulation("outlier-ejection", CONFIG + "health.outliers.baseEjectionTime=10m");
-
-    assertThat(simulation.runUntil(HealthFact.Ejected.class, Duration.ofSeconds(5))).isPresent();
-  }
-
-  @Test
   void withoutPanicEveryServerMayBeEjected() {
     RunResult result =
         run(

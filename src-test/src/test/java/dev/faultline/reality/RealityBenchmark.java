@@ -30,6 +30,9 @@ public final class RealityBenchmark {
       Each cell is nginx, measured once, and then the simulator, the mean of three seeds. The target is the failed share within 2 points, and
       p50 and p99 of the successes within 15 %%.
 
+      Under round robin the p99 with a slow server depends on which fifth of the requests that server gets: the five possible shares give
+      141 to 209 ms by Lindley's recursion. Methods whose p99 are a few milliseconds apart can come in either order.
+
       | story | method | failed | p50, ms | p99, ms | target |
       |---|---|--:|--:|--:|---|
       %s

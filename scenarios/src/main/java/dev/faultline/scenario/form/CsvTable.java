@@ -24,6 +24,9 @@ record CsvTable(TableText text, CsvDialect dialect, List<Row> titles, Row headin
   private static final Row NO_HEADING = new Row(0, List.of(), 0);
   private static final Pattern NO_NAME = Pattern.compile("(?i)[^\\p{L}]*|#.*|n/?a|nan|null|none");
 
+  private static final List<String> QUANTITIES =
+      List.of("latency", "duration", "elapsed", "rtt", "time", "timestamp", "arrival");
+
   /** Tries each separator on the start of a text, and takes the one that fits most rows. */
   static CsvTable of(TableText text, String start) throws IOException {
     CsvTable best = split(text, CsvDialect.of(',', start), start);
@@ -89,11 +92,24 @@ record CsvTable(TableText text, CsvDialect dialect, List<Row> titles, Row headin
         belowValues = true;
       } else if (width > 1
           ? width > best.cells().size()
-          : best.cells().size() <= 1 && !belowValues && !NO_NAME.matcher(row.cell(0)).matches()) {
+          : best.cells().size() <= 1
+              && !belowValues
+              && !namesQuantity(best, row)
+              && !NO_NAME.matcher(row.cell(0)).matches()) {
         best = row;
       }
     }
     return Optional.of(best).filter(row -> row.line() > 0);
+  }
+
+  /** Below such a heading a word like "timeout" is a cell that has to be refused, not a heading. */
+  private static boolean namesQuantity(Row heading, Row next) {
+    return isQuantity(heading.cell(0)) && !isQuantity(next.cell(0));
+  }
+
+  private static boolean isQuantity(String cell) {
+    return Unit.ofHeading(cell).isPresent()
+        || Unit.words(cell).stream().anyMatch(QUANTITIES::contains);
   }
 
   /** A column may be called {@code #}; Excel takes a first line {@code sep=;} as a directive. */

@@ -100,11 +100,11 @@ final class MatrixFile {
   private static Optional<Unit> statedUnit(FileOptions options, String corner, List<Row> titles) {
     return options
         .unit()
-        .or(() -> Unit.ofHeading(corner))
+        .or(() -> Unit.ofHeading(corner).filter(unit -> unit != Unit.M))
         .or(() ->
             titles.stream()
                 .filter(title -> !title.beginsWithHash())
-                .flatMap(title -> Unit.ofTitle(String.join(" ", title.cells())).stream())
+                .flatMap(title -> Unit.ofProse(String.join(" ", title.cells())).stream())
                 .findFirst());
   }
 

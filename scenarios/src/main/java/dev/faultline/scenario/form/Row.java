@@ -16,7 +16,11 @@ record Row(long line, List<String> cells, int width) {
   private static final Pattern ERROR =
       Pattern.compile("#(N/[ADB]|NV|[¡¿]?\\p{Lu}[\\p{Lu}/0_]*+[!?])");
 
-  private static final Pattern VALUE = Pattern.compile("[+-]?[.,]?[0-9]");
+  /** An ordinal such as {@code 2nd-site} is a name. */
+  private static final Pattern VALUE =
+      Pattern.compile("(?![0-9]+(st|nd|rd|th)(\\P{L}|$))[+-]?[.,]?[0-9]");
+
+  private static final Pattern ID = Pattern.compile("#[0-9]+");
 
   static Row of(long line, List<String> fields) {
     String[] cells = new String[fields.size()];
@@ -50,7 +54,7 @@ record Row(long line, List<String> cells, int width) {
   /** A first cell such as {@code #17} is an id if the column in use holds data. */
   boolean isComment(int column) {
     return beginsWithHash()
-        && (cell(0).startsWith("# ")
+        && (!ID.matcher(cell(0)).matches()
             || !(isValue(cell(column)) || ERROR.matcher(cell(column)).matches()));
   }
 

@@ -18,6 +18,7 @@ enum Unit {
   H(3_600_000_000_000L, "h|hrs?|hours?");
 
   private static final Pattern BRACKETS = Pattern.compile("[(\\[]([^)\\]]+)[)\\]]");
+  private static final Pattern STATED = Pattern.compile("(?:[(\\[](?:in )?|\\bin )(\\p{L}+)");
   private static final Pattern BETWEEN_WORDS =
       Pattern.compile("[^\\p{L}]+|(?<=\\p{Ll})(?=\\p{Lu}\\p{Ll})|(?<=\\p{Ll}{2})(?=\\p{Lu})");
 
@@ -52,6 +53,20 @@ enum Unit {
                 .filter(word -> !word.matches("s|us|second"))
                 .flatMap(word -> belowMinutes(word).stream())
                 .findFirst());
+  }
+
+  /**
+   * The unit in a title of round trips: in brackets, or after "in". "(US)", "(min)" and "over 60
+   * seconds" mean something else there.
+   */
+  static Optional<Unit> ofProse(String title) {
+    return STATED
+        .matcher(title)
+        .results()
+        .map(found -> found.group(1))
+        .filter(word -> !word.equals("US"))
+        .flatMap(word -> belowMinutes(word).stream())
+        .findFirst();
   }
 
   private static Optional<Unit> belowMinutes(String word) {

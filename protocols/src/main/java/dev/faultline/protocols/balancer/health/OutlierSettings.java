@@ -22,13 +22,9 @@ public record OutlierSettings(
         Duration interval,
     @About("How long an ejection lasts, times the number of ejections in a row; 1ms to 24h.")
         Duration baseEjectionTime,
-    @About(
-            "How long it lasts at most; from baseEjectionTime to 24h. The default rises to a longer baseEjectionTime.")
-        Duration maxEjectionTime,
+    @About("How long it lasts at most; from baseEjectionTime to 24h.") Duration maxEjectionTime,
     @About("The share of hosts that may be ejected at once. Above 0%, one of several always may.")
         Share maxShare) {
-  private static final Duration USUAL_MAXIMUM = Duration.ofMinutes(5);
-
   @Defaults
   public static final OutlierSettings DEFAULT =
       new OutlierSettings(
@@ -37,7 +33,7 @@ public record OutlierSettings(
           SuccessRate.DEFAULT,
           Duration.ofSeconds(10),
           Duration.ofSeconds(30),
-          USUAL_MAXIMUM,
+          Duration.ofMinutes(5),
           new Share(0.1));
 
   /** When a success rate is an outlier. */
@@ -63,9 +59,6 @@ public record OutlierSettings(
     Thresholds.period("interval", interval);
     Thresholds.period("baseEjectionTime", baseEjectionTime);
     Require.withinADay("maxEjectionTime", maxEjectionTime);
-    if (maxEjectionTime.equals(USUAL_MAXIMUM) && baseEjectionTime.compareTo(USUAL_MAXIMUM) > 0) {
-      maxEjectionTime = baseEjectionTime;
-    }
     if (maxEjectionTime.compareTo(baseEjectionTime) < 0) {
       throw new IllegalArgumentException(
           "maxEjectionTime: expected at least the baseEjectionTime of "

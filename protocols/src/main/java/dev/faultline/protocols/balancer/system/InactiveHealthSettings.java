@@ -115,7 +115,9 @@ final class InactiveHealthSettings {
                 "servers or balancers in several of network.zones",
                 "routing.zoneAware"),
             unless(
-                !routing.zoneAware() || knownServers >= routing.zoneMinHosts(),
+                !routing.zoneAware()
+                    || knownServers >= routing.zoneMinHosts()
+                    || distinct(route.balancers(), node -> placement.locality(node).zone()) > 1,
                 "as many servers as routing.zoneMinHosts, " + routing.zoneMinHosts(),
                 "routing.zoneAware"),
             unless(routing.zoneAware(), "routing.zoneAware: true", "routing.zoneMinHosts"))

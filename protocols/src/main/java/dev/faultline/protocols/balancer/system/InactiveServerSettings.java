@@ -2,7 +2,6 @@ package dev.faultline.protocols.balancer.system;
 
 import static dev.faultline.simulation.InactiveSetting.unless;
 
-import dev.faultline.network.NetworkSettings;
 import dev.faultline.protocols.balancer.BalancerConfig;
 import dev.faultline.protocols.balancer.Shedding;
 import dev.faultline.simulation.Healing;
@@ -31,7 +30,7 @@ final class InactiveServerSettings {
             unless(config.queue().most() > 0, "queue above 0", "queuePolicy"),
             config.shedding().stream().flatMap(this::ofShedding),
             unless(
-                config.bytes().isEmpty() || hasBandwidth(run.network()),
+                config.bytes().isEmpty() || run.network().hasBandwidth(),
                 "a bandwidth in network",
                 "bytes"),
             unless(run.recovery() != Healing.NONE, "recovery: true", "recoverWithin"))
@@ -59,10 +58,5 @@ final class InactiveServerSettings {
   /** An unlimited one is meant to have no effect. */
   private boolean isReachable(Capacity limit) {
     return limit.isUnlimited() || limit.most() < config.queue().most();
-  }
-
-  private static boolean hasBandwidth(NetworkSettings network) {
-    return network.link().bandwidth().or(network.geography()::regionBandwidth).isPresent()
-        || network.classes().stream().anyMatch(each -> each.settings().bandwidth().isPresent());
   }
 }

@@ -17,6 +17,7 @@ import dev.faultline.simulation.Misfit;
 import dev.faultline.simulation.RunSettings;
 import dev.faultline.values.Durations;
 import dev.faultline.values.NodeId;
+import dev.faultline.values.Semantics;
 import dev.faultline.values.Share;
 import java.time.Duration;
 import java.util.List;
@@ -51,6 +52,7 @@ final class Misfits {
     CallSettings balancers = route.config().balancerCalls();
     return Stream.of(
             route.health().check().map(CheckSettings::patience).flatMap(this::ofProbes),
+            route.health().check().flatMap(this::ofEarlierTiming),
             // A balancer that gives up early tells its client in time for a retry.
             ofRetries("clients", route.config().clientCalls())
                 .filter(any -> balancers.attemptTimeout().isEmpty()),
@@ -103,6 +105,17 @@ final class Misfits {
                     + all
                     + ", so its servers get more than their share; spread the clients evenly, or turn it off",
                 /* refused= */ false));
+  }
+
+  private Optional<Misfit> ofEarlierTiming(CheckSettings check) {
+    return run.semantics().isAtLeast(Semantics.V4)
+            || check.patience().compareTo(check.interval()) <= 0
+        ? Optional.empty()
+        : Optional.of(
+            new Misfit(
+                PROBE_TIMEOUT,
+                "before semantics 4, expected at most the interval",
+                /* refused= */ true));
   }
 
   private Optional<Misfit> ofProbes(Duration timeout) {

@@ -1,6 +1,5 @@
 package dev.faultline.protocols.primarybackup.system;
 
-import dev.faultline.network.NetworkSettings;
 import dev.faultline.protocols.client.Waits;
 import dev.faultline.protocols.primarybackup.ComparingRules;
 import dev.faultline.protocols.primarybackup.Layout;
@@ -75,7 +74,7 @@ public final class PrimaryBackupProtocol implements Protocol<PrimaryBackupConfig
                 "mode: semi-synchronous",
                 "acknowledgements"),
             InactiveSetting.unless(
-                hasBandwidth(run.network()), "a bandwidth in network", "writeBytes"))
+                run.network().hasBandwidth(), "a bandwidth in network", "writeBytes"))
         .flatMap(each -> each)
         .toList();
   }
@@ -89,11 +88,6 @@ public final class PrimaryBackupProtocol implements Protocol<PrimaryBackupConfig
     Duration lease =
         Collections.max(List.of(least, adapted.silence().multipliedBy(4).dividedBy(5)));
     return config.hasLeases() ? Waits.lengthened(adapted, "lease", stated, least, lease) : adapted;
-  }
-
-  private static boolean hasBandwidth(NetworkSettings network) {
-    return network.link().bandwidth().or(network.geography()::regionBandwidth).isPresent()
-        || network.classes().stream().anyMatch(links -> links.settings().bandwidth().isPresent());
   }
 
   @Override
