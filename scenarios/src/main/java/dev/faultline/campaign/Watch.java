@@ -23,7 +23,7 @@ final class Watch {
   private final Duration patience;
   private final long unsuspicious;
   private @Nullable Glance seen;
-  private long event;
+  private long progress;
   private long looks;
   private long clock;
   private long worked;
@@ -33,6 +33,10 @@ final class Watch {
   record Glance(Thread thread, Scenario scenario, Optional<Simulation> simulation) {
     private long events() {
       return simulation.map(Simulation::events).orElse(0L);
+    }
+
+    private long progress() {
+      return simulation.map(Simulation::progress).orElse(0L);
     }
 
     private Duration now() {
@@ -51,9 +55,9 @@ final class Watch {
 
   /** One look; tells of code that will not return. */
   Optional<Hang> look(@Nullable Glance now) {
-    if (now == null || now != seen || now.events() != event) {
+    if (now == null || now != seen || now.progress() != progress) {
       seen = now;
-      event = now == null ? -1 : now.events();
+      progress = now == null ? -1 : now.progress();
       looks = 0;
       return Optional.empty();
     }
@@ -82,6 +86,7 @@ final class Watch {
   }
 
   private Hang hang(Glance at, Hang.Cause cause) {
-    return Hang.of(at.scenario(), cause, event, at.now(), List.of(at.thread().getStackTrace()));
+    return Hang.of(
+        at.scenario(), cause, at.events(), at.now(), List.of(at.thread().getStackTrace()));
   }
 }

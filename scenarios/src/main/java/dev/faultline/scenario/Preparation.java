@@ -107,6 +107,7 @@ final class Preparation {
         .filter(invariant ->
             isNamed(invariant, checks)
                 || (all
+                    && scenario.semantics().isAtLeast(invariant.since())
                     && !scenario.expect().isForestalledBy(invariant)
                     && (rests || !invariant.judgesRest())))
         .map(invariant ->

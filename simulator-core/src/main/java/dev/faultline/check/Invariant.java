@@ -2,6 +2,7 @@ package dev.faultline.check;
 
 import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
+import dev.faultline.values.Semantics;
 import java.util.List;
 import java.util.Optional;
 
@@ -15,6 +16,22 @@ public interface Invariant {
 
   /** The classes of fact it wants to see. */
   List<Class<? extends Fact>> observes();
+
+  /**
+   * The classes of message and fact for which it wants an {@link dev.faultline.trace.Emitted},
+   * which it has to {@linkplain #observes observe}. It also gets those that other rules watch.
+   */
+  default List<Class<?>> watches() {
+    return List.of();
+  }
+
+  /**
+   * The first semantics whose runs it judges unless their {@code checks} name it. A violation ends
+   * a run, so a new rule would change runs that were stored without it.
+   */
+  default Semantics since() {
+    return Semantics.V1;
+  }
 
   /**
    * Does it see a mistake itself, where another rule sees what may come of it? A scenario that

@@ -50,6 +50,11 @@ public final class Judges implements Verdicts {
     invariants.forEach(invariant -> seats.add(new Seat(invariant)));
   }
 
+  /** The classes of message and fact that any invariant {@linkplain Invariant#watches watches}. */
+  public List<Class<?>> watched() {
+    return seats.stream().flatMap(seat -> seat.invariant.watches().stream()).toList();
+  }
+
   /** Judges a fact. */
   public void on(Fact reported, NodeId reporter, long now, long number) {
     Seat[] route = routes.get(reported.getClass());
@@ -159,6 +164,11 @@ public final class Judges implements Verdicts {
   /** Was any rule broken so far? */
   public boolean hasViolations() {
     return !violations.isEmpty();
+  }
+
+  /** How many violations are kept. */
+  public int violationCount() {
+    return violations.size();
   }
 
   /** The broken rules, in order of discovery. */

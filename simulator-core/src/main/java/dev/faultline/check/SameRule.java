@@ -2,6 +2,7 @@ package dev.faultline.check;
 
 import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
+import dev.faultline.values.Semantics;
 import java.util.List;
 import java.util.Optional;
 
@@ -18,6 +19,16 @@ public record SameRule(Invariant rule, boolean mayBeIdle) implements Invariant {
   @Override
   public List<Class<? extends Fact>> observes() {
     return rule.observes();
+  }
+
+  @Override
+  public List<Class<?>> watches() {
+    return rule.watches();
+  }
+
+  @Override
+  public Semantics since() {
+    return rule.since();
   }
 
   @Override

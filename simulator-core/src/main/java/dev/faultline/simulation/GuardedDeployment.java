@@ -198,6 +198,8 @@ public final class GuardedDeployment<M> implements Deployment<M> {
     return rules.stream()
         .filter(rule -> answers(rule, "name", rule::name))
         .filter(rule -> answers(rule, "observes", rule::observes))
+        .filter(rule -> answers(rule, "watches", rule::watches))
+        .filter(rule -> answers(rule, "since", rule::since))
         .filter(rule -> answers(rule, "seesCause", rule::seesCause))
         .filter(rule -> answers(rule, "judgesRest", rule::judgesRest))
         .filter(rule -> answers(rule, "mayBeIdle", rule::mayBeIdle))

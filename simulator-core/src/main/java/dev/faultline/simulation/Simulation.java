@@ -18,9 +18,12 @@ import dev.faultline.random.Choices;
 import dev.faultline.random.Ordinals;
 import dev.faultline.service.Service;
 import dev.faultline.service.Services;
+import dev.faultline.trace.Crashed;
 import dev.faultline.trace.Fact;
 import dev.faultline.trace.Level;
 import dev.faultline.trace.Recorder;
+import dev.faultline.trace.Tape;
+import dev.faultline.trace.TraceEntry;
 import dev.faultline.values.Durations;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.Semantics;
@@ -73,6 +76,9 @@ public final class Simulation {
 
   private @Nullable LongConsumer gate;
 
+  /** The latest run {@linkplain #withoutFaults without faults}. */
+  private @Nullable Simulation twin;
+
   /** Somebody waits for a fact. */
   private static final class FactWatch {
     private final Predicate<Fact> wanted;
@@ -104,7 +110,7 @@ public final class Simulation {
             options.withContents(),
             settings.bounds().events(),
             settings.bounds().eventsPerInstant(),
-            this::judge,
+            new FactRouter(),
             options.tape().orElse(null));
     Choices choices =
         options
@@ -156,6 +162,24 @@ public final class Simulation {
     return true;
   }
 
+  private final class FactRouter implements Recorder.FactListener {
+    @Override
+    public void on(Fact fact, NodeId node, long time, long event) {
+      judge(fact, node, time, event);
+    }
+
+    @Override
+    public void onSilent(Fact fact, NodeId node, long time, long event) {
+      int before = judges.violationCount();
+      judges.on(fact, node, time, event);
+      Tape tape = recorder.tape();
+      // Traces and stories have to show the step that broke a rule.
+      if (tape != null && judges.violationCount() > before) {
+        tape.reported(new TraceEntry.Reported(event, time, node.machine(), fact));
+      }
+    }
+  }
+
   private final class Hooks implements World.Hooks {
     @Override
     public void atSyncPoint(NodeId node, boolean complete) {
@@ -170,6 +194,7 @@ public final class Simulation {
 
     @Override
     public void stopped(NodeId node) {
+      judges.on(new Crashed(), node, engine.now(), recorder.events());
       levels.stopped(node, engine.now());
       network.stopped(node);
       if (workload != null && settings.semantics().isAtLeast(Semantics.V3)) {
@@ -517,15 +542,30 @@ public final class Simulation {
     return recorder.events();
   }
 
+  /**
+   * A number that changes with each event, also with those of the run without faults that this one
+   * is compared with. While it stays the same, one handler or one check is at work.
+   */
+  public long progress() {
+    Simulation other = twin;
+    return events() + (other == null ? 0 : other.events());
+  }
+
   // For the course of the run.
 
   /** The same run from its start, without faults, and without anybody who watches or judges. */
   Simulation withoutFaults() {
     Options unwatched = Options.DEFAULT.checking(Optional.of(List.of()), List.of());
-    return new Simulation(
-        deployment,
-        settings.withFaults(List.of(), List.of()).with(Retention.SUMMARY).withWarmUp(Duration.ZERO),
-        options.choices().map(unwatched::choosing).orElse(unwatched));
+    Simulation other =
+        new Simulation(
+            deployment,
+            settings
+                .withFaults(List.of(), List.of())
+                .with(Retention.SUMMARY)
+                .withWarmUp(Duration.ZERO),
+            options.choices().map(unwatched::choosing).orElse(unwatched));
+    twin = other;
+    return other;
   }
 
   /** How many sessions all clients have together; a client without a pool has one. */

@@ -4,7 +4,9 @@ import dev.faultline.values.ClassTable;
 import dev.faultline.values.Hash;
 import dev.faultline.values.NodeId;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,6 +21,9 @@ public final class Recorder {
   public interface FactListener {
     /** One fact, in the order of reports. */
     void on(Fact fact, NodeId node, long time, long event);
+
+    /** The same for a {@link SilentFact}. */
+    default void onSilent(Fact fact, NodeId node, long time, long event) {}
   }
 
   private final boolean withContents;
@@ -28,6 +33,20 @@ public final class Recorder {
   private final @Nullable Tape reader;
   private final ClassTable<RecordHash> hashers = new ClassTable<>(RecordHash::of);
 
+  /** By the class of a message or a fact. */
+  private final ClassTable<Handling> handling = new ClassTable<>(this::findHandling);
+
+  private List<Class<?>> watched = List.of();
+  private boolean watching;
+  private Function<NodeId, List<String>> unsynced = node -> List.of();
+  private boolean inSyncCallback;
+
+  /**
+   * @param hasher null for a silent fact, and for what is no fact
+   * @param watched does an invariant want an {@link Emitted} for it?
+   */
+  private record Handling(@Nullable RecordHash hasher, boolean watched) {}
+
   /** How many facts the running handler has reported. */
   private int reported;
 
@@ -36,6 +55,8 @@ public final class Recorder {
 
   /** Taken while the handler runs, so that a fact that cannot be hashed is its failure. */
   private long[] hashes = new long[16];
+
+  private boolean[] silent = new boolean[16];
 
   /** The one that was given, while it is to see something. */
   private @Nullable Tape tape;
@@ -69,8 +90,8 @@ public final class Recorder {
   }
 
   /** Lets the tape see nothing, or everything again. */
-  public void mute(boolean silent) {
-    tape = silent ? null : reader;
+  public void mute(boolean muted) {
+    tape = muted ? null : reader;
     wantsDescriptions = withContents || tape != null;
   }
 
@@ -84,6 +105,7 @@ public final class Recorder {
    */
   public long begin(long now, EventKind kind, long node, long peer, TypeName type) {
     count(now);
+    inSyncCallback = kind == EventKind.SYNC;
     long hash = (fingerprint ^ now) * 0x9E3779B97F4A7C15L;
     hash ^= hash >>> 32;
     long who = node + Long.rotateLeft(peer, 21);
@@ -135,12 +157,60 @@ public final class Recorder {
 
   /** The running handler reports a fact. */
   public void report(NodeId node, Fact fact) {
+    Handling how = handling.get(fact.getClass());
+    if (how.watched()) {
+      emitted(node, Optional.empty(), fact);
+    }
+    queue(node, fact, how.hasher());
+  }
+
+  /**
+   * From the first event on, messages and facts of these classes cause an {@link Emitted}.
+   *
+   * @param unsyncedOf names the cells and journals of a machine that hold unsynced writes
+   */
+  public void watch(List<Class<?>> classes, Function<NodeId, List<String>> unsyncedOf) {
+    watched = List.copyOf(classes);
+    watching = !classes.isEmpty();
+    unsynced = unsyncedOf;
+  }
+
+  /** Is any class watched? */
+  public boolean isWatching() {
+    return watching;
+  }
+
+  /** Are messages of this class watched? */
+  public boolean watches(Class<?> message) {
+    return handling.get(message).watched();
+  }
+
+  /** The running handler sends a message that is {@linkplain #watches watched}. */
+  public void sent(NodeId node, NodeId to, Object message) {
+    emitted(node, Optional.of(to), message);
+  }
+
+  private void emitted(NodeId node, Optional<NodeId> to, Object content) {
+    List<String> stores = inSyncCallback ? List.of() : unsynced.apply(node.machine());
+    queue(node, new Emitted<>(content, to, stores), null);
+  }
+
+  private Handling findHandling(Class<?> type) {
+    boolean hashed = Fact.class.isAssignableFrom(type) && !SilentFact.class.isAssignableFrom(type);
+    return new Handling(
+        hashed ? hashers.get(type) : null,
+        watched.stream().anyMatch(wanted -> wanted.isAssignableFrom(type)));
+  }
+
+  private void queue(NodeId node, Fact fact, @Nullable RecordHash hasher) {
     if (reported == facts.length) {
       facts = Arrays.copyOf(facts, reported * 2);
       reporters = Arrays.copyOf(reporters, reported * 2);
       hashes = Arrays.copyOf(hashes, reported * 2);
+      silent = Arrays.copyOf(silent, reported * 2);
     }
-    hashes[reported] = hash(fact);
+    silent[reported] = hasher == null;
+    hashes[reported] = hasher == null ? 0 : hasher.hash(fact);
     facts[reported] = fact;
     reporters[reported++] = node;
   }
@@ -163,6 +233,10 @@ public final class Recorder {
     for (int i = 0; i < reported; i++) {
       Fact fact = facts[i];
       NodeId node = reporters[i];
+      if (silent[i]) {
+        listener.onSilent(fact, node, time, event);
+        continue;
+      }
       fingerprint = Hash.combine(fingerprint ^ node.key(), hashes[i]);
       if (tape != null) {
         tape.reported(new TraceEntry.Reported(event, time, node.machine(), fact));

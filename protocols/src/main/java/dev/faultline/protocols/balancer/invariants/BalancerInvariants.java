@@ -21,6 +21,7 @@ public final class BalancerInvariants {
       rules.add(new HealthRespected());
     }
     route.health().outliers().map(EjectionsCapped::new).ifPresent(rules::add);
+    rules.add(new FailedMeansNoEffect());
     return rules;
   }
 }

@@ -1,8 +1,15 @@
 package dev.faultline.protocols.business.invariants;
 
 import dev.faultline.check.Invariant;
+import dev.faultline.protocols.business.BusinessFact.Ended;
+import dev.faultline.protocols.business.BusinessFact.Recorded;
 import dev.faultline.protocols.business.Plan;
+import dev.faultline.protocols.transactions.invariants.OncePerRequest;
+import dev.faultline.protocols.transactions.invariants.OncePerRequest.Progress;
+import dev.faultline.protocols.transactions.invariants.OncePerRequest.Stage;
+import dev.faultline.trace.Fact;
 import java.util.List;
+import java.util.Optional;
 
 /** The rules of long transactions. */
 public final class BusinessInvariants {
@@ -24,6 +31,17 @@ public final class BusinessInvariants {
         new RefusedInVain(protocol, plan),
         new AllEnd(protocol),
         new Conserved(protocol, opening),
-        new NothingHeld(protocol));
+        new NothingHeld(protocol),
+        new OncePerRequest(
+            protocol, List.of(Recorded.class, Ended.class), BusinessInvariants::progress));
+  }
+
+  private static Optional<Progress> progress(Fact fact) {
+    return switch (fact) {
+      case Recorded recorded -> Optional.of(new Progress(recorded.id(), Stage.BEGUN));
+      case Ended ended ->
+          Optional.of(new Progress(ended.id(), ended.completed() ? Stage.DONE : Stage.UNDONE));
+      default -> Optional.empty();
+    };
   }
 }

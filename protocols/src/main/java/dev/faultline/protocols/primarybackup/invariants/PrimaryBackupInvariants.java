@@ -2,10 +2,16 @@ package dev.faultline.protocols.primarybackup.invariants;
 
 import dev.faultline.check.Invariant;
 import dev.faultline.check.LostWrites;
+import dev.faultline.protocols.durable.DurableFirst;
 import dev.faultline.protocols.primarybackup.PrimaryBackupConfig;
 import dev.faultline.protocols.primarybackup.PrimaryBackupFact.Acknowledged;
+import dev.faultline.protocols.primarybackup.PrimaryBackupFact.Hinted;
 import dev.faultline.protocols.primarybackup.PrimaryBackupFact.Hints;
 import dev.faultline.protocols.primarybackup.PrimaryBackupFact.Promoted;
+import dev.faultline.protocols.primarybackup.PrimaryBackupMessage.Confirm;
+import dev.faultline.protocols.primarybackup.PrimaryBackupMessage.Grant;
+import dev.faultline.protocols.primarybackup.PrimaryBackupMessage.Noted;
+import dev.faultline.protocols.primarybackup.PrimaryBackupMessage.Stopped;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
 import java.util.ArrayList;
@@ -31,7 +37,17 @@ public final class PrimaryBackupInvariants {
     if (config.whenUnreachable() == PrimaryBackupConfig.Unreachable.DIVERGE) {
       rules.add(new HintsDelivered());
     }
+    rules.addAll(List.of(durableFirst(), new PromisesKept(), new SameLogSameData()));
     return rules;
+  }
+
+  /** A stand-in keeps its hints in a journal of their own, which other answers do not wait for. */
+  private static Invariant durableFirst() {
+    return new DurableFirst(
+        "primary-backup",
+        List.of(Confirm.class, Stopped.class, Noted.class, Grant.class, Hinted.class),
+        (node, emitted) ->
+            emitted.unsynced().contains(emitted.content() instanceof Hinted ? "hints/wal" : "wal"));
   }
 
   /** Counts what the rules call lost, for one run. */

@@ -1,9 +1,23 @@
 package dev.faultline.protocols.tcc.invariants;
 
 import dev.faultline.check.Invariant;
+import dev.faultline.protocols.business.BusinessFact.OfService;
+import dev.faultline.protocols.business.BusinessFact.Recorded;
 import dev.faultline.protocols.business.Plan;
 import dev.faultline.protocols.business.invariants.BusinessInvariants;
+import dev.faultline.protocols.business.invariants.RepliesFromBooks;
+import dev.faultline.protocols.business.invariants.RepliesFromBooks.Line;
+import dev.faultline.protocols.business.invariants.RepliesFromBooks.State;
+import dev.faultline.protocols.durable.DurableFirst;
+import dev.faultline.protocols.tcc.TccFact;
+import dev.faultline.protocols.tcc.TccMessage.Answer;
+import dev.faultline.protocols.tcc.TccMessage.Cancelled;
+import dev.faultline.protocols.tcc.TccMessage.Confirmed;
+import dev.faultline.protocols.tcc.TccMessage.Refused;
+import dev.faultline.protocols.tcc.TccMessage.Reply;
+import dev.faultline.protocols.tcc.TccMessage.Reserved;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -24,7 +38,24 @@ public final class TccInvariants {
     return Stream.concat(
             BusinessInvariants.of(protocol, plan, opening).stream()
                 .filter(rule -> !OF_CHAINS.contains(rule.name().substring(protocol.length() + 1))),
-            Stream.of(new ConfirmsWhatWasRecorded(protocol)))
+            Stream.of(
+                new ConfirmsWhatWasRecorded(protocol),
+                new DurableFirst(
+                    protocol,
+                    List.of(
+                        Answer.class, Recorded.class, OfService.class, TccFact.Confirmed.class)),
+                new RepliesFromBooks<>(protocol, Reply.class, TccInvariants::said)))
         .toList();
+  }
+
+  private static Optional<Line> said(Reply reply) {
+    State state =
+        switch (reply) {
+          case Reserved reserved -> State.DONE;
+          case Confirmed confirmed -> State.DONE;
+          case Refused refused -> State.NOT_DONE;
+          case Cancelled cancelled -> State.NOT_DONE;
+        };
+    return Optional.of(new Line(reply.id(), reply.step(), state));
   }
 }

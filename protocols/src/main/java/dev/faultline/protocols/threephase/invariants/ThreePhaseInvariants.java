@@ -1,6 +1,9 @@
 package dev.faultline.protocols.threephase.invariants;
 
 import dev.faultline.check.Invariant;
+import dev.faultline.protocols.durable.DurableFirst;
+import dev.faultline.protocols.threephase.ThreePhaseFact.PreCommitted;
+import dev.faultline.protocols.transactions.commitment.CommitmentFact.VotedYes;
 import dev.faultline.protocols.transactions.invariants.CommitmentInvariants;
 import java.util.List;
 import java.util.stream.Stream;
@@ -16,7 +19,10 @@ public final class ThreePhaseInvariants {
    */
   public static List<Invariant> of(String protocol) {
     return Stream.concat(
-            CommitmentInvariants.of(protocol).stream(), Stream.of(new NobodyUncertain(protocol)))
+            CommitmentInvariants.of(protocol).stream(),
+            Stream.of(
+                new NobodyUncertain(protocol),
+                new DurableFirst(protocol, List.of(VotedYes.class, PreCommitted.class))))
         .toList();
   }
 }

@@ -1,7 +1,11 @@
 package dev.faultline.protocols.transactions.invariants;
 
 import dev.faultline.check.Invariant;
+import dev.faultline.protocols.transactions.commitment.CommitmentFact.Finished;
+import dev.faultline.protocols.transactions.invariants.OncePerRequest.Progress;
+import dev.faultline.protocols.transactions.invariants.OncePerRequest.Stage;
 import java.util.List;
+import java.util.Optional;
 
 /** The rules of atomic commitment. */
 public final class CommitmentInvariants {
@@ -27,6 +31,17 @@ public final class CommitmentInvariants {
         new CommitsIfAllVoted(protocol),
         new NobodyInDoubt(protocol),
         new NothingLocked(protocol),
-        new MoneyConserved(protocol));
+        new MoneyConserved(protocol),
+        oncePerRequest(protocol));
+  }
+
+  private static Invariant oncePerRequest(String protocol) {
+    return new OncePerRequest(
+        protocol,
+        List.of(Finished.class),
+        fact ->
+            fact instanceof Finished finished && finished.commit()
+                ? Optional.of(new Progress(finished.id(), Stage.DONE))
+                : Optional.empty());
   }
 }

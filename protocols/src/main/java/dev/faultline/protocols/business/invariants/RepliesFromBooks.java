@@ -1,0 +1,107 @@
+package dev.faultline.protocols.business.invariants;
+
+import dev.faultline.check.CauseInvariant;
+import dev.faultline.check.Claim;
+import dev.faultline.check.Verdicts;
+import dev.faultline.protocols.business.BusinessFact.CannotUndo;
+import dev.faultline.protocols.business.BusinessFact.CarriedOut;
+import dev.faultline.protocols.business.BusinessFact.Declined;
+import dev.faultline.protocols.business.BusinessFact.OfService;
+import dev.faultline.protocols.business.BusinessFact.Undone;
+import dev.faultline.protocols.transactions.commitment.Txid;
+import dev.faultline.trace.Emitted;
+import dev.faultline.trace.Fact;
+import dev.faultline.values.NodeId;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+
+/**
+ * A service replies about a step only what it has in its books. It reports a line once that is
+ * durable, so a reply without such a report is either early or untrue.
+ *
+ * @param <R> the replies of services
+ */
+public final class RepliesFromBooks<R> extends CauseInvariant {
+  private final Class<R> replies;
+  private final Function<R, Optional<Line>> needed;
+
+  /** Never iterated. */
+  private final Set<Line> reported = new HashSet<>();
+
+  /** What a service may say about a step. */
+  public enum State {
+    DONE("done"),
+    NOT_DONE("refused or undone"),
+    STUCK("stuck");
+
+    private final String words;
+
+    State(String words) {
+      this.words = words;
+    }
+  }
+
+  /** A step of an order is in a state. */
+  public record Line(Txid id, String step, State state) {}
+
+  /**
+   * @param needed what a reply says; empty if it is about no step
+   */
+  public RepliesFromBooks(String protocol, Class<R> replies, Function<R, Optional<Line>> needed) {
+    super(
+        protocol + "/replies-from-books",
+        "An order goes on by what services reply. A reply that is not on the service's disk leaves a step done that counts as undone, or the reverse.",
+        List.of(OfService.class, Emitted.class));
+    this.replies = replies;
+    this.needed = needed;
+  }
+
+  @Override
+  public List<Class<?>> watches() {
+    return List.of(replies);
+  }
+
+  @Override
+  public Optional<Claim> claim(Fact fact, NodeId node) {
+    Optional<Line> line = fact instanceof OfService report ? Optional.of(line(report)) : said(fact);
+    return line.map(its -> new Claim(its.step() + " for " + its.id(), its.state().words));
+  }
+
+  @Override
+  public void on(Fact fact, NodeId node, Verdicts verdicts) {
+    if (fact instanceof OfService report) {
+      reported.add(line(report));
+      return;
+    }
+    said(fact)
+        .filter(line -> !reported.contains(line))
+        .ifPresent(line ->
+            verdicts.violated(
+                List.of(verdicts.sighting()),
+                "%s replied that %s is %s for %s, which its disk does not say",
+                node,
+                line.step(),
+                line.state().words,
+                line.id()));
+  }
+
+  private Optional<Line> said(Fact fact) {
+    return fact instanceof Emitted<?> emitted && replies.isInstance(emitted.content())
+        ? needed.apply(replies.cast(emitted.content()))
+        : Optional.empty();
+  }
+
+  private static Line line(OfService report) {
+    State state =
+        switch (report) {
+          case CarriedOut done -> State.DONE;
+          case Declined refused -> State.NOT_DONE;
+          case Undone undone -> State.NOT_DONE;
+          case CannotUndo stuck -> State.STUCK;
+        };
+    return new Line(report.id(), report.step(), state);
+  }
+}

@@ -1,0 +1,70 @@
+package dev.faultline.protocols.durable;
+
+import dev.faultline.check.CauseInvariant;
+import dev.faultline.check.Verdicts;
+import dev.faultline.trace.Emitted;
+import dev.faultline.trace.Fact;
+import dev.faultline.values.NodeId;
+import java.util.List;
+
+/**
+ * Nothing is acknowledged before it is durable. An acknowledgement leaves in the callback of a
+ * sync, or while its node has no unsynced writes. The loss that would follow takes a crash within
+ * one sync; this rule needs no fault.
+ */
+public final class DurableFirst extends CauseInvariant {
+  private final List<Class<?>> acknowledgements;
+  private final Premature premature;
+
+  /** Decides about messages and facts of which only some acknowledge a write. */
+  @FunctionalInterface
+  public interface Premature {
+    /** Does it rely on one of the unsynced writes? Asked for each one, in order. */
+    boolean test(NodeId node, Emitted<?> emitted);
+  }
+
+  /**
+   * @param acknowledgements the classes of message and fact that rely on all earlier writes
+   */
+  public DurableFirst(String protocol, List<Class<?>> acknowledgements) {
+    this(protocol, acknowledgements, (node, emitted) -> true);
+  }
+
+  /** The same where only some of those classes' instances do. */
+  public DurableFirst(String protocol, List<Class<?>> acknowledgements, Premature premature) {
+    super(
+        protocol + "/durable-first",
+        "Others act on an acknowledgement. If it leaves before the sync, a crash can lose what they rely on.",
+        List.of(Emitted.class));
+    this.acknowledgements = List.copyOf(acknowledgements);
+    this.premature = premature;
+  }
+
+  @Override
+  public List<Class<?>> watches() {
+    return acknowledgements;
+  }
+
+  @Override
+  public void on(Fact fact, NodeId node, Verdicts verdicts) {
+    Emitted<?> emitted = (Emitted<?>) fact;
+    if (isAcknowledgement(emitted)
+        && premature.test(node, emitted)
+        && !emitted.unsynced().isEmpty()) {
+      verdicts.violated(
+          List.of(verdicts.sighting()),
+          "%s %s before its writes were synced",
+          node,
+          emitted.action());
+    }
+  }
+
+  private boolean isAcknowledgement(Emitted<?> emitted) {
+    for (Class<?> type : acknowledgements) {
+      if (type.isInstance(emitted.content())) {
+        return true;
+      }
+    }
+    return false;
+  }
+}

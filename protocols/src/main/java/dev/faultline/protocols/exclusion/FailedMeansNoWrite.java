@@ -1,0 +1,38 @@
+package dev.faultline.protocols.exclusion;
+
+import dev.faultline.check.CauseInvariant;
+import dev.faultline.check.Sighting;
+import dev.faultline.check.Verdicts;
+import dev.faultline.protocols.exclusion.ExclusionFact.ValueStored;
+import dev.faultline.trace.Fact;
+import dev.faultline.values.NodeId;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** A holder that reports a failure has not written, and its write never arrives later. */
+public final class FailedMeansNoWrite extends CauseInvariant {
+  /** The write or the failure, whichever came first; never iterated. */
+  private final Map<Tenure, Sighting> first = new HashMap<>();
+
+  /** Under the name of a system. */
+  public FailedMeansNoWrite(String system) {
+    super(
+        system + "/failed-means-no-effect",
+        "A client that is told of a failure does the work again. If the resource has its write, the work is done twice.",
+        List.of(ValueStored.class, HoldFailed.class));
+  }
+
+  @Override
+  public void on(Fact fact, NodeId node, Verdicts verdicts) {
+    Tenure tenure =
+        fact instanceof HoldFailed failed ? failed.tenure() : ((ValueStored) fact).tenure();
+    Sighting before = first.putIfAbsent(tenure, verdicts.sighting());
+    if (before != null && before.fact().getClass() != fact.getClass()) {
+      verdicts.violated(
+          List.of(before, verdicts.sighting()),
+          "%s reported its work as failed, but the resource stored its write",
+          tenure.session().client());
+    }
+  }
+}

@@ -1,0 +1,85 @@
+package dev.faultline.protocols.primarybackup.invariants;
+
+import dev.faultline.check.CauseInvariant;
+import dev.faultline.check.Sighting;
+import dev.faultline.check.Verdicts;
+import dev.faultline.protocols.primarybackup.Position;
+import dev.faultline.protocols.primarybackup.PrimaryBackupFact.Holds;
+import dev.faultline.protocols.primarybackup.PrimaryBackupMessage.Confirm;
+import dev.faultline.protocols.primarybackup.PrimaryBackupMessage.Grant;
+import dev.faultline.protocols.primarybackup.PrimaryBackupMessage.Noted;
+import dev.faultline.protocols.primarybackup.PrimaryBackupMessage.Stopped;
+import dev.faultline.trace.Emitted;
+import dev.faultline.trace.Fact;
+import dev.faultline.values.NodeId;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * A server or a monitor that has answered in an epoch answers in no earlier one, also after a
+ * restart; and within an epoch, a backup never confirms less than before.
+ */
+final class PromisesKept extends CauseInvariant {
+  // Never iterated.
+  private final Map<NodeId, Integer> groups = new HashMap<>();
+  private final Map<Party, Promised> latest = new HashMap<>();
+
+  /** A monitor has an epoch for each group. */
+  private record Party(NodeId node, int group) {}
+
+  private record Promised(long epoch, Optional<Position> end, Sighting sighting) {}
+
+  PromisesKept() {
+    super(
+        "primary-backup/promises-kept",
+        "A new primary relies on it that those who answered it refuse the old one and keep what they confirmed. Otherwise both acknowledge writes, and some are lost.",
+        List.of(Holds.class, Emitted.class));
+  }
+
+  @Override
+  public List<Class<?>> watches() {
+    return List.of(Confirm.class, Stopped.class, Noted.class, Grant.class);
+  }
+
+  @Override
+  public void on(Fact fact, NodeId node, Verdicts verdicts) {
+    if (fact instanceof Holds holds) {
+      groups.put(node, holds.group());
+    } else if (fact instanceof Emitted<?> emitted && emitted.to().isPresent()) {
+      Party party = new Party(node, groups.getOrDefault(emitted.to().get(), 0));
+      switch (emitted.content()) {
+        case Confirm it -> answered(party, it.epoch(), Optional.of(it.end()), verdicts);
+        case Stopped it -> answered(party, it.epoch(), Optional.of(it.end()), verdicts);
+        case Noted it -> answered(party, it.epoch(), Optional.empty(), verdicts);
+        case Grant it -> answered(party, it.epoch(), Optional.empty(), verdicts);
+        default -> {}
+      }
+    }
+  }
+
+  private void answered(Party party, long epoch, Optional<Position> end, Verdicts verdicts) {
+    Promised before = latest.put(party, new Promised(epoch, end, verdicts.sighting()));
+    if (before == null) {
+      return;
+    }
+    if (epoch < before.epoch()) {
+      verdicts.violated(
+          List.of(before.sighting(), verdicts.sighting()),
+          "%s answered in epoch %d after it had answered in epoch %d",
+          party.node(),
+          epoch,
+          before.epoch());
+    } else if (epoch == before.epoch()
+        && end.isPresent()
+        && before.end().filter(was -> was.compareTo(end.get()) > 0).isPresent()) {
+      verdicts.violated(
+          List.of(before.sighting(), verdicts.sighting()),
+          "the log of %s ends at %s after it had confirmed %s",
+          party.node(),
+          end.get(),
+          before.end().orElseThrow());
+    }
+  }
+}

@@ -1,0 +1,70 @@
+package dev.faultline.protocols.saga.invariants;
+
+import dev.faultline.check.Invariant;
+import dev.faultline.protocols.business.BusinessFact.Asked;
+import dev.faultline.protocols.business.BusinessFact.AskedToUndo;
+import dev.faultline.protocols.business.BusinessFact.Ended;
+import dev.faultline.protocols.business.BusinessFact.OfService;
+import dev.faultline.protocols.business.BusinessFact.Recorded;
+import dev.faultline.protocols.business.Plan;
+import dev.faultline.protocols.business.invariants.BusinessInvariants;
+import dev.faultline.protocols.business.invariants.RepliesFromBooks;
+import dev.faultline.protocols.business.invariants.RepliesFromBooks.Line;
+import dev.faultline.protocols.business.invariants.RepliesFromBooks.State;
+import dev.faultline.protocols.durable.DurableFirst;
+import dev.faultline.protocols.saga.SagaMessage.Answer;
+import dev.faultline.protocols.saga.SagaMessage.Done;
+import dev.faultline.protocols.saga.SagaMessage.Refused;
+import dev.faultline.protocols.saga.SagaMessage.Reply;
+import dev.faultline.protocols.saga.SagaMessage.Settled;
+import dev.faultline.protocols.saga.SagaMessage.Stuck;
+import dev.faultline.protocols.saga.SagaMessage.Undone;
+import dev.faultline.protocols.transactions.commitment.Txid;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** The rules of orchestrated sagas. */
+public final class SagaInvariants {
+  private SagaInvariants() {}
+
+  /**
+   * All of them, for one run.
+   *
+   * @param opening what there is of everything at first
+   */
+  public static List<Invariant> of(String protocol, Plan plan, long opening) {
+    List<Invariant> rules = new ArrayList<>(BusinessInvariants.of(protocol, plan, opening));
+    rules.add(durableFirst(protocol));
+    rules.add(new RepliesFromBooks<>(protocol, Reply.class, SagaInvariants::said));
+    return rules;
+  }
+
+  /** The decision to turn back is durable before the first compensation; later ones do not wait. */
+  private static Invariant durableFirst(String protocol) {
+    Set<Txid> turnedBack = new HashSet<>();
+    return new DurableFirst(
+        protocol,
+        List.of(
+            Answer.class,
+            Recorded.class,
+            Asked.class,
+            AskedToUndo.class,
+            OfService.class,
+            Ended.class),
+        (node, emitted) ->
+            !(emitted.content() instanceof AskedToUndo undo) || turnedBack.add(undo.id()));
+  }
+
+  private static Optional<Line> said(Reply reply) {
+    return switch (reply) {
+      case Done(Txid id, String step) -> Optional.of(new Line(id, step, State.DONE));
+      case Refused(Txid id, String step) -> Optional.of(new Line(id, step, State.NOT_DONE));
+      case Undone(Txid id, String step) -> Optional.of(new Line(id, step, State.NOT_DONE));
+      case Stuck(Txid id, String step) -> Optional.of(new Line(id, step, State.STUCK));
+      case Settled settled -> Optional.empty();
+    };
+  }
+}

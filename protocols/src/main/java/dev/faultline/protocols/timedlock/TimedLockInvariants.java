@@ -1,0 +1,33 @@
+package dev.faultline.protocols.timedlock;
+
+import dev.faultline.check.Invariant;
+import dev.faultline.protocols.durable.DurableFirst;
+import dev.faultline.protocols.exclusion.FailedMeansNoWrite;
+import dev.faultline.protocols.exclusion.MutualExclusion;
+import dev.faultline.protocols.exclusion.ResourceMessage.ValueIs;
+import dev.faultline.protocols.exclusion.ResourceMessage.ValueWritten;
+import dev.faultline.protocols.timedlock.TimedLockMessage.Taken;
+import dev.faultline.values.NodeId;
+import java.time.Duration;
+import java.util.List;
+
+/** The rules of locks that expire. */
+final class TimedLockInvariants {
+  private TimedLockInvariants() {}
+
+  /**
+   * All of them, for one run.
+   *
+   * @param needed how many of the servers have to grant a lock
+   */
+  static List<Invariant> of(String system, List<NodeId> servers, int needed, Duration lease) {
+    return List.of(
+        new MutualExclusion(system),
+        new LeasesKept(system, servers, needed, lease),
+        new FailedMeansNoWrite(system),
+        new DurableFirst(
+            system,
+            List.of(ValueIs.class, ValueWritten.class, Taken.class),
+            (node, emitted) -> !(emitted.content() instanceof Taken answer) || answer.granted()));
+  }
+}

@@ -1,0 +1,33 @@
+package dev.faultline.protocols.transactions.commitment;
+
+import dev.faultline.protocols.replicated.Session;
+import dev.faultline.trace.SilentFact;
+
+/** Ties transactions and orders to the requests of clients. */
+public sealed interface RequestFact extends SilentFact {
+  /** The client's incarnation. */
+  Session session();
+
+  /** As that incarnation counts. */
+  long number();
+
+  /** A server began a transaction or an order for a request, perhaps not the first. */
+  record Attempted(Session session, long number, Txid id) implements RequestFact {
+    @Override
+    public String inWords() {
+      return "began " + id + " for request " + number + " of " + session.client();
+    }
+  }
+
+  /**
+   * A client learned how its request ended.
+   *
+   * @param tookEffect false if it was refused or given up
+   */
+  record Answered(Session session, long number, boolean tookEffect) implements RequestFact {
+    @Override
+    public String inWords() {
+      return "was told that request " + number + (tookEffect ? " succeeded" : " failed");
+    }
+  }
+}

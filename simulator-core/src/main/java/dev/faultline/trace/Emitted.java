@@ -1,0 +1,35 @@
+package dev.faultline.trace;
+
+import dev.faultline.values.NodeId;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+
+/**
+ * A node sent a message, or reported a fact, of a class that an invariant watches.
+ *
+ * @param content the message without its envelopes, or the fact
+ * @param to the receiver of a message
+ * @param unsynced the node's cells and journals that held writes which no sync had covered; empty
+ *     in the callback of a sync, where such writes belong to later requests
+ */
+public record Emitted<C>(C content, Optional<NodeId> to, List<String> unsynced)
+    implements SilentFact {
+  public Emitted {
+    unsynced = List.copyOf(unsynced);
+  }
+
+  /** What the node did, whatever the state of its disk: {@code sent Yes to n1}. */
+  public String action() {
+    return content instanceof Fact fact && to.isEmpty()
+        ? fact.inWords()
+        : "sent "
+            + Objects.requireNonNull(content).getClass().getSimpleName()
+            + to.map(receiver -> " to " + receiver).orElse("");
+  }
+
+  @Override
+  public String inWords() {
+    return unsynced.isEmpty() ? action() : action() + " before its sync";
+  }
+}
