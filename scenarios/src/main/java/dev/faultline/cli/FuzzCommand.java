@@ -9,6 +9,7 @@ import dev.faultline.campaign.swarm.Swarm;
 import dev.faultline.cli.fuzz.CampaignFolders;
 import dev.faultline.cli.fuzz.CampaignJson;
 import dev.faultline.cli.fuzz.CampaignSummary;
+import dev.faultline.cli.fuzz.OverrideOutlook;
 import dev.faultline.cli.record.WholeFile;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
@@ -27,8 +28,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
-import java.util.function.Supplier;
-import java.util.stream.LongStream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -121,25 +120,8 @@ final class FuzzCommand implements Callable<Integer> {
     for (int i = 0; i < options.overrides().size(); i++) {
       List<String> others = new ArrayList<>(options.overrides());
       String override = others.remove(i);
-      if (isVain(() -> loader.load(file, others), scenario, swarm)) {
-        surroundings.complain(
-            "faultline: warning: --set "
-                + override
-                + " changes nothing in "
-                + argument
-                + ": it is drawn for each seed; the section fuzz says from what");
-      }
-    }
-  }
-
-  private static boolean isVain(Supplier<Scenario> without, Scenario with, Swarm swarm) {
-    try {
-      Scenario other = without.get();
-      return other.expect().equals(with.expect())
-          && LongStream.rangeClosed(1, 8)
-              .allMatch(seed -> swarm.draw(other, seed).equals(swarm.draw(with, seed)));
-    } catch (ScenarioException unfit) {
-      return false;
+      OverrideOutlook.warning(override, argument, () -> loader.load(file, others), scenario, swarm)
+          .ifPresent(warning -> surroundings.complain("faultline: warning: " + warning));
     }
   }
 

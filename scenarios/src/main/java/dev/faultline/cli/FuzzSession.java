@@ -14,6 +14,8 @@ import dev.faultline.campaign.publish.Finding;
 import dev.faultline.campaign.run.SeedRunner;
 import dev.faultline.campaign.search.Strategy;
 import dev.faultline.campaign.shrink.Minimal;
+import dev.faultline.campaign.swarm.AsWritten;
+import dev.faultline.campaign.swarm.CampaignPlan;
 import dev.faultline.campaign.swarm.Swarm;
 import dev.faultline.check.Verdict;
 import dev.faultline.cli.fuzz.CampaignFolder;
@@ -112,7 +114,9 @@ final class FuzzSession {
         asExpected,
         findings,
         notes,
-        again.apply(settings.seeds().first(Math.max(1, result.counts().total()))));
+        again.apply(settings.seeds().first(Math.max(1, result.counts().total()))),
+        CampaignPlan.of(
+            scenario, protocols, settings.seeds().first(), Math.max(1, result.counts().total())));
   }
 
   /** The exit code of the campaign. */
@@ -136,11 +140,12 @@ final class FuzzSession {
     notes.addAll(usual.neverDrawn(scenario));
     Swarm swarm = options.beyondBudget() ? usual.beyondBudget() : usual;
     boolean within = !options.beyondBudget() && isWithinBudget(swarm);
+    warnOfOwnFaults(swarm);
     Strategy strategy =
         options
             .strategy()
             .over(
-                seed -> swarm.draw(scenario, seed),
+                seed -> swarm.scenario(scenario, seed),
                 changed -> !within || Tolerance.permits(changed, protocols));
     List<String> facts = Vocabulary.of(scenario.prepare(protocols).deployment()).facts();
     CampaignSettings left = settings.since(began);
@@ -149,7 +154,16 @@ final class FuzzSession {
     }
   }
 
-  /** Every seed has what is kept, and what is drawn is tolerated: so one seed shows all. */
+  /** Seeds that run the scenario as it is written get the warnings of {@code run}. */
+  private void warnOfOwnFaults(Swarm swarm) {
+    if (AsWritten.applies(scenario)) {
+      Scenario own = swarm.scenario(scenario, AsWritten.next(settings.seeds().first()));
+      ScenarioSource.warnings(own, protocols)
+          .forEach(warning -> surroundings.complain("faultline: warning: " + warning));
+    }
+  }
+
+  /** Every drawn seed has what is kept, and what is drawn is tolerated: so one seed shows all. */
   private boolean isWithinBudget(Swarm swarm) {
     boolean within = Tolerance.permits(swarm.draw(scenario, settings.seeds().first()), protocols);
     if (!within) {

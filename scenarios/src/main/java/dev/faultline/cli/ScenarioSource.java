@@ -1,5 +1,6 @@
 package dev.faultline.cli;
 
+import dev.faultline.campaign.swarm.AsWritten;
 import dev.faultline.campaign.swarm.Swarm;
 import dev.faultline.check.LinearizabilityValidation;
 import dev.faultline.execution.Execution;
@@ -42,8 +43,8 @@ final class ScenarioSource {
     Scenario loaded =
         new ScenarioLoader(protocols, surroundings::remark).load(file, options.overrides());
     Scenario seeded = options.seed().map(loaded::withSeed).orElse(loaded);
-    this.drawn = options.swarm();
-    this.scenario = drawn ? new Swarm(protocols).draw(seeded, seeded.seed()) : seeded;
+    this.drawn = options.swarm() && !AsWritten.includes(seeded, seeded.seed());
+    this.scenario = options.swarm() ? new Swarm(protocols).scenario(seeded, seeded.seed()) : seeded;
   }
 
   Protocols protocols() {

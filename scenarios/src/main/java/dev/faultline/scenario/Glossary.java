@@ -10,13 +10,16 @@ import dev.faultline.simulation.Protocol;
 import dev.faultline.values.About;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.RecordShape;
+import dev.faultline.values.Varied;
 import java.lang.reflect.RecordComponent;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.SequencedSet;
 
 /** The words that scenarios can use, each with a sentence for people. */
 public final class Glossary {
@@ -91,10 +94,51 @@ public final class Glossary {
     return new Forms(Path.of(""), new Roster(List.of(), List.of()));
   }
 
-  /** The names of a protocol's rules that apply to its usual configuration. */
+  /** The rules of a protocol: those of its defaults, then those that one other setting brings. */
   public static <C extends Record> List<String> rules(Protocol<C> protocol) {
     List<NodeId> servers = new TiersForm(protocol.tiers()).sized(USUAL_SERVERS);
-    return protocol.deploy(protocol.defaults(), servers, Optional.empty()).invariants().stream()
+    C usual = protocol.defaults();
+    SequencedSet<String> rules = new LinkedHashSet<>(rules(protocol, usual, servers));
+    RecordShape shape = RecordShape.of(usual.getClass());
+    for (int i = 0; i < shape.size(); i++) {
+      for (Object value : alternatives(shape, usual, i, servers)) {
+        shape.with(usual, i, value).stream()
+            .flatMap(config -> rulesIfPossible(protocol, (Record) config, servers).stream())
+            .filter(rule -> rule.startsWith(protocol.name() + "/"))
+            .forEach(rules::add);
+      }
+    }
+    return List.copyOf(rules);
+  }
+
+  /** The values of a setting that may bring rules of their own: modes, switches and sections. */
+  private static List<?> alternatives(
+      RecordShape shape, Record config, int setting, List<NodeId> servers) {
+    Object value = shape.read(config, setting);
+    if (value instanceof Optional<?>
+        && shape.sectionDefaults(setting).orElse(null) instanceof Varied section) {
+      return section.variants(servers).stream().map(Optional::of).toList();
+    }
+    return switch (value) {
+      case Enum<?> mode -> List.of((Object[]) mode.getDeclaringClass().getEnumConstants());
+      case Boolean on -> List.of(!on);
+      case Varied varied -> varied.variants(servers);
+      case null, default -> List.of();
+    };
+  }
+
+  private static <C extends Record> List<String> rulesIfPossible(
+      Protocol<C> protocol, Record config, List<NodeId> servers) {
+    try {
+      return rules(protocol, Preparation.config(protocol, config), servers);
+    } catch (IllegalArgumentException refused) {
+      return List.of();
+    }
+  }
+
+  private static <C extends Record> List<String> rules(
+      Protocol<C> protocol, C config, List<NodeId> servers) {
+    return protocol.deploy(config, servers, Optional.empty()).invariants().stream()
         .map(Invariant::name)
         .toList();
   }

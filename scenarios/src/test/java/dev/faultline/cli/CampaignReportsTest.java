@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
@@ -123,14 +124,25 @@ class CampaignReportsTest extends Fuzzing {
             return false;
           }
         };
-    Path scenario = shell.scenario(FORGETTING, CALM);
+    // At the lower rate there is no fifth write to forget.
+    String rates = "duration: 1s, rate: { oneOf: [0.1/s, 100/s] }";
+    Path scenario =
+        shell.scenario(FORGETTING, "fuzz: { keep: [system, network], faults: [], " + rates + " }");
+
+    int passing =
+        IntStream.range(2, 60)
+            .filter(seed ->
+                shell.probe("run", scenario, "--swarm", "--seed=" + seed, "--no-files").code() != 1)
+            .findFirst()
+            .orElseThrow();
 
     Answer answer =
-        fuzz(shell.with(inTheWay), scenario, "--seeds", "4..20", "--strategy", "coverage");
+        fuzz(shell.with(inTheWay), scenario, "--seeds", passing + "..80", "--strategy", "coverage");
 
     assertThat(answer.code()).isEqualTo(70);
     assertThat(answer.out())
-        .contains("replay        ./faultline fuzz " + scenario + " --seeds 4..5 --strategy cov");
+        .contains("replay        ./faultline fuzz " + scenario + " --seeds " + passing + "..")
+        .doesNotContain(" --seeds " + passing + ".." + passing + " ");
   }
 
   private static void putAFileInThePlaceOf(Path place) {

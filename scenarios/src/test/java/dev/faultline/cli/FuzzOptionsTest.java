@@ -19,7 +19,7 @@ class FuzzOptionsTest extends Fuzzing {
     Path scenario = shell.scenario(SOUND, CALM);
 
     assertThat(fuzz(scenario, "--seeds", "2", "--set", "workload.rate=5/s").err())
-        .startsWith("faultline: warning: --set workload.rate=5/s changes nothing in ")
+        .startsWith("faultline: warning: --set workload.rate=5/s changes only the seeds that run ")
         .endsWith(": it is drawn for each seed; the section fuzz says from what\n");
     assertThat(fuzz(scenario, "--seeds", "2", "--set", "fuzz.rate=5/s").err()).isEmpty();
     assertThat(fuzz(scenario, "--seeds", "2", "--set", "network.latency=3ms").err()).isEmpty();
@@ -40,13 +40,17 @@ class FuzzOptionsTest extends Fuzzing {
     String forGood = "faults: [{ at: 1s, crash: { target: n1 } }]";
     Path kept = shell.scenario(SOUND, forGood, "fuzz: { keep: [faults] }");
     assertThat(fuzz(kept, "--seeds", "1", "--no-shrink").err())
-        .isEqualTo(
+        .startsWith(
             "faultline: warning: what sound keeps is more than probe tolerates; a violation may be"
                 + " no bug\n");
 
     Path drawn = shell.scenario(SOUND, forGood, "fuzz: { faults: [] }");
-    assertThat(fuzz(drawn, "--seeds", "1").err()).isEmpty();
-    assertThat(fuzz(kept, "--seeds=1", "--no-shrink", "--beyond-budget").err()).isEmpty();
+    assertThat(fuzz(drawn, "--seeds", "1", "--no-shrink").err())
+        .as("the first seed runs it as written")
+        .isEqualTo(
+            "faultline: warning: the faults can stop 1 of 1 nodes at 1 s; probe tolerates 0\n");
+    assertThat(fuzz(kept, "--seeds=1", "--no-shrink", "--beyond-budget").err())
+        .doesNotContain("keeps is more");
   }
 
   @Test

@@ -37,6 +37,9 @@ import java.util.Optional;
 
 /** Draws one scenario, a section after the other. */
 final class Drawing {
+  /** How often clients that take turns, as for a lock, work for about as long as a lease. */
+  private static final double LONG_WORK = 0.25;
+
   private final Protocols protocols;
   private final boolean beyondBudget;
   private final Scenario base;
@@ -128,14 +131,20 @@ final class Drawing {
   private WorkloadSettings workload(Service service, ScenarioDraft draft) {
     Luck own = luck.at("workload");
     WorkloadDraw draw = new WorkloadDraw(fuzz, usual);
-    WorkloadSettings drawn = draw.draw(service, draft.duration, own);
-    if (protocols.guarded(draft.system.protocol()).multiplexes()) {
+    WorkloadSettings drawn = draw.draw(service, base, draft.duration, own);
+    boolean multiplexes = protocols.guarded(draft.system.protocol()).multiplexes();
+    if (multiplexes) {
       drawn = draw.multiplexed(drawn, own);
     }
     if (service.usualWork().isPresent()) {
-      int sharing =
-          protocols.deploy(draft.system).spreadsWork() ? draft.system.firstTier().size() : 1;
-      drawn = WorkloadDraw.withWork(drawn, sharing, own.at("work"));
+      boolean spreads = protocols.deploy(draft.system).spreadsWork();
+      boolean evenly = spreads && !OmittedDraw.hasWeights(draft.system.config());
+      boolean takesTurns = !spreads && !multiplexes && fuzz.rate().isEmpty();
+      drawn =
+          takesTurns && own.at("longWork").chance(LONG_WORK)
+              ? WorkloadDraw.withLongWork(drawn, Usual.of(draft.system.config()), own.at("work"))
+              : WorkloadDraw.withWork(
+                  drawn, evenly ? draft.system.firstTier().size() : 1, own.at("work"));
     }
     return keeping.clients() ? drawn.withClients(base.workload().orElseThrow().clients()) : drawn;
   }

@@ -1,6 +1,9 @@
 package dev.faultline.campaign.swarm;
 
+import dev.faultline.check.Invariant;
 import dev.faultline.random.Luck;
+import dev.faultline.scenario.Check;
+import dev.faultline.scenario.Expectation;
 import dev.faultline.scenario.FuzzSection;
 import dev.faultline.scenario.FuzzSection.Kept;
 import dev.faultline.scenario.Protocols;
@@ -9,6 +12,7 @@ import dev.faultline.scenario.fault.FaultKind;
 import dev.faultline.simulation.Deployment;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Draws for each seed another scenario about the same system: its size and settings, the network,
@@ -54,6 +58,39 @@ public final class Swarm {
         .map(kind ->
             "no " + kind.word() + " is drawn: " + kind.traits().whyNever(base.system().protocol()))
         .toList();
+  }
+
+  /**
+   * What a campaign runs for a seed: the scenario {@linkplain AsWritten as it is written}, or one
+   * that is {@linkplain #draw drawn}.
+   */
+  public Scenario scenario(Scenario base, long seed) {
+    Scenario scenario =
+        AsWritten.includes(base, seed) ? AsWritten.of(base, seed, beyondBudget) : draw(base, seed);
+    return base.expect() instanceof Expectation.Broken expected && expected.check().isPresent()
+        ? withoutCauses(scenario, expected)
+        : scenario;
+  }
+
+  /** A rule that sees the cause would end each run before the expected rule is broken. */
+  private Scenario withoutCauses(Scenario scenario, Expectation.Broken expected) {
+    List<Invariant> judged = scenario.prepare(protocols).invariants();
+    if (judged.stream().noneMatch(expected::isForestalledBy)) {
+      return scenario;
+    }
+    // A rule that is named must have something to judge.
+    List<Check> others =
+        judged.stream()
+            .filter(rule -> !expected.isForestalledBy(rule))
+            .filter(rule -> !rule.mayBeIdle() || expected.covers(rule.name()))
+            .<Check>map(rule -> new Check.Rule(rule.name()))
+            .toList();
+    List<Check> checks =
+        scenario.checks().stream()
+            .flatMap(check -> check instanceof Check.Rules ? others.stream() : Stream.of(check))
+            .distinct()
+            .toList();
+    return scenario.edited(draft -> draft.checks = checks);
   }
 
   /**

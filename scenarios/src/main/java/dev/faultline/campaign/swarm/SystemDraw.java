@@ -6,11 +6,13 @@ import dev.faultline.scenario.FuzzSection;
 import dev.faultline.scenario.Possible;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.SystemSection;
+import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.Timeout;
 import dev.faultline.values.DurationRange;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.RecordShape;
 import dev.faultline.values.Varied;
+import java.lang.reflect.RecordComponent;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.Map;
@@ -25,8 +27,14 @@ import java.util.TreeMap;
 final class SystemDraw {
   private static final int ATTEMPTS = 8;
 
+  /** A timeout is longer than so many round trips, which leaves time to serve the request. */
+  private static final int LEAST_ROUND_TRIPS = 2;
+
   /** How often servers can be upgraded to settings of their own. */
   private static final double UPGRADABLE = 0.25;
+
+  /** How often settings are drawn that the scenario omits. */
+  private static final double FILLED = 0.7;
 
   private final Protocols protocols;
   private final FuzzSection fuzz;
@@ -39,7 +47,34 @@ final class SystemDraw {
   SystemSection draw(SystemSection base, boolean keepsNodes, Luck luck) {
     SystemSection sized = keepsNodes ? base : withNodes(base, luck.at("nodes"));
     SystemSection configured = withConfig(sized, luck.at("config"));
-    return withServiceTime(withUpgrade(configured, luck.at("upgrade")), luck.at("serviceTime"));
+    SystemSection filled = withOmitted(configured, Usual.of(base.config()), luck.at("omitted"));
+    return withServiceTime(withUpgrade(filled, luck.at("upgrade")), luck.at("serviceTime"));
+  }
+
+  /** For most seeds, some of the settings that a scenario seldom states. */
+  private SystemSection withOmitted(SystemSection base, Usual pace, Luck luck) {
+    if (!luck.chance(FILLED)) {
+      return base;
+    }
+    OmittedDraw omitted = new OmittedDraw(base.firstTier(), pace);
+    RecordShape shape = RecordShape.of(base.config().getClass());
+    RecordComponent[] components = base.config().getClass().getRecordComponents();
+    SystemSection drawn = base;
+    for (int i = 0; i < shape.size(); i++) {
+      int setting = i;
+      SystemSection before = drawn;
+      Object value = shape.read(before.config(), i);
+      if (value != null && !isStated(base, i)) {
+        Object other =
+            omitted.draw(
+                value,
+                components[i].getGenericType(),
+                tried -> with(before, setting, tried).isPresent(),
+                luck.at(shape.name(i)));
+        drawn = other.equals(value) ? before : with(before, i, other).orElse(before);
+      }
+    }
+    return drawn;
   }
 
   /**
@@ -125,6 +160,11 @@ final class SystemDraw {
       SortedMap<Integer, Object> refused = new TreeMap<>();
       for (Map.Entry<Integer, Object> setting : wanted.entrySet()) {
         Optional<SystemSection> changed = with(drawn, setting.getKey(), setting.getValue());
+        if (setting.getValue() instanceof Duration
+            && !isStated(base, setting.getKey())
+            && waitsLongEnough(drawn)) {
+          changed = changed.filter(this::waitsLongEnough);
+        }
         if (changed.isEmpty()) {
           refused.put(setting.getKey(), setting.getValue());
         }
@@ -133,6 +173,23 @@ final class SystemDraw {
       wanted = refused;
     }
     return drawn;
+  }
+
+  /**
+   * Waits are drawn shorter than the scenario has them. Where one is then over before an answer can
+   * come, even in the recovery phase, nothing succeeds, and that is no bug.
+   */
+  private boolean waitsLongEnough(SystemSection system) {
+    Deployment<?> deployment = protocols.deploy(system);
+    Duration least = deployment.recovery().latency().longest().multipliedBy(2L * LEAST_ROUND_TRIPS);
+    return deployment.timeouts().stream()
+        .allMatch(timeout -> timeout.longest().compareTo(least) > 0);
+  }
+
+  /** Does the section {@code fuzz} say what a setting may be? */
+  private boolean isStated(SystemSection system, int setting) {
+    String key = RecordShape.of(system.config().getClass()).key(setting);
+    return fuzz.config().filter(stated -> stated.containsKey(key)).isPresent();
   }
 
   private SortedMap<Integer, Object> wanted(SystemSection base, Luck luck) {

@@ -2,6 +2,7 @@ package dev.faultline.campaign.swarm;
 
 import dev.faultline.random.Luck;
 import dev.faultline.scenario.FuzzSection;
+import dev.faultline.scenario.Scenario;
 import dev.faultline.service.Service;
 import dev.faultline.values.Capacity;
 import dev.faultline.values.Rate;
@@ -40,8 +41,9 @@ final class WorkloadDraw {
 
   /**
    * @param duration how long clients are at work
+   * @param base says which kinds of operation there may be
    */
-  WorkloadSettings draw(Service service, Duration duration, Luck luck) {
+  WorkloadSettings draw(Service service, Scenario base, Duration duration, Luck luck) {
     Rate rate = Spread.draw(fuzz.rate().orElseGet(usual::rate), luck.at("rate"));
     double operations = duration.toNanos() / rate.meanNanos();
     return new WorkloadSettings(
@@ -53,7 +55,7 @@ final class WorkloadDraw {
             luck.at("popularity").pick(List.of(Popularity.values()))),
         fuzz.mix()
             .<SortedMap<String, Share>>map(mixes -> Spread.draw(mixes, luck.at("mix")))
-            .orElseGet(() -> mix(service, luck.at("mix"))),
+            .orElseGet(() -> mix(service, base, luck.at("mix"))),
         Spread.draw(fuzz.timeout().orElseGet(usual::timeout), luck.at("timeout")));
   }
 
@@ -86,16 +88,56 @@ final class WorkloadDraw {
     return (int) Math.clamp(operations * luck.pick(KEYS_PER_OPERATION), 1, MOST_KEYS);
   }
 
+  /**
+   * The kinds of operation that may be drawn: those of the scenario's mix, or all of the service
+   * where the scenario has the service's default.
+   */
+  static List<String> kinds(Service service, Scenario base) {
+    Optional<Map<String, Share>> stated = statedMix(service, base);
+    return service.kinds().stream()
+        .map(Service.Kind::name)
+        .filter(
+            kind -> stated.map(mix -> !mix.getOrDefault(kind, Share.NONE).isNone()).orElse(true))
+        .toList();
+  }
+
+  private static Optional<Map<String, Share>> statedMix(Service service, Scenario base) {
+    return base.workload()
+        .map(WorkloadSettings::mix)
+        .filter(mix -> !mix.equals(service.defaultMix(base.semantics())));
+  }
+
+  /**
+   * The same with work of up to the longest wait of the system, such as a lease, and so few
+   * operations that most get their turn.
+   */
+  static WorkloadSettings withLongWork(WorkloadSettings drawn, Usual pace, Luck luck) {
+    Duration work = pace.times(0.2 + 0.8 * luck.at("length").unit());
+    double load = luck.at("load").magnitude(0.5, 4);
+    Rate rate = new Rate(Spread.rounded(load * 1e9 / (double) work.toNanos()));
+    return new WorkloadSettings(
+            drawn.service(),
+            drawn.clients(),
+            Optional.of(rate),
+            drawn.keys(),
+            drawn.mix(),
+            drawn.timeout())
+        .withWork(Shapes.around(work, luck.at("shape")));
+  }
+
   /** Some kinds of operation are missing, some are frequent; one that writes is always there. */
-  private static SortedMap<String, Share> mix(Service service, Luck luck) {
+  private static SortedMap<String, Share> mix(Service service, Scenario base, Luck luck) {
+    List<String> allowed = kinds(service, base);
     SortedMap<String, Integer> weights = new TreeMap<>();
     boolean writes = false;
     for (Service.Kind kind : service.kinds()) {
-      int weight = luck.at(kind.name()).pick(WEIGHTS);
+      int weight = allowed.contains(kind.name()) ? luck.at(kind.name()).pick(WEIGHTS) : 0;
       weights.put(kind.name(), weight);
       writes |= weight > 0 && !kind.readsOnly();
     }
-    return writes ? percent(weights) : service.defaultMix();
+    return writes
+        ? percent(weights)
+        : new TreeMap<>(statedMix(service, base).orElseGet(service::defaultMix));
   }
 
   /** Shares in proportion to weights, in whole percent; the last takes what rounding leaves. */

@@ -45,6 +45,9 @@ public final class CampaignJson {
     json.writeStringProperty("verdict", ResultJson.word(report.verdict().verdict()));
     json.writeBooleanProperty("asExpected", report.asExpected());
     json.writeStringProperty("end", end(report));
+    json.writeObjectPropertyStart("plan");
+    report.plan().forEach((label, text) -> json.writeStringProperty(label, text));
+    json.writeEndObject();
     seeds(report.seeds().first(), report.result().counts());
     json.writeNumberProperty("events", report.result().events());
     json.writeNumberProperty(

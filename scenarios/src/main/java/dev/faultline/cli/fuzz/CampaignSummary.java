@@ -42,6 +42,7 @@ public final class CampaignSummary {
 
   private void write() {
     rows.line(0, word() + "  " + ink.strong(report.scenario()) + "  " + course());
+    report.plan().forEach(rows::row);
     findings();
     rows.gap();
     rows.row("seeds", seeds());
@@ -78,10 +79,20 @@ public final class CampaignSummary {
         + " in "
         + Figures.span(report.result().wallNanos())
         + " · "
-        + Figures.count(Math.round(seeds / seconds))
-        + "/s · "
+        + rate(seeds / seconds)
+        + " · "
         + Figures.span(report.result().simulatedNanos())
         + " simulated";
+  }
+
+  /** In the shortest unit of time that has one seed at least. */
+  static String rate(double perSecond) {
+    if (perSecond >= 1) {
+      return Figures.count(Math.round(perSecond)) + "/s";
+    }
+    return perSecond * 60 >= 1
+        ? Math.round(perSecond * 60) + "/min"
+        : Math.round(perSecond * 3600) + "/h";
   }
 
   /** Those of the campaign, as many as a person reads at once; then the others in brief. */

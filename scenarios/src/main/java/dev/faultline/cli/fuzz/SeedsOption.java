@@ -1,6 +1,7 @@
 package dev.faultline.cli.fuzz;
 
 import dev.faultline.campaign.Seeds;
+import dev.faultline.campaign.swarm.AsWritten;
 import dev.faultline.values.Hash;
 import dev.faultline.values.SeedText;
 import java.util.Optional;
@@ -71,7 +72,7 @@ public final class SeedsOption {
     try {
       return base.map(SeedText::parse).orElse(1L);
     } catch (NumberFormatException e) {
-      return Hash.of(base.orElseThrow()) >>> 15;
+      return AsWritten.next(Hash.of(base.orElseThrow()) >>> 15);
     }
   }
 }

@@ -1,0 +1,122 @@
+package dev.faultline.campaign.swarm;
+
+import dev.faultline.check.LinearizabilityValidation;
+import dev.faultline.check.Validation;
+import dev.faultline.scenario.Check;
+import dev.faultline.scenario.FuzzSection;
+import dev.faultline.scenario.FuzzSection.Kept;
+import dev.faultline.scenario.Protocols;
+import dev.faultline.scenario.Scenario;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.SequencedMap;
+import java.util.stream.Collectors;
+
+/** Says what a campaign keeps of its scenario, what it draws, and what it judges. */
+public final class CampaignPlan {
+  private CampaignPlan() {}
+
+  /**
+   * Sentences by their labels, in the order in which they are read.
+   *
+   * @param first the first seed that was run
+   * @param count how many were
+   */
+  public static SequencedMap<String, String> of(
+      Scenario base, Protocols protocols, long first, long count) {
+    Keeping keeping = Keeping.of(base);
+    SequencedMap<String, String> plan = new LinkedHashMap<>();
+    if (AsWritten.applies(base)) {
+      plan.put("as written", asWritten(first, count));
+    }
+    List<String> kept = sections(keeping, true);
+    if (!kept.isEmpty()) {
+      plan.put("kept", String.join(", ", kept));
+    }
+    plan.put("drawn", drawn(keeping, protocols));
+    plan.put("judged", judged(keeping, protocols, first));
+    return plan;
+  }
+
+  private static String asWritten(long first, long count) {
+    long next = AsWritten.next(first);
+    long left = count - (next - first);
+    if (left <= 0) {
+      return "none of these seeds; seed "
+          + next
+          + " would run the scenario's own faults and workload";
+    }
+    long seeds = (left - 1) / AsWritten.ONE_IN + 1;
+    return (seeds == 1
+            ? "seed " + next + " runs"
+            : seeds + " seeds, every " + AsWritten.ONE_IN + "th from " + next + ", run")
+        + " the scenario's own faults and workload";
+  }
+
+  private static List<String> sections(Keeping keeping, boolean kept) {
+    return Arrays.stream(Kept.values())
+        .filter(section -> section != Kept.CHECKS && keeping.says(section) == kept)
+        .map(section -> section.name().toLowerCase(Locale.ROOT))
+        .toList();
+  }
+
+  private static String drawn(Keeping keeping, Protocols protocols) {
+    Scenario base = keeping.base();
+    boolean drawsFaults =
+        base.fuzz().flatMap(FuzzSection::faults).map(kinds -> !kinds.isEmpty()).orElse(true);
+    List<String> parts = new ArrayList<>(sections(keeping, false));
+    parts.remove("faults");
+    if (parts.contains("workload")) {
+      parts.set(parts.indexOf("workload"), "workload" + operations(base, protocols));
+    }
+    if (drawsFaults) {
+      parts.add(keeping.says(Kept.FAULTS) ? "further faults" : "faults");
+    }
+    if (!keeping.duration()) {
+      parts.add("duration");
+    }
+    if (parts.isEmpty()) {
+      return "only the seed";
+    }
+    return String.join(", ", parts)
+        + (AsWritten.applies(base)
+            ? " of the other seeds; fuzz.keep names what every seed keeps"
+            : "");
+  }
+
+  private static String operations(Scenario base, Protocols protocols) {
+    return protocols
+        .service(base)
+        .filter(service -> base.fuzz().flatMap(FuzzSection::mix).isEmpty())
+        .map(service -> " (" + String.join(", ", WorkloadDraw.kinds(service, base)) + ")")
+        .orElse("");
+  }
+
+  private static String judged(Keeping keeping, Protocols protocols, long seed) {
+    Scenario base = keeping.base();
+    String names =
+        new Swarm(protocols)
+            .draw(base, seed).checks().stream()
+                .map(check -> name(check, base))
+                .collect(Collectors.joining(", "));
+    List<String> limits = base.thresholds().stream().map(Validation::name).distinct().toList();
+    return keeping.says(Kept.CHECKS) || limits.isEmpty()
+        ? names
+        : names
+            + "; not "
+            + String.join(", ", limits)
+            + ": sweep --seeds judges limits under many seeds";
+  }
+
+  private static String name(Check check, Scenario base) {
+    return switch (check) {
+      case Check.Linearizable linearizable -> LinearizabilityValidation.NAME;
+      case Check.Rules all -> "the rules of " + base.system().protocol();
+      case Check.Rule rule -> rule.name();
+      case Check.Limit limit -> limit.threshold().name();
+    };
+  }
+}

@@ -1,0 +1,154 @@
+package dev.faultline.campaign.swarm;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.faultline.check.Invariant;
+import dev.faultline.cli.fuzz.OverrideOutlook;
+import dev.faultline.protocols.balancer.BalancerConfig;
+import dev.faultline.protocols.discovery.DiscoveryConfig;
+import dev.faultline.protocols.saga.SagaConfig;
+import dev.faultline.protocols.timedlock.TimedLockConfig;
+import dev.faultline.random.Distribution;
+import dev.faultline.scenario.Glossary;
+import dev.faultline.scenario.Protocols;
+import dev.faultline.scenario.Scenario;
+import dev.faultline.scenario.ScenarioLoader;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+
+/** What a campaign keeps of its scenario, and what it draws although the scenario omits it. */
+class CampaignDrawsTest {
+  private static final Protocols PROTOCOLS = Protocols.installed();
+  private static final Swarm SWARM = new Swarm(PROTOCOLS);
+  private static final String PAUSES =
+      """
+      duration: 60s
+      system: { protocol: redlock, nodes: 1, config: { lease: 5s } }
+      workload: { clients: 4, rate: 2/s, work: 200ms }
+      faults: [{ every: 15s, for: 8s, pause: { target: { random: 1, of: clients } } }]
+      checks: [redlock, { availability: { atLeast: 99% } }]
+      """;
+
+  private static Scenario load(String text, String... overrides) {
+    return new ScenarioLoader(PROTOCOLS).parse(text, "test.yaml", List.of(overrides));
+  }
+
+  private static List<Scenario> drawn(String text) {
+    Scenario base = load(text);
+    return LongStream.rangeClosed(1, 60).mapToObj(seed -> SWARM.draw(base, seed)).toList();
+  }
+
+  private static <C> List<C> configs(String protocol, Class<C> type) {
+    return drawn("system: { protocol: " + protocol + ", nodes: 5 }").stream()
+        .map(each -> type.cast(each.system().config()))
+        .toList();
+  }
+
+  @Test
+  void theFirstSeedAndEveryTwentiethRunTheScenarioAsWritten() {
+    Scenario base = load(PAUSES);
+    assertThat(
+            LongStream.rangeClosed(-20, 45)
+                .filter(seed -> SWARM.scenario(base, seed).faults().equals(base.faults())))
+        .containsExactly(-19L, 1L, 21L, 41L);
+    Scenario own = SWARM.scenario(base, 21);
+    assertThat(own.seed()).isEqualTo(21);
+    assertThat(own.workload()).isEqualTo(base.workload());
+    assertThat(own.system()).isEqualTo(base.system());
+    assertThat(own.thresholds()).isEmpty();
+  }
+
+  @Test
+  void thePlanSaysWhatIsKeptDrawnAndNotJudged() {
+    Map<String, String> plan = CampaignPlan.of(load(PAUSES), PROTOCOLS, 1, 41);
+    assertThat(plan.get("as written")).startsWith("3 seeds, every 20th from 1, run");
+    assertThat(plan.get("drawn")).contains("workload (hold), faults");
+    assertThat(plan.get("judged")).startsWith("the rules of redlock; not availability");
+    assertThat(CampaignPlan.of(load(PAUSES), PROTOCOLS, 2, 19).get("as written"))
+        .startsWith("none of these seeds; seed 21");
+
+    Scenario keeping = load(PAUSES + "fuzz: { keep: [workload, faults, checks] }");
+    assertThat(CampaignPlan.of(keeping, PROTOCOLS, 1, 41))
+        .doesNotContainKey("as written")
+        .containsEntry("kept", "workload, faults")
+        .containsEntry("judged", "the rules of redlock, availability");
+  }
+
+  @Test
+  void noOperationIsSentThatTheMixLeavesOut() {
+    assertThat(drawn("system: { protocol: raft }\nworkload: { mix: { get: 50%, put: 50% } }"))
+        .flatMap(each -> each.workload().orElseThrow().mix().entrySet())
+        .filteredOn(kind -> !kind.getValue().isNone())
+        .extracting(Map.Entry::getKey)
+        .containsOnly("get", "put");
+  }
+
+  @Test
+  void anOverrideThatIsDrawnAnewGetsAWarning() {
+    assertThat(warning("workload.work=1s").orElseThrow()).contains("only the seeds that run");
+    assertThat(warning("system.config.lease=3s").orElseThrow()).contains("fuzz.config.lease");
+    assertThat(warning("fuzz.config.lease=3s")).isEmpty();
+    assertThat(warning("system.flaw=L05")).isEmpty();
+  }
+
+  private static Optional<String> warning(String override) {
+    return OverrideOutlook.warning(
+        override, "it", () -> load(PAUSES), load(PAUSES, override), SWARM);
+  }
+
+  @Test
+  void stepsRefuseAndStick() {
+    assertThat(configs("saga", SagaConfig.class))
+        .flatMap(SagaConfig::steps)
+        .anyMatch(step -> step.refuses().isPresent())
+        .anyMatch(step -> step.sticks().isPresent());
+  }
+
+  @Test
+  void attemptsTimeOutAndServersFail() {
+    assertThat(configs("balancer", BalancerConfig.class))
+        .anyMatch(config -> config.clientCalls().attemptTimeout().isPresent())
+        .anyMatch(config -> config.balancerCalls().attemptTimeout().isPresent())
+        .anyMatch(config -> !config.errors().isEmpty())
+        .anyMatch(config -> !config.weights().isEmpty())
+        .anyMatch(config -> !config.queue().isUnlimited());
+  }
+
+  @Test
+  void workMayTakeMostOfALease() {
+    assertThat(drawn("system: { protocol: redlock }"))
+        .anyMatch(each ->
+            each.workload().orElseThrow().work().orElseThrow() instanceof Distribution.Constant work
+                && work.longest()
+                        .multipliedBy(2)
+                        .compareTo(((TimedLockConfig) each.system().config()).lease())
+                    > 0);
+  }
+
+  @Test
+  void noTimeoutBecomesShorterThanARoundTrip() {
+    assertThat(drawn("system: { protocol: discovery, config: { callTimeout: 20ms } }"))
+        .map(each -> ((DiscoveryConfig) each.system().config()).callTimeout())
+        .contains(Duration.ofMillis(10))
+        .doesNotContain(Duration.ofMillis(2));
+  }
+
+  @Test
+  void theRuleThatAScenarioExpectsIsNotForestalled() {
+    Scenario base =
+        load(PAUSES + "expect: { violation: redlock/mutual-exclusion }", "checks=[redlock]");
+    assertThat(SWARM.scenario(base, 2).prepare(PROTOCOLS).invariants())
+        .map(Invariant::name)
+        .containsExactly("redlock/mutual-exclusion");
+  }
+
+  @Test
+  void rulesOfOtherSettingsAreListed() {
+    assertThat(Glossary.rules(PROTOCOLS.guarded("balancer")))
+        .contains("balancer/health-respected", "balancer/ejections-capped");
+  }
+}
