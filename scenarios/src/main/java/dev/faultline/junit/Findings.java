@@ -178,7 +178,6 @@ final class Findings extends AbstractSpliterator<Finding> {
     return failed.isEmpty() ? all : all + ", " + failed.size() + " failed";
   }
 
-  /** Why {@code faultline run} calls a run undecided; empty when it does not. */
   /** A regression test proves nothing without the invariant or the validation that was broken. */
   private static Optional<String> unchecked(SeedRun run) {
     return run.scenario()
@@ -190,6 +189,7 @@ final class Findings extends AbstractSpliterator<Finding> {
         .map(name -> name + " was not checked");
   }
 
+  /** Why {@code faultline run} calls a run undecided; empty when it does not. */
   private static List<String> doubts(RunResult result) {
     Stream<String> ofChecks =
         result.checks().stream()
