@@ -158,7 +158,10 @@ final class FuzzSession {
   private void warnOfOwnFaults(Swarm swarm) {
     if (AsWritten.applies(scenario)) {
       Scenario own = swarm.scenario(scenario, AsWritten.next(settings.seeds().first()));
-      ScenarioSource.warnings(own, protocols)
+      // Other seeds draw the modes in which an inactive setting or flaw takes effect.
+      ScenarioSource.warnings(
+              own.edited(draft -> draft.system = own.system().withConfig(own.system().config())),
+              protocols)
           .forEach(warning -> surroundings.complain("faultline: warning: " + warning));
     }
   }

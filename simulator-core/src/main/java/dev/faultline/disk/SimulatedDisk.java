@@ -439,6 +439,20 @@ public final class SimulatedDisk implements Disk, Receiver {
     return syncsBegun;
   }
 
+  /** The names of the cells and journals that hold values which no sync has covered. */
+  public List<String> unsynced() {
+    if (uncovered.isEmpty()) {
+      return List.of();
+    }
+    List<String> names = new ArrayList<>(2);
+    for (Write write : uncovered) {
+      if (write.value() != null && !names.contains(write.store().name())) {
+        names.add(write.store().name());
+      }
+    }
+    return names;
+  }
+
   /** How often something was written, synced or not. */
   public long writes() {
     return writes;

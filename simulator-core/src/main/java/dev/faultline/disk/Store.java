@@ -7,8 +7,15 @@ import org.jspecify.annotations.Nullable;
 abstract sealed class Store permits CellStore, JournalStore {
   private final long key;
 
+  private final String name;
+
   Store(String name) {
+    this.name = name;
     this.key = Hash.of(name);
+  }
+
+  String name() {
+    return name;
   }
 
   /** A hash of the name, for the keys of what happens to it. */

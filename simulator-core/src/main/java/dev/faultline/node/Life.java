@@ -2,9 +2,11 @@ package dev.faultline.node;
 
 import dev.faultline.disk.Disk;
 import dev.faultline.engine.Prefetchable;
+import dev.faultline.network.Envelope;
 import dev.faultline.network.Topology;
 import dev.faultline.trace.Fact;
 import dev.faultline.trace.Level;
+import dev.faultline.trace.Recorder;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.Semantics;
 import dev.faultline.work.Jobs;
@@ -65,13 +67,22 @@ final class Life<M> implements Context<M>, Prefetchable {
   @Override
   public void send(NodeId to, M message) {
     requireSendable(to, message);
+    showToInvariants(machine.id(), to, message);
     world.network().send(machine, to, message);
   }
 
   /** Sends for an additional session. */
   void sendAs(NodeId session, NodeId to, M message) {
     requireSendable(to, message);
+    showToInvariants(session, to, message);
     world.network().sendAs(machine, session, to, message);
+  }
+
+  private void showToInvariants(NodeId from, NodeId to, Object message) {
+    Recorder recorder = world.recorder();
+    if (recorder.isWatching() && recorder.watches(Envelope.typeOf(message))) {
+      recorder.sent(from, to, Envelope.open(message));
+    }
   }
 
   private void requireSendable(NodeId to, M message) {

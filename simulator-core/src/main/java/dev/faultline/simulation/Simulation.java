@@ -112,6 +112,7 @@ public final class Simulation {
             settings.bounds().eventsPerInstant(),
             new FactRouter(),
             options.tape().orElse(null));
+    recorder.watch(judges.watched(), node -> cluster.get(node).disk().unsynced());
     Choices choices =
         options
             .choices()

@@ -21,6 +21,7 @@ public final class RequestsClient
     implements Client<BalancerMessage, Operation, Served>, ConnectionListener<BalancerMessage> {
   private static final Outcome<Served> SERVED = new Outcome.Ok<>(new Served());
 
+  private final Context<BalancerMessage> context;
   private final NodeId self;
   private final Dispatcher dispatcher;
   private final Caller caller;
@@ -28,6 +29,7 @@ public final class RequestsClient
   private long requests;
 
   public RequestsClient(Context<BalancerMessage> context, Route route) {
+    this.context = context;
     this.self = context.self();
     this.sizes = route.config().bytes().orElse(Sizes.NONE);
     CallSettings calls = route.config().clientCalls();
@@ -47,7 +49,16 @@ public final class RequestsClient
 
   @Override
   public void invoke(Operation request, long patienceNanos, Consumer<Outcome<Served>> done) {
-    caller.exchange(demand(request), 0, patienceNanos, answer -> tell(answer, done)).begin();
+    Demand demand = demand(request);
+    long began = context.nanoTime();
+    Consumer<Outcome<Served>> reporting =
+        outcome -> {
+          if (outcome instanceof Outcome.Failed) {
+            context.report(new RequestFailed(demand.request(), context.nanoTime() - began));
+          }
+          done.accept(outcome);
+        };
+    caller.exchange(demand, 0, patienceNanos, answer -> tell(answer, reporting)).begin();
   }
 
   private Demand demand(Operation operation) {

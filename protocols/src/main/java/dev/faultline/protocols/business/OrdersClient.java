@@ -7,6 +7,8 @@ import dev.faultline.protocols.business.OrdersWire.Request;
 import dev.faultline.protocols.client.Asking;
 import dev.faultline.protocols.orders.OrdersOperation;
 import dev.faultline.protocols.orders.OrdersResult;
+import dev.faultline.protocols.replicated.Session;
+import dev.faultline.protocols.transactions.commitment.RequestFact.Answered;
 import dev.faultline.values.NodeId;
 import dev.faultline.workload.Client;
 import java.time.Duration;
@@ -61,6 +63,11 @@ public final class OrdersClient<M> implements Client<M, OrdersOperation, OrdersR
     if (done != null && answer.life() == life && answer.number() == number) {
       asking.answered(from);
       open = null;
+      context.report(
+          new Answered(
+              new Session(context.self(), life),
+              number,
+              answer.result() instanceof OrdersResult.Completed));
       done.accept(new Outcome.Ok<>(answer.result()));
     }
   }

@@ -21,6 +21,7 @@ import dev.faultline.protocols.orders.OrdersOperation.Order;
 import dev.faultline.protocols.orders.OrdersOperation.Resume;
 import dev.faultline.protocols.orders.OrdersResult;
 import dev.faultline.protocols.replicated.Session;
+import dev.faultline.protocols.transactions.commitment.RequestFact.Attempted;
 import dev.faultline.protocols.transactions.commitment.Txid;
 import dev.faultline.values.NodeId;
 import java.util.List;
@@ -83,6 +84,7 @@ final class Home {
 
   private void place(Wish wish, Order order) {
     Txid id = memory.next();
+    context.report(new Attempted(wish.session(), wish.number(), id));
     log.note(new Change.Accepted(id, wish));
     log.tell(new Placed(id, order));
   }

@@ -148,6 +148,9 @@ public final class Holder<M> extends ErrandClient<M, Hold, Raised> {
     }
 
     private void end(Outcome<Raised> outcome) {
+      if (outcome instanceof Outcome.Failed) {
+        context.report(new HoldFailed(tenure));
+      }
       errand.answer(outcome);
       leave();
     }

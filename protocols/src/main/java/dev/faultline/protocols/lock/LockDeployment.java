@@ -8,7 +8,6 @@ import dev.faultline.node.Node;
 import dev.faultline.protocols.consensus.Group;
 import dev.faultline.protocols.coordination.CoordinationFact;
 import dev.faultline.protocols.coordination.Ensemble;
-import dev.faultline.protocols.coordination.invariants.CoordinationInvariants;
 import dev.faultline.protocols.coordination.system.EnsembleDeployment;
 import dev.faultline.protocols.exclusion.ExclusionFact;
 import dev.faultline.protocols.exclusion.Fence;
@@ -62,7 +61,7 @@ final class LockDeployment extends EnsembleDeployment<LockMessage>
 
   @Override
   protected List<Invariant> ownInvariants() {
-    return List.of(new MutualExclusion(NAME), CoordinationInvariants.ofContenders(NAME));
+    return LockInvariants.of(NAME);
   }
 
   @Override

@@ -32,6 +32,7 @@ import dev.faultline.protocols.saga.SagaMessage.Stuck;
 import dev.faultline.protocols.saga.SagaMessage.Submit;
 import dev.faultline.protocols.saga.SagaMessage.Undo;
 import dev.faultline.protocols.saga.SagaMessage.Undone;
+import dev.faultline.protocols.transactions.commitment.RequestFact.Attempted;
 import dev.faultline.protocols.transactions.commitment.Txid;
 import dev.faultline.values.NodeId;
 import java.util.HashMap;
@@ -155,6 +156,7 @@ final class Orchestrator implements Role<SagaMessage> {
 
   private void begin(Session session, long number, Order order) {
     Saga saga = log.begin(session, number, order);
+    context.report(new Attempted(session, number, saga.id()));
     log.wal()
         .sync(() -> {
           context.report(new Recorded(saga.id()));

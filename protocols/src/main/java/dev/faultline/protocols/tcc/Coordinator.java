@@ -31,6 +31,7 @@ import dev.faultline.protocols.tcc.TccMessage.Reserved;
 import dev.faultline.protocols.tcc.TccMessage.Submit;
 import dev.faultline.protocols.tcc.TccMessage.Try;
 import dev.faultline.protocols.tcc.TccMessage.Unknown;
+import dev.faultline.protocols.transactions.commitment.RequestFact.Attempted;
 import dev.faultline.protocols.transactions.commitment.Txid;
 import dev.faultline.values.NodeId;
 import java.util.HashMap;
@@ -159,6 +160,7 @@ final class Coordinator implements Role<TccMessage> {
 
   private void begin(Attempt attempt) {
     Txid id = new Txid(log.life(), ++count);
+    context.report(new Attempted(attempt.session(), attempt.number(), id));
     open.put(id, attempt);
     gauges.put(id, Set.of(Gauge.IN_FLIGHT));
     for (Step step : plan.steps()) {

@@ -17,6 +17,7 @@ import dev.faultline.protocols.transactions.Item;
 import dev.faultline.protocols.transactions.Seen;
 import dev.faultline.protocols.transactions.commitment.CommitmentFact.Decided;
 import dev.faultline.protocols.transactions.commitment.Reminders;
+import dev.faultline.protocols.transactions.commitment.RequestFact.Attempted;
 import dev.faultline.protocols.transactions.commitment.Shards;
 import dev.faultline.protocols.transactions.commitment.TransactionReply;
 import dev.faultline.protocols.transactions.commitment.TransactionReply.Busy;
@@ -106,6 +107,7 @@ final class Coordinator {
     open.put(id, attempt);
     patience.remind(id);
     Session session = new Session(client, request.life());
+    context.report(new Attempted(session, request.number(), id));
     attempt.parts.forEach((participant, items) ->
         context.send(
             participant,

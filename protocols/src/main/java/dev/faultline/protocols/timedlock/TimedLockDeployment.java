@@ -110,7 +110,8 @@ final class TimedLockDeployment implements Deployment<TimedLockMessage> {
 
   @Override
   public List<Invariant> invariants() {
-    return List.of(new MutualExclusion(name));
+    int needed = keeping == Keeping.MEMORIES ? servers.size() / 2 + 1 : 1;
+    return TimedLockInvariants.of(name, servers, needed, config.lease());
   }
 
   @Override

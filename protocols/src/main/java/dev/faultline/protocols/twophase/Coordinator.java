@@ -7,6 +7,7 @@ import dev.faultline.protocols.transactions.Seen;
 import dev.faultline.protocols.transactions.commitment.CommitmentFact.Decided;
 import dev.faultline.protocols.transactions.commitment.CommitmentFact.Recorded;
 import dev.faultline.protocols.transactions.commitment.Reminders;
+import dev.faultline.protocols.transactions.commitment.RequestFact.Attempted;
 import dev.faultline.protocols.transactions.commitment.Shards;
 import dev.faultline.protocols.transactions.commitment.Txid;
 import dev.faultline.protocols.twophase.Decisions.Change.Committed;
@@ -159,6 +160,7 @@ final class Coordinator {
   private void begin(Session session, Submit submit) {
     Txid id = new Txid(log.decisions().life(), ++count);
     Attempt attempt = new Attempt(id, session, submit, shards.split(submit.items()));
+    context.report(new Attempted(session, submit.number(), id));
     open.put(id, attempt);
     latest.put(session, new Request(submit.number(), id));
     patience.remind(id);

@@ -5,20 +5,18 @@ import dev.faultline.check.Sign;
 import dev.faultline.check.Sometimes;
 import dev.faultline.node.Context;
 import dev.faultline.node.Node;
-import dev.faultline.protocols.business.BusinessFact.Asked;
 import dev.faultline.protocols.business.BusinessFact.CannotUndo;
 import dev.faultline.protocols.business.BusinessFact.Ended;
 import dev.faultline.protocols.business.BusinessFact.Resumed;
 import dev.faultline.protocols.business.OrdersClient;
 import dev.faultline.protocols.business.Plan;
 import dev.faultline.protocols.business.ShopDeployment;
-import dev.faultline.protocols.business.invariants.BusinessInvariants;
 import dev.faultline.protocols.choreography.ChoreographyConfig;
 import dev.faultline.protocols.choreography.ChoreographyMessage;
 import dev.faultline.protocols.choreography.ChoreographyNode;
 import dev.faultline.protocols.choreography.ChoreographyRules;
 import dev.faultline.protocols.choreography.ChoreographyWire;
-import dev.faultline.protocols.choreography.invariants.SafeBeforeTold;
+import dev.faultline.protocols.choreography.invariants.ChoreographyInvariants;
 import dev.faultline.simulation.Misfit;
 import dev.faultline.simulation.Recovery;
 import dev.faultline.simulation.RunSettings;
@@ -28,7 +26,6 @@ import dev.faultline.values.Semantics;
 import dev.faultline.workload.Client;
 import java.time.Duration;
 import java.util.List;
-import java.util.stream.Stream;
 
 /** The broker, and the servers of the services. */
 final class ChoreographyDeployment extends ShopDeployment<ChoreographyMessage> {
@@ -61,11 +58,7 @@ final class ChoreographyDeployment extends ShopDeployment<ChoreographyMessage> {
   /** Nobody asks anybody for a step here, so that rules about asking have nothing to judge. */
   @Override
   public List<Invariant> invariants() {
-    return Stream.concat(
-            BusinessInvariants.of(ChoreographyProtocol.NAME, plan, config.opening()).stream()
-                .filter(rule -> !rule.observes().contains(Asked.class)),
-            Stream.of(new SafeBeforeTold(ChoreographyProtocol.NAME)))
-        .toList();
+    return ChoreographyInvariants.of(ChoreographyProtocol.NAME, plan, config.opening());
   }
 
   @Override

@@ -11,12 +11,12 @@ import dev.faultline.protocols.business.BusinessFact.Resumed;
 import dev.faultline.protocols.business.OrdersClient;
 import dev.faultline.protocols.business.Plan;
 import dev.faultline.protocols.business.ShopDeployment;
-import dev.faultline.protocols.business.invariants.BusinessInvariants;
 import dev.faultline.protocols.saga.SagaConfig;
 import dev.faultline.protocols.saga.SagaMessage;
 import dev.faultline.protocols.saga.SagaNode;
 import dev.faultline.protocols.saga.SagaRules;
 import dev.faultline.protocols.saga.SagaWire;
+import dev.faultline.protocols.saga.invariants.SagaInvariants;
 import dev.faultline.simulation.Misfit;
 import dev.faultline.simulation.Recovery;
 import dev.faultline.simulation.RunSettings;
@@ -55,7 +55,7 @@ final class SagaDeployment extends ShopDeployment<SagaMessage> {
 
   @Override
   public List<Invariant> invariants() {
-    return BusinessInvariants.of(SagaProtocol.NAME, plan, config.opening());
+    return SagaInvariants.of(SagaProtocol.NAME, plan, config.opening());
   }
 
   @Override

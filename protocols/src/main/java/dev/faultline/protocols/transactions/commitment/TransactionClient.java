@@ -3,7 +3,9 @@ package dev.faultline.protocols.transactions.commitment;
 import dev.faultline.history.Outcome;
 import dev.faultline.node.Context;
 import dev.faultline.protocols.client.Asking;
+import dev.faultline.protocols.replicated.Session;
 import dev.faultline.protocols.transactions.Translation;
+import dev.faultline.protocols.transactions.commitment.RequestFact.Answered;
 import dev.faultline.protocols.transactions.commitment.TransactionReply.AskElsewhere;
 import dev.faultline.protocols.transactions.commitment.TransactionReply.Busy;
 import dev.faultline.protocols.transactions.commitment.TransactionReply.Done;
@@ -93,6 +95,8 @@ public final class TransactionClient<M, O, R> implements Client<M, O, R> {
       case Done done -> {
         asking.answered(from);
         open = null;
+        context.report(
+            new Answered(new Session(context.self(), life), number, done.seen().isPresent()));
         current
             .done()
             .accept(new Outcome.Ok<>(translation.result(current.operation(), done.seen())));

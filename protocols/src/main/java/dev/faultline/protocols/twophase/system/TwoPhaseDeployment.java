@@ -13,13 +13,13 @@ import dev.faultline.protocols.transactions.commitment.CommitmentFact.Decided;
 import dev.faultline.protocols.transactions.commitment.CommitmentFact.InDoubt;
 import dev.faultline.protocols.transactions.commitment.Shards;
 import dev.faultline.protocols.transactions.commitment.TransactionClient;
-import dev.faultline.protocols.transactions.invariants.CommitmentInvariants;
 import dev.faultline.protocols.twophase.DecisionLog;
 import dev.faultline.protocols.twophase.TwoPhaseConfig;
 import dev.faultline.protocols.twophase.TwoPhaseMessage;
 import dev.faultline.protocols.twophase.TwoPhaseNode;
 import dev.faultline.protocols.twophase.TwoPhaseRules;
 import dev.faultline.protocols.twophase.TwoPhaseWire;
+import dev.faultline.protocols.twophase.invariants.TwoPhaseInvariants;
 import dev.faultline.random.Distribution;
 import dev.faultline.simulation.ClockAssumption;
 import dev.faultline.simulation.Deployment;
@@ -89,8 +89,8 @@ final class TwoPhaseDeployment implements Deployment<TwoPhaseMessage> {
 
   @Override
   public List<Invariant> invariants() {
-    List<Invariant> invariants = new ArrayList<>(CommitmentInvariants.of(TwoPhaseProtocol.NAME));
-    invariants.add(CommitmentInvariants.recordsFirst(TwoPhaseProtocol.NAME));
+    List<Invariant> invariants =
+        new ArrayList<>(TwoPhaseInvariants.of(TwoPhaseProtocol.NAME, log.isPresent()));
     log.ifPresent(kept -> invariants.addAll(kept.system().rulesInside()));
     return List.copyOf(invariants);
   }
