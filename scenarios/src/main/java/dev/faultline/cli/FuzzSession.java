@@ -12,6 +12,7 @@ import dev.faultline.campaign.Seeds;
 import dev.faultline.campaign.publish.CampaignReport;
 import dev.faultline.campaign.publish.Finding;
 import dev.faultline.campaign.run.SeedRunner;
+import dev.faultline.campaign.search.Search;
 import dev.faultline.campaign.search.Strategy;
 import dev.faultline.campaign.shrink.Minimal;
 import dev.faultline.campaign.swarm.AsWritten;
@@ -35,6 +36,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.function.Function;
 
 /** The campaign over one scenario, from the graveyard to the report. */
@@ -115,8 +117,7 @@ final class FuzzSession {
         findings,
         notes,
         again.apply(settings.seeds().first(Math.max(1, result.counts().total()))),
-        CampaignPlan.of(
-            scenario, protocols, settings.seeds().first(), Math.max(1, result.counts().total())));
+        plan(Math.max(1, result.counts().total())));
   }
 
   /** The exit code of the campaign. */
@@ -127,6 +128,15 @@ final class FuzzSession {
   private Seeds seedsThatLeadTo(long seed) {
     long first = options.strategy().learns() ? settings.seeds().first() : seed;
     return new Seeds(first, seed - first + 1);
+  }
+
+  private SequencedMap<String, String> plan(long seeds) {
+    SequencedMap<String, String> plan =
+        CampaignPlan.of(scenario, protocols, settings.seeds().first(), seeds);
+    if (options.strategy() != Search.RANDOM) {
+      plan.put("strategy", options.strategy() + " may change the scenario of any seed");
+    }
+    return plan;
   }
 
   private CampaignResult search() throws IOException {

@@ -272,6 +272,7 @@ class DataFilesTest {
           Round trips in seconds~,eu,us~eu,,0.08       |                | 80ms      | in s
           US and EU~,eu,us~eu,,80                      |                | 80ms      | in ms (the default)
           AWS regions (US)~,eu,us~eu,,80               |                | 80ms      | in ms (the default)
+          Measured in us-east-1~,eu,us~eu,,80          |                | 80ms      | in ms (the default)
           Median over 60 seconds~,eu,us~eu,,80         |                | 80ms      | in ms (the default)
           RTT (min),eu,us~eu,,80                       |                | 80ms      | 'min' in the corner is no known unit
           rtt (ticks),eu,us~eu,,80                     |                | 80ms      | 'ticks' in the corner is no known unit

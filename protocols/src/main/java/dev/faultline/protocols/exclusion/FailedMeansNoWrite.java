@@ -6,14 +6,13 @@ import dev.faultline.check.Verdicts;
 import dev.faultline.protocols.exclusion.ExclusionFact.ValueStored;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
 /** A holder that reports a failure has not written, and its write never arrives later. */
 public final class FailedMeansNoWrite extends CauseInvariant {
   /** The write or the failure, whichever came first; never iterated. */
-  private final Map<Tenure, Sighting> first = new HashMap<>();
+  private final Map<Tenure, Sighting> first = new RecentTenures<>();
 
   /** Under the name of a system. */
   public FailedMeansNoWrite(String system) {

@@ -16,7 +16,7 @@ import java.util.Map;
 /** A resource that fences serves no holder after one with a greater token, also after a restart. */
 public final class TokensGrow extends CauseInvariant {
   // Never iterated.
-  private final Map<Tenure, Long> tokens = new HashMap<>();
+  private final Map<Tenure, Long> tokens = new RecentTenures<>();
   private final Map<String, Served> greatest = new HashMap<>();
 
   private record Served(long token, Sighting sighting) {}

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.SequencedMap;
 import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 
 /** Says what a campaign keeps of its scenario, what it draws, and what it judges. */
 public final class CampaignPlan {
@@ -37,7 +38,7 @@ public final class CampaignPlan {
       plan.put("kept", String.join(", ", kept));
     }
     plan.put("drawn", drawn(keeping, protocols));
-    plan.put("judged", judged(keeping, protocols, first));
+    plan.put("judged", judged(keeping, protocols, first, count));
     return plan;
   }
 
@@ -95,13 +96,28 @@ public final class CampaignPlan {
         .orElse("");
   }
 
-  private static String judged(Keeping keeping, Protocols protocols, long seed) {
+  private static String judged(Keeping keeping, Protocols protocols, long first, long count) {
     Scenario base = keeping.base();
+    Swarm swarm = new Swarm(protocols);
+    // Checks can go by a mode that is drawn.
+    List<List<String>> bySeed =
+        LongStream.range(0, Math.min(count, AsWritten.ONE_IN))
+            .map(offset -> first + offset)
+            .mapToObj(seed ->
+                AsWritten.includes(base, seed)
+                    ? AsWritten.of(base, seed, false)
+                    : swarm.draw(base, seed))
+            .map(scenario -> scenario.checks().stream().map(check -> name(check, base)).toList())
+            .toList();
     String names =
-        new Swarm(protocols)
-            .draw(base, seed).checks().stream()
-                .map(check -> name(check, base))
-                .collect(Collectors.joining(", "));
+        bySeed.reversed().stream()
+            .flatMap(List::stream)
+            .distinct()
+            .map(name ->
+                bySeed.stream().allMatch(each -> each.contains(name))
+                    ? name
+                    : name + " (some seeds)")
+            .collect(Collectors.joining(", "));
     List<String> limits = base.thresholds().stream().map(Validation::name).distinct().toList();
     return keeping.says(Kept.CHECKS) || limits.isEmpty()
         ? names

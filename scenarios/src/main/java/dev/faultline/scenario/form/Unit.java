@@ -18,7 +18,8 @@ enum Unit {
   H(3_600_000_000_000L, "h|hrs?|hours?");
 
   private static final Pattern BRACKETS = Pattern.compile("[(\\[]([^)\\]]+)[)\\]]");
-  private static final Pattern STATED = Pattern.compile("(?:[(\\[](?:in )?|\\bin )(\\p{L}+)");
+  private static final Pattern STATED =
+      Pattern.compile("(?:[(\\[](?:in )?|\\bin )(\\p{L}++)(?![-_\\d])");
   private static final Pattern BETWEEN_WORDS =
       Pattern.compile("[^\\p{L}]+|(?<=\\p{Ll})(?=\\p{Lu}\\p{Ll})|(?<=\\p{Ll}{2})(?=\\p{Lu})");
 
