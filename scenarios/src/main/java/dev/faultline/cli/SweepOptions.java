@@ -16,8 +16,10 @@ import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -93,9 +95,12 @@ final class SweepOptions {
       Optional<Integer> place = Optional.ofNullable(at).map(grid::place);
       Path file = new ScenarioFinder(surroundings.library()).find(scenario);
       String code = CodeDigest.of(surroundings.version().toString(), classPath.path(), out);
-      List<Point> points =
-          new Points(protocols, code, surroundings::remark).load(file, settings, grid);
-      return new Sweep(grid, points, seeds(points.getFirst().scenario().seed()), place);
+      // Bad input gets one line, so notes on data files wait until all is read.
+      Set<String> remarks = new LinkedHashSet<>();
+      List<Point> points = new Points(protocols, code, remarks::add).load(file, settings, grid);
+      Sweep sweep = new Sweep(grid, points, seeds(points.getFirst().scenario().seed()), place);
+      remarks.forEach(surroundings::remark);
+      return sweep;
     } catch (InputException e) {
       throw new ScenarioException(e.line());
     }

@@ -67,7 +67,9 @@ class SweepCommandTest {
   }
 
   private static JsonNode json(Answer answer) {
-    assertThat(answer.err().lines()).allMatch(line -> line.startsWith("faultline: progress: "));
+    assertThat(answer.err().lines())
+        .allMatch(
+            line -> line.matches("faultline: (progress: |note: network.latency.empirical).*"));
     return JsonMapper.shared().readTree(answer.out());
   }
 
@@ -315,9 +317,10 @@ class SweepCommandTest {
     Answer refused = sweep(shell, GRID + "100/s");
     lock.close();
 
-    assertThat(refused)
-        .isEqualTo(
-            new Answer(70, "", "faultline: another sweep is writing to " + result("") + "\n"));
+    assertThat(refused.code()).isEqualTo(70);
+    assertThat(refused.out()).isEmpty();
+    assertThat(refused.err())
+        .endsWith("faultline: another sweep is writing to " + result("") + "\n");
     assertThat(result("runs.journal")).doesNotExist();
   }
 }

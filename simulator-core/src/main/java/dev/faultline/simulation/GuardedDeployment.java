@@ -20,6 +20,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -42,6 +43,7 @@ public final class GuardedDeployment<M> implements Deployment<M> {
   private final Function<Class<?>, OwnThread> threads;
   private final Breaches breaches;
   private final boolean multiplexes;
+  private final Consumer<RunSettings> askProtocol;
 
   /**
    * @param protocol the class that set the system up
@@ -49,6 +51,7 @@ public final class GuardedDeployment<M> implements Deployment<M> {
    * @param threads gives each run of a class the one it goes on in
    * @param breaches what the protocol did wrong when it set the system up; what the system does
    *     joins it
+   * @param askProtocol calls those methods of the protocol that need the settings of a run
    */
   GuardedDeployment(
       Deployment<M> system,
@@ -56,13 +59,15 @@ public final class GuardedDeployment<M> implements Deployment<M> {
       List<NodeId> servers,
       Function<Class<?>, OwnThread> threads,
       Breaches breaches,
-      boolean multiplexes) {
+      boolean multiplexes,
+      Consumer<RunSettings> askProtocol) {
     this.system = system;
     this.protocol = protocol;
     this.servers = servers;
     this.threads = threads;
     this.breaches = breaches;
     this.multiplexes = multiplexes;
+    this.askProtocol = askProtocol;
   }
 
   /** Asks for everything once, for a run may end before it does. */
@@ -312,6 +317,7 @@ public final class GuardedDeployment<M> implements Deployment<M> {
 
   @Override
   public List<Misfit> misfits(RunSettings run) {
+    askProtocol.accept(run);
     return breaches.ask(system, "misfits", () -> copy(system.misfits(run)), List.of());
   }
 

@@ -139,28 +139,38 @@ public final class GuardedProtocol<C extends Record> implements Protocol<C> {
 
   @Override
   public C adaptDefaults(C config, Set<String> stated) {
-    return new Breaches()
-        .ask(protocol, "adaptDefaults", () -> protocol.adaptDefaults(config, stated), config);
+    return adaptDefaults(config, stated, new Breaches());
+  }
+
+  private C adaptDefaults(C config, Set<String> stated, Breaches breaches) {
+    return breaches.ask(
+        protocol, "adaptDefaults", () -> protocol.adaptDefaults(config, stated), config);
   }
 
   @Override
   public List<InactiveSetting> inactiveSettings(C config, RunSettings run) {
-    return new Breaches()
-        .ask(
-            protocol,
-            "inactiveSettings",
-            () -> List.copyOf(protocol.inactiveSettings(config, run)),
-            List.of());
+    return inactiveSettings(config, run, new Breaches());
+  }
+
+  private List<InactiveSetting> inactiveSettings(C config, RunSettings run, Breaches breaches) {
+    return breaches.ask(
+        protocol,
+        "inactiveSettings",
+        () -> List.copyOf(protocol.inactiveSettings(config, run)),
+        List.of());
   }
 
   @Override
   public List<Misfit> unsuitableDefaults(C config, RunSettings run) {
-    return new Breaches()
-        .ask(
-            protocol,
-            "unsuitableDefaults",
-            () -> List.copyOf(protocol.unsuitableDefaults(config, run)),
-            List.of());
+    return unsuitableDefaults(config, run, new Breaches());
+  }
+
+  private List<Misfit> unsuitableDefaults(C config, RunSettings run, Breaches breaches) {
+    return breaches.ask(
+        protocol,
+        "unsuitableDefaults",
+        () -> List.copyOf(protocol.unsuitableDefaults(config, run)),
+        List.of());
   }
 
   @Override
@@ -211,6 +221,7 @@ public final class GuardedProtocol<C extends Record> implements Protocol<C> {
     boolean multiplexes = multiplexes(breaches);
     tiers(breaches);
     defaults(Duration.ZERO, breaches);
+    adaptDefaults(defaults(), Set.of(), breaches);
     try {
       check(config, breaches);
       checkUpgrade(config, config, breaches);
@@ -218,7 +229,16 @@ public final class GuardedProtocol<C extends Record> implements Protocol<C> {
       // Whoever deploys a system that its check refuses wants to see what becomes of it.
     }
     return new GuardedDeployment<>(
-        system, protocol.getClass(), nodes, threads, breaches, multiplexes);
+        system,
+        protocol.getClass(),
+        nodes,
+        threads,
+        breaches,
+        multiplexes,
+        run -> {
+          inactiveSettings(config, run, breaches);
+          unsuitableDefaults(config, run, breaches);
+        });
   }
 
   /** Stands for a system that could not be set up. Its runs end before they begin. */

@@ -126,6 +126,7 @@ class BreachTest {
                 duration: 500ms
                 system: { protocol: probe, nodes: 1 }
                 workload: { service: register, clients: 1, rate: 50/s, mix: { write: 100% } }
+                faults: [{ at: 400ms, for: 10ms, stop: { target: n1 } }]
                 """,
                 "probe.yaml", List.of());
     return new SeedRunner(protocols).run(scenario).result();
