@@ -118,6 +118,7 @@ class BreachTest {
 
   private static RunResult run(Breach breach) {
     Protocols protocols = protocols(breach);
+    boolean needsStop = Set.of("stop", "terminated").contains(breach.method().getName());
     Scenario scenario =
         new ScenarioLoader(protocols)
             .parse(
@@ -126,9 +127,9 @@ class BreachTest {
                 duration: 500ms
                 system: { protocol: probe, nodes: 1 }
                 workload: { service: register, clients: 1, rate: 50/s, mix: { write: 100% } }
-                faults: [{ at: 400ms, for: 10ms, stop: { target: n1 } }]
                 """,
-                "probe.yaml", List.of());
+                "probe.yaml",
+                needsStop ? List.of("faults=[{ at: 400ms, stop: { target: n1 } }]") : List.of());
     return new SeedRunner(protocols).run(scenario).result();
   }
 
