@@ -37,7 +37,11 @@ record Subject(Protocols protocols, Function<List<String>, Scenario> base) {
 
   private static Subject of(Protocols protocols, Path scenario) {
     ScenarioLoader loader =
-        new ScenarioLoader(protocols, remark -> System.err.println("faultline: " + remark));
+        new ScenarioLoader(
+            protocols,
+            remark ->
+                System.getLogger("dev.faultline")
+                    .log(System.Logger.Level.INFO, "faultline: " + remark));
     return new Subject(protocols, set -> loader.load(scenario, set));
   }
 
