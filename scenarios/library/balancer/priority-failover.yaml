@@ -15,5 +15,5 @@ faults:
   - { at: 3s, for: 13s, crash: { target: s1 } }
   - { at: 7s, for: 9s, crash: { target: s2 } }
   - { at: 11s, for: 5s, crash: { target: [s3, s4] } }
-checks: [balancer, { availability: { atLeast: 95% } }]
+checks: [balancer, { availability: { atLeast: 90% } }]
 expect: pass

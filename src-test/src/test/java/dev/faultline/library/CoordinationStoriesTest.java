@@ -298,7 +298,7 @@ class CoordinationStoriesTest {
       value = {
         "lock/calm | system.config.lease=200ms | lease is at least two heartbeats, 500ms",
         "discovery/calm | system.config={ heartbeat: 2s, lease: 1s } | lease is at least two heartbeats, 4s",
-        "discovery/calm | system.config.ttl=1ms | ttl",
+        "discovery/calm | system.config.ttl=1ms | is over before the registry can answer",
         "controller/calm | system.upgrade.log=multi-paxos | an upgrade keeps log and lease",
         "coordination/calm | system.config.clockError=50% | clockError is 0% to 30%",
         "coordination/calm | operations=[{ at: 1s, client: c1, watch: { path: /a//b } }] | did you mean '/a/b'",
