@@ -4,6 +4,7 @@ import dev.faultline.node.Context;
 import dev.faultline.node.Timer;
 import dev.faultline.node.TimerPhase;
 import dev.faultline.values.NodeId;
+import dev.faultline.values.Semantics;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -79,6 +80,10 @@ public final class FailureDetector {
   private void appear() {
     present = true;
     whenPresent.run();
+    // By the next tick a server that was down may be back too, and part of a new transaction.
+    if (context.semantics().isAtLeast(Semantics.V4)) {
+      findDead();
+    }
   }
 
   private void tick(Duration untilNext) {

@@ -68,6 +68,7 @@ class FailureDetectorTest {
     assertThat(context.timer("absence").delayNanos()).isEqualTo(500_000_000L);
 
     context.timer("absence").fire();
+    assertThat(dead).as("before any new work").containsExactly(THIRD);
     beats(1, SECOND);
     assertThat(events).containsExactly("appeared");
     assertThat(context.takeSent()).hasSize(2);
