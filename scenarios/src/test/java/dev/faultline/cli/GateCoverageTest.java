@@ -7,6 +7,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A gate does not pass on a part of the run that it did not see. */
@@ -241,13 +242,15 @@ class GateCoverageTest {
     assertThat(run(SOLD_OUT, check, "faults[0].for=3s")).startsWith("PASS");
   }
 
-  @Test
-  void theFailoverOfOneShardIsNoProofOfRecovery() {
+  @ParameterizedTest
+  @ValueSource(strings = {"5s", "1400ms"})
+  void theFailoverOfOneShardIsNoProofOfRecovery(String timeout) {
     assertThat(
             run(
                 PAIR,
                 "system={ protocol: primary-backup, nodes: 9, config: { groups: 3, silence: 1500ms } }",
-                "workload={ service: kv, clients: 4, rate: 100/s, open: unlimited, keys: { count: 200 }, timeout: 5s }",
+                "workload={ service: kv, clients: 4, rate: 100/s, open: unlimited, keys: { count: 200 } }",
+                "workload.timeout=" + timeout,
                 "faults=[{ at: 2s, crash: { target: n1 } }]",
                 "checks=[{ timeToRecover: \"< 1s\" }]"))
         .startsWith("UNDECIDED")
@@ -305,5 +308,100 @@ class GateCoverageTest {
                 "faults=[{ at: 10s, for: 8s, crash: { target: s1 } }]",
                 "checks=[{ timeToDetect: \"< 1s\" }]"))
         .startsWith("VIOLATION");
+  }
+
+  @Test
+  void aHarmlessFaultJustBeforeTheEndDoesNotEndADip() {
+    assertThat(
+            run(
+                FOUR_SERVERS,
+                "workload.timeout=50ms",
+                "faults=[{ at: 27s, crash: { target: s1 } },"
+                    + " { at: 29970ms, clock: { target: s3, jump: 1ms } }]",
+                "checks=[{ timeToRecover: \"< 5s\" }]"))
+        .startsWith("UNDECIDED")
+        .contains("no recovery within");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"5s, UNDECIDED", "12s, PASS"})
+  void serviceIsNotBackWhileItStaysSlow(String limit, String verdict) {
+    assertThat(
+            run(
+                FOUR_SERVERS,
+                "system.config.workers=50",
+                "faults=[{ at: 5s, for: 10s, slow: { target: all, factor: 30x } }]",
+                "checks=[{ timeToRecover: \"< " + limit + "\" }]"))
+        .startsWith(verdict);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"18s, UNDECIDED", "25s, PASS"})
+  void aHarmlessFaultDoesNotTakeOverDelayedDamage(String limit, String verdict) {
+    String cached =
+        """
+        seed: 2
+        duration: 40s
+        system: { protocol: discovery, nodes: { servers: 3, instances: 3 }, config: { ttl: 10s } }
+        workload: { service: endpoints, clients: 10, rate: 100/s, open: unlimited, mix: { call: 100% } }
+        measure: { from: 2s }
+        faults:
+          - { at: 4s, for: 20s, crash: { target: [n1, n2] } }
+          - { at: 7s, for: 100ms, slow: { target: i1, factor: 1.1x } }
+        """;
+
+    assertThat(run(cached, "checks=[{ timeToRecover: \"< " + limit + "\" }]")).startsWith(verdict);
+  }
+
+  @Test
+  void clientsThatCrashBehindAPartitionDoNotSplitItsDip() {
+    assertThat(
+            run(
+                FOUR_SERVERS,
+                "workload.clients=4",
+                "faults=[{ at: 5s, for: 20s, partition: [[c1], [b1]] },"
+                    + " { at: 15s, for: 1s, crash: { target: c1 } }]",
+                "checks=[{ timeToRecover: \"< 12s\" }]"))
+        .startsWith("UNDECIDED")
+        .contains("may be due to the partition fault");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "network: { from: b1, to: s1, loss: 5% }",
+        "network: { to: s1, loss: 5% }",
+        "drop: { from: b1, to: s1, message: Call, count: 400 }"
+      })
+  void aFaultOfLinksIsNotDetectedByTheSuspicionOfAnotherNode(String fault) {
+    assertThat(
+            run(
+                FOUR_SERVERS,
+                "system.config={ health: { check: { interval: 1s, timeout: 500ms } } }",
+                "faults=[{ at: 5s, for: 20s, "
+                    + fault
+                    + " }, { at: 5.5s, for: 3s, kill: { target: s2 } }]",
+                "checks=[{ timeToDetect: \"< 4s\" }]"))
+        .startsWith("VIOLATION");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "{ availability: { atLeast: 90%, during: faults } }",
+        "{ latency: { p90: \"< 200ms\", during: faults } }"
+      })
+  void theRestOfTheRunDoesNotDiluteAFaultWithoutAnEnd(String check) {
+    String[] failover = {
+      "duration=40s",
+      "workload={ service: kv, clients: 4, rate: 50/s, open: unlimited, timeout: 500ms }",
+      "system.config.silence=2s",
+      "faults=[{ at: 3s, crash: { target: n1 } }]",
+      "checks=[" + check + "]"
+    };
+
+    assertThat(run(PAIR, failover)).startsWith("UNDECIDED").contains("has no end");
+    failover[3] = "faults=[{ at: 3s, for: 35s, crash: { target: n1 } }]";
+    assertThat(run(PAIR, failover)).startsWith("PASS");
   }
 }

@@ -88,7 +88,8 @@ public final class FaultInjector {
           span.from(),
           to,
           skipped,
-          Math.min(to, undo.spent()));
+          Math.min(to, undo.spent()),
+          span.affected());
     }
   }
 
@@ -276,7 +277,9 @@ public final class FaultInjector {
             nodes.isEmpty() ? named(effect) : nodes,
             now,
             until,
-            "");
+            "",
+            until,
+            Affected.by(effect, nodes));
     Done told = new Done(recorded(action, effect, now), span);
     Active begun = new Active(told, action, event, action.lasts().isEmpty() ? () -> {} : over);
     told.undo = effect.begin(effects, nodes, how -> ended(begun, how));

@@ -14,6 +14,7 @@ import java.util.List;
  * @param to when it ended; the end of the fault phase for one that nothing ended earlier
  * @param skipped why it did nothing; empty when it did something
  * @param spent when it could do no more: its end, or earlier for one that has had all its messages
+ * @param affected whom it may make others suspect
  */
 public record FaultSpan(
     String id,
@@ -23,12 +24,13 @@ public record FaultSpan(
     long from,
     long to,
     String skipped,
-    long spent) {
+    long spent,
+    Affected affected) {
   public FaultSpan {
     nodes = List.copyOf(nodes);
   }
 
-  /** One that acts to its end. */
+  /** One that acts to its end, and affects the nodes that it hit. */
   public FaultSpan(
       String id,
       String kind,
@@ -37,7 +39,16 @@ public record FaultSpan(
       long from,
       long to,
       String skipped) {
-    this(id, kind, label, nodes, from, to, skipped, to);
+    this(
+        id,
+        kind,
+        label,
+        nodes,
+        from,
+        to,
+        skipped,
+        to,
+        new Affected(nodes, kind.equals("partition")));
   }
 
   /** Whether its nodes are down while it lasts, and start a new incarnation at its end. */

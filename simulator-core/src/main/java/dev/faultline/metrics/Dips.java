@@ -78,10 +78,10 @@ final class Dips {
       }
       expected += share * (double) (next.lost() + next.succeeded());
       if (expected >= CONCLUSIVE || next.to() - degraded.to() >= SECOND) {
-        break;
+        return degraded.lastLost() + 1;
       }
     }
-    return place + 1 == buckets.size() ? UNENDED : degraded.lastLost() + 1;
+    return UNENDED;
   }
 
   private boolean isDegraded(Bucket bucket) {

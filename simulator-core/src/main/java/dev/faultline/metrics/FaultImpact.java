@@ -55,6 +55,10 @@ public record FaultImpact(
 
   /** How a judgement names its fault. */
   String inWords() {
+    return inWords(fault);
+  }
+
+  static String inWords(FaultSpan fault) {
     return "the " + fault.kind() + " fault at " + Measured.time(fault.from());
   }
 }

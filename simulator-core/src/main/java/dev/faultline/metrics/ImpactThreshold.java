@@ -76,12 +76,27 @@ public sealed interface ImpactThreshold extends Validation {
       Judgement judgement =
           GateDoubts.ofFaults(
               times(this, ending, impacts, FaultImpact::recover, "recovery"), ending);
-      return judgement.verdict() == Verdict.PASS && threshold.admits(0)
-          ? new UnseenDips(threshold, impacts, ending)
-              .doubt()
-              .map(Measured::nothing)
-              .orElse(judgement)
-          : judgement;
+      if (judgement.verdict() != Verdict.PASS || !threshold.admits(0)) {
+        return judgement;
+      }
+      return new UnseenDips(threshold, impacts, ending)
+          .doubt()
+          .or(() -> sharedDip(ending))
+          .map(Measured::nothing)
+          .orElse(judgement);
+    }
+
+    /** The verdict must not depend on which of two overlapping faults a dip is charged to. */
+    private Optional<String> sharedDip(Ending ending) {
+      return Impacts.of(ending).stream()
+          .flatMap(Impacts::sharedDips)
+          .filter(shared -> !threshold.admits((double) (shared.to() - shared.fault().from())))
+          .findFirst()
+          .map(shared ->
+              "the dip in "
+                  + Measured.span(shared.from(), shared.to())
+                  + " is charged to a later fault, but may be due to "
+                  + FaultImpact.inWords(shared.fault()));
     }
   }
 

@@ -21,6 +21,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Says which part of a run belongs to each fault, and measures it. Times are virtual nanoseconds.
@@ -108,6 +109,26 @@ final class Impacts {
         .toList();
   }
 
+  /** A dip that is charged to a later fault, although one that still lasted may have caused it. */
+  record SharedDip(FaultSpan fault, long from, long to) {}
+
+  Stream<SharedDip> sharedDips() {
+    return faults.stream().flatMap(this::sharedDips);
+  }
+
+  /** Those that no start or end of a fault explains, and relapses that end with this one. */
+  private Stream<SharedDip> sharedDips(FaultSpan fault) {
+    Set<Dip> own = new HashSet<>(dipsOf(fault));
+    long later = startAfter(fault.from());
+    return dips.stream()
+        .filter(dip -> later <= dip.from() && dip.from() < fault.spent())
+        .filter(dip -> claimed.contains(dip) && !own.contains(dip))
+        .filter(dip ->
+            (!isPrompt(dip) && !isStray(dip, fault.from()))
+                || (!own.isEmpty() && Math.abs(dip.to() - fault.spent()) < PROMPT))
+        .map(dip -> new SharedDip(fault, dip.from(), Math.min(dip.to(), measured)));
+  }
+
   private List<Bucket> bucketsOf(Dip dip) {
     long first = Objects.requireNonNullElse(buckets.floorKey(dip.from()), 0L);
     return List.copyOf(buckets.subMap(first, dip.to()).values());
@@ -148,10 +169,7 @@ final class Impacts {
     for (Dip dip : dips) {
       if (later <= dip.from()
           && dip.from() < fault.spent()
-          && (!claimed.contains(dip)
-              || (mayRelapse
-                  && dip.from() - changeUpTo(dip.from()) >= PROMPT
-                  && !isJustBeforeFault(dip)))
+          && (!claimed.contains(dip) || (mayRelapse && !isPrompt(dip)))
           && !isStray(dip, fault.from())) {
         own.add(dip);
       }
@@ -159,9 +177,11 @@ final class Impacts {
     return own;
   }
 
-  private boolean isJustBeforeFault(Dip dip) {
+  /** Whether it begins just after a start or an end, or with what was open at a start. */
+  private boolean isPrompt(Dip dip) {
     long next = startAfter(dip.from());
-    return next < measured && next - dip.from() < threshold;
+    return dip.from() - changeUpTo(dip.from()) < PROMPT
+        || (next < measured && next - dip.from() < threshold);
   }
 
   /** The dips that are going on at the fault's start, or begin before that of any later fault. */
@@ -283,10 +303,7 @@ final class Impacts {
         .anyMatch(later -> later.spent() >= suspicion.time() && concerns(suspicion, later));
   }
 
-  /** Either side of a partition may notice it. */
   private static boolean concerns(Symptoms.Suspicion suspicion, FaultSpan fault) {
-    return fault.nodes().isEmpty()
-        || fault.nodes().contains(suspicion.suspect())
-        || (fault.kind().equals("partition") && fault.nodes().contains(suspicion.node()));
+    return fault.affected().explains(suspicion.node(), suspicion.suspect());
   }
 }

@@ -2,8 +2,8 @@ package dev.faultline.metrics;
 
 import dev.faultline.check.Ending;
 import dev.faultline.history.Disruptions;
-import dev.faultline.history.Disruptions.Bucket;
 import dev.faultline.history.Symptoms;
+import dev.faultline.values.NodeId;
 import java.util.List;
 import java.util.Optional;
 
@@ -25,34 +25,28 @@ final class MissedDetections {
 
   /** Retries can turn the losses of an unnoticed fault into slow answers. */
   boolean isSlowAfterLimit(FaultImpact impact) {
-    List<Bucket> late =
-        stretches.withoutLaterFaults(
-            found.bucketsIn(impact.fault().from() + limit, impact.until()), impact);
-    // A wait for a busy client is not the system's.
-    long slow =
-        late.stream()
-            .filter(bucket -> bucket.slowest() >= found.outageThreshold())
-            .mapToLong(Bucket::slow)
-            .sum();
-    return slow > Dips.STRAY && 10 * slow > late.stream().mapToLong(Bucket::succeeded).sum();
+    return stretches.isSlow(found, impact, impact.fault().from() + limit, impact.until());
   }
 
   /** The first fault that harmed to its end while some of its nodes were never suspected. */
   Optional<String> doubt() {
     return impacts.stream()
-        .filter(
-            impact -> impact.fault().nodes().size() > 1 && impact.detect().measured().isPresent())
+        .filter(impact -> affected(impact).size() > 1 && impact.detect().measured().isPresent())
         .filter(impact -> dipsToItsEnd(impact) || isSlowAfterLimit(impact))
-        .filter(impact -> suspected(impact) < impact.fault().nodes().size())
+        .filter(impact -> suspected(impact) < affected(impact).size())
         .findFirst()
         .map(impact ->
             "only "
                 + suspected(impact)
                 + " of the "
-                + impact.fault().nodes().size()
+                + affected(impact).size()
                 + " nodes of "
                 + impact.inWords()
                 + " were suspected, and service stayed degraded");
+  }
+
+  private static List<NodeId> affected(FaultImpact impact) {
+    return impact.fault().affected().nodes();
   }
 
   private boolean dipsToItsEnd(FaultImpact impact) {
@@ -64,7 +58,7 @@ final class MissedDetections {
     return suspicions.stream()
         .filter(each -> each.time() >= impact.fault().from() && each.time() <= impact.until())
         .map(Symptoms.Suspicion::suspect)
-        .filter(impact.fault().nodes()::contains)
+        .filter(affected(impact)::contains)
         .distinct()
         .count();
   }

@@ -18,6 +18,8 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
@@ -72,14 +74,15 @@ public record ScopedThreshold(Validation gate, Optional<Duration> window) implem
         gate instanceof AvailabilityThreshold availability
             ? availability.gate(readings, omitted.found())
             : ((LatencyThreshold) gate).gate(readings);
-    return spans(ending, byDue)
-        .flatMap(span ->
+    Function<Span, Optional<GateReading>> reader =
+        span ->
             limit
                 .read(stats(byDue.subMap(span.from(), span.to()).values(), limit), span, omitted)
-                .map(reading -> Map.entry(span, reading.saying(words(span) + reading.words())))
-                .stream())
+                .map(reading -> reading.saying(words(span) + reading.words()));
+    return spans(ending, byDue)
+        .flatMap(span -> reader.apply(span).map(reading -> Map.entry(span, reading)).stream())
         .max(Map.Entry.comparingByValue(SEVERITY))
-        .map(worst -> judgement(worst.getKey(), worst.getValue(), limit, ending))
+        .map(worst -> judgement(worst, limit, ending, () -> dilution(ending, byDue, reader)))
         .orElseGet(() ->
             Measured.nothing(
                 window.isPresent()
@@ -87,10 +90,39 @@ public record ScopedThreshold(Validation gate, Optional<Duration> window) implem
                     : "no fault met an operation"));
   }
 
-  private Judgement judgement(Span span, GateReading reading, Gate limit, Ending ending) {
+  /** The stretch of a fault without an end grows with the run, so its dips have to pass too. */
+  private Optional<String> dilution(
+      Ending ending,
+      NavigableMap<Long, List<LedgerEntry>> byDue,
+      Function<Span, Optional<GateReading>> reader) {
+    return FaultImpact.of(ending).stream()
+        .filter(impact -> impact.fault().spent() >= ending.duration())
+        .flatMap(impact -> {
+          long back = impact.fault().from() + impact.recover().nanos();
+          return spans(impact, back, ending.duration(), ending, byDue)
+              .flatMap(span -> reader.apply(span).stream())
+              .filter(reading -> reading.verdict() == Verdict.VIOLATION)
+              .map(reading ->
+                  impact.inWords()
+                      + " has no end, so the rest of the run dilutes the figure ("
+                      + reading.words()
+                      + "); give the fault a for, or use window");
+        })
+        .findFirst();
+  }
+
+  private Judgement judgement(
+      Map.Entry<Span, GateReading> worst,
+      Gate limit,
+      Ending ending,
+      Supplier<Optional<String>> dilution) {
+    Span span = worst.getKey();
+    GateReading reading = worst.getValue();
     Judgement plain = reading.judgement(name(), limit.expected(), ending);
     Judgement judgement =
-        window.isPresent() ? GateDoubts.ofLoad(plain, ending) : GateDoubts.ofFaults(plain, ending);
+        window.isPresent()
+            ? GateDoubts.ofLoad(plain, ending)
+            : GateDoubts.doubted(GateDoubts.ofFaults(plain, ending), dilution);
     if (reading.operations() == 0) {
       return judgement;
     }
@@ -108,10 +140,8 @@ public record ScopedThreshold(Validation gate, Optional<Duration> window) implem
       List<FaultImpact> impacts = FaultImpact.of(ending);
       Stretches stretches = new Stretches(impacts, ending.duration());
       return impacts.stream()
-          .flatMap(impact ->
-              ends(impact, stretches.nextFault(impact), ending, byDue)
-                  .mapToObj(
-                      to -> new Span(Math.max(first, impact.fault().from()), Math.max(first, to))));
+          .flatMap(
+              impact -> spans(impact, impact.until(), stretches.nextFault(impact), ending, byDue));
     }
     long length = window.get().toNanos();
     long last = Math.max(first, ending.duration() - length);
@@ -122,11 +152,22 @@ public record ScopedThreshold(Validation gate, Optional<Duration> window) implem
         .mapToObj(from -> new Span(from, from + length));
   }
 
+  private Stream<Span> spans(
+      FaultImpact impact,
+      long until,
+      long next,
+      Ending ending,
+      NavigableMap<Long, List<LedgerEntry>> byDue) {
+    long first = ending.readings().period().from();
+    return ends(until, next, ending, byDue)
+        .mapToObj(to -> new Span(Math.max(first, impact.fault().from()), Math.max(first, to)));
+  }
+
   /** Slow answers are no dip, so latency is also judged up to the end of those that follow. */
   private LongStream ends(
-      FaultImpact impact, long next, Ending ending, NavigableMap<Long, List<LedgerEntry>> byDue) {
+      long until, long next, Ending ending, NavigableMap<Long, List<LedgerEntry>> byDue) {
     if (!(gate instanceof LatencyThreshold latency)) {
-      return LongStream.of(impact.until());
+      return LongStream.of(until);
     }
     ToLongFunction<Disruptions.Bucket> slow =
         bucket ->
@@ -135,8 +176,8 @@ public record ScopedThreshold(Validation gate, Optional<Duration> window) implem
                 .filter(entry ->
                     entry.succeeded() && !latency.threshold().admits((double) entry.latency()))
                 .count();
-    long slowUntil = Traffic.of(ending).disruptions().slowUntil(impact.until(), next, slow);
-    return LongStream.of(impact.until(), slowUntil).distinct();
+    long slowUntil = Traffic.of(ending).disruptions().slowUntil(until, next, slow);
+    return LongStream.of(until, slowUntil).distinct();
   }
 
   private static OperationStats stats(Collection<List<LedgerEntry>> due, Gate limit) {

@@ -1,11 +1,13 @@
 package dev.faultline.metrics;
 
+import dev.faultline.history.Disruptions;
 import dev.faultline.history.Disruptions.Bucket;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.stream.LongStream;
 
 /** The stretches of all faults of a run, looked up by time. Times are virtual nanoseconds. */
 final class Stretches {
@@ -22,6 +24,23 @@ final class Stretches {
   /** When the first fault begins after the stretch of one, or else the fault phase ends. */
   long nextFault(FaultImpact impact) {
     return Objects.requireNonNullElse(endByStart.ceilingKey(impact.until()), end);
+  }
+
+  /**
+   * Whether more than a tenth of a fault's successes were slow in some time, or in the beginning of
+   * it, which a longer run cannot dilute.
+   */
+  boolean isSlow(Disruptions found, FaultImpact impact, long from, long to) {
+    return LongStream.of(Math.min(to, from + Disruptions.QUIET), to)
+        .mapToObj(until -> withoutLaterFaults(found.bucketsIn(from, until), impact))
+        .anyMatch(buckets -> areSlow(buckets, found.outageThreshold()));
+  }
+
+  private static boolean areSlow(List<Bucket> buckets, long threshold) {
+    // A wait for a busy client is not the system's.
+    long slow =
+        buckets.stream().filter(each -> each.slowest() >= threshold).mapToLong(Bucket::slow).sum();
+    return slow > Dips.STRAY && 10 * slow > buckets.stream().mapToLong(Bucket::succeeded).sum();
   }
 
   /**

@@ -58,23 +58,32 @@ final class UnseenDips {
     if (omitted.exceeds(0, new Span(back, Math.min(back + SECOND, undisturbedUntil)))) {
       return Optional.of("clients still waited at the limit, and " + OmittedLoad.WHY);
     }
-    return hang(back, found.slowUntil(impact.until(), next, Bucket::slow))
+    long slowUntil = found.slowUntil(impact.until(), next, Bucket::slow);
+    return hang(back, slowUntil)
         .or(() -> partialStall(impact))
         .or(() -> nothingServed(impact, back))
-        .or(() -> lastingLoss(impact, back));
+        .or(() -> lastingLoss(impact, back))
+        .or(() -> lastingSlowdown(impact, back, slowUntil));
   }
 
-  /** While one shard fails over the others answer, so there is no outage, and nothing is lost. */
+  private Optional<String> lastingSlowdown(FaultImpact impact, long back, long until) {
+    return stretches.isSlow(found, impact, back, until)
+        ? Optional.of(
+            "after the limit more than a tenth of the successes still took "
+                + Measured.time(found.outageThreshold())
+                + " or more")
+        : Optional.empty();
+  }
+
+  /** While one shard fails over the others answer, so there is no outage, and little is lost. */
   private Optional<String> partialStall(FaultImpact impact) {
     List<Bucket> own =
         stretches.withoutLaterFaults(
             found.bucketsIn(impact.fault().from(), impact.until()), impact);
     return own.stream()
-        .filter(bucket -> impact.recover().equals(TimeTo.NO_DIP))
         .filter(bucket -> bucket.slow() > Dips.STRAY && !limit.admits((double) bucket.slowest()))
         .findFirst()
-        .map(bucket ->
-            "nothing was lost, but operations waited up to " + Measured.time(bucket.slowest()));
+        .map(bucket -> "operations waited up to " + Measured.time(bucket.slowest()));
   }
 
   /** An outage also ends where nobody tries, which shows no recovery. */

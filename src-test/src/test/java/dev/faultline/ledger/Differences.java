@@ -11,6 +11,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.TreeSet;
+import java.util.function.BiFunction;
+import java.util.function.ToLongFunction;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
@@ -29,6 +31,9 @@ final class Differences {
 
   /** Ends early where a violation stopped the run. */
   private final Span measured;
+
+  /** For each fault without an end, the time from its start to the end of its dips. */
+  private final List<Span> endless = new ArrayList<>();
 
   private Differences(Reference reference, FactReference facts, Run run) {
     this.facts = facts;
@@ -142,8 +147,13 @@ final class Differences {
         same(at + "/recoverMillis", impact.recoverNanos(), nanos(at + "/recoverMillis"));
       }
       detection(at, run, run.faults().get(i), impact);
-      stretches.add(
-          new Span(Math.max(measured.from(), run.faults().get(i).from()), impact.until()));
+      FaultSpan fault = run.faults().get(i);
+      long from = Math.max(measured.from(), fault.from());
+      stretches.add(new Span(from, impact.until()));
+      if (fault.spent() >= measured.to()) {
+        long back = fault.from() + Math.min(impact.recoverNanos(), measured.to() - fault.from());
+        endless.add(new Span(from, back));
+      }
     }
     return stretches;
   }
@@ -192,24 +202,35 @@ final class Differences {
 
   private void gates(String scope, List<Span> spans, Case.Gates gates) {
     long threshold = nanos("/availability/outageThresholdMillis");
-    List<Span> withSlow = new ArrayList<>(spans);
-    if (scope.equals(".faults")) {
-      spans.forEach(stretch ->
-          withSlow.add(reference.withSlowBuckets(stretch, gates.below() * MILLI, threshold)));
-    }
+    boolean ofFaults = scope.equals(".faults");
+    long below = gates.below() * MILLI;
     verdict(
         "availability" + scope,
-        reference.availabilityGate(spans, gates.atLeastPercent() / 100.0, threshold));
+        spans,
+        (parts, next) ->
+            reference.availabilityGate(parts, gates.atLeastPercent() / 100.0, threshold));
     verdict(
         "latency.p" + gates.percentile() + scope,
-        reference.latencyGate(withSlow, gates.percentile(), gates.below() * MILLI, threshold));
+        spans,
+        (parts, next) -> {
+          Stream<Span> slow =
+              parts.stream()
+                  .filter(part -> ofFaults)
+                  .map(part ->
+                      reference.withSlowBuckets(part, next.applyAsLong(part), below, threshold));
+          return reference.latencyGate(
+              Stream.concat(parts.stream(), slow).toList(), gates.percentile(), below, threshold);
+        });
   }
 
-  private void verdict(String check, String plain) {
-    boolean unexplained =
+  private void verdict(
+      String check, List<Span> spans, BiFunction<List<Span>, ToLongFunction<Span>, String> gate) {
+    String plain = gate.apply(spans, reference::nextFault);
+    boolean doubtful =
         check.endsWith(".faults")
-            && reference.hasUnexplainedLoss(nanos("/availability/outageThresholdMillis"));
-    String expected = unexplained && plain.equals("pass") ? "undecided" : plain;
+            && (reference.hasUnexplainedLoss(nanos("/availability/outageThresholdMillis"))
+                || gate.apply(endless, span -> Reference.NEVER).equals("violation"));
+    String expected = doubtful && plain.equals("pass") ? "undecided" : plain;
     List<String> verdicts =
         json.path("checks")
             .valueStream()

@@ -66,9 +66,9 @@ final class FactReference {
 
   private static boolean explains(FaultSpan fault, Suspicion suspicion) {
     return fault.from() <= suspicion.time()
-        && (fault.nodes().isEmpty()
-            || fault.nodes().contains(suspicion.of())
-            || (fault.kind().equals("partition") && fault.nodes().contains(suspicion.by())));
+        && (fault.affected().nodes().isEmpty()
+            || fault.affected().nodes().contains(suspicion.of())
+            || (fault.affected().isolated() && fault.affected().nodes().contains(suspicion.by())));
   }
 
   /**
@@ -86,7 +86,7 @@ final class FactReference {
             .values()
             .stream()
             .mapToLong(time -> time - fault.from());
-    return List.of("crash", "wipe", "upgrade", "pause").contains(fault.kind())
+    return List.of("crash", "wipe", "kill", "stop", "upgrade", "pause").contains(fault.kind())
         ? firsts.max()
         : firsts.min();
   }

@@ -414,11 +414,7 @@ final class Reference {
         long[] lost = lostAt(used.get(i), threshold);
         long to = lost[lost.length - 1] + 1;
         if (outages.stream().noneMatch(outage -> outage.has(lost[lost.length - 1]))) {
-          if (i + 1 == used.size()) {
-            to = NEVER;
-          } else {
-            to = nextLoss(used.subList(i, used.size()), threshold).orElse(to);
-          }
+          to = nextLoss(used.subList(i, used.size()), threshold).orElse(to);
         }
         parts.add(new Dip(lost[0], to, List.of(), lost.length));
       }
@@ -442,16 +438,16 @@ final class Reference {
   private OptionalLong nextLoss(List<Span> buckets, long threshold) {
     double share = lostShare(inBucket(buckets.getFirst(), threshold));
     double expected = 0;
-    for (int i = 1; i < buckets.size(); i++) {
-      if (expected >= 5 || buckets.get(i - 1).to() - buckets.getFirst().to() >= SECOND) {
-        break;
+    for (Span next : buckets.subList(1, buckets.size())) {
+      if (isDegraded(next, threshold)) {
+        return OptionalLong.of(lostAt(next, threshold)[0]);
       }
-      if (isDegraded(buckets.get(i), threshold)) {
-        return OptionalLong.of(lostAt(buckets.get(i), threshold)[0]);
+      expected += share * inBucket(next, threshold).size();
+      if (expected >= 5 || next.to() - buckets.getFirst().to() >= SECOND) {
+        return OptionalLong.empty();
       }
-      expected += share * inBucket(buckets.get(i), threshold).size();
     }
-    return OptionalLong.empty();
+    return OptionalLong.of(NEVER);
   }
 
   private long[] lostAt(Span bucket, long threshold) {
@@ -695,9 +691,12 @@ final class Reference {
     return (double) sum / (double) (span.to() - span.from());
   }
 
+  long nextFault(Span stretch) {
+    return startAfter(faults, stretch.to() - 1);
+  }
+
   /** A stretch, and the buckets after it in which more than a tenth of the successes were slow. */
-  Span withSlowBuckets(Span stretch, long below, long threshold) {
-    long next = startAfter(faults, stretch.to() - 1);
+  Span withSlowBuckets(Span stretch, long next, long below, long threshold) {
     long until = stretch.to();
     for (Span bucket : usedBuckets(threshold)) {
       List<Op> served = dueIn(bucket).stream().filter(Op::served).toList();

@@ -1,0 +1,42 @@
+package dev.faultline.fault;
+
+import dev.faultline.values.NodeId;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * The nodes that a fault may make others suspect: those that it hits, or the ends of its links.
+ *
+ * @param nodes empty where it may be any
+ * @param isolated whether their links to all other nodes are hit, so that they may suspect anybody
+ */
+public record Affected(List<NodeId> nodes, boolean isolated) {
+  public Affected {
+    nodes = List.copyOf(nodes);
+  }
+
+  static Affected by(Effect effect, List<NodeId> targets) {
+    return switch (effect) {
+      case Effect.Clog clog -> between(clog.from(), clog.to());
+      case Effect.Noise noise -> between(noise.from(), noise.to());
+      case Effect.MessageFault messages -> between(messages.from(), messages.to());
+      case Effect.Partition(Cut.OneWay cut) -> between(cut.from(), cut.to());
+      case Effect.Partition(Cut.Bridge cut) -> new Affected(List.of(), true);
+      case Effect.Partition partition when targets.isEmpty() ->
+          new Affected(effect.named().stream().distinct().toList(), false);
+      default -> new Affected(targets, effect instanceof Effect.Partition);
+    };
+  }
+
+  /** An empty side stands for all nodes. */
+  private static Affected between(List<NodeId> from, List<NodeId> to) {
+    return new Affected(
+        Stream.concat(from.stream(), to.stream()).distinct().toList(),
+        from.isEmpty() || to.isEmpty());
+  }
+
+  /** Whether the fault may be why one node suspects another. */
+  public boolean explains(NodeId observer, NodeId suspect) {
+    return nodes.isEmpty() || nodes.contains(suspect) || (isolated && nodes.contains(observer));
+  }
+}
