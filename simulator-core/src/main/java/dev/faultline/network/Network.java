@@ -13,6 +13,7 @@ import dev.faultline.trace.Tape;
 import dev.faultline.trace.TraceEntry;
 import dev.faultline.values.Hash;
 import dev.faultline.values.NodeId;
+import dev.faultline.values.NodeTable;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -39,7 +40,7 @@ public final class Network implements Receiver {
   private final Choices choices;
   private final Ordinals ordinals;
   private final NetworkSettings settings;
-  private final Directory directory = new Directory();
+  private final NodeTable<Endpoint> directory = new NodeTable<>();
   private final Bursts bursts;
   private final List<LinkFilter> cuts = new ArrayList<>();
   private final List<Clog> clogs = new ArrayList<>();
@@ -108,7 +109,7 @@ public final class Network implements Receiver {
 
   /** Connects an endpoint. */
   public void connect(Endpoint endpoint) {
-    directory.add(endpoint);
+    directory.add(endpoint.id(), endpoint);
     resets.add(endpoint);
     if (uniform == null) {
       if (endpoint.index() >= kinds.length) {
@@ -135,7 +136,7 @@ public final class Network implements Receiver {
 
   /** A node went down. What it had waiting for bandwidth is lost if its machine did too. */
   public void stopped(NodeId node) {
-    Endpoint endpoint = directory.find(node);
+    Endpoint endpoint = directory.get(node);
     if (endpoint == null || !endpoint.isRefusing()) {
       queues.stopped(node, engine.now());
     }
@@ -197,7 +198,7 @@ public final class Network implements Receiver {
 
   /** Sends a message; the sender's handler is running. */
   public void send(Endpoint from, NodeId to, Object message) {
-    Endpoint receiver = directory.find(to);
+    Endpoint receiver = directory.get(to);
     if (receiver == null && !to.machine().equals(to)) {
       sendAs(from, from.id(), to, message);
       return;
@@ -456,7 +457,7 @@ public final class Network implements Receiver {
 
   private void refuse(Event event, Endpoint to) {
     undelivered(event, "refused");
-    Endpoint from = directory.find(origin(event));
+    Endpoint from = directory.get(origin(event));
     Object origin = event.origin;
     Object message = event.subject;
     if (from == null || origin == null || message == null || event.code == CORRUPT) {
@@ -474,7 +475,7 @@ public final class Network implements Receiver {
 
   /** Does something on the way keep the message from arriving? */
   private boolean isStopped(Event event, Endpoint to) {
-    Endpoint from = directory.find(origin(event));
+    Endpoint from = directory.get(origin(event));
     if (from == null || from == to) {
       return false;
     }

@@ -86,7 +86,7 @@ final class Aftermath {
   /** How many operations are due in a slot. */
   long dueIn(long slot) {
     runUntil(slot + 1);
-    return cohorts.between(slot, slot + 1).due();
+    return cohorts.in(slot).due();
   }
 
   /**

@@ -10,6 +10,8 @@ public final class Cohorts {
   /** The length of a slot; the first begins with the run. */
   public static final long SLOT_NANOS = 10_000_000;
 
+  private static final Cohort NONE = new Cohort(0, 0, 0);
+
   private final long start;
   private final NavigableMap<Long, Cohort> bySlot = new TreeMap<>();
 
@@ -41,8 +43,13 @@ public final class Cohorts {
     }
   }
 
+  /** Those of one slot. */
+  public Cohort in(long slot) {
+    return bySlot.getOrDefault(slot, NONE);
+  }
+
   /** Those from a slot up to, and without, another; slots count from 0. */
   public Cohort between(long from, long to) {
-    return bySlot.subMap(from, to).values().stream().reduce(new Cohort(0, 0, 0), Cohort::plus);
+    return bySlot.subMap(from, to).values().stream().reduce(NONE, Cohort::plus);
   }
 }

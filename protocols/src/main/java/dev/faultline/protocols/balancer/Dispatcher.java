@@ -18,10 +18,10 @@ import dev.faultline.protocols.balancer.policy.Host;
 import dev.faultline.protocols.balancer.policy.Policy;
 import dev.faultline.protocols.balancer.policy.Status;
 import dev.faultline.values.NodeId;
-import java.util.LinkedHashMap;
+import dev.faultline.values.NodeTable;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.SequencedMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -38,7 +38,7 @@ final class Dispatcher {
   private final int session;
   private final CallSettings calls;
   private final boolean retriesAnywhere;
-  private final SequencedMap<NodeId, Upstream> upstreams = new LinkedHashMap<>();
+  private final NodeTable<Upstream> upstreams = new NodeTable<>();
   private final List<Host> hosts;
   private final Deadlines deadlines;
   private final Subscriptions subscriptions;
@@ -58,12 +58,13 @@ final class Dispatcher {
     this.calls = calls;
     this.retriesAnywhere =
         calls.retries().filter(its -> its.host() == RetryPolicy.Target.ANY).isPresent();
+    List<Upstream> inOrder = new ArrayList<>();
     for (NodeId id : route.hostsOf(context.self())) {
-      upstreams.put(
-          id,
-          new Upstream(context, id, upstreams.size(), route.config().weight(id), route.rules()));
+      inOrder.add(
+          new Upstream(context, id, inOrder.size(), route.config().weight(id), route.rules()));
+      upstreams.add(id, inOrder.getLast());
     }
-    this.hosts = List.copyOf(upstreams.values());
+    this.hosts = List.copyOf(inOrder);
     this.deadlines = new Deadlines(context, attempt -> end(attempt, Answer.NONE));
     this.subscriptions = new Subscriptions(context, hosts, route.config().reportPeriod());
     this.policy = route.policy().create(route.config());
@@ -93,10 +94,8 @@ final class Dispatcher {
    */
   @Nullable Attempt dispatch(
       Demand demand, int number, long leftNanos, @Nullable Attempt earlier, Consumer<Answer> done) {
-    Upstream upstream =
-        retriesAnywhere
-            ? picker.pick(demand.key(), 0, null)
-            : picker.pick(demand.key(), Call.attemptsBefore(number), earlier);
+    int before = retriesAnywhere ? 0 : Call.attemptsBefore(number);
+    Upstream upstream = picker.pick(demand.key(), before, retriesAnywhere ? null : earlier);
     if (upstream == null) {
       return null;
     }

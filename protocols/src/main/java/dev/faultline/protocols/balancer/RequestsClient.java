@@ -15,6 +15,7 @@ import dev.faultline.values.Hash;
 import dev.faultline.values.NodeId;
 import dev.faultline.workload.Client;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** Sends requests to a balancer or straight to a server. */
 public final class RequestsClient
@@ -51,14 +52,7 @@ public final class RequestsClient
   public void invoke(Operation request, long patienceNanos, Consumer<Outcome<Served>> done) {
     Demand demand = demand(request);
     long began = context.nanoTime();
-    Consumer<Outcome<Served>> reporting =
-        outcome -> {
-          if (outcome instanceof Outcome.Failed) {
-            context.report(new RequestFailed(demand.request(), context.nanoTime() - began));
-          }
-          done.accept(outcome);
-        };
-    caller.exchange(demand, 0, patienceNanos, answer -> tell(answer, reporting)).begin();
+    caller.exchange(demand, 0, patienceNanos, answer -> tell(answer, demand, began, done)).begin();
   }
 
   private Demand demand(Operation operation) {
@@ -74,17 +68,27 @@ public final class RequestsClient
     return new Demand(id, operation.work().toNanos(), key, priority, sizes);
   }
 
-  private static void tell(Answer answer, Consumer<Outcome<Served>> done) {
-    switch (answer) {
-      case SERVED -> done.accept(SERVED);
-      case QUEUE_FULL -> done.accept(new Outcome.Failed<>("the server's queue was full"));
-      case ERROR -> done.accept(new Outcome.Failed<>("the server answered with an error"));
-      case BREAKER_OPEN -> done.accept(new Outcome.Failed<>("a circuit breaker was open"));
-      case NO_HOST -> done.accept(new Outcome.Failed<>("no server was healthy"));
-      case REFUSED -> done.accept(new Outcome.Failed<>("the connection was refused"));
-      case GAVE_UP, RESET -> done.accept(new Outcome.Unknown<>());
-      case NONE -> {} // the caller gives up by itself, on a clock that runs true
+  private void tell(Answer answer, Demand demand, long began, Consumer<Outcome<Served>> done) {
+    Outcome<Served> outcome = outcome(answer);
+    if (outcome instanceof Outcome.Failed) {
+      context.report(new RequestFailed(demand.request(), context.nanoTime() - began));
     }
+    if (outcome != null) {
+      done.accept(outcome);
+    }
+  }
+
+  private static @Nullable Outcome<Served> outcome(Answer answer) {
+    return switch (answer) {
+      case SERVED -> SERVED;
+      case QUEUE_FULL -> new Outcome.Failed<>("the server's queue was full");
+      case ERROR -> new Outcome.Failed<>("the server answered with an error");
+      case BREAKER_OPEN -> new Outcome.Failed<>("a circuit breaker was open");
+      case NO_HOST -> new Outcome.Failed<>("no server was healthy");
+      case REFUSED -> new Outcome.Failed<>("the connection was refused");
+      case GAVE_UP, RESET -> new Outcome.Unknown<>();
+      case NONE -> null; // the caller gives up by itself, on a clock that runs true
+    };
   }
 
   @Override

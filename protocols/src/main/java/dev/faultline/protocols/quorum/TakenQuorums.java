@@ -35,6 +35,8 @@ public final class TakenQuorums<P, A> {
         apart = other.seen();
       }
     }
+    // Servers take the same few quorums again and again.
+    before.removeIf(other -> other.phase() == phase && other.acceptors().equals(acceptors));
     before.add(new Taken<>(phase, Set.copyOf(acceptors), seen));
     return apart;
   }

@@ -11,9 +11,13 @@ public final class BalancerInvariants {
 
   /** Those that apply where requests take this route to the servers, for one run. */
   public static List<Invariant> of(Route route) {
+    RecentExecutions executions = new RecentExecutions();
     List<Invariant> rules =
         new ArrayList<>(
-            List.of(new RequestsConserved(route.hosts()), new AtMostOnce(), new LittlesLaw()));
+            List.of(
+                new RequestsConserved(route.hosts()),
+                new AtMostOnce(executions),
+                new LittlesLaw()));
     if (route.hasCycles()) {
       rules.add(new WeightsRespected(route));
     }
@@ -21,7 +25,7 @@ public final class BalancerInvariants {
       rules.add(new HealthRespected());
     }
     route.health().outliers().map(EjectionsCapped::new).ifPresent(rules::add);
-    rules.add(new FailedMeansNoEffect());
+    rules.add(new FailedMeansNoEffect(executions));
     return rules;
   }
 }

@@ -21,17 +21,17 @@ import org.jspecify.annotations.Nullable;
  * does not grow with a run.
  */
 final class FailedMeansNoEffect extends CauseInvariant {
-  private static final int REMEMBERED = 1 << 12;
-
-  private final @Nullable Sighting[] executions = new Sighting[REMEMBERED];
-  private final @Nullable Sighting[] failures = new Sighting[REMEMBERED];
+  private final RecentExecutions executions;
+  private final @Nullable Sighting[] failures = new Sighting[RecentExecutions.REMEMBERED];
+  private boolean anyFailed;
   private long lastCrash = Long.MIN_VALUE;
 
-  FailedMeansNoEffect() {
+  FailedMeansNoEffect(RecentExecutions executions) {
     super(
         "balancer/failed-means-no-effect",
         "A client that is told of a failure sends the request again. If it was executed, it has its effect twice.",
         List.of(Executed.class, RequestFailed.class, Crashed.class));
+    this.executions = executions;
   }
 
   @Override
@@ -45,30 +45,39 @@ final class FailedMeansNoEffect extends CauseInvariant {
 
   @Override
   public void on(Fact fact, NodeId node, Verdicts verdicts) {
-    switch (fact) {
-      case Executed executed -> remember(executions, executed.request(), verdicts);
-      case RequestFailed failed -> remember(failures, failed.request(), verdicts);
-      default -> lastCrash = verdicts.sighting().time();
+    if (fact instanceof Executed executed) {
+      executions.add(this, executed, verdicts);
+      if (anyFailed) {
+        judge(executed.request(), verdicts);
+      }
+    } else if (fact instanceof RequestFailed failed) {
+      anyFailed = true;
+      failures[place(failed.request())] = verdicts.sighting();
+      judge(failed.request(), verdicts);
+    } else {
+      lastCrash = verdicts.sighting().time();
     }
   }
 
-  private void remember(@Nullable Sighting[] table, RequestId request, Verdicts verdicts) {
-    int place = (int) (request.client().key() + request.number()) & (REMEMBERED - 1);
-    table[place] = verdicts.sighting();
-    Sighting failure = failures[place];
-    Sighting execution = executions[place];
+  private void judge(RequestId request, Verdicts verdicts) {
+    Sighting failure = failures[place(request)];
     if (failure != null
-        && execution != null
         && failure.fact() instanceof RequestFailed(RequestId failed, long ageNanos)
         && failed.equals(request)
-        && ((Executed) execution.fact()).request().equals(request)
         // Twice the age allows for a client's clock that runs slow.
         && lastCrash < failure.time() - 2 * ageNanos) {
-      verdicts.violated(
-          inOrder(execution, failure),
-          "%s was reported as failed, but %s executed it",
-          request,
-          execution.node());
+      executions.of(request).stream()
+          .findFirst()
+          .ifPresent(execution ->
+              verdicts.violated(
+                  inOrder(execution, failure),
+                  "%s was reported as failed, but %s executed it",
+                  request,
+                  execution.node()));
     }
+  }
+
+  private static int place(RequestId request) {
+    return RecentExecutions.place(RecentExecutions.key(request));
   }
 }

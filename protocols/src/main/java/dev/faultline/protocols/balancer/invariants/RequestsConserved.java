@@ -7,9 +7,8 @@ import dev.faultline.protocols.balancer.BalancerFact.CountedRequests;
 import dev.faultline.protocols.balancer.BalancerFact.Executed;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
-import java.util.HashMap;
+import dev.faultline.values.NodeTable;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -19,14 +18,12 @@ import java.util.Set;
  * nobody counts more successes than servers have reported executions.
  */
 final class RequestsConserved implements Invariant {
-  /** Executions by each server and for each client; looked up, never iterated. */
-  private final Map<NodeId, long[]> executions;
+  /** Executions by each server and for each client. */
+  private final NodeTable<long[]> executions = new NodeTable<>();
 
   private final Set<NodeId> servers;
 
   RequestsConserved(List<NodeId> servers) {
-    // Sparse, because a collision is a mispredicted branch in every request.
-    this.executions = new HashMap<>(16 * servers.size());
     this.servers = Set.copyOf(servers);
   }
 
@@ -87,8 +84,11 @@ final class RequestsConserved implements Invariant {
   }
 
   private long[] executions(NodeId node) {
-    // Asked twice for each request; computeIfAbsent is too large to be inlined.
     long[] count = executions.get(node);
-    return count != null ? count : executions.computeIfAbsent(node, first -> new long[1]);
+    if (count == null) {
+      count = new long[1];
+      executions.add(node, count);
+    }
+    return count;
   }
 }

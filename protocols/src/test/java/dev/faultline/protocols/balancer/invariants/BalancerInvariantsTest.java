@@ -38,10 +38,10 @@ class BalancerInvariantsTest {
 
   @Test
   void aSecondExecutionIsFoundAsLongAsTheFirstIsRemembered() {
-    Court court = new Court(new AtMostOnce());
-    LongStream.rangeClosed(1, 2L * AtMostOnce.REMEMBERED)
+    Court court = new Court(new AtMostOnce(new RecentExecutions()));
+    LongStream.rangeClosed(1, 2L * RecentExecutions.REMEMBERED)
         .forEach(number -> court.sees("s1", executed(number, 0, 0)));
-    long oldest = AtMostOnce.REMEMBERED + 1;
+    long oldest = RecentExecutions.REMEMBERED + 2;
 
     court
         .sees("s2", executed(oldest, 0, 7))
@@ -53,7 +53,7 @@ class BalancerInvariantsTest {
 
   @Test
   void theNextLifeOfAServerOrBalancerMayTakeACopy() {
-    new Court(new AtMostOnce())
+    new Court(new AtMostOnce(new RecentExecutions()))
         .sees("s1", FIRST, executed(1, 0, 1), executed(1, 1, 1))
         .findsNothing();
   }

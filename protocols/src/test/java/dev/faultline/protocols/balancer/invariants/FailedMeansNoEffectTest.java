@@ -17,7 +17,9 @@ class FailedMeansNoEffectTest {
   private static final String MESSAGE = "c1#5 was reported as failed, but s1 executed it";
 
   private final Hearing rule =
-      new Hearing(List.of(new FailedMeansNoEffect()), "balancer/failed-means-no-effect");
+      new Hearing(
+          List.of(new FailedMeansNoEffect(new RecentExecutions())),
+          "balancer/failed-means-no-effect");
 
   @Test
   void anExecutedRequestDoesNotFail() {
