@@ -4,13 +4,10 @@ import dev.faultline.check.Claim;
 import dev.faultline.check.Invariant;
 import dev.faultline.check.Verdicts;
 import dev.faultline.protocols.transactions.commitment.CommitmentFact.Decided;
-import dev.faultline.protocols.transactions.commitment.Txid;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * Where nothing fails and all participants vote for a transaction, it is committed (Bernstein,
@@ -19,12 +16,6 @@ import java.util.Set;
  */
 final class CommitsIfAllVoted implements Invariant {
   private final String protocol;
-
-  /**
-   * Only the first decision is judged: a participant that crashed after its vote may abort, and the
-   * coordinator then has to follow. Never iterated.
-   */
-  private final Set<Txid> aborted = new HashSet<>();
 
   CommitsIfAllVoted(String protocol) {
     this.protocol = protocol;
@@ -55,7 +46,6 @@ final class CommitsIfAllVoted implements Invariant {
   public void on(Fact fact, NodeId node, Verdicts verdicts) {
     if (fact instanceof Decided decision
         && !decision.commit()
-        && aborted.add(decision.id())
         && decision.votes().containsAll(decision.participants())) {
       verdicts.violated(
           List.of(verdicts.sighting()),

@@ -24,14 +24,6 @@ class CommitsIfAllVotedTest {
   }
 
   @Test
-  @DisplayName("a coordinator follows participants that aborted after a crash")
-  void afterOthers() {
-    court.sees("n2", new Decided(ID, false, List.of(ONE)));
-    court.sees("n1", new Decided(ID, false, List.of(ONE), List.of(ONE)));
-    court.findsNothing();
-  }
-
-  @Test
   @DisplayName("a vote that is missing is one, and whoever commits needs none")
   void withReason() {
     court.sees("n1", new Decided(ID, false, List.of(ONE, OTHER), List.of(ONE)));
