@@ -404,4 +404,36 @@ class GateCoverageTest {
     failover[3] = "faults=[{ at: 3s, for: 35s, crash: { target: n1 } }]";
     assertThat(run(PAIR, failover)).startsWith("PASS");
   }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"timeToRecover", "timeToDetect"})
+  void aPeakOfLoadBeforeAFaultDoesNotHideItsLosses(String gate) {
+    String curve =
+        "[{ at: 0s, rate: 100/s }, { at: 6s, rate: 100/s }, { at: 6s, rate: 700/s }, { at: 12s, rate: 700/s }, { at: 12s, rate: 100/s }]";
+
+    assertThat(
+            run(
+                FOUR_SERVERS,
+                "system.config={ queue: 3, health: { check: {} } }",
+                "workload={ clients: 2, work: 10ms, timeout: 1s, arrivals: { curve: "
+                    + curve
+                    + " } }",
+                "faults=[{ at: 12s, slow: { target: s1, factor: 300x } }]",
+                "checks=[{ " + gate + ": \"< 2s\" }]"))
+        .startsWith("UNDECIDED")
+        .contains("cannot be told")
+        .doesNotContain("no dip");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, UNDECIDED", "0%, PASS"})
+  void aNumberOfOutcomesDoesNotHoldBesideMoreInTheWarmUp(String limit, String verdict) {
+    assertThat(
+            run(
+                FOUR_SERVERS,
+                "measure.from=10s",
+                "faults=[{ at: 2s, for: 3s, crash: { target: s1 } }]",
+                "checks=[{ outcomes: { timedOut: \"<= " + limit + "\" } }]"))
+        .startsWith(verdict);
+  }
 }

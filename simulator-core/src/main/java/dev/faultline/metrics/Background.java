@@ -3,6 +3,7 @@ package dev.faultline.metrics;
 import dev.faultline.history.Disruptions;
 import dev.faultline.history.Disruptions.Bucket;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /** The operations that a system loses without faults, as seen shortly before the first one. */
 record Background(long lost, long succeeded) {
@@ -12,6 +13,9 @@ record Background(long lost, long succeeded) {
 
   /** A single test of all of them together needs fewer. */
   private static final double DEVIATIONS_OF_A_STRETCH = 2.5;
+
+  /** So many buckets in a row show what the system can do. */
+  private static final int STEADY_BUCKETS = 4;
 
   /** Without buckets that stand out from the others: a spike must not hide a later loss. */
   static Background of(Disruptions found, long warmUp, long firstFault) {
@@ -36,6 +40,14 @@ record Background(long lost, long succeeded) {
     return sum(calm.subList(half, calm.size())).isExceededBy(sum(calm.subList(0, half)), 2)
         || sum(between(found, lastStretchEnd, Long.MAX_VALUE))
             .isExceededBy(of(found, warmUp, firstFault), 2);
+  }
+
+  /** Whether it is that of a peak: for some seconds before the first fault, much less was lost. */
+  boolean isOfPeak(Disruptions found, long warmUp, long firstFault) {
+    List<Background> before = between(found, warmUp, firstFault);
+    int tests = before.size() - STEADY_BUCKETS + 1;
+    return IntStream.range(0, Math.max(0, tests))
+        .anyMatch(i -> sum(before.subList(i, i + STEADY_BUCKETS)).isExceededBy(this, tests));
   }
 
   /** The first half of the time before the fault has the start of the system. */

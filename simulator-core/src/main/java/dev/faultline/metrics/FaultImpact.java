@@ -53,6 +53,11 @@ public record FaultImpact(
     return detect.stayedOut() && recover.equals(TimeTo.NO_DIP) ? TimeTo.NO_DIP : detect;
   }
 
+  /** Whether it has no time to recover because the losses of a peak before it hide its own. */
+  boolean mayHideDip() {
+    return recover.equals(TimeTo.UNTOLD) && served > 0;
+  }
+
   /** How a judgement names its fault. */
   String inWords() {
     return inWords(fault);

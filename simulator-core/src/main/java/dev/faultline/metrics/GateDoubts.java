@@ -5,6 +5,7 @@ import dev.faultline.check.Validation.Judgement;
 import dev.faultline.check.Verdict;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Makes a pass undecided where a gate did not see a part of the run. */
 final class GateDoubts {
@@ -36,6 +37,21 @@ final class GateDoubts {
                         + " operations were lost in "
                         + Measured.span(loss.from(), loss.to())
                         + ", perhaps a late effect of a fault"));
+  }
+
+  /** Anything but a violation is undecided where it is not known whether a fault did harm. */
+  static Judgement ofHiddenDips(Judgement judgement, Stream<FaultImpact> impacts) {
+    return impacts
+        .filter(impact -> impact.mayHideDip() && judgement.verdict() != Verdict.VIOLATION)
+        .findFirst()
+        .map(impact ->
+            Measured.nothing(
+                impact.inWords()
+                    + ": its "
+                    + impact.lost()
+                    + " lost operations cannot be told from a peak of losses before the faults;"
+                    + " let the system settle first"))
+        .orElse(judgement);
   }
 
   static Judgement doubted(Judgement judgement, Supplier<Optional<String>> doubt) {

@@ -41,7 +41,9 @@ public sealed interface ImpactThreshold extends Validation {
       MissedDetections missed = new MissedDetections(threshold, impacts, ending);
       Function<FaultImpact, TimeTo> figure =
           impact -> missed.isSlowAfterLimit(impact) ? impact.detect() : needed(impact, ending);
-      return GateDoubts.doubted(times(this, ending, impacts, figure, "detection"), missed::doubt);
+      return GateDoubts.ofHiddenDips(
+          GateDoubts.doubted(times(this, ending, impacts, figure, "detection"), missed::doubt),
+          impacts.stream().filter(impact -> impact.detect().stayedOut()));
     }
 
     /**
@@ -53,7 +55,9 @@ public sealed interface ImpactThreshold extends Validation {
           impact.recover().equals(TimeTo.UNTOLD)
               ? impact.until() < ending.duration() && !misses(threshold, impact.detect())
               : impact.recover().measured().isPresent() && !misses(threshold, impact.recover());
-      return impact.detect().stayedOut() && isBackInTime ? TimeTo.UNTOLD : impact.neededToDetect();
+      return impact.detect().stayedOut() && (isBackInTime || impact.mayHideDip())
+          ? TimeTo.UNTOLD
+          : impact.neededToDetect();
     }
   }
 
@@ -73,9 +77,9 @@ public sealed interface ImpactThreshold extends Validation {
     @Override
     public Judgement judge(Ending ending) {
       List<FaultImpact> impacts = FaultImpact.of(ending);
+      Judgement measured = times(this, ending, impacts, FaultImpact::recover, "recovery");
       Judgement judgement =
-          GateDoubts.ofFaults(
-              times(this, ending, impacts, FaultImpact::recover, "recovery"), ending);
+          GateDoubts.ofFaults(GateDoubts.ofHiddenDips(measured, impacts.stream()), ending);
       if (judgement.verdict() != Verdict.PASS || !threshold.admits(0)) {
         return judgement;
       }

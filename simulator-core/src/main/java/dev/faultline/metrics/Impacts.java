@@ -42,6 +42,7 @@ final class Impacts {
   private final long threshold;
   private final List<Availability.Outage> outages;
   private final Background background;
+  private final boolean hidesDips;
   private final List<Dip> dips;
 
   /** The dips that follow some fault closely; never iterated. */
@@ -73,6 +74,8 @@ final class Impacts {
     threshold = disruptions.outageThreshold();
     outages = Availability.outagesAfter(ending.readings().period().from(), disruptions);
     background = Background.of(disruptions, ending.readings().period().from(), byStart.firstKey());
+    hidesDips =
+        background.isOfPeak(disruptions, ending.readings().period().from(), byStart.firstKey());
     dips = Dips.of(disruptions, background, byStart.firstKey(), measured);
     faults.forEach(fault -> claimed.addAll(dipsAfter(fault)));
   }
@@ -147,7 +150,8 @@ final class Impacts {
       served += bucket.from() < from ? 0 : bucket.succeeded();
       lost += bucket.from() < from ? bucket.interrupted() : bucket.lost();
     }
-    TimeTo recovery = own.isEmpty() && served == 0 ? TimeTo.UNTOLD : recovery(fault, own, next);
+    boolean isUnknown = own.isEmpty() && (served == 0 || (hidesDips && lost > Dips.STRAY));
+    TimeTo recovery = isUnknown ? TimeTo.UNTOLD : recovery(fault, own, next);
     return new FaultImpact(
         fault,
         until,

@@ -140,6 +140,7 @@ public record OutcomeThreshold(List<Bound> bounds) implements Validation {
         reading = reading.undecided(unresolved + " more got no answer, and may be " + bound.key());
       }
     }
+    reading = withWarmUp(reading, Traffic.of(ending).classes());
     if (!sees(OperationClass.NEVER_STARTED)) {
       reading = reading.onStartedLoad(stats, ending.readings());
     }
@@ -148,6 +149,21 @@ public record OutcomeThreshold(List<Bound> bounds) implements Validation {
     }
     double tolerated = bounds.stream().mapToDouble(Bound::tolerated).min().orElseThrow();
     return OmittedLoad.of(ending).limit(reading, tolerated).judgement(name(), expected, ending);
+  }
+
+  /** The summary counts from the start, and an order that was set aside stays so. */
+  private GateReading withWarmUp(GateReading reading, ClassCounts all) {
+    return bounds.stream()
+        .filter(bound -> reading.verdict() == Verdict.PASS)
+        .filter(bound -> bound.threshold().unit() != Threshold.Unit.SHARE && !bound.holds(all, 0))
+        .findFirst()
+        .map(bound ->
+            reading.undecided(
+                bound.count(all)
+                    + " were "
+                    + bound.key()
+                    + " with the warm-up; a share leaves it out"))
+        .orElse(reading);
   }
 
   /** The operations without an answer that might break a bound, and that no other one covers. */

@@ -34,7 +34,9 @@ final class UnseenDips {
     long lastEnd = impacts.stream().mapToLong(FaultImpact::until).max().orElseThrow();
     this.background = Background.of(found, warmUp, firstFault);
     this.isUnsettled =
-        background.lost() > 0 && Background.isTransient(found, warmUp, firstFault, lastEnd);
+        background.lost() > 0
+            && (Background.isTransient(found, warmUp, firstFault, lastEnd)
+                || background.isOfPeak(found, warmUp, firstFault));
   }
 
   /** The first such sign, in words. */

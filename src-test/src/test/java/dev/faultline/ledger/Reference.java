@@ -13,6 +13,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
@@ -559,7 +560,7 @@ final class Reference {
               .orElse(0);
       String word = "measured";
       if (dips.isEmpty()) {
-        word = served == 0 ? "untold" : "no dip";
+        word = served == 0 || (lost > 2 && isBackgroundOfPeak(threshold)) ? "untold" : "no dip";
       } else if (back >= Math.min(next, duration)) {
         word = next < duration ? "cut short" : "never";
       }
@@ -588,10 +589,22 @@ final class Reference {
             .filter(bucket -> bucket.to() > dip.from() && bucket.from() < dip.to())
             .flatMap(bucket -> inBucket(bucket, threshold).stream())
             .toList();
-    double p = lostShare(Stream.concat(before.stream(), later.stream()).toList());
-    double error = Math.sqrt(p * (1 - p) * (1.0 / before.size() + 1.0 / later.size()));
-    double z = Math.sqrt(2.5 * 2.5 + 2 * Math.log(usedBuckets(threshold).size()));
-    return lostShare(before) == 0 || lostShare(later) - lostShare(before) > z * error;
+    return lostShare(before) == 0 || losesMore(later, before, usedBuckets(threshold).size());
+  }
+
+  private boolean isBackgroundOfPeak(long threshold) {
+    List<List<Op>> calm = calmBuckets(warmUp, threshold);
+    List<Op> background = backgroundSample(threshold);
+    return count(background, Op::lost) > 2
+        && IntStream.range(0, calm.size() - 3)
+            .mapToObj(i -> calm.subList(i, i + 4).stream().flatMap(List::stream).toList())
+            .anyMatch(four -> losesMore(background, four, calm.size() - 3));
+  }
+
+  private static boolean losesMore(List<Op> one, List<Op> other, int tests) {
+    double p = lostShare(Stream.concat(one.stream(), other.stream()).toList());
+    double error = Math.sqrt(p * (1 - p) * (1.0 / one.size() + 1.0 / other.size()));
+    return lostShare(one) - lostShare(other) > Math.sqrt(2.5 * 2.5 + 2 * Math.log(tests)) * error;
   }
 
   /** Did 100 refusals end, over a tenth of the fault phase, without a success between them? */
