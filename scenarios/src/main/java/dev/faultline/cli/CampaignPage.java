@@ -11,6 +11,7 @@ import dev.faultline.reports.page.PageRun;
 import dev.faultline.reports.page.ReportPage;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
+import dev.faultline.simulation.RunResult;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -27,6 +28,10 @@ final class CampaignPage {
   private final Duration patience;
   private final int share;
   private final List<PackedRun> runs = new ArrayList<>();
+  private final List<String> diverged = new ArrayList<>();
+
+  /** A scenario, and its run that was judged. */
+  record Failure(Scenario scenario, RunResult judged) {}
 
   /**
    * @param version of this program
@@ -46,18 +51,34 @@ final class CampaignPage {
    * @param name of the finding
    * @param replay the command that runs it again
    */
-  void add(String name, Scenario scenario, String replay) {
+  void add(String name, Failure failure, String replay) {
     if (runs.size() < MOST) {
       Recording recording = new Recording();
-      Execution execution = new Execution(scenario, protocols, false);
+      Execution execution = new Execution(failure.scenario(), protocols, false);
       CompletedRun run =
           Watched.call(
               patience, vigil -> execution.watchedBy(vigil).recordTo(recording, Progress.NONE));
-      if (!Reserve.isNeededAfter(run.result())) {
+      if (Reserve.isNeededAfter(run.result())) {
+        return;
+      }
+      if (Reserve.isNeededAfter(failure.judged()) || isSame(failure.judged(), run.result())) {
         PageRun page = PageRuns.of(run, recording, protocols, version, replay);
         runs.add(PackedRun.of(page.labelled(name), share));
+      } else {
+        diverged.add(name);
       }
     }
+  }
+
+  /** An invariant with static state leaves the fingerprint alone. */
+  private static boolean isSame(RunResult judged, RunResult again) {
+    return judged.fingerprint() == again.fingerprint()
+        && judged.violations().isEmpty() == again.violations().isEmpty();
+  }
+
+  /** The findings that are left out because their second run was not the one that was judged. */
+  List<String> diverged() {
+    return List.copyOf(diverged);
   }
 
   /**

@@ -12,6 +12,7 @@ import dev.faultline.campaign.Seeds;
 import dev.faultline.campaign.publish.CampaignReport;
 import dev.faultline.campaign.publish.Finding;
 import dev.faultline.campaign.run.SeedRunner;
+import dev.faultline.campaign.search.ExceptSeeds;
 import dev.faultline.campaign.search.Search;
 import dev.faultline.campaign.search.Strategy;
 import dev.faultline.campaign.shrink.Minimal;
@@ -22,6 +23,7 @@ import dev.faultline.check.Verdict;
 import dev.faultline.cli.fuzz.CampaignFolder;
 import dev.faultline.cli.terminal.CampaignBar;
 import dev.faultline.execution.Reserve;
+import dev.faultline.reports.page.ReportPage;
 import dev.faultline.scenario.Expectation;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
@@ -38,6 +40,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.function.Function;
+import java.util.function.LongFunction;
 
 /** The campaign over one scenario, from the graveyard to the report. */
 final class FuzzSession {
@@ -134,7 +137,7 @@ final class FuzzSession {
     SequencedMap<String, String> plan =
         CampaignPlan.of(scenario, protocols, settings.seeds().first(), seeds);
     if (options.strategy() != Search.RANDOM) {
-      plan.put("strategy", options.strategy() + " may change the scenario of any seed");
+      plan.put("strategy", options.strategy() + " may change the scenario of any drawn seed");
     }
     return plan;
   }
@@ -151,12 +154,14 @@ final class FuzzSession {
     Swarm swarm = options.beyondBudget() ? usual.beyondBudget() : usual;
     boolean within = !options.beyondBudget() && isWithinBudget(swarm);
     warnOfOwnFaults(swarm);
+    LongFunction<Scenario> scenarios = seed -> swarm.scenario(scenario, seed);
     Strategy strategy =
-        options
-            .strategy()
-            .over(
-                seed -> swarm.scenario(scenario, seed),
-                changed -> !within || Tolerance.permits(changed, protocols));
+        new ExceptSeeds(
+            options
+                .strategy()
+                .over(scenarios, changed -> !within || Tolerance.permits(changed, protocols)),
+            seed -> AsWritten.includes(scenario, seed),
+            scenarios);
     List<String> facts = Vocabulary.of(scenario.prepare(protocols).deployment()).facts();
     CampaignSettings left = settings.since(began);
     try (CampaignBar bar = surroundings.bar(left)) {
@@ -196,14 +201,19 @@ final class FuzzSession {
     List<FailureGroup> groups = result.groups();
     List<Optional<Minimal>> minimals = minimals(result);
     List<Finding> failures = new ArrayList<>();
-    Map<String, Scenario> smallest = new HashMap<>();
+    Map<String, CampaignPage.Failure> smallest = new HashMap<>();
     for (int i = 0; i < groups.size(); i++) {
       FailureGroup group = groups.get(i);
       Finding failure = mayWrite(result) ? keep(group, minimals.get(i)) : keeper.finding(group);
       failures.add(failure);
       smallest.put(
           failure.name(),
-          minimals.get(i).map(Minimal::scenario).orElse(group.smallest().scenario()));
+          minimals
+              .get(i)
+              .map(minimal -> new CampaignPage.Failure(minimal.scenario(), minimal.result()))
+              .orElse(
+                  new CampaignPage.Failure(
+                      group.smallest().scenario(), group.smallest().result())));
     }
     // Stable: the groups come with the smallest run first.
     failures.sort(Comparator.comparingInt(failure -> failure.steps().orElse(Integer.MAX_VALUE)));
@@ -227,7 +237,7 @@ final class FuzzSession {
   }
 
   /** The smallest failures first, as the summary has them. */
-  private void writePage(List<Finding> failures, Map<String, Scenario> smallest) {
+  private void writePage(List<Finding> failures, Map<String, CampaignPage.Failure> smallest) {
     CampaignPage page =
         new CampaignPage(
             protocols, surroundings.version().toString(), failures.size(), settings.patience());
@@ -236,12 +246,23 @@ final class FuzzSession {
         page.add(
             failure.name(), Objects.requireNonNull(smallest.get(failure.name())), failure.replay());
       }
+      page.diverged().forEach(this::complainOfDivergence);
       page.write(folder.path(), "fuzz " + scenario.name());
     } catch (NeverReturned stuck) {
       notes.add("no report.html: " + stuck.getMessage());
     } catch (IOException e) {
       complain(e);
     }
+  }
+
+  private void complainOfDivergence(String finding) {
+    surroundings.complain(
+        "faultline: nondeterminism: "
+            + finding
+            + " gave another run when it was repeated for "
+            + ReportPage.FILE
+            + ", so it is left out; look for state that outlives a run, such as a static field");
+    codes.add(ExitCode.NONDETERMINISM);
   }
 
   /** Did the system use up the memory? That is a finding, and was written when it was found. */

@@ -62,6 +62,10 @@ final class FaultArbitraries {
   private Arbitrary<Kind> kinds() {
     List<Arbitrary<Kind>> kinds = new ArrayList<>();
     kinds.add(targets().map(target -> new Kind("crash", new Effect.Crash(target, false))));
+    kinds.add(targets().map(target -> new Kind("kill", new Effect.Kill(target))));
+    kinds.add(
+        Combinators.combine(targets(), FaultlineArbitraries.millis(1, LONGEST_DELAY.toMillis()))
+            .as((target, grace) -> new Kind("stop", new Effect.Stop(target, grace))));
     kinds.add(targets().map(target -> new Kind("pause", new Effect.Pause(target))));
     kinds.add(cuts().map(cut -> new Kind("partition", new Effect.Partition(cut))));
     kinds.add(

@@ -164,7 +164,7 @@ public final class Simulations {
 
   private LongFunction<Scenario> drawing(Scenario scenario) {
     Swarm drawer = new Swarm(subject.protocols());
-    return isDrawn(scenario) ? seed -> drawer.draw(scenario, seed) : scenario::withSeed;
+    return isDrawn(scenario) ? seed -> drawer.scenario(scenario, seed) : scenario::withSeed;
   }
 
   /**

@@ -52,6 +52,26 @@ class RepeatedRunTest {
   }
 
   @Test
+  void aCampaignLeavesAnotherRunOutOfItsPage() {
+    Path scenario =
+        shell.scenario(
+            REMEMBERING, "checks: [{ latency: { max: '< 1us' } }]", "fuzz: { keep: [checks] }");
+
+    Answer answer =
+        shell.probe(
+            "fuzz",
+            scenario,
+            "--seeds=1",
+            "--no-shrink",
+            "--no-canary",
+            "--out=" + shell.file("out"));
+
+    assertThat(answer.code()).isEqualTo(ExitCode.NONDETERMINISM);
+    assertThat(answer.err()).contains("gave another run when it was repeated for report.html");
+    assertThat(shell.file("out/remembering/fuzz/report.html")).doesNotExist();
+  }
+
+  @Test
   void aRunThatWentOnIsComparedUpToItsViolation() {
     Answer answer = shell.probe("run", shell.scenario(FORGETTING), "--keep-going");
 

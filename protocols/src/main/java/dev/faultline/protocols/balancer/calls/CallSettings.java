@@ -1,6 +1,7 @@
 package dev.faultline.protocols.balancer.calls;
 
 import dev.faultline.values.About;
+import dev.faultline.values.Capacity;
 import dev.faultline.values.Defaults;
 import dev.faultline.values.Durations;
 import dev.faultline.values.NodeId;
@@ -100,7 +101,17 @@ public record CallSettings(
   @Override
   public List<CallSettings> variants(List<NodeId> servers) {
     Optional<RetryPolicy> retrying = Optional.of(RetryPolicy.DEFAULT);
+    RetryPolicy usual = RetryPolicy.DEFAULT;
+    RetryPolicy capped =
+        new RetryPolicy(
+            usual.attempts(),
+            usual.on(),
+            usual.backoff(),
+            usual.jitter(),
+            new Capacity(3),
+            RetryPolicy.Target.ANY);
     return List.of(
+        restrained(Optional.of(capped), Optional.empty(), Optional.empty()),
         restrained(retrying, Optional.empty(), Optional.empty()),
         restrained(retrying, Optional.empty(), Optional.of(CircuitBreaker.Settings.DEFAULT)),
         restrained(Optional.empty(), Optional.of(HedgingPolicy.DEFAULT), Optional.empty()));

@@ -111,6 +111,13 @@ public record HealthSettings(
         new HealthSettings(
             Optional.of(CheckSettings.DEFAULT), Optional.empty(), panic, Optional.empty(), drain),
         new HealthSettings(eager, Optional.empty(), panic, gentle, drain),
-        new HealthSettings(eager, brief, panic, gentle, drain));
+        new HealthSettings(eager, brief, panic, gentle, drain),
+        new HealthSettings(
+            drain.isPresent() ? eager : Optional.empty(),
+            Optional.empty(),
+            panic,
+            Optional.empty(),
+            drain,
+            Optional.of(new PassiveSettings(2, second, PassiveSettings.DEFAULT.on()))));
   }
 }

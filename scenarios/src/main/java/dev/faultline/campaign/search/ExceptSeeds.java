@@ -1,0 +1,40 @@
+package dev.faultline.campaign.search;
+
+import dev.faultline.campaign.run.SeedRun;
+import dev.faultline.check.FactObserver;
+import dev.faultline.scenario.Scenario;
+import dev.faultline.trace.Fact;
+import dev.faultline.values.NodeId;
+import java.util.function.LongFunction;
+import java.util.function.LongPredicate;
+
+/**
+ * A strategy that some seeds bypass: they run their scenario unchanged, and teach it nothing.
+ *
+ * @param scenarios gives the scenario of such a seed
+ */
+public record ExceptSeeds(
+    Strategy strategy, LongPredicate bypasses, LongFunction<Scenario> scenarios)
+    implements Strategy {
+  @Override
+  public Trial next(long seed) {
+    return bypasses.test(seed)
+        ? new Trial(scenarios.apply(seed), Unobserved.TRIAL)
+        : strategy.next(seed);
+  }
+
+  @Override
+  public void learn(Trial trial, SeedRun run) {
+    if (trial.observer() != Unobserved.TRIAL) {
+      strategy.learn(trial, run);
+    }
+  }
+
+  /** Marks a trial that bypassed the strategy; a changed scenario may have any seed. */
+  private enum Unobserved implements FactObserver {
+    TRIAL;
+
+    @Override
+    public void on(Fact fact, NodeId node, long time, long event) {}
+  }
+}
