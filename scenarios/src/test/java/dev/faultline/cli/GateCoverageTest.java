@@ -242,19 +242,43 @@ class GateCoverageTest {
     assertThat(run(SOLD_OUT, check, "faults[0].for=3s")).startsWith("PASS");
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"5s", "1400ms"})
-  void theFailoverOfOneShardIsNoProofOfRecovery(String timeout) {
-    assertThat(
-            run(
-                PAIR,
-                "system={ protocol: primary-backup, nodes: 9, config: { groups: 3, silence: 1500ms } }",
-                "workload={ service: kv, clients: 4, rate: 100/s, open: unlimited, keys: { count: 200 } }",
-                "workload.timeout=" + timeout,
-                "faults=[{ at: 2s, crash: { target: n1 } }]",
-                "checks=[{ timeToRecover: \"< 1s\" }]"))
+  private String failoverOfOneShard(String timeout) {
+    return run(
+        PAIR,
+        "system={ protocol: primary-backup, nodes: 9, config: { groups: 3, silence: 1500ms } }",
+        "workload={ service: kv, clients: 4, rate: 100/s, open: unlimited, keys: { count: 200 } }",
+        "workload.timeout=" + timeout,
+        "faults=[{ at: 2s, crash: { target: n1 } }]",
+        "checks=[{ timeToRecover: \"< 1s\" }]");
+  }
+
+  @Test
+  void theFailoverOfOneShardIsNoProofOfRecovery() {
+    assertThat(failoverOfOneShard("5s"))
         .startsWith("UNDECIDED")
         .contains("operations waited up to");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"600ms", "1s", "1400ms"})
+  void theTimeoutIsNotSubtractedFromTheRecoveryOfOneShard(String timeout) {
+    assertThat(failoverOfOneShard(timeout))
+        .startsWith("VIOLATION")
+        .containsPattern("recovery after 1\\.[4-7]");
+  }
+
+  @Test
+  void ordersGoOnWhenTheirClientsCrash() {
+    assertThat(
+            run(
+                SOLD_OUT,
+                "system.config.opening=100000",
+                "workload.timeout=10s",
+                "system.config.steps[1].duration=300ms",
+                "faults=[{ at: 5s, for: 3s, crash: { target: [shipping, c1, c2, c3, c4] } }]",
+                "checks=[{ outcomes: { compensated: \"<= 0\" } }]"))
+        .startsWith("UNDECIDED")
+        .contains("may be compensated");
   }
 
   @Test

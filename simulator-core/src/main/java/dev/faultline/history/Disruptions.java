@@ -72,6 +72,7 @@ public record Disruptions(
    * @param slow those of {@code succeeded} whose latency, after a fault, was the outage threshold
    *     or more
    * @param slowest the longest time from start to success
+   * @param waitedUntil when the last of the slow ones ended that took half the timeout; 0 for none
    */
   public record Bucket(
       long from,
@@ -82,7 +83,8 @@ public record Disruptions(
       long firstLost,
       long lastLost,
       long slow,
-      long slowest) {}
+      long slowest,
+      long waitedUntil) {}
 
   /** The buckets that begin from one moment on and before another. */
   public List<Bucket> bucketsIn(long from, long to) {
@@ -90,7 +92,7 @@ public record Disruptions(
   }
 
   private int firstFrom(long time) {
-    Bucket key = new Bucket(time, time, 0, 0, 0, 0, 0, 0, 0);
+    Bucket key = new Bucket(time, time, 0, 0, 0, 0, 0, 0, 0, 0);
     int place = Collections.binarySearch(buckets, key, Comparator.comparingLong(Bucket::from));
     return place < 0 ? -place - 1 : place;
   }

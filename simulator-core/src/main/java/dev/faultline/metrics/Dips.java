@@ -78,10 +78,18 @@ final class Dips {
       }
       expected += share * (double) (next.lost() + next.succeeded());
       if (expected >= CONCLUSIVE || next.to() - degraded.to() >= SECOND) {
-        return degraded.lastLost() + 1;
+        return Math.max(degraded.lastLost() + 1, endOfWaits(degraded, buckets.get(place + 1)));
       }
     }
     return UNENDED;
+  }
+
+  /**
+   * Where operations wait for a part of the system, such as one shard, the losses end a timeout
+   * before it is back. Those that nearly timed out show when that was.
+   */
+  private static long endOfWaits(Bucket degraded, Bucket next) {
+    return Math.max(degraded.waitedUntil(), next.from() == degraded.to() ? next.waitedUntil() : 0);
   }
 
   private boolean isDegraded(Bucket bucket) {

@@ -61,6 +61,7 @@ final class DisruptionCounter {
     private long lastLost;
     private long slow;
     private long slowest;
+    private long waitedUntil;
 
     Count(long from) {
       this.from = from;
@@ -105,6 +106,9 @@ final class DisruptionCounter {
       }
       if (operation.intended() >= faults.first() && entry.latency() >= threshold()) {
         bucket.slow++;
+        if (operation.completed() - operation.invoked() >= Math.max(threshold(), timeout / 2)) {
+          bucket.waitedUntil = Math.max(bucket.waitedUntil, operation.completed());
+        }
       }
       bucket.slowest = Math.max(bucket.slowest, operation.completed() - operation.invoked());
     } else if (!wasMerelyInProgress(entry)) {
@@ -230,6 +234,7 @@ final class DisruptionCounter {
         count.firstLost,
         count.lastLost,
         count.slow,
-        count.slowest);
+        count.slowest,
+        count.waitedUntil);
   }
 }

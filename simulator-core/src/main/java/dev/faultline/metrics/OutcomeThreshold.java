@@ -171,19 +171,22 @@ public record OutcomeThreshold(List<Bound> bounds) implements Validation {
     if (!bound.isAboutLoss()) {
       return 0;
     }
-    long cutOff =
-        Stream.of(OperationClass.OPEN_AT_END, OperationClass.CLIENT_DIED)
-            .filter(type -> !sees(type))
-            .mapToLong(counts::counted)
-            .sum();
-    // An order goes on when its client has given up, and its outcome is in no entry.
-    long unheard = counts.of(OperationClass.TIMED_OUT) - counts.of(BusinessOutcome.COMPENSATED);
-    if (bound.isBusinessLoss() && !sees(OperationClass.TIMED_OUT)) {
-      return cutOff + unheard;
+    long open = sees(OperationClass.OPEN_AT_END) ? 0 : counts.counted(OperationClass.OPEN_AT_END);
+    if (!bound.isBusinessLoss()) {
+      return open
+          + (sees(OperationClass.CLIENT_DIED) ? 0 : counts.counted(OperationClass.CLIENT_DIED));
     }
-    long unheardEscalations =
-        Math.clamp(escalations - counts.of(BusinessOutcome.SET_ASIDE), 0, Math.max(0, unheard));
-    return cutOff + (bound.key().equals(BusinessOutcome.SET_ASIDE.key()) ? unheardEscalations : 0);
+    // An order goes on when its client has given up or died, and its outcome is in no entry.
+    long timedOut = counts.of(OperationClass.TIMED_OUT) - counts.of(BusinessOutcome.COMPENSATED);
+    long died = counts.of(OperationClass.CLIENT_DIED);
+    long unbounded =
+        (sees(OperationClass.TIMED_OUT) ? 0 : timedOut)
+            + (sees(OperationClass.CLIENT_DIED) ? 0 : died);
+    long reported =
+        bound.key().equals(BusinessOutcome.SET_ASIDE.key())
+            ? Math.min(escalations - counts.of(BusinessOutcome.SET_ASIDE), timedOut + died)
+            : 0;
+    return open + Math.max(unbounded, reported);
   }
 
   private boolean sees(OperationClass type) {

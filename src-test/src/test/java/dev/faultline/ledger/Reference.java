@@ -415,7 +415,9 @@ final class Reference {
         long[] lost = lostAt(used.get(i), threshold);
         long to = lost[lost.length - 1] + 1;
         if (outages.stream().noneMatch(outage -> outage.has(lost[lost.length - 1]))) {
-          to = nextLoss(used.subList(i, used.size()), threshold).orElse(to);
+          to =
+              nextLoss(used.subList(i, used.size()), threshold)
+                  .orElse(Math.max(to, waitedUntil(used.get(i), threshold)));
         }
         parts.add(new Dip(lost[0], to, List.of(), lost.length));
       }
@@ -449,6 +451,18 @@ final class Reference {
       }
     }
     return OptionalLong.of(NEVER);
+  }
+
+  /** When the last success of a bucket or the next ended that nearly timed out. */
+  private long waitedUntil(Span bucket, long threshold) {
+    long nearly = Math.max(threshold, Math.min(timeout, duration) / 2);
+    return buckets().stream()
+        .filter(each -> each.equals(bucket) || each.from() == bucket.to())
+        .flatMap(each -> dueIn(each).stream())
+        .filter(op -> op.served() && op.end() - op.line().start() >= nearly)
+        .mapToLong(Op::end)
+        .max()
+        .orElse(0);
   }
 
   private long[] lostAt(Span bucket, long threshold) {
