@@ -85,7 +85,8 @@ class GateCoverageTest {
       strings = {
         "{ availability: { atLeast: 99% } }",
         "{ availability: { atLeast: 99%, window: 2s } }",
-        "{ latency: { p99: \"< 1s\" } }"
+        "{ latency: { p99: \"< 1s\" } }",
+        "{ outcomes: { timedOut: \"< 1%\" } }"
       })
   void aBusinessThatOnlyRefusesTestsNothing(String check) {
     assertThat(run(SOLD_OUT, "checks=[" + check + "]"))
@@ -239,7 +240,8 @@ class GateCoverageTest {
     };
 
     assertThat(run(SOLD_OUT, stuck)).startsWith("UNDECIDED").contains("may be setAside");
-    assertThat(run(SOLD_OUT, check, "faults[0].for=3s")).startsWith("PASS");
+    assertThat(run(SOLD_OUT, check, "faults[0].for=3s", "system.config.opening=100000"))
+        .startsWith("PASS");
   }
 
   private String failoverOfOneShard(String timeout) {
@@ -459,5 +461,58 @@ class GateCoverageTest {
                 "faults=[{ at: 2s, for: 3s, crash: { target: s1 } }]",
                 "checks=[{ outcomes: { timedOut: \"<= " + limit + "\" } }]"))
         .startsWith(verdict);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"15s, VIOLATION", "0s, UNDECIDED"})
+  void aSlowStartDoesNotHideALaterStall(String warmUp, String verdict) {
+    assertThat(
+            run(
+                FOUR_SERVERS,
+                "system.config={ coldStart: 10s, health: { check: { interval: 10s, timeout: 3s } } }",
+                "workload={ clients: 2, rate: 120/s, work: 20ms, timeout: 10s }",
+                "measure.from=" + warmUp,
+                "faults=[{ at: 22s, for: 2s, pause: { target: servers } }]",
+                "checks=[{ timeToDetect: \"< 1s\" }]"))
+        .startsWith(verdict);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0.99, VIOLATION", "0.5, PASS"})
+  void aFractionOfOutcomesIsAShare(String limit, String verdict) {
+    assertThat(
+            run(
+                FOUR_SERVERS,
+                "faults=[{ at: 10s, for: 10s, crash: { target: s1 } }]",
+                "checks=[{ outcomes: { succeeded: \">= " + limit + "\" } }]"))
+        .startsWith(verdict);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 3})
+  void aLongTailOfLatencyIsNoHang(int seed) {
+    assertThat(
+            run(
+                FOUR_SERVERS,
+                "seed=" + seed,
+                "system.config={ workers: 16, health: { check: { interval: 1s, timeout: 500ms } } }",
+                "workload={ rate: 300/s, work: { lognormal: { median: 50ms, p99: 600ms } }, timeout: 20s }",
+                "faults=[{ at: 10s, for: 10s, kill: { target: s1 } }]",
+                "checks=[{ timeToRecover: \"< 5s\" }]"))
+        .startsWith("PASS");
+  }
+
+  @Test
+  void aColdStartOfOneServerAmongManyCountsForTheP99OfItsFault() {
+    assertThat(
+            run(
+                FOUR_SERVERS,
+                "system.nodes.servers=20",
+                "system.config={ workers: 4, coldStart: 6s, balancers: { retries: { on: [refused, reset] } } }",
+                "workload={ rate: 400/s, work: 20ms, timeout: 5s }",
+                "measure.from=10s",
+                "faults=[{ at: 15s, for: 1s, stop: { target: s1 } }]",
+                "checks=[{ latency: { p99: \"< 90ms\", during: faults } }]"))
+        .startsWith("VIOLATION");
   }
 }

@@ -35,6 +35,9 @@ public record Disruptions(
   /** What begins so long after a fault and its last effect is not its doing. */
   public static final long QUIET = 5_000_000_000L;
 
+  /** Service is slow where more than this share of the successes are. */
+  public static final double SLOW_SHARE = 0.1;
+
   /** A shorter wait is no hang, however fast the system was before. */
   private static final long SHORTEST_HANG = 1_000_000_000;
 
@@ -99,17 +102,18 @@ public record Disruptions(
 
   /**
    * When the slow buckets end that follow a moment and begin before a limit, as a backlog or a cold
-   * start leaves them. In such a bucket more than a tenth of the successes were slow.
+   * start leaves them. In such a bucket more than a share of the successes were slow.
    *
    * @param slow how many were
    */
-  public long slowUntil(long from, long limit, ToLongFunction<Bucket> slow) {
+  public long slowUntil(long from, long limit, ToLongFunction<Bucket> slow, double share) {
     long until = from;
     for (Bucket bucket : buckets.subList(Math.max(0, firstFrom(from) - 1), buckets.size())) {
       if (bucket.from() >= Math.min(limit, until + QUIET)) {
         break;
       }
-      if (bucket.to() > until && slow.applyAsLong(bucket) * 10 > bucket.succeeded()) {
+      if (bucket.to() > until
+          && (double) slow.applyAsLong(bucket) > share * (double) bucket.succeeded()) {
         until = bucket.to();
       }
     }

@@ -7,6 +7,7 @@ import dev.faultline.history.Latencies;
 import dev.faultline.history.LedgerEntry;
 import dev.faultline.history.Operation;
 import dev.faultline.history.Tally;
+import dev.faultline.work.Period;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -30,6 +31,9 @@ final class DisruptionCounter {
   /** About a quarter of a second, as a power of two. */
   private static final int RECENT_SHIFT = 28;
 
+  /** With fewer successes after it, a p99 needs those of the warm-up too. */
+  private static final int LEAST_BASELINE = 100;
+
   private final FaultTimes faults;
   private final long planned;
   private final long timeout;
@@ -38,7 +42,9 @@ final class DisruptionCounter {
   private final long bucketLength;
   private final OutageFinder outages = new OutageFinder(LEAST_THRESHOLD);
   private final RefusalStreaks refusals;
+  private final long warmUp;
   private final Latencies baseline = Latencies.coarse();
+  private final Latencies baselineOfWarmUp = Latencies.coarse();
   private final NavigableMap<Long, Count> buckets = new TreeMap<>();
   private final NavigableMap<Long, Long> servedAfter = new TreeMap<>();
   private long lastResumed;
@@ -68,12 +74,13 @@ final class DisruptionCounter {
     }
   }
 
-  /** For a fault phase that is planned to end at a moment, and operations with a timeout. */
-  DisruptionCounter(FaultTimes faults, long planned, long timeout, boolean closedLoop) {
+  /** For a fault phase that is planned to end with a period, and operations with a timeout. */
+  DisruptionCounter(FaultTimes faults, Period period, long timeout, boolean closedLoop) {
+    this.warmUp = period.from();
+    this.planned = period.until();
     this.closedLoop = closedLoop;
     this.timeout = Math.min(timeout, planned);
     this.faults = faults;
-    this.planned = planned;
     this.refusals = new RefusalStreaks(planned);
     this.bucketLength = SECOND * Math.max(1, Math.ceilDiv(planned, MOST_BUCKETS * SECOND));
   }
@@ -131,7 +138,7 @@ final class DisruptionCounter {
       return;
     }
     if (success.invoked() >= firstSuccess && success.completed() > firstSuccess) {
-      baseline.add(took);
+      (success.intended() < warmUp ? baselineOfWarmUp : baseline).add(took);
     } else {
       fastestAtStart = fastestAtStart == 0 ? took : Math.min(fastestAtStart, took);
     }
@@ -165,6 +172,9 @@ final class DisruptionCounter {
   /** Asked only when the baseline is complete: after the first fault, or the fault phase. */
   private long threshold() {
     if (finalThreshold == 0) {
+      if (baseline.count() < LEAST_BASELINE) {
+        baseline.addAll(baselineOfWarmUp);
+      }
       finalThreshold =
           baseline.count() == 0
               ? Math.max(THRESHOLD_WITHOUT_BASELINE, 2 * fastestAtStart)

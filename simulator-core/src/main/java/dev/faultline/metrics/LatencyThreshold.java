@@ -89,7 +89,7 @@ public record LatencyThreshold(Quantile quantile, Threshold threshold) implement
   }
 
   /** The share of operations that may exceed the limit; for a mean, that of a p99. */
-  private double tolerated() {
+  double tolerated() {
     return (100 - quantile.percent()) / 100.0;
   }
 

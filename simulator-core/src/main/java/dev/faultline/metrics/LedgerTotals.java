@@ -28,7 +28,7 @@ public final class LedgerTotals {
    */
   public LedgerTotals(Period period, FaultTimes faults, long timeout, boolean closedLoop) {
     this.period = period;
-    this.disruptions = new DisruptionCounter(faults, period.until(), timeout, closedLoop);
+    this.disruptions = new DisruptionCounter(faults, period, timeout, closedLoop);
   }
 
   /** Counts an entry; they come in the order in which they ended. */

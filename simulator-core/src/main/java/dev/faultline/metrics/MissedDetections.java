@@ -28,8 +28,26 @@ final class MissedDetections {
     return stretches.isSlow(found, impact, impact.fault().from() + limit, impact.until());
   }
 
-  /** The first fault that harmed to its end while some of its nodes were never suspected. */
+  /** The first such sign, in words. */
   Optional<String> doubt() {
+    return partlySuspected().or(this::stallTooShortToSee);
+  }
+
+  /** An unnoticed fault passes for want of a dip, and a stall below the threshold is none. */
+  private Optional<String> stallTooShortToSee() {
+    return impacts.stream()
+        .filter(impact -> limit < found.outageThreshold() - 1)
+        .filter(impact -> impact.detect().stayedOut() && impact.detect().nanos() > limit)
+        .findFirst()
+        .map(impact ->
+            impact.inWords()
+                + " went unnoticed, and a stall of less than "
+                + Measured.time(found.outageThreshold())
+                + " cannot be told from normal latency");
+  }
+
+  /** The first fault that harmed to its end while some of its nodes were never suspected. */
+  private Optional<String> partlySuspected() {
     return impacts.stream()
         .filter(impact -> affected(impact).size() > 1 && impact.detect().measured().isPresent())
         .filter(impact -> dipsToItsEnd(impact) || isSlowAfterLimit(impact))

@@ -31,8 +31,20 @@ public record OutcomeThreshold(List<Bound> bounds) implements Validation {
         throw new IllegalArgumentException("expected one of " + keys() + ", got '" + key + "'");
       }
       if (threshold.unit() != Threshold.Unit.SHARE) {
-        threshold.require(Threshold.Unit.NUMBER);
+        threshold = wholeOrShare(threshold.require(Threshold.Unit.NUMBER));
       }
+    }
+
+    /** A share may be written as a fraction, as everywhere in a scenario. */
+    private static Threshold wholeOrShare(Threshold number) {
+      if (number.limit() == Math.rint(number.limit())) {
+        return number;
+      }
+      if (number.limit() > 1) {
+        throw new IllegalArgumentException(
+            "expected a whole number, or a share such as '<= 5%', got '" + number + "'");
+      }
+      return new Threshold(number.comparison(), number.limit(), Threshold.Unit.SHARE);
     }
 
     /** Whether it asks for so many successes, so that every other class counts against it. */
@@ -148,7 +160,9 @@ public record OutcomeThreshold(List<Bound> bounds) implements Validation {
       reading = reading.onLiveClients(stats);
     }
     double tolerated = bounds.stream().mapToDouble(Bound::tolerated).min().orElseThrow();
-    return OmittedLoad.of(ending).limit(reading, tolerated).judgement(name(), expected, ending);
+    Judgement judgement =
+        OmittedLoad.of(ending).limit(reading, tolerated).judgement(name(), expected, ending);
+    return sees(OperationClass.REFUSED) ? judgement : GateDoubts.ofLoad(judgement, ending);
   }
 
   /** The summary counts from the start, and an order that was set aside stays so. */

@@ -176,7 +176,8 @@ public record ScopedThreshold(Validation gate, Optional<Duration> window) implem
                 .filter(entry ->
                     entry.succeeded() && !latency.threshold().admits((double) entry.latency()))
                 .count();
-    long slowUntil = Traffic.of(ending).disruptions().slowUntil(until, next, slow);
+    double share = Math.min(Disruptions.SLOW_SHARE, latency.tolerated());
+    long slowUntil = Traffic.of(ending).disruptions().slowUntil(until, next, slow, share);
     return LongStream.of(until, slowUntil).distinct();
   }
 

@@ -40,7 +40,9 @@ final class Stretches {
     // A wait for a busy client is not the system's.
     long slow =
         buckets.stream().filter(each -> each.slowest() >= threshold).mapToLong(Bucket::slow).sum();
-    return slow > Dips.STRAY && 10 * slow > buckets.stream().mapToLong(Bucket::succeeded).sum();
+    return slow > Dips.STRAY
+        && (double) slow
+            > Disruptions.SLOW_SHARE * (double) buckets.stream().mapToLong(Bucket::succeeded).sum();
   }
 
   /**

@@ -12,6 +12,9 @@ final class UnseenDips {
 
   private static final long SECOND = 1_000_000_000;
 
+  /** Where latency has a long tail, a later operation takes so many times the slowest by chance. */
+  private static final int TAIL = 3;
+
   private final Threshold limit;
   private final List<FaultImpact> impacts;
   private final Stretches stretches;
@@ -20,6 +23,7 @@ final class UnseenDips {
   private final OmittedLoad omitted;
   private final Background background;
   private final boolean isUnsettled;
+  private final long hang;
 
   /** For at least one fault, in the order of their beginnings. */
   UnseenDips(Threshold limit, List<FaultImpact> impacts, Ending ending) {
@@ -33,6 +37,13 @@ final class UnseenDips {
     long firstFault = impacts.getFirst().fault().from();
     long lastEnd = impacts.stream().mapToLong(FaultImpact::until).max().orElseThrow();
     this.background = Background.of(found, warmUp, firstFault);
+    long slowestBefore =
+        found.bucketsIn(Math.max(warmUp, firstFault / 2), firstFault).stream()
+            .filter(bucket -> bucket.to() + bucket.slowest() <= firstFault)
+            .mapToLong(Bucket::slowest)
+            .max()
+            .orElse(0);
+    this.hang = Math.max(Disruptions.hang(found.outageThreshold()), TAIL * slowestBefore);
     this.isUnsettled =
         background.lost() > 0
             && (Background.isTransient(found, warmUp, firstFault, lastEnd)
@@ -60,7 +71,7 @@ final class UnseenDips {
     if (omitted.exceeds(0, new Span(back, Math.min(back + SECOND, undisturbedUntil)))) {
       return Optional.of("clients still waited at the limit, and " + OmittedLoad.WHY);
     }
-    long slowUntil = found.slowUntil(impact.until(), next, Bucket::slow);
+    long slowUntil = found.slowUntil(impact.until(), next, Bucket::slow, Disruptions.SLOW_SHARE);
     return hang(back, slowUntil)
         .or(() -> partialStall(impact))
         .or(() -> nothingServed(impact, back))
@@ -97,7 +108,7 @@ final class UnseenDips {
 
   private Optional<String> hang(long from, long to) {
     return found.bucketsIn(from, to).stream()
-        .filter(bucket -> bucket.slowest() >= Disruptions.hang(found.outageThreshold()))
+        .filter(bucket -> bucket.slowest() >= hang)
         .findFirst()
         .map(bucket ->
             "an operation that was due after "

@@ -217,7 +217,8 @@ final class Differences {
               parts.stream()
                   .filter(part -> ofFaults)
                   .map(part ->
-                      reference.withSlowBuckets(part, next.applyAsLong(part), below, threshold));
+                      reference.withSlowBuckets(
+                          part, next.applyAsLong(part), gates.percentile(), below, threshold));
           return reference.latencyGate(
               Stream.concat(parts.stream(), slow).toList(), gates.percentile(), below, threshold);
         });

@@ -255,11 +255,14 @@ final class Reference {
                 line -> isSuccess(line) && line.end() < Math.min(duration, startAfter(begun, -1)))
             .toList();
     long firstSuccess = early.stream().mapToLong(Line::end).min().orElse(NEVER);
-    long[] sample =
+    List<Line> all =
         early.stream()
             .filter(line -> line.start() >= firstSuccess && line.end() > firstSuccess)
-            .mapToLong(line -> line.end() - line.start())
-            .toArray();
+            .toList();
+    List<Line> warm = all.stream().filter(line -> line.due() >= warmUp).toList();
+    long[] sample =
+        (warm.size() >= 100 ? warm : all)
+            .stream().mapToLong(line -> line.end() - line.start()).toArray();
     return sample.length == 0
         ? Math.max(SECOND, 2 * fastest(Math.min(duration, startAfter(begun, -1))))
         : Math.max(100 * MILLI, 2 * percentile(sample, 99));
@@ -722,13 +725,14 @@ final class Reference {
     return startAfter(faults, stretch.to() - 1);
   }
 
-  /** A stretch, and the buckets after it in which more than a tenth of the successes were slow. */
-  Span withSlowBuckets(Span stretch, long next, long below, long threshold) {
+  /** A stretch, and the buckets after it in which too many successes were slow for a percentile. */
+  Span withSlowBuckets(Span stretch, long next, int percent, long below, long threshold) {
     long until = stretch.to();
     for (Span bucket : usedBuckets(threshold)) {
       List<Op> served = dueIn(bucket).stream().filter(Op::served).toList();
       long slow = count(served, op -> op.due() >= warmUp && op.end() - op.due() >= below);
-      if (bucket.from() < Math.min(next, until + 5 * SECOND) && 10 * slow > served.size()) {
+      if (bucket.from() < Math.min(next, until + 5 * SECOND)
+          && 100 * slow > (long) Math.min(10, 100 - percent) * served.size()) {
         until = Math.max(until, bucket.to());
       }
     }
