@@ -30,7 +30,7 @@ public record FaultSpan(
     nodes = List.copyOf(nodes);
   }
 
-  /** One that acts to its end, and affects the nodes that it hit. */
+  /** One that affects the nodes that it hit. */
   public FaultSpan(
       String id,
       String kind,
@@ -38,7 +38,8 @@ public record FaultSpan(
       List<NodeId> nodes,
       long from,
       long to,
-      String skipped) {
+      String skipped,
+      long spent) {
     this(
         id,
         kind,
@@ -47,8 +48,20 @@ public record FaultSpan(
         from,
         to,
         skipped,
-        to,
+        spent,
         new Affected(nodes, kind.equals("partition")));
+  }
+
+  /** One that acts to its end. */
+  public FaultSpan(
+      String id,
+      String kind,
+      String label,
+      List<NodeId> nodes,
+      long from,
+      long to,
+      String skipped) {
+    this(id, kind, label, nodes, from, to, skipped, to);
   }
 
   /** Whether its nodes are down while it lasts, and start a new incarnation at its end. */
