@@ -515,4 +515,46 @@ class GateCoverageTest {
                 "checks=[{ latency: { p99: \"< 90ms\", during: faults } }]"))
         .startsWith("VIOLATION");
   }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"timeToRecover", "timeToDetect"})
+  void serviceIsNotBackWhileOperationsQueueAtTheirClients(String gate) {
+    assertThat(
+            run(
+                PAIR,
+                "duration=12s",
+                "system={ protocol: raft, nodes: 3 }",
+                "workload={ service: kv, clients: 2, rate: 100/s, mix: { put: 100% }, timeout: 20s }",
+                "faults=[{ at: 3s, for: 5s, slow: { target: all, by: 5ms } }]",
+                "checks=[{ " + gate + ": \"< 2s\" }]"))
+        .startsWith("UNDECIDED")
+        .contains("from when they were due");
+  }
+
+  @Test
+  void oneDeadServerOfVeryManyHasToBeDetected() {
+    assertThat(
+            run(
+                FOUR_SERVERS,
+                "duration=12s",
+                "system.nodes.servers=250",
+                "system.config={ policy: round-robin, health: { check: { interval: 30s } } }",
+                "workload.rate=1000/s",
+                "faults=[{ at: 5s, crash: { target: s1 } }]",
+                "checks=[{ timeToDetect: \"< 2s\" }]"))
+        .doesNotStartWith("PASS");
+  }
+
+  @Test
+  void aLaterFaultDoesNotStandInForOneInTheWarmUp() {
+    assertThat(
+            run(
+                FOUR_SERVERS,
+                "measure.from=10s",
+                "faults=[{ at: 2s, for: 2s, crash: { target: b1 } },"
+                    + " { at: 15s, for: 2s, clock: { target: s1, jump: 1ms } }]",
+                "checks=[{ availability: { atLeast: 99%, during: faults } }]"))
+        .startsWith("UNDECIDED")
+        .contains("in the warm-up");
+  }
 }

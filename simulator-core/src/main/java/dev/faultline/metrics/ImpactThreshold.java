@@ -84,7 +84,7 @@ public sealed interface ImpactThreshold extends Validation {
         return judgement;
       }
       return new UnseenDips(threshold, impacts, ending)
-          .doubt()
+          .doubt(impact -> true)
           .or(() -> sharedDip(ending))
           .map(Measured::nothing)
           .orElse(judgement);

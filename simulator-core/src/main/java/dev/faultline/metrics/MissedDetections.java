@@ -6,6 +6,7 @@ import dev.faultline.history.Symptoms;
 import dev.faultline.values.NodeId;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** Signs that a fault did harm that detection within a limit should have ended. */
 final class MissedDetections {
@@ -13,6 +14,7 @@ final class MissedDetections {
   private final List<FaultImpact> impacts;
   private final Stretches stretches;
   private final Disruptions found;
+  private final Supplier<UnseenDips> unseenDips;
   private final List<Symptoms.Suspicion> suspicions;
 
   MissedDetections(Threshold limit, List<FaultImpact> impacts, Ending ending) {
@@ -20,30 +22,32 @@ final class MissedDetections {
     this.impacts = impacts;
     this.stretches = new Stretches(impacts, ending.duration());
     this.found = Traffic.of(ending).disruptions();
+    this.unseenDips = () -> new UnseenDips(limit, impacts, ending);
     this.suspicions = ending.readings().symptoms().suspicions().orElse(List.of());
   }
 
   /** Retries can turn the losses of an unnoticed fault into slow answers. */
   boolean isSlowAfterLimit(FaultImpact impact) {
-    return stretches.isSlow(found, impact, impact.fault().from() + limit, impact.until());
+    // A wait for a busy client is not the system's.
+    return stretches.isSlow(
+        found,
+        impact,
+        impact.fault().from() + limit,
+        impact.until(),
+        bucket -> bucket.slowest() >= found.outageThreshold() ? bucket.slow() : 0);
   }
 
   /** The first such sign, in words. */
   Optional<String> doubt() {
-    return partlySuspected().or(this::stallTooShortToSee);
+    return partlySuspected().or(this::unnoticedHarm);
   }
 
-  /** An unnoticed fault passes for want of a dip, and a stall below the threshold is none. */
-  private Optional<String> stallTooShortToSee() {
-    return impacts.stream()
-        .filter(impact -> limit < found.outageThreshold() - 1)
-        .filter(impact -> impact.detect().stayedOut() && impact.detect().nanos() > limit)
-        .findFirst()
-        .map(impact ->
-            impact.inWords()
-                + " went unnoticed, and a stall of less than "
-                + Measured.time(found.outageThreshold())
-                + " cannot be told from normal latency");
+  /** An unnoticed fault passes because service was back in time, so that has to be certain. */
+  private Optional<String> unnoticedHarm() {
+    return unseenDips
+        .get()
+        .doubt(impact -> impact.detect().stayedOut() && impact.detect().nanos() > limit)
+        .map(why -> "detection may have been needed; " + why);
   }
 
   /** The first fault that harmed to its end while some of its nodes were never suspected. */

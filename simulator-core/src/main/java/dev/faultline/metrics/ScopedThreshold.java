@@ -82,12 +82,24 @@ public record ScopedThreshold(Validation gate, Optional<Duration> window) implem
     return spans(ending, byDue)
         .flatMap(span -> reader.apply(span).map(reading -> Map.entry(span, reading)).stream())
         .max(Map.Entry.comparingByValue(SEVERITY))
-        .map(worst -> judgement(worst, limit, ending, () -> dilution(ending, byDue, reader)))
+        .map(worst ->
+            judgement(
+                worst,
+                limit,
+                ending,
+                () -> faultInWarmUp(ending).or(() -> dilution(ending, byDue, reader))))
         .orElseGet(() ->
             Measured.nothing(
                 window.isPresent()
                     ? "no window has an operation to judge"
                     : "no fault met an operation"));
+  }
+
+  private static Optional<String> faultInWarmUp(Ending ending) {
+    return FaultImpact.of(ending).stream()
+        .filter(impact -> impact.until() <= ending.readings().period().from() && impact.lost() > 0)
+        .findFirst()
+        .map(impact -> impact.inWords() + " lost operations in the warm-up, which is not measured");
   }
 
   /** The stretch of a fault without an end grows with the run, so its dips have to pass too. */
@@ -115,14 +127,14 @@ public record ScopedThreshold(Validation gate, Optional<Duration> window) implem
       Map.Entry<Span, GateReading> worst,
       Gate limit,
       Ending ending,
-      Supplier<Optional<String>> dilution) {
+      Supplier<Optional<String>> doubt) {
     Span span = worst.getKey();
     GateReading reading = worst.getValue();
     Judgement plain = reading.judgement(name(), limit.expected(), ending);
     Judgement judgement =
         window.isPresent()
             ? GateDoubts.ofLoad(plain, ending)
-            : GateDoubts.doubted(GateDoubts.ofFaults(plain, ending), dilution);
+            : GateDoubts.doubted(GateDoubts.ofFaults(plain, ending), doubt);
     if (reading.operations() == 0) {
       return judgement;
     }

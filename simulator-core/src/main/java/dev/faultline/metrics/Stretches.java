@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.ToLongFunction;
 import java.util.stream.LongStream;
 
 /** The stretches of all faults of a run, looked up by time. Times are virtual nanoseconds. */
@@ -30,19 +31,15 @@ final class Stretches {
    * Whether more than a tenth of a fault's successes were slow in some time, or in the beginning of
    * it, which a longer run cannot dilute.
    */
-  boolean isSlow(Disruptions found, FaultImpact impact, long from, long to) {
+  boolean isSlow(
+      Disruptions found, FaultImpact impact, long from, long to, ToLongFunction<Bucket> slow) {
     return LongStream.of(Math.min(to, from + Disruptions.QUIET), to)
         .mapToObj(until -> withoutLaterFaults(found.bucketsIn(from, until), impact))
-        .anyMatch(buckets -> areSlow(buckets, found.outageThreshold()));
-  }
-
-  private static boolean areSlow(List<Bucket> buckets, long threshold) {
-    // A wait for a busy client is not the system's.
-    long slow =
-        buckets.stream().filter(each -> each.slowest() >= threshold).mapToLong(Bucket::slow).sum();
-    return slow > Dips.STRAY
-        && (double) slow
-            > Disruptions.SLOW_SHARE * (double) buckets.stream().mapToLong(Bucket::succeeded).sum();
+        .anyMatch(buckets -> {
+          long count = buckets.stream().mapToLong(slow).sum();
+          long all = buckets.stream().mapToLong(Bucket::succeeded).sum();
+          return count > Dips.STRAY && (double) count > Disruptions.SLOW_SHARE * (double) all;
+        });
   }
 
   /**

@@ -6,6 +6,7 @@ import dev.faultline.history.Disruptions.Bucket;
 import dev.faultline.history.Tally.Span;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** Signs that service was not back within a limit, although no dip shows it. */
 final class UnseenDips {
@@ -50,20 +51,21 @@ final class UnseenDips {
                 || background.isOfPeak(found, warmUp, firstFault));
   }
 
-  /** The first such sign, in words. */
-  Optional<String> doubt() {
-    if (!limit.admits((double) (found.outageThreshold() - 1))) {
+  /** The first such sign for some of the faults, in words. */
+  Optional<String> doubt(Predicate<FaultImpact> which) {
+    if (impacts.stream().anyMatch(which) && !limit.admits((double) (found.outageThreshold() - 1))) {
       return Optional.of(
           "a stall of less than "
               + Measured.time(found.outageThreshold())
               + " cannot be told from normal latency");
     }
     return impacts.stream()
-        .flatMap(impact -> doubt(impact).map(why -> impact.inWords() + ": " + why).stream())
+        .filter(which)
+        .flatMap(impact -> doubtOf(impact).map(why -> impact.inWords() + ": " + why).stream())
         .findFirst();
   }
 
-  private Optional<String> doubt(FaultImpact impact) {
+  private Optional<String> doubtOf(FaultImpact impact) {
     long back = impact.fault().from() + (long) limit.limit();
     long next = stretches.nextFault(impact);
     // The next fault also holds up the operations that are in progress when it begins.
@@ -80,11 +82,11 @@ final class UnseenDips {
   }
 
   private Optional<String> lastingSlowdown(FaultImpact impact, long back, long until) {
-    return stretches.isSlow(found, impact, back, until)
+    return stretches.isSlow(found, impact, back, until, Bucket::slow)
         ? Optional.of(
             "after the limit more than a tenth of the successes still took "
                 + Measured.time(found.outageThreshold())
-                + " or more")
+                + " or more from when they were due")
         : Optional.empty();
   }
 

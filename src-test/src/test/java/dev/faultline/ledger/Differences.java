@@ -35,6 +35,8 @@ final class Differences {
   /** For each fault without an end, the time from its start to the end of its dips. */
   private final List<Span> endless = new ArrayList<>();
 
+  private boolean anyFaultInWarmUp;
+
   private Differences(Reference reference, FactReference facts, Run run) {
     this.facts = facts;
     this.reference = reference;
@@ -150,6 +152,7 @@ final class Differences {
       FaultSpan fault = run.faults().get(i);
       long from = Math.max(measured.from(), fault.from());
       stretches.add(new Span(from, impact.until()));
+      anyFaultInWarmUp |= impact.until() <= measured.from() && impact.lost() > 0;
       if (fault.spent() >= measured.to()) {
         long back = fault.from() + Math.min(impact.recoverNanos(), measured.to() - fault.from());
         endless.add(new Span(from, back));
@@ -229,7 +232,8 @@ final class Differences {
     String plain = gate.apply(spans, reference::nextFault);
     boolean doubtful =
         check.endsWith(".faults")
-            && (reference.hasUnexplainedLoss(nanos("/availability/outageThresholdMillis"))
+            && (anyFaultInWarmUp
+                || reference.hasUnexplainedLoss(nanos("/availability/outageThresholdMillis"))
                 || gate.apply(endless, span -> Reference.NEVER).equals("violation"));
     String expected = doubtful && plain.equals("pass") ? "undecided" : plain;
     List<String> verdicts =
