@@ -24,21 +24,30 @@ import org.junit.jupiter.api.TestFactory;
  */
 @Tag("system")
 class ScoresTest {
-  private static final String FULL = "--clean-seeds 300";
+  /** Beside the 200 seeds of the default campaign, which the correct protocol runs too. */
+  private static final String FULL = "--clean-seeds 100";
+
+  /** Half of the clean seeds are then drawn in the circumstances that single flaws need. */
+  private static final String WITH_CIRCUMSTANCES = "--clean-seeds 300";
+
   private static final String DEFAULT_CAMPAIGN = "--default-only --seeds 100";
 
-  /** Protocols with no flaw that needs special circumstances. Any other gets the full score. */
-  private static final Map<String, String> REDUCED =
-      Map.of(
-          "consensus", DEFAULT_CAMPAIGN,
-          "controller", DEFAULT_CAMPAIGN,
-          "coordination", DEFAULT_CAMPAIGN,
-          "counter", DEFAULT_CAMPAIGN,
-          "discovery", DEFAULT_CAMPAIGN,
-          "file-lock", DEFAULT_CAMPAIGN,
-          "lock", DEFAULT_CAMPAIGN,
+  /** Any other protocol gets the full score. */
+  private static final Map<String, String> OPTIONS =
+      Map.ofEntries(
+          Map.entry("consensus", DEFAULT_CAMPAIGN),
+          Map.entry("controller", DEFAULT_CAMPAIGN),
+          Map.entry("coordination", DEFAULT_CAMPAIGN),
+          Map.entry("counter", DEFAULT_CAMPAIGN),
+          Map.entry("discovery", DEFAULT_CAMPAIGN),
+          Map.entry("file-lock", DEFAULT_CAMPAIGN),
+          Map.entry("lock", DEFAULT_CAMPAIGN),
+          Map.entry("paxos", WITH_CIRCUMSTANCES),
+          Map.entry("primary-backup", WITH_CIRCUMSTANCES),
+          Map.entry("raft", WITH_CIRCUMSTANCES),
           // A clock jump breaks Redlock in one seed of 170.
-          "redlock", "--default-only --seeds 400");
+          Map.entry("redlock", "--default-only --seeds 400"),
+          Map.entry("three-phase-commit", WITH_CIRCUMSTANCES));
 
   // Parts of a score use one core, so protocols run side by side with one job each.
   private final ExecutorService pool =
@@ -57,7 +66,7 @@ class ScoresTest {
     for (String protocol : Protocols.installed().names()) {
       if (only.matcher(protocol).matches()) {
         String command =
-            "score " + protocol + " --short --jobs 1 " + REDUCED.getOrDefault(protocol, FULL);
+            "score " + protocol + " --short --jobs 1 " + OPTIONS.getOrDefault(protocol, FULL);
         Future<Done> score = pool.submit(() -> InProcess.run(command.split(" ")));
         tests.add(DynamicTest.dynamicTest(protocol, () -> assertPassed(command, score.get())));
       }

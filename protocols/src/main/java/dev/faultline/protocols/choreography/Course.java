@@ -27,6 +27,7 @@ final class Course {
   private final Txid id;
   private final Plan plan;
   private final SequencedSet<Event> events = new LinkedHashSet<>();
+  private boolean over;
 
   Course(Txid id, Plan plan) {
     this.id = id;
@@ -35,6 +36,7 @@ final class Course {
 
   void add(Event event) {
     events.add(event);
+    over |= event instanceof Ended;
   }
 
   boolean knows(Event event) {
@@ -113,6 +115,6 @@ final class Course {
 
   /** Will nothing happen to it any more? */
   boolean isOver() {
-    return all(Ended.class).findFirst().isPresent();
+    return over;
   }
 }

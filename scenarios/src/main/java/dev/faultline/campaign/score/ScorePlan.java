@@ -61,6 +61,11 @@ public record ScorePlan(
     return cleanSeeds / 2 / Math.max(1, profiles().size());
   }
 
+  /** Far from the seeds of the default campaign, which would draw the same scenarios again. */
+  long firstPlainSeed() {
+    return baseSeed + FIRST_REPORTED_SEED / 2;
+  }
+
   /** The first seed of a campaign. */
   long firstSeed(int campaign) {
     return baseSeed + (long) campaign * seeds;

@@ -114,8 +114,9 @@ public final class Scorer {
   private List<Supplier<Patrol>> patrols(
       Search search, Optional<String> profile, Scenario base, int all) {
     List<Supplier<Patrol>> patrols = new ArrayList<>();
+    long firstOfAll = profile.isPresent() ? plan.baseSeed() : plan.firstPlainSeed();
     for (int done = 0; done < all; done += plan.seeds()) {
-      long first = plan.baseSeed() + done;
+      long first = firstOfAll + done;
       int seeds = Math.min(plan.seeds(), all - done);
       patrols.add(() -> campaigns.patrol(search, profile, strategy(search, base), first, seeds));
     }

@@ -155,7 +155,7 @@ final class FaultDraw {
   }
 
   private Fault repeated(FaultKind kind, String id, Duration from, Luck luck) {
-    Timing timing = new Timing(scene, usual, from, kind.traits().brief(), luck);
+    Timing timing = new Timing(scene, usual, from, kind, luck);
     Schedule schedule = timing.schedule();
     Effect effect =
         kind.traits()

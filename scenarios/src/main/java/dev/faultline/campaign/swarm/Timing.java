@@ -9,14 +9,17 @@ import dev.faultline.fault.FaultRule.FactReported;
 import dev.faultline.fault.FaultRule.Schedule;
 import dev.faultline.fault.FaultRule.Trigger;
 import dev.faultline.random.Luck;
+import dev.faultline.scenario.fault.FaultKind;
 import dev.faultline.scenario.fault.Scene;
 import dev.faultline.values.DurationRange;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.Rate;
 import dev.faultline.values.Share;
 import java.time.Duration;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** Draws when a fault comes and how long it lasts. Brief ones come often, long ones seldom. */
 final class Timing {
@@ -35,23 +38,35 @@ final class Timing {
   /** A rule strikes no oftener in a run: more of the same takes long and shows little. */
   private static final int MOST_STRIKES = 400;
 
+  /**
+   * Each restart replays a log that grows with the run. So the restarts of a rule, times the length
+   * of the run in nanoseconds, are at most this: 100 in 50 s.
+   */
+  private static final double MOST_REPLAY = 5e12;
+
+  private static final int FEWEST_RESTARTS = 50;
+
+  private static final Set<FaultKind> RESTARTING =
+      EnumSet.of(FaultKind.CRASH, FaultKind.KILL, FaultKind.STOP, FaultKind.UPGRADE);
+
   private final Scene scene;
   private final Usual usual;
   private final Duration from;
   private final Luck luck;
   private final boolean brief;
+  private final boolean restarts;
 
   /**
    * @param from the fault does not come earlier
-   * @param brief the chance that it is over before anybody notices
    * @param luck of one fault
    */
-  Timing(Scene scene, Usual usual, Duration from, double brief, Luck luck) {
+  Timing(Scene scene, Usual usual, Duration from, FaultKind kind, Luck luck) {
     this.scene = scene;
     this.usual = usual;
     this.from = from;
     this.luck = luck;
-    this.brief = luck.at("brief").chance(brief);
+    this.brief = luck.at("brief").chance(kind.traits().brief());
+    this.restarts = RESTARTING.contains(kind);
   }
 
   DurationRange lasts() {
@@ -99,7 +114,11 @@ final class Timing {
   }
 
   private double leastWait() {
-    return (double) scene.duration().toNanos() / MOST_STRIKES;
+    double length = (double) scene.duration().toNanos();
+    return length
+        / (restarts
+            ? Math.clamp(MOST_REPLAY / length, FEWEST_RESTARTS, MOST_STRIKES)
+            : MOST_STRIKES);
   }
 
   private Duration stability() {

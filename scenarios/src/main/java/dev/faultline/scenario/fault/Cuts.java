@@ -11,6 +11,7 @@ import java.util.List;
 /** Draws the shapes of partitions. */
 public final class Cuts {
   private static final double AROUND_SITES = 0.3;
+  private static final double AROUND_CLIENTS = 0.15;
 
   private Cuts() {}
 
@@ -18,6 +19,9 @@ public final class Cuts {
   static Cut any(Pool pool, Luck luck) {
     if (!pool.scene().sites().isEmpty() && luck.at("around").chance(AROUND_SITES)) {
       return aroundSite(pool.scene(), luck);
+    }
+    if (!pool.scene().clients().isEmpty() && luck.at("clients").chance(AROUND_CLIENTS)) {
+      return aroundClients(pool.scene(), luck);
     }
     if (pool.scene().servers().size() == 1) {
       return groups(pool.scene(), luck);
@@ -54,6 +58,14 @@ public final class Cuts {
     outside.addAll(scene.clients());
     outside.removeAll(new HashSet<>(inside));
     return outside.isEmpty() ? groups(scene, luck) : new Cut.Groups(List.of(inside, outside));
+  }
+
+  /** Half of the clients reach no server, so their sessions and leases end without them. */
+  private static Cut aroundClients(Scene scene, Luck luck) {
+    List<NodeId> clients = scene.clients();
+    int half = Math.ceilDiv(clients.size(), 2);
+    int first = luck.at("first").whole(0, clients.size() - half);
+    return new Cut.Groups(List.of(clients.subList(first, first + half), scene.servers()));
   }
 
   /** Each link between servers with the same chance, and at least one. */
