@@ -22,11 +22,21 @@ final class ThresholdForms {
   static final Form<Threshold> NUMBER_OR_SHARE =
       Forms.text(
           "a number or a share with a comparison such as \"<= 0\" or \"< 1%\"",
-          "^ *(<=|>=|<|>) *[0-9]*\\.?[0-9]+ *%?$",
-          text -> Threshold.parse(text, text.strip().endsWith("%") ? Unit.SHARE : Unit.NUMBER),
+          "^ *(<=|>=|<|>) *([0-9]+|[0-9]*\\.?[0-9]+ *%)$",
+          ThresholdForms::numberOrShare,
           Threshold::toString);
 
   private ThresholdForms() {}
+
+  /** Elsewhere 0.99 and 1.0 are shares, and as numbers of operations they would always hold. */
+  private static Threshold numberOrShare(String text) {
+    boolean isShare = text.strip().endsWith("%");
+    if (!isShare && text.contains(".")) {
+      throw new IllegalArgumentException(
+          "expected a whole number of operations, or a share such as '>= 99%', got '" + text + "'");
+    }
+    return Threshold.parse(text, isShare ? Unit.SHARE : Unit.NUMBER);
+  }
 
   private static Form<Threshold> threshold(Unit unit, String what, String limit) {
     return Forms.text(

@@ -426,7 +426,7 @@ class GateCoverageTest {
       "checks=[" + check + "]"
     };
 
-    assertThat(run(PAIR, failover)).startsWith("UNDECIDED").contains("has no end");
+    assertThat(run(PAIR, failover)).startsWith("UNDECIDED").contains("lasts to the end");
     failover[3] = "faults=[{ at: 3s, for: 35s, crash: { target: n1 } }]";
     assertThat(run(PAIR, failover)).startsWith("PASS");
   }
@@ -478,14 +478,17 @@ class GateCoverageTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"0.99, VIOLATION", "0.5, PASS"})
-  void aFractionOfOutcomesIsAShare(String limit, String verdict) {
-    assertThat(
-            run(
+  @ValueSource(strings = {"0.99", "1.0"})
+  void aFractionOfOutcomesIsNotTakenForANumber(String limit) {
+    Shell.Answer answer =
+        Shell.in(folder)
+            .runText(
                 FOUR_SERVERS,
-                "faults=[{ at: 10s, for: 10s, crash: { target: s1 } }]",
-                "checks=[{ outcomes: { succeeded: \">= " + limit + "\" } }]"))
-        .startsWith(verdict);
+                List.of(),
+                "checks=[{ outcomes: { succeeded: \">= " + limit + "\" } }]");
+
+    assertThat(answer.code()).isEqualTo(ExitCode.BAD_INPUT);
+    assertThat(answer.err()).contains("a share such as '>= 99%'").hasLineCount(1);
   }
 
   @ParameterizedTest
@@ -556,5 +559,94 @@ class GateCoverageTest {
                 "checks=[{ availability: { atLeast: 99%, during: faults } }]"))
         .startsWith("UNDECIDED")
         .contains("in the warm-up");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"7.9s", "7s"})
+  void theWaitsOfALaterFaultDoNotProlongADip(String at) {
+    assertThat(
+            run(
+                FOUR_SERVERS,
+                "duration=12s",
+                "faults=[{ at: 5s, for: 1.9s, kill: { target: s1 } },"
+                    + " { at: "
+                    + at
+                    + ", for: 800ms, pause: { target: b1 } }]",
+                "checks=[{ timeToRecover: \"< 2.5s\" }]"))
+        .startsWith("PASS");
+  }
+
+  @Test
+  void theObserverOfALinkNeedNotBeSuspected() {
+    assertThat(
+            run(
+                FOUR_SERVERS,
+                "system.config={ health: { check: { interval: 500ms, timeout: 200ms } } }",
+                "faults=[{ at: 5s, for: 20s, network: { from: b1, to: s1, loss: 30% } }]",
+                "checks=[{ timeToDetect: \"< 5s\" }]"))
+        .startsWith("PASS");
+  }
+
+  @Test
+  void theFirstServerOfAPartitionDoesNotStandForTheOthers() {
+    assertThat(
+            run(
+                FOUR_SERVERS,
+                "system.nodes.servers=6",
+                "system.config={ health: { check: { interval: 4s, timeout: 1s }, outliers: {} } }",
+                "workload={ clients: 2, rate: 200/s, work: 10ms, timeout: 300ms }",
+                "faults=[{ at: 3s, for: 25s, partition: [[s1, s2, s3], [b1]] }]",
+                "checks=[{ timeToDetect: \"< 2s\" }]"))
+        .startsWith("UNDECIDED")
+        .contains("was suspected only after");
+  }
+
+  @Test
+  void ordersThatWereNeverSentCannotBeSetAside() {
+    assertThat(
+            run(
+                SOLD_OUT,
+                "system.config.opening=100000",
+                "workload.rate=10/s",
+                "faults=[{ at: 5s, for: 3s, crash: { target: c1 } }]",
+                "checks=[{ outcomes: { setAside: \"<= 0\" } }]"))
+        .startsWith("PASS");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"{ availability: { atLeast: 99% } }", "{ outcomes: { failed: \"< 1%\" } }"})
+  void aClosedLoopThatSlowsDownWhileItLosesIsJudgedByTime(String check) {
+    assertThat(
+            run(
+                FOUR_SERVERS,
+                "duration=12s",
+                "system.config={ health: { check: { interval: 200ms } }, errors: { s3..s4: 15% }, routing: { priorities: { s3..s4: 1 } },"
+                    + " balancers: { retries: { on: [refused, reset] } } }",
+                "network.links=[{ from: b1, to: [s3, s4], latency: 70ms }]",
+                "workload={ clients: 4, work: 1ms }",
+                "faults=[{ at: 4s, for: 4s, kill: { target: [s1, s2] } }]",
+                "checks=[" + check + "]"))
+        .startsWith("UNDECIDED")
+        .contains("fewer were sent while more were lost");
+  }
+
+  @Test
+  void aPeakOfLoadBeforeAFaultDoesNotHideTheLossesAfterIt() {
+    String curve =
+        "[{ at: 0s, rate: 200/s }, { at: 13s, rate: 200/s }, { at: 13s, rate: 700/s }, { at: 18s, rate: 700/s }, { at: 18s, rate: 200/s }]";
+
+    assertThat(
+            run(
+                FOUR_SERVERS,
+                "system.config={ workers: 2, queue: 10, coldStart: 8s, balancers: { retries: { on: [refused, reset] } } }",
+                "measure.from=8s",
+                "workload={ clients: 2, work: 20ms, timeout: 2s, arrivals: { curve: "
+                    + curve
+                    + " } }",
+                "faults=[{ at: 20s, for: 1s, kill: { target: s1 } }]",
+                "checks=[{ requestsLost: \"< 20\" }]"))
+        .startsWith("UNDECIDED")
+        .contains("lost later cannot be told");
   }
 }

@@ -10,6 +10,7 @@ import dev.faultline.history.OperationClass;
 import dev.faultline.history.OperationStats;
 import dev.faultline.history.Readings;
 import dev.faultline.history.Tally;
+import dev.faultline.history.Tally.Span;
 import dev.faultline.metrics.Availability.Outage;
 import dev.faultline.values.About;
 import dev.faultline.values.Share;
@@ -62,19 +63,26 @@ public record AvailabilityThreshold(Share atLeast, Optional<String> of) implemen
           reading.saying(Measured.with(reading.words(), List.of(longestOutage(traffic, ending))));
     }
     reading = reading.onAppliedLoad(stats, ending.readings());
-    return GateDoubts.ofLoad(
-        OmittedLoad.of(ending).limit(reading, tolerated()).judgement(name(), expected(), ending),
-        ending);
+    OmittedLoad omitted = OmittedLoad.of(ending);
+    reading = byTime(omitted.limit(reading, tolerated()), omitted, omitted.measured());
+    return GateDoubts.ofLoad(reading.judgement(name(), expected(), ending), ending);
+  }
+
+  /** Buckets do not tell the kinds of operation apart. */
+  private GateReading byTime(GateReading reading, OmittedLoad omitted, Span span) {
+    return of.isEmpty() ? omitted.limitLosses(reading, tolerated(), span) : reading;
   }
 
   /** The same limit for any part of a run. */
-  Gate gate(Readings readings, Disruptions found) {
+  Gate gate(Readings readings, OmittedLoad omitted) {
     return new Gate(
         expected(),
         tolerated(),
         entry -> covers(entry, readings),
         (stats, span) ->
-            served(stats).map(served -> read(served, stats, found).onAppliedLoad(stats, readings)));
+            served(stats)
+                .map(served -> read(served, stats, omitted.found()).onAppliedLoad(stats, readings))
+                .map(reading -> byTime(reading, omitted, span)));
   }
 
   private boolean covers(LedgerEntry entry, Readings readings) {

@@ -8,6 +8,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
 
 /**
@@ -35,16 +36,19 @@ final class Dips {
   private final Disruptions disruptions;
   private final NavigableMap<Long, Long> outageEnds = new TreeMap<>();
   private final double background;
+  private final SortedSet<Long> starts;
 
-  private Dips(Disruptions disruptions, Background background) {
+  private Dips(Disruptions disruptions, Background background, SortedSet<Long> starts) {
+    this.starts = starts;
     this.disruptions = disruptions;
     disruptions.outages().forEach(outage -> outageEnds.put(outage.from(), outage.to()));
     this.background = background.share();
   }
 
-  /** In order; dips that touch are merged. */
-  static List<Dip> of(Disruptions disruptions, Background background, long firstFault, long until) {
-    List<Dip> dips = new Dips(disruptions, background).losses(firstFault);
+  /** In order, for faults that start at some moments; dips that touch are merged. */
+  static List<Dip> of(
+      Disruptions disruptions, Background background, SortedSet<Long> starts, long until) {
+    List<Dip> dips = new Dips(disruptions, background, starts).losses(starts.first());
     for (Tally.Span outage : disruptions.outages()) {
       boolean ended = outage.to() < until && outage.to() <= disruptions.lastSuccess();
       dips.add(new Dip(outage.from(), ended ? outage.to() : UNENDED, true, 0));
@@ -88,8 +92,9 @@ final class Dips {
    * Where operations wait for a part of the system, such as one shard, the losses end a timeout
    * before it is back. Those that nearly timed out show when that was.
    */
-  private static long endOfWaits(Bucket degraded, Bucket next) {
-    return Math.max(degraded.waitedUntil(), next.from() == degraded.to() ? next.waitedUntil() : 0);
+  private long endOfWaits(Bucket degraded, Bucket next) {
+    boolean isSameDip = next.from() == degraded.to() && !starts.contains(next.from());
+    return Math.max(degraded.waitedUntil(), isSameDip ? next.waitedUntil() : 0);
   }
 
   private boolean isDegraded(Bucket bucket) {

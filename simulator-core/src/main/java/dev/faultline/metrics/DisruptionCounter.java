@@ -113,7 +113,9 @@ final class DisruptionCounter {
       }
       if (operation.intended() >= faults.first() && entry.latency() >= threshold()) {
         bucket.slow++;
-        if (operation.completed() - operation.invoked() >= Math.max(threshold(), timeout / 2)) {
+        // What it waits from the start of a later fault on is due to that one.
+        long until = Math.min(operation.completed(), faults.startAfter(operation.intended()));
+        if (until - operation.invoked() >= Math.max(threshold(), timeout / 2)) {
           bucket.waitedUntil = Math.max(bucket.waitedUntil, operation.completed());
         }
       }

@@ -28,15 +28,24 @@ final class GateDoubts {
   /** The same for a gate on faults, which sees only their stretches. */
   static Judgement ofFaults(Judgement judgement, Ending ending) {
     return doubted(
-        ofLoad(judgement, ending),
-        () ->
-            UnexplainedLoss.of(ending).stream()
-                .findFirst()
-                .map(loss ->
-                    loss.lost()
-                        + " operations were lost in "
-                        + Measured.span(loss.from(), loss.to())
-                        + ", perhaps a late effect of a fault"));
+        ofLoad(judgement, ending), () -> Impacts.of(ending).flatMap(GateDoubts::lossesOfNoFault));
+  }
+
+  private static Optional<String> lossesOfNoFault(Impacts impacts) {
+    long hidden = impacts.hiddenLosses();
+    if (hidden >= UnexplainedLoss.LEAST) {
+      return Optional.of(
+          hidden
+              + " operations that were lost later cannot be told from a peak of losses before the"
+              + " faults; let the system settle first");
+    }
+    return impacts.unexplained().stream()
+        .findFirst()
+        .map(loss ->
+            loss.lost()
+                + " operations were lost in "
+                + Measured.span(loss.from(), loss.to())
+                + ", perhaps a late effect of a fault");
   }
 
   /** Anything but a violation is undecided where it is not known whether a fault did harm. */

@@ -76,7 +76,7 @@ final class Impacts {
     background = Background.of(disruptions, ending.readings().period().from(), byStart.firstKey());
     hidesDips =
         background.isOfPeak(disruptions, ending.readings().period().from(), byStart.firstKey());
-    dips = Dips.of(disruptions, background, byStart.firstKey(), measured);
+    dips = Dips.of(disruptions, background, byStart.navigableKeySet(), measured);
     faults.forEach(fault -> claimed.addAll(dipsAfter(fault)));
   }
 
@@ -110,6 +110,16 @@ final class Impacts {
             background.lost() == 0 || background.isExceededBy(bucketsOf(dip), buckets.size()))
         .map(dip -> new UnexplainedLoss(dip.from(), Math.min(dip.to(), measured), dip.lost()))
         .toList();
+  }
+
+  /** What was lost after the faults began and in no stretch, where no dip would show it. */
+  long hiddenLosses() {
+    if (!hidesDips) {
+      return 0;
+    }
+    NavigableMap<Long, Bucket> outside = new TreeMap<>(buckets.tailMap(byStart.firstKey(), true));
+    all().forEach(impact -> outside.subMap(impact.fault().from(), impact.until()).clear());
+    return outside.values().stream().mapToLong(Bucket::lost).sum();
   }
 
   /** A dip that is charged to a later fault, although one that still lasted may have caused it. */

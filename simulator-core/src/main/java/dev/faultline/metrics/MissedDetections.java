@@ -4,9 +4,12 @@ import dev.faultline.check.Ending;
 import dev.faultline.history.Disruptions;
 import dev.faultline.history.Symptoms;
 import dev.faultline.values.NodeId;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Signs that a fault did harm that detection within a limit should have ended. */
 final class MissedDetections {
@@ -39,7 +42,7 @@ final class MissedDetections {
 
   /** The first such sign, in words. */
   Optional<String> doubt() {
-    return partlySuspected().or(this::unnoticedHarm);
+    return partlySuspected().or(this::suspectedLate).or(this::unnoticedHarm);
   }
 
   /** An unnoticed fault passes because service was back in time, so that has to be certain. */
@@ -76,12 +79,39 @@ final class MissedDetections {
     return impact.recover().nanos() > Math.max(limit, lasted - Disruptions.QUIET);
   }
 
-  private long suspected(FaultImpact impact) {
+  private Stream<Symptoms.Suspicion> suspicions(FaultImpact impact) {
     return suspicions.stream()
         .filter(each -> each.time() >= impact.fault().from() && each.time() <= impact.until())
-        .map(Symptoms.Suspicion::suspect)
+        .filter(each -> impact.fault().affected().explains(each.node(), each.suspect()));
+  }
+
+  /** One end of a link that suspects the other need not be suspected itself. */
+  private long suspected(FaultImpact impact) {
+    return suspicions(impact)
+        .flatMap(each -> Stream.of(each.suspect(), each.node()))
         .filter(affected(impact)::contains)
         .distinct()
         .count();
+  }
+
+  /** The time to detect a fault of links goes by its first node, which may not end the harm. */
+  private Optional<String> suspectedLate() {
+    return impacts.stream()
+        .filter(impact -> affected(impact).size() > 1)
+        .filter(impact -> impact.recover().nanos() > limit || isSlowAfterLimit(impact))
+        .flatMap(impact -> {
+          Set<NodeId> seen = new HashSet<>();
+          return suspicions(impact)
+              .filter(each -> affected(impact).contains(each.suspect()) && seen.add(each.suspect()))
+              .filter(each -> each.time() - impact.fault().from() > limit)
+              .map(each ->
+                  each.suspect()
+                      + " of "
+                      + impact.inWords()
+                      + " was suspected only after "
+                      + Measured.time(each.time() - impact.fault().from())
+                      + ", and service was not back within the limit");
+        })
+        .findFirst();
   }
 }

@@ -44,7 +44,25 @@ record OmittedLoad(Disruptions found, int loops, Span measured) {
         : reading;
   }
 
-  /** The same for the whole run. */
+  /** The same where the seconds of a span, each with equal weight, lost more than that. */
+  GateReading limitLosses(GateReading reading, double tolerated, Span span) {
+    if (loops == 0 || reading.verdict() != Verdict.PASS) {
+      return reading;
+    }
+    double lostNanos =
+        found.bucketsIn(span.from(), span.to()).stream()
+            .filter(bucket -> bucket.to() <= span.to() && bucket.lost() > Dips.STRAY)
+            .mapToDouble(bucket ->
+                (double) (bucket.to() - bucket.from())
+                    * (double) bucket.lost()
+                    / (double) (bucket.lost() + bucket.succeeded()))
+            .sum();
+    return lostNanos > tolerated * (double) (span.to() - span.from())
+        ? reading.undecided("fewer were sent while more were lost: " + WHY)
+        : reading;
+  }
+
+  /** As {@link #limit(GateReading, double, Span)}, for the whole run. */
   GateReading limit(GateReading reading, double tolerated) {
     return limit(reading, tolerated, measured);
   }

@@ -31,20 +31,8 @@ public record OutcomeThreshold(List<Bound> bounds) implements Validation {
         throw new IllegalArgumentException("expected one of " + keys() + ", got '" + key + "'");
       }
       if (threshold.unit() != Threshold.Unit.SHARE) {
-        threshold = wholeOrShare(threshold.require(Threshold.Unit.NUMBER));
+        threshold.require(Threshold.Unit.NUMBER);
       }
-    }
-
-    /** A share may be written as a fraction, as everywhere in a scenario. */
-    private static Threshold wholeOrShare(Threshold number) {
-      if (number.limit() == Math.rint(number.limit())) {
-        return number;
-      }
-      if (number.limit() > 1) {
-        throw new IllegalArgumentException(
-            "expected a whole number, or a share such as '<= 5%', got '" + number + "'");
-      }
-      return new Threshold(number.comparison(), number.limit(), Threshold.Unit.SHARE);
     }
 
     /** Whether it asks for so many successes, so that every other class counts against it. */
@@ -147,7 +135,7 @@ public record OutcomeThreshold(List<Bound> bounds) implements Validation {
         new GateReading(
             missed.isEmpty() ? Verdict.PASS : Verdict.VIOLATION, counts.total(), measured);
     for (Bound bound : bounds) {
-      long unresolved = unresolved(bound, counts, ending.readings().symptoms().escalations());
+      long unresolved = unresolved(bound, counts, ending);
       if (reading.verdict() == Verdict.PASS && !bound.holds(counts, unresolved)) {
         reading = reading.undecided(unresolved + " more got no answer, and may be " + bound.key());
       }
@@ -160,8 +148,14 @@ public record OutcomeThreshold(List<Bound> bounds) implements Validation {
       reading = reading.onLiveClients(stats);
     }
     double tolerated = bounds.stream().mapToDouble(Bound::tolerated).min().orElseThrow();
-    Judgement judgement =
-        OmittedLoad.of(ending).limit(reading, tolerated).judgement(name(), expected, ending);
+    OmittedLoad omitted = OmittedLoad.of(ending);
+    reading = omitted.limit(reading, tolerated);
+    for (Bound bound : bounds) {
+      if (bound.demandsSuccess() || (bound.isAboutLoss() && bound.count(counts) > 0)) {
+        reading = omitted.limitLosses(reading, bound.tolerated(), omitted.measured());
+      }
+    }
+    Judgement judgement = reading.judgement(name(), expected, ending);
     return sees(OperationClass.REFUSED) ? judgement : GateDoubts.ofLoad(judgement, ending);
   }
 
@@ -181,7 +175,7 @@ public record OutcomeThreshold(List<Bound> bounds) implements Validation {
   }
 
   /** The operations without an answer that might break a bound, and that no other one covers. */
-  private long unresolved(Bound bound, ClassCounts counts, long escalations) {
+  private long unresolved(Bound bound, ClassCounts counts, Ending ending) {
     if (!bound.isAboutLoss()) {
       return 0;
     }
@@ -192,7 +186,10 @@ public record OutcomeThreshold(List<Bound> bounds) implements Validation {
     }
     // An order goes on when its client has given up or died, and its outcome is in no entry.
     long timedOut = counts.of(OperationClass.TIMED_OUT) - counts.of(BusinessOutcome.COMPENSATED);
-    long died = counts.of(OperationClass.CLIENT_DIED);
+    // One that was due while its client was down was never sent, and its outcome is known.
+    long unknown = Traffic.of(ending).outcomes().unknown();
+    long died = Math.min(counts.of(OperationClass.CLIENT_DIED), Math.max(0, unknown - timedOut));
+    long escalations = ending.readings().symptoms().escalations();
     long unbounded =
         (sees(OperationClass.TIMED_OUT) ? 0 : timedOut)
             + (sees(OperationClass.CLIENT_DIED) ? 0 : died);

@@ -72,7 +72,7 @@ public record ScopedThreshold(Validation gate, Optional<Duration> window) implem
     OmittedLoad omitted = OmittedLoad.of(ending);
     Gate limit =
         gate instanceof AvailabilityThreshold availability
-            ? availability.gate(readings, omitted.found())
+            ? availability.gate(readings, omitted)
             : ((LatencyThreshold) gate).gate(readings);
     Function<Span, Optional<GateReading>> reader =
         span ->
@@ -116,9 +116,9 @@ public record ScopedThreshold(Validation gate, Optional<Duration> window) implem
               .filter(reading -> reading.verdict() == Verdict.VIOLATION)
               .map(reading ->
                   impact.inWords()
-                      + " has no end, so the rest of the run dilutes the figure ("
+                      + " lasts to the end of the run, which dilutes the figure ("
                       + reading.words()
-                      + "); give the fault a for, or use window");
+                      + "); end the fault sooner, or use window");
         })
         .findFirst();
   }

@@ -86,7 +86,7 @@ final class UnseenDips {
         ? Optional.of(
             "after the limit more than a tenth of the successes still took "
                 + Measured.time(found.outageThreshold())
-                + " or more from when they were due")
+                + " or more from when they were due; workload.open: unlimited leaves out waits for busy clients")
         : Optional.empty();
   }
 

@@ -233,6 +233,7 @@ final class Differences {
     boolean doubtful =
         check.endsWith(".faults")
             && (anyFaultInWarmUp
+                || reference.hasHiddenLoss(nanos("/availability/outageThresholdMillis"))
                 || reference.hasUnexplainedLoss(nanos("/availability/outageThresholdMillis"))
                 || gate.apply(endless, span -> Reference.NEVER).equals("violation"));
     String expected = doubtful && plain.equals("pass") ? "undecided" : plain;

@@ -460,9 +460,12 @@ final class Reference {
   private long waitedUntil(Span bucket, long threshold) {
     long nearly = Math.max(threshold, Math.min(timeout, duration) / 2);
     return buckets().stream()
-        .filter(each -> each.equals(bucket) || each.from() == bucket.to())
+        .filter(each ->
+            each.equals(bucket)
+                || (each.from() == bucket.to() && startAfter(faults, bucket.from()) != each.from()))
         .flatMap(each -> dueIn(each).stream())
-        .filter(op -> op.served() && op.end() - op.line().start() >= nearly)
+        .filter(op -> op.served())
+        .filter(op -> Math.min(op.end(), startAfter(begun, op.due())) - op.line().start() >= nearly)
         .mapToLong(Op::end)
         .max()
         .orElse(0);
@@ -599,6 +602,21 @@ final class Reference {
         .anyMatch(dip -> exceedsBackground(dip, threshold));
   }
 
+  /** Were ten operations lost outside the stretches, against the background of a peak? */
+  boolean hasHiddenLoss(long threshold) {
+    List<Impact> impacts = impacts(threshold);
+    long lost =
+        buckets().stream()
+            .filter(bucket -> bucket.from() >= firstFault)
+            .filter(bucket ->
+                IntStream.range(0, impacts.size())
+                    .noneMatch(i ->
+                        new Span(faults.get(i).from(), impacts.get(i).until()).has(bucket.from())))
+            .mapToLong(bucket -> lostAt(bucket, threshold).length)
+            .sum();
+    return lost >= 10 && isBackgroundOfPeak(threshold);
+  }
+
   private boolean exceedsBackground(Dip dip, long threshold) {
     List<Op> before = backgroundSample(threshold);
     List<Op> later =
@@ -665,7 +683,20 @@ final class Reference {
     return verdict(
         spans,
         missed.stream().flatMap(List::stream).anyMatch(certain),
-        parts.isEmpty() || !missed.isEmpty() || omits(1 - atLeast, spans, threshold));
+        parts.isEmpty()
+            || !missed.isEmpty()
+            || omits(1 - atLeast, spans, threshold)
+            || (loops > 0
+                && spans.stream().anyMatch(span -> lostByTime(span, threshold) > 1 - atLeast)));
+  }
+
+  private double lostByTime(Span span, long threshold) {
+    return buckets().stream()
+        .filter(bucket -> span.from() <= bucket.from() && bucket.to() <= span.to())
+        .filter(bucket -> lostAt(bucket, threshold).length > 2)
+        .mapToDouble(
+            bucket -> lostShare(inBucket(bucket, threshold)) * cover(List.of(bucket), span))
+        .sum();
   }
 
   String latencyGate(List<Span> spans, int percent, long below, long threshold) {

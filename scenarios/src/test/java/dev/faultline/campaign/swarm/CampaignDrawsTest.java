@@ -4,20 +4,25 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.check.Invariant;
 import dev.faultline.cli.fuzz.OverrideOutlook;
+import dev.faultline.fault.FaultRule;
 import dev.faultline.protocols.balancer.BalancerConfig;
 import dev.faultline.protocols.discovery.DiscoveryConfig;
 import dev.faultline.protocols.saga.SagaConfig;
 import dev.faultline.protocols.timedlock.TimedLockConfig;
 import dev.faultline.random.Distribution;
+import dev.faultline.scenario.Fault;
 import dev.faultline.scenario.Glossary;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioLoader;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** What a campaign keeps of its scenario, and what it draws although the scenario omits it. */
@@ -98,6 +103,27 @@ class CampaignDrawsTest {
   private static Optional<String> warning(String override) {
     return OverrideOutlook.warning(
         override, "it", () -> load(PAUSES), load(PAUSES, override), SWARM);
+  }
+
+  @Test
+  void longRunsRestartServersLessOftenThanOtherFaultsStrike() {
+    Scenario base = load("system: { protocol: raft }\nfuzz: { duration: 50s }");
+    Map<Boolean, Optional<Duration>> shortest =
+        LongStream.rangeClosed(1, 300)
+            .mapToObj(seed -> SWARM.draw(base, seed))
+            .flatMap(each -> each.faults().stream())
+            .flatMap(fault ->
+                fault instanceof Fault.Repeated(FaultRule rule) ? Stream.of(rule) : Stream.empty())
+            .filter(rule -> rule.schedule() instanceof FaultRule.Each)
+            .collect(
+                Collectors.partitioningBy(
+                    rule -> rule.effect().keepsDown(),
+                    Collectors.mapping(
+                        rule -> ((FaultRule.Each) rule.schedule()).stability(),
+                        Collectors.minBy(Comparator.<Duration>naturalOrder()))));
+
+    assertThat(shortest.get(true)).contains(Duration.ofMillis(500));
+    assertThat(shortest.get(false).orElseThrow()).isLessThan(Duration.ofMillis(200));
   }
 
   @Test
