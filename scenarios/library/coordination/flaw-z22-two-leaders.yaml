@@ -10,4 +10,5 @@ operations:
   - { at: 1.1s, client: c2, elect: { election: scheduler, work: 1s } }
 faults:
   - { at: 1.5s, for: 3s, partition: [[c1], [servers]] }
+fuzz: { duration: 20s, mix: { elect: 100% }, keys: 1, faults: [partition, pause] }
 expect: { violation: coordination/one-holder }

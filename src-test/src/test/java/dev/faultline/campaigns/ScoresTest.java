@@ -37,7 +37,7 @@ class ScoresTest {
       Map.ofEntries(
           Map.entry("consensus", DEFAULT_CAMPAIGN),
           Map.entry("controller", DEFAULT_CAMPAIGN),
-          Map.entry("coordination", DEFAULT_CAMPAIGN),
+          Map.entry("coordination", "--seeds 100 --clean-seeds 40"),
           Map.entry("counter", DEFAULT_CAMPAIGN),
           Map.entry("discovery", DEFAULT_CAMPAIGN),
           Map.entry("file-lock", DEFAULT_CAMPAIGN),

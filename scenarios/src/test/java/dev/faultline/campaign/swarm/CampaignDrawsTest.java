@@ -127,6 +127,16 @@ class CampaignDrawsTest {
   }
 
   @Test
+  void clientsAreCutOffFromAllServers() {
+    assertThat(
+            drawn(
+                "system: { protocol: raft }\nfuzz: { nodes: 5, clients: 4, faults: [partition] }"))
+        .flatMap(Scenario::faults)
+        .map(Object::toString)
+        .anyMatch(fault -> fault.matches(".*\\[\\[c\\d, c\\d], \\[n1, n2, n3, n4, n5]].*"));
+  }
+
+  @Test
   void stepsRefuseAndStick() {
     assertThat(configs("saga", SagaConfig.class))
         .flatMap(SagaConfig::steps)
