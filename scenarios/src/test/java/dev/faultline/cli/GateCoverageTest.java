@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -11,6 +12,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A gate does not pass on a part of the run that it did not see. */
+@Tag("system")
 class GateCoverageTest {
   /** Health checks readmit s1 six seconds after its restart, and its cold cache overloads it. */
   private static final String LATE_READMISSION =
@@ -648,5 +650,34 @@ class GateCoverageTest {
                 "checks=[{ requestsLost: \"< 20\" }]"))
         .startsWith("UNDECIDED")
         .contains("lost later cannot be told");
+  }
+
+  @Test
+  void aClosedLoopThatStaysSlowIsJudgedByTime() {
+    assertThat(
+            run(
+                FOUR_SERVERS,
+                "duration=10s",
+                "workload={ clients: 4, work: 5ms }",
+                "faults=[{ at: 3s, network: { from: [c1, c2, c3], to: b1, latency: 500ms } }]",
+                "checks=[{ timeToRecover: \"< 2s\" }]"))
+        .startsWith("UNDECIDED")
+        .contains("a tenth of their time");
+  }
+
+  @Test
+  void twoRetriesSecondsAfterAHarmlessCrashAreNoOutage() {
+    assertThat(
+            run(
+                PAIR,
+                "seed=5",
+                "duration=20s",
+                "system={ protocol: raft, nodes: 3 }",
+                "network={ latency: { lognormal: { median: 1ms, p99: 8ms } }, loss: 0.1% }",
+                "workload={ service: kv, clients: 8, rate: 20/s, timeout: 1s }",
+                "faults=[{ at: 10s, crash: { target: follower } }]",
+                "checks=[{ timeToRecover: \"< 2s\" }]"))
+        .startsWith("PASS")
+        .contains("no outage");
   }
 }

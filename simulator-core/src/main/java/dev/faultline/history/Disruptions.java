@@ -74,6 +74,7 @@ public record Disruptions(
    * @param lastLost when the last lost one was due
    * @param slow those of {@code succeeded} whose latency, after a fault, was the outage threshold
    *     or more
+   * @param slowNanos their latencies together
    * @param slowest the longest time from start to success
    * @param waitedUntil when the last of the slow ones ended that took half the timeout; 0 for none
    */
@@ -86,6 +87,7 @@ public record Disruptions(
       long firstLost,
       long lastLost,
       long slow,
+      long slowNanos,
       long slowest,
       long waitedUntil) {}
 
@@ -95,7 +97,7 @@ public record Disruptions(
   }
 
   private int firstFrom(long time) {
-    Bucket key = new Bucket(time, time, 0, 0, 0, 0, 0, 0, 0, 0);
+    Bucket key = new Bucket(time, time, 0, 0, 0, 0, 0, 0, 0, 0, 0);
     int place = Collections.binarySearch(buckets, key, Comparator.comparingLong(Bucket::from));
     return place < 0 ? -place - 1 : place;
   }

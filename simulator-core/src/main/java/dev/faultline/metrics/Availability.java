@@ -73,7 +73,8 @@ public record Availability(
           perWindow.add(entry);
           finder.add(entry, 0);
         });
-    List<Tally.Span> outages = finder.outages(0, until, shortestOutage, gap -> false);
+    List<Tally.Span> outages =
+        finder.outages(0, until, shortestOutage, (lastSuccess, gap) -> false);
     Disruptions found = new Disruptions(shortestOutage, finder.lastSuccess(), outages);
     return of(counts, windows, perWindow.counts(), found, 0);
   }

@@ -66,6 +66,7 @@ final class DisruptionCounter {
     private long firstLost = Long.MAX_VALUE;
     private long lastLost;
     private long slow;
+    private long slowNanos;
     private long slowest;
     private long waitedUntil;
 
@@ -113,6 +114,7 @@ final class DisruptionCounter {
       }
       if (operation.intended() >= faults.first() && entry.latency() >= threshold()) {
         bucket.slow++;
+        bucket.slowNanos += entry.latency();
         // What it waits from the start of a later fault on is due to that one.
         long until = Math.min(operation.completed(), faults.startAfter(operation.intended()));
         if (until - operation.invoked() >= Math.max(threshold(), timeout / 2)) {
@@ -231,8 +233,10 @@ final class DisruptionCounter {
   }
 
   /** In a closed loop few operations wait in any outage, so their number tells nothing. */
-  private boolean mayBeTail(Tally.Span gap) {
-    return !closedLoop && gap.from() - faults.changeUpTo(gap.to()) >= Disruptions.QUIET;
+  private boolean mayBeTail(long lastSuccess, Tally.Span gap) {
+    long change = faults.changeUpTo(gap.to());
+    return !closedLoop
+        && (gap.from() - change >= Disruptions.QUIET || lastSuccess - change >= SECOND);
   }
 
   private Disruptions.Bucket bucket(Count count, long until) {
@@ -246,6 +250,7 @@ final class DisruptionCounter {
         count.firstLost,
         count.lastLost,
         count.slow,
+        count.slowNanos,
         count.slowest,
         count.waitedUntil);
   }

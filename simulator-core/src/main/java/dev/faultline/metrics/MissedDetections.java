@@ -37,7 +37,8 @@ final class MissedDetections {
         impact,
         impact.fault().from() + limit,
         impact.until(),
-        bucket -> bucket.slowest() >= found.outageThreshold() ? bucket.slow() : 0);
+        Stretches.byCount(
+            bucket -> bucket.slowest() >= found.outageThreshold() ? bucket.slow() : 0));
   }
 
   /** The first such sign, in words. */

@@ -7,8 +7,8 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.function.BiPredicate;
 import java.util.function.LongConsumer;
-import java.util.function.Predicate;
 
 /**
  * Finds the {@linkplain Availability.Outage outages} in entries that arrive in the order in which
@@ -131,9 +131,10 @@ final class OutageFinder {
   /**
    * Those between two moments that last at least a threshold, in order.
    *
-   * @param mayBeTail can ordinary slow operations explain a gap at such a time?
+   * @param mayBeTail can ordinary slow operations explain a gap, given the last success before it?
    */
-  List<Tally.Span> outages(long from, long until, long threshold, Predicate<Tally.Span> mayBeTail) {
+  List<Tally.Span> outages(
+      long from, long until, long threshold, BiPredicate<Long, Tally.Span> mayBeTail) {
     List<Tally.Span> outages = new ArrayList<>();
     List<Gap> all = new ArrayList<>(settled);
     all.addAll(gaps);
@@ -144,7 +145,7 @@ final class OutageFinder {
       boolean isTail =
           gap.harmed <= FEW
               && end - start < Disruptions.hang(threshold)
-              && mayBeTail.test(new Tally.Span(start, end));
+              && mayBeTail.test(gap.from, new Tally.Span(start, end));
       if (start < end && end - start >= threshold && !isTail) {
         outages.add(new Tally.Span(start, end));
       }

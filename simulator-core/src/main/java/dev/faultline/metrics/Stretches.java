@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import java.util.stream.LongStream;
 
@@ -28,18 +29,35 @@ final class Stretches {
   }
 
   /**
-   * Whether more than a tenth of a fault's successes were slow in some time, or in the beginning of
-   * it, which a longer run cannot dilute.
+   * Whether a fault's buckets are slow in some time, or in the beginning of it, which a longer run
+   * cannot dilute.
    */
   boolean isSlow(
-      Disruptions found, FaultImpact impact, long from, long to, ToLongFunction<Bucket> slow) {
+      Disruptions found, FaultImpact impact, long from, long to, Predicate<List<Bucket>> areSlow) {
     return LongStream.of(Math.min(to, from + Disruptions.QUIET), to)
         .mapToObj(until -> withoutLaterFaults(found.bucketsIn(from, until), impact))
-        .anyMatch(buckets -> {
-          long count = buckets.stream().mapToLong(slow).sum();
-          long all = buckets.stream().mapToLong(Bucket::succeeded).sum();
-          return count > Dips.STRAY && (double) count > Disruptions.SLOW_SHARE * (double) all;
-        });
+        .anyMatch(areSlow);
+  }
+
+  /** Whether more than a tenth of the successes were slow, by some count of those. */
+  static Predicate<List<Bucket>> byCount(ToLongFunction<Bucket> slow) {
+    return buckets -> {
+      long count = buckets.stream().mapToLong(slow).sum();
+      long all = buckets.stream().mapToLong(Bucket::succeeded).sum();
+      return count > Dips.STRAY && (double) count > Disruptions.SLOW_SHARE * (double) all;
+    };
+  }
+
+  /** Whether closed loops spent more than a tenth of their time on slow successes. */
+  static Predicate<List<Bucket>> byTime(int loops) {
+    return buckets -> {
+      double length =
+          buckets.stream().mapToDouble(each -> (double) (each.to() - each.from())).sum();
+      double slow = buckets.stream().mapToDouble(each -> (double) each.slowNanos()).sum();
+      return loops > 0
+          && buckets.stream().mapToLong(Bucket::slow).sum() > Dips.STRAY
+          && slow > Disruptions.SLOW_SHARE * loops * length;
+    };
   }
 
   /**

@@ -82,7 +82,12 @@ final class UnseenDips {
   }
 
   private Optional<String> lastingSlowdown(FaultImpact impact, long back, long until) {
-    return stretches.isSlow(found, impact, back, until, Bucket::slow)
+    if (stretches.isSlow(found, impact, back, until, Stretches.byTime(omitted.loops()))) {
+      return Optional.of(
+          "after the limit clients still spent more than a tenth of their time on slow answers, and "
+              + OmittedLoad.WHY);
+    }
+    return stretches.isSlow(found, impact, back, until, Stretches.byCount(Bucket::slow))
         ? Optional.of(
             "after the limit more than a tenth of the successes still took "
                 + Measured.time(found.outageThreshold())

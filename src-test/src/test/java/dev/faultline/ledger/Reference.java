@@ -311,7 +311,7 @@ final class Reference {
           loops == 0
               && count(waiting, op -> op.lost() || op.end() - op.due() >= 100 * MILLI) <= 2
               && to - from < Math.max(SECOND, threshold)
-              && from - change >= 5 * SECOND;
+              && (from - change >= 5 * SECOND || last - change >= SECOND);
       if (to - threshold >= from && !tail) {
         outages.add(new Span(from, to));
       }
