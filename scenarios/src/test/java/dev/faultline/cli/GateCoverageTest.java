@@ -680,4 +680,34 @@ class GateCoverageTest {
         .startsWith("PASS")
         .contains("no outage");
   }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"{ timeToRecover: \"< 5s\" }", "{ requestsLost: \"< 40\" }"})
+  void aCanaryThatKeepsFailingIsNoRecovery(String check) {
+    assertThat(
+            run(
+                FOUR_SERVERS,
+                "duration=120s",
+                "system.nodes.servers=10",
+                "system.config.errors={ s1..s10: 0.5% }",
+                "system.upgrade.errors={ s1..s10: 15% }",
+                "faults=[{ at: 30s, for: 100ms, upgrade: { target: s1 } }]",
+                "checks=[" + check + "]"))
+        .startsWith("UNDECIDED")
+        .contains("perhaps a lasting effect");
+  }
+
+  @Test
+  void aSlowRecoveryDoesNotImproveTheAvailabilityDuringAFault() {
+    assertThat(
+            run(
+                FOUR_SERVERS,
+                "system.config={ coldStart: 6s, queue: 2 }",
+                "workload.rate=250/s",
+                "measure.from=10s",
+                "faults=[{ at: 15s, for: 1s, kill: { target: s1 } }]",
+                "checks=[{ availability: { atLeast: 78%, during: faults } }]"))
+        .startsWith("VIOLATION")
+        .contains("in 15s..16s");
+  }
 }

@@ -224,6 +224,8 @@ class PartialFailureTest {
 
     assertThat(run(HEALTHY, "workload={ clients: 1 }", listed)).contains("no outage", "no dip");
     assertThat(run(HEALTHY, "workload={ clients: 1 }", listed, "faults[0].at=12s"))
+        .contains("no outage");
+    assertThat(run(HEALTHY, "workload={ clients: 1 }", listed, "faults[0].at=14s"))
         .contains("outage 15–15.3");
   }
 

@@ -32,20 +32,25 @@ final class GateDoubts {
   }
 
   private static Optional<String> lossesOfNoFault(Impacts impacts) {
-    long hidden = impacts.hiddenLosses();
-    if (hidden >= UnexplainedLoss.LEAST) {
-      return Optional.of(
-          hidden
-              + " operations that were lost later cannot be told from a peak of losses before the"
-              + " faults; let the system settle first");
-    }
     return impacts.unexplained().stream()
         .findFirst()
         .map(loss ->
             loss.lost()
                 + " operations were lost in "
                 + Measured.span(loss.from(), loss.to())
-                + ", perhaps a late effect of a fault");
+                + ", perhaps a late effect of a fault")
+        .or(() -> lossesOutsideStretches(impacts));
+  }
+
+  private static Optional<String> lossesOutsideStretches(Impacts impacts) {
+    long lost = impacts.lossesOutsideStretches();
+    String why =
+        impacts.hidesDips()
+            ? " cannot be told from a peak of losses before the faults; let the system settle first"
+            : " are more than before the faults, perhaps a lasting effect of one";
+    return lost < UnexplainedLoss.LEAST
+        ? Optional.empty()
+        : Optional.of(lost + " operations that were lost later" + why);
   }
 
   /** Anything but a violation is undecided where it is not known whether a fault did harm. */

@@ -30,6 +30,9 @@ final class Impacts {
   /** A dip that begins so soon after a start or an end is due to that. */
   private static final long PROMPT = 1_000_000_000;
 
+  /** A test that every run makes is made for many seeds, and should seldom fail by chance. */
+  private static final int MANY_SEEDS = 100;
+
   private final List<FaultSpan> faults;
   private final NavigableMap<Long, List<FaultSpan>> byStart;
   private final NavigableSet<Long> changes = new TreeSet<>();
@@ -112,14 +115,21 @@ final class Impacts {
         .toList();
   }
 
-  /** What was lost after the faults began and in no stretch, where no dip would show it. */
-  long hiddenLosses() {
-    if (!hidesDips) {
-      return 0;
-    }
+  /**
+   * What was lost after the faults began and in no stretch, if that is more than the background, or
+   * cannot be told from it; else 0. Each of those buckets may lose too little to be a dip.
+   */
+  long lossesOutsideStretches() {
     NavigableMap<Long, Bucket> outside = new TreeMap<>(buckets.tailMap(byStart.firstKey(), true));
     all().forEach(impact -> outside.subMap(impact.fault().from(), impact.until()).clear());
-    return outside.values().stream().mapToLong(Bucket::lost).sum();
+    List<Bucket> all = List.copyOf(outside.values());
+    return hidesDips || background.isExceededBy(all, MANY_SEEDS)
+        ? all.stream().mapToLong(Bucket::lost).sum()
+        : 0;
+  }
+
+  boolean hidesDips() {
+    return hidesDips;
   }
 
   /** A dip that is charged to a later fault, although one that still lasted may have caused it. */

@@ -152,8 +152,10 @@ public record ScopedThreshold(Validation gate, Optional<Duration> window) implem
       List<FaultImpact> impacts = FaultImpact.of(ending);
       Stretches stretches = new Stretches(impacts, ending.duration());
       return impacts.stream()
-          .flatMap(
-              impact -> spans(impact, impact.until(), stretches.nextFault(impact), ending, byDue));
+          .flatMap(impact ->
+              Stream.concat(
+                  spans(impact, impact.until(), stretches.nextFault(impact), ending, byDue),
+                  whileItLasts(impact, first)));
     }
     long length = window.get().toNanos();
     long last = Math.max(first, ending.duration() - length);
@@ -162,6 +164,12 @@ public record ScopedThreshold(Validation gate, Optional<Duration> window) implem
             LongStream.iterate(first, from -> from < last, from -> from + step),
             LongStream.of(last))
         .mapToObj(from -> new Span(from, from + length));
+  }
+
+  /** A slow recovery lengthens the stretch, which must not improve the figure. */
+  private static Stream<Span> whileItLasts(FaultImpact impact, long warmUp) {
+    Span span = new Span(Math.max(warmUp, impact.fault().from()), impact.fault().spent());
+    return span.from() < span.to() && span.to() < impact.until() ? Stream.of(span) : Stream.empty();
   }
 
   private Stream<Span> spans(

@@ -35,6 +35,9 @@ final class Differences {
   /** For each fault without an end, the time from its start to the end of its dips. */
   private final List<Span> endless = new ArrayList<>();
 
+  /** For each fault whose stretch is longer, the time that it lasted. */
+  private final List<Span> lasted = new ArrayList<>();
+
   private boolean anyFaultInWarmUp;
 
   private Differences(Reference reference, FactReference facts, Run run) {
@@ -152,6 +155,9 @@ final class Differences {
       FaultSpan fault = run.faults().get(i);
       long from = Math.max(measured.from(), fault.from());
       stretches.add(new Span(from, impact.until()));
+      if (from < fault.spent() && fault.spent() < impact.until()) {
+        lasted.add(new Span(from, fault.spent()));
+      }
       anyFaultInWarmUp |= impact.until() <= measured.from() && impact.lost() > 0;
       if (fault.spent() >= measured.to()) {
         long back = fault.from() + Math.min(impact.recoverNanos(), measured.to() - fault.from());
@@ -229,11 +235,15 @@ final class Differences {
 
   private void verdict(
       String check, List<Span> spans, BiFunction<List<Span>, ToLongFunction<Span>, String> gate) {
-    String plain = gate.apply(spans, reference::nextFault);
+    Stream<Span> more = check.endsWith(".faults") ? lasted.stream() : Stream.empty();
+    String plain =
+        gate.apply(
+            Stream.concat(spans.stream(), more).toList(),
+            span -> spans.contains(span) ? reference.nextFault(span) : 0);
     boolean doubtful =
         check.endsWith(".faults")
             && (anyFaultInWarmUp
-                || reference.hasHiddenLoss(nanos("/availability/outageThresholdMillis"))
+                || reference.hasLossOutsideStretches(nanos("/availability/outageThresholdMillis"))
                 || reference.hasUnexplainedLoss(nanos("/availability/outageThresholdMillis"))
                 || gate.apply(endless, span -> Reference.NEVER).equals("violation"));
     String expected = doubtful && plain.equals("pass") ? "undecided" : plain;

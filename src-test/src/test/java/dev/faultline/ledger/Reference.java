@@ -602,19 +602,22 @@ final class Reference {
         .anyMatch(dip -> exceedsBackground(dip, threshold));
   }
 
-  /** Were ten operations lost outside the stretches, against the background of a peak? */
-  boolean hasHiddenLoss(long threshold) {
+  /** Were ten operations lost outside the stretches, and may that be more than the background? */
+  boolean hasLossOutsideStretches(long threshold) {
     List<Impact> impacts = impacts(threshold);
-    long lost =
+    List<Op> outside =
         buckets().stream()
             .filter(bucket -> bucket.from() >= firstFault)
             .filter(bucket ->
                 IntStream.range(0, impacts.size())
                     .noneMatch(i ->
                         new Span(faults.get(i).from(), impacts.get(i).until()).has(bucket.from())))
-            .mapToLong(bucket -> lostAt(bucket, threshold).length)
-            .sum();
-    return lost >= 10 && isBackgroundOfPeak(threshold);
+            .flatMap(bucket -> inBucket(bucket, threshold).stream())
+            .toList();
+    List<Op> before = backgroundSample(threshold);
+    boolean isNew = !before.isEmpty() && lostShare(before) == 0 && lostShare(outside) > 0.005;
+    return count(outside, Op::lost) >= 10
+        && (isNew || losesMore(outside, before, 100) || isBackgroundOfPeak(threshold));
   }
 
   private boolean exceedsBackground(Dip dip, long threshold) {
