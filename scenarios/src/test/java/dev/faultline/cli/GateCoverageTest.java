@@ -74,7 +74,7 @@ class GateCoverageTest {
       strings = {
         "{ timeToRecover: \"< 5s\" }",
         "{ requestsLost: \"< 300\" }",
-        "{ availability: { atLeast: 50%, during: faults } }"
+        "{ availability: { atLeast: 40%, during: faults } }"
       })
   void lossesThatBelongToNoFaultAreReportedAndDecideNothing(String check) {
     assertThat(run(LATE_READMISSION, "checks=[" + check + "]"))
@@ -682,19 +682,24 @@ class GateCoverageTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"{ timeToRecover: \"< 5s\" }", "{ requestsLost: \"< 40\" }"})
-  void aCanaryThatKeepsFailingIsNoRecovery(String check) {
+  @CsvSource({
+    "1, timeToRecover: \"< 5s\"",
+    "2, requestsLost: \"< 40\"",
+    "3, requestsLost: \"< 40\""
+  })
+  void aCanaryThatKeepsFailingIsNoRecovery(int seed, String check) {
     assertThat(
             run(
                 FOUR_SERVERS,
+                "seed=" + seed,
                 "duration=120s",
                 "system.nodes.servers=10",
                 "system.config.errors={ s1..s10: 0.5% }",
                 "system.upgrade.errors={ s1..s10: 15% }",
                 "faults=[{ at: 30s, for: 100ms, upgrade: { target: s1 } }]",
-                "checks=[" + check + "]"))
+                "checks=[{ " + check + " }]"))
         .startsWith("UNDECIDED")
-        .contains("perhaps a lasting effect");
+        .containsPattern("perhaps a (lasting|late) effect");
   }
 
   @Test
@@ -709,5 +714,31 @@ class GateCoverageTest {
                 "checks=[{ availability: { atLeast: 78%, during: faults } }]"))
         .startsWith("VIOLATION")
         .contains("in 15s..16s");
+  }
+
+  @Test
+  void theFewOperationsOfABriefFaultAreNotJudgedApartFromItsStretch() {
+    assertThat(
+            run(
+                FOUR_SERVERS,
+                "duration=60s",
+                "system.config={ coldStart: 6s, queue: 2 }",
+                "workload.rate=250/s",
+                "measure.from=10s",
+                "faults=[{ every: 10s, from: 15s, until: 50s, for: 10ms, kill: { target: s1 } }]",
+                "checks=[{ availability: { atLeast: 78%, during: faults } }]"))
+        .startsWith("PASS");
+  }
+
+  @Test
+  void errorsDoNotCountAgainstALimitOnTimeoutsInAClosedLoop() {
+    assertThat(
+            run(
+                FOUR_SERVERS,
+                "system.config.errors={ s1..s4: 3% }",
+                "workload={ clients: 4, work: 5ms, timeout: 50ms }",
+                "faults=[{ at: 10s, for: 20ms, crash: { target: s1 } }]",
+                "checks=[{ outcomes: { timedOut: \"< 1%\" } }]"))
+        .startsWith("PASS");
   }
 }

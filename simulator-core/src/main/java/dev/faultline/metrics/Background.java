@@ -21,8 +21,13 @@ record Background(long lost, long succeeded) {
   static Background of(Disruptions found, long warmUp, long firstFault) {
     Background recent = withoutSpikes(calm(found, warmUp, firstFault));
     // A rare error may be absent from that sample by chance; a frequent one is of the start.
-    Background whole = withoutSpikes(between(found, warmUp, firstFault));
+    Background whole = ofWholeCalm(found, warmUp, firstFault);
     return recent.lost == 0 && whole.lost > 0 && whole.share() <= Dips.MARGIN ? whole : recent;
+  }
+
+  /** Of all the time from the warm-up on: a larger sample, which may have the system's start. */
+  static Background ofWholeCalm(Disruptions found, long warmUp, long firstFault) {
+    return withoutSpikes(between(found, warmUp, firstFault));
   }
 
   private static Background withoutSpikes(List<Background> calm) {

@@ -234,7 +234,8 @@ final class DisruptionCounter {
 
   /** In a closed loop few operations wait in any outage, so their number tells nothing. */
   private boolean mayBeTail(long lastSuccess, Tally.Span gap) {
-    long change = faults.changeUpTo(gap.to());
+    // The end of the fault phase ends every fault, and disturbs nothing that is measured.
+    long change = faults.changeUpTo(Math.min(gap.to(), planned - 1));
     return !closedLoop
         && (gap.from() - change >= Disruptions.QUIET || lastSuccess - change >= SECOND);
   }

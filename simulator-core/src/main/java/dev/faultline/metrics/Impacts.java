@@ -31,7 +31,7 @@ final class Impacts {
   private static final long PROMPT = 1_000_000_000;
 
   /** A test that every run makes is made for many seeds, and should seldom fail by chance. */
-  private static final int MANY_SEEDS = 100;
+  private static final int MANY_SEEDS = 10;
 
   private final List<FaultSpan> faults;
   private final NavigableMap<Long, List<FaultSpan>> byStart;
@@ -43,10 +43,13 @@ final class Impacts {
   private final long measured;
   private final long planned;
   private final long threshold;
-  private final List<Availability.Outage> outages;
+  private final NavigableMap<Long, Availability.Outage> outages = new TreeMap<>();
   private final Background background;
+  private final Background wholeCalm;
   private final boolean hidesDips;
-  private final List<Dip> dips;
+
+  /** By their beginnings; they do not overlap. */
+  private final NavigableMap<Long, Dip> dips = new TreeMap<>();
 
   /** The dips that follow some fault closely; never iterated. */
   private final Set<Dip> claimed = new HashSet<>();
@@ -65,22 +68,29 @@ final class Impacts {
     byStart = new TreeMap<>(faults.stream().collect(Collectors.groupingBy(FaultSpan::from)));
     faults.forEach(fault -> changes.addAll(List.of(fault.from(), fault.spent())));
     symptoms = ending.readings().symptoms();
-    suspicions =
-        new TreeMap<>(
-            symptoms.suspicions().orElse(List.of()).stream()
-                .collect(Collectors.groupingBy(Symptoms.Suspicion::time)));
+    suspicions = suspicionsByTime(ending);
     measured = ending.duration();
     planned = Math.max(measured, ending.readings().period().until());
     Disruptions disruptions = Traffic.of(ending).disruptions();
     disruptions.buckets().forEach(bucket -> buckets.put(bucket.from(), bucket));
     servedAfter = disruptions.servedAfter();
     threshold = disruptions.outageThreshold();
-    outages = Availability.outagesAfter(ending.readings().period().from(), disruptions);
+    Availability.outagesAfter(ending.readings().period().from(), disruptions)
+        .forEach(outage -> outages.put(outage.from(), outage));
     background = Background.of(disruptions, ending.readings().period().from(), byStart.firstKey());
+    wholeCalm =
+        Background.ofWholeCalm(disruptions, ending.readings().period().from(), byStart.firstKey());
     hidesDips =
         background.isOfPeak(disruptions, ending.readings().period().from(), byStart.firstKey());
-    dips = Dips.of(disruptions, background, byStart.navigableKeySet(), measured);
+    Dips.of(disruptions, background, byStart.navigableKeySet(), measured)
+        .forEach(dip -> dips.put(dip.from(), dip));
     faults.forEach(fault -> claimed.addAll(dipsAfter(fault)));
+  }
+
+  static NavigableMap<Long, List<Symptoms.Suspicion>> suspicionsByTime(Ending ending) {
+    return new TreeMap<>(
+        ending.readings().symptoms().suspicions().orElse(List.of()).stream()
+            .collect(Collectors.groupingBy(Symptoms.Suspicion::time)));
   }
 
   List<FaultImpact> all() {
@@ -107,7 +117,7 @@ final class Impacts {
   List<UnexplainedLoss> unexplained() {
     Set<Dip> explained = new HashSet<>();
     faults.forEach(fault -> explained.addAll(dipsOf(fault)));
-    return dips.stream()
+    return dips.values().stream()
         .filter(dip -> dip.lost() >= UnexplainedLoss.LEAST && !explained.contains(dip))
         .filter(dip ->
             background.lost() == 0 || background.isExceededBy(bucketsOf(dip), buckets.size()))
@@ -123,7 +133,9 @@ final class Impacts {
     NavigableMap<Long, Bucket> outside = new TreeMap<>(buckets.tailMap(byStart.firstKey(), true));
     all().forEach(impact -> outside.subMap(impact.fault().from(), impact.until()).clear());
     List<Bucket> all = List.copyOf(outside.values());
-    return hidesDips || background.isExceededBy(all, MANY_SEEDS)
+    return hidesDips
+            || background.isExceededBy(all, MANY_SEEDS)
+            || wholeCalm.isExceededBy(all, MANY_SEEDS)
         ? all.stream().mapToLong(Bucket::lost).sum()
         : 0;
   }
@@ -142,9 +154,7 @@ final class Impacts {
   /** Those that no start or end of a fault explains, and relapses that end with this one. */
   private Stream<SharedDip> sharedDips(FaultSpan fault) {
     Set<Dip> own = new HashSet<>(dipsOf(fault));
-    long later = startAfter(fault.from());
-    return dips.stream()
-        .filter(dip -> later <= dip.from() && dip.from() < fault.spent())
+    return dipsOfLaterFaults(fault).stream()
         .filter(dip -> claimed.contains(dip) && !own.contains(dip))
         .filter(dip ->
             (!isPrompt(dip) && !isStray(dip, fault.from()))
@@ -153,8 +163,7 @@ final class Impacts {
   }
 
   private List<Bucket> bucketsOf(Dip dip) {
-    long first = Objects.requireNonNullElse(buckets.floorKey(dip.from()), 0L);
-    return List.copyOf(buckets.subMap(first, dip.to()).values());
+    return List.copyOf(around(buckets, dip.from(), dip.to()));
   }
 
   /** What was due before {@code covered} is counted for earlier faults. */
@@ -189,16 +198,25 @@ final class Impacts {
   private List<Dip> dipsOf(FaultSpan fault) {
     List<Dip> own = dipsAfter(fault);
     boolean mayRelapse = !own.isEmpty();
-    long later = startAfter(fault.from());
-    for (Dip dip : dips) {
-      if (later <= dip.from()
-          && dip.from() < fault.spent()
-          && (!claimed.contains(dip) || (mayRelapse && !isPrompt(dip)))
+    for (Dip dip : dipsOfLaterFaults(fault)) {
+      if ((!claimed.contains(dip) || (mayRelapse && !isPrompt(dip)))
           && !isStray(dip, fault.from())) {
         own.add(dip);
       }
     }
     return own;
+  }
+
+  /** Those that begin while a fault lasts, and after another has started. */
+  private Collection<Dip> dipsOfLaterFaults(FaultSpan fault) {
+    long later = startAfter(fault.from());
+    return dips.subMap(later, Math.max(later, fault.spent())).values();
+  }
+
+  /** What begins before the end of some time, from the last that begins by its start on. */
+  private static <T> Collection<T> around(NavigableMap<Long, T> byBeginning, long from, long to) {
+    long first = Objects.requireNonNullElse(byBeginning.floorKey(from), from);
+    return byBeginning.subMap(first, Math.max(first, to)).values();
   }
 
   /** Whether it begins just after a start or an end, or with what was open at a start. */
@@ -218,9 +236,8 @@ final class Impacts {
             : Math.min(later, Math.max(later - threshold + 1, fault.from() + threshold));
     List<Dip> own = new ArrayList<>();
     long lastEnd = fault.spent();
-    for (Dip dip : dips) {
+    for (Dip dip : around(dips, fault.from(), limit)) {
       if (dip.to() > fault.from()
-          && dip.from() < limit
           && (dip.hasOutage()
               || (dip.from() - Disruptions.QUIET < Math.max(lastEnd, changeUpTo(dip.from()))
                   && !isStray(dip, own.isEmpty() ? fault.from() : own.getLast().to())))) {
@@ -287,8 +304,8 @@ final class Impacts {
   }
 
   private List<Availability.Outage> outagesIn(List<Dip> own, long from, long to) {
-    return outages.stream()
-        .filter(outage -> outage.to() > from && outage.from() < to)
+    return around(outages, from, to).stream()
+        .filter(outage -> outage.to() > from)
         .filter(outage ->
             own.stream().anyMatch(dip -> dip.from() <= outage.from() && outage.to() <= dip.to()))
         .map(outage ->

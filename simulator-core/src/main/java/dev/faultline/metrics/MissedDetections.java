@@ -6,6 +6,7 @@ import dev.faultline.history.Symptoms;
 import dev.faultline.values.NodeId;
 import java.util.HashSet;
 import java.util.List;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -18,7 +19,7 @@ final class MissedDetections {
   private final Stretches stretches;
   private final Disruptions found;
   private final Supplier<UnseenDips> unseenDips;
-  private final List<Symptoms.Suspicion> suspicions;
+  private final NavigableMap<Long, List<Symptoms.Suspicion>> suspicions;
 
   MissedDetections(Threshold limit, List<FaultImpact> impacts, Ending ending) {
     this.limit = (long) limit.limit();
@@ -26,7 +27,7 @@ final class MissedDetections {
     this.stretches = new Stretches(impacts, ending.duration());
     this.found = Traffic.of(ending).disruptions();
     this.unseenDips = () -> new UnseenDips(limit, impacts, ending);
-    this.suspicions = ending.readings().symptoms().suspicions().orElse(List.of());
+    this.suspicions = Impacts.suspicionsByTime(ending);
   }
 
   /** Retries can turn the losses of an unnoticed fault into slow answers. */
@@ -81,8 +82,8 @@ final class MissedDetections {
   }
 
   private Stream<Symptoms.Suspicion> suspicions(FaultImpact impact) {
-    return suspicions.stream()
-        .filter(each -> each.time() >= impact.fault().from() && each.time() <= impact.until())
+    return suspicions.subMap(impact.fault().from(), true, impact.until(), true).values().stream()
+        .flatMap(List::stream)
         .filter(each -> impact.fault().affected().explains(each.node(), each.suspect()));
   }
 

@@ -73,6 +73,15 @@ public record OutcomeThreshold(List<Bound> bounds) implements Validation {
           || key.equals(OperationClass.TIMED_OUT.key());
     }
 
+    /** The share of all lost operations that count against it. */
+    private double partOfLosses(ClassCounts counts) {
+      long lost = counts.counted() - counts.of(OperationClass.SUCCEEDED);
+      if (demandsSuccess()) {
+        return 1;
+      }
+      return isAboutLoss() && lost > 0 ? (double) count(counts) / (double) lost : 0;
+    }
+
     private boolean isBusinessLoss() {
       return key.equals(BusinessOutcome.COMPENSATED.key())
           || key.equals(BusinessOutcome.SET_ASIDE.key());
@@ -151,8 +160,9 @@ public record OutcomeThreshold(List<Bound> bounds) implements Validation {
     OmittedLoad omitted = OmittedLoad.of(ending);
     reading = omitted.limit(reading, tolerated);
     for (Bound bound : bounds) {
-      if (bound.demandsSuccess() || (bound.isAboutLoss() && bound.count(counts) > 0)) {
-        reading = omitted.limitLosses(reading, bound.tolerated(), omitted.measured());
+      double part = bound.partOfLosses(counts);
+      if (part > 0) {
+        reading = omitted.limitLosses(reading, bound.tolerated() / part, omitted.measured());
       }
     }
     Judgement judgement = reading.judgement(name(), expected, ending);

@@ -36,6 +36,9 @@ public record ScopedThreshold(Validation gate, Optional<Duration> window) implem
   /** A window slides by this fraction of its length, so no boundary halves an incident. */
   private static final int STEPS = 10;
 
+  /** A shorter part of a stretch has too few operations for a share; nanoseconds. */
+  private static final long SHORTEST_SPAN = 1_000_000_000;
+
   private static final Comparator<GateReading> SEVERITY =
       Comparator.comparing((GateReading reading) -> reading.verdict() == Verdict.VIOLATION)
           .thenComparing(reading -> reading.verdict() == Verdict.UNDECIDED)
@@ -168,7 +171,9 @@ public record ScopedThreshold(Validation gate, Optional<Duration> window) implem
 
   /** A slow recovery lengthens the stretch, which must not improve the figure. */
   private static Stream<Span> whileItLasts(FaultImpact impact, long warmUp) {
-    Span span = new Span(Math.max(warmUp, impact.fault().from()), impact.fault().spent());
+    long from = impact.fault().from();
+    Span span =
+        new Span(Math.max(warmUp, from), Math.max(impact.fault().spent(), from + SHORTEST_SPAN));
     return span.from() < span.to() && span.to() < impact.until() ? Stream.of(span) : Stream.empty();
   }
 

@@ -155,8 +155,9 @@ final class Differences {
       FaultSpan fault = run.faults().get(i);
       long from = Math.max(measured.from(), fault.from());
       stretches.add(new Span(from, impact.until()));
-      if (from < fault.spent() && fault.spent() < impact.until()) {
-        lasted.add(new Span(from, fault.spent()));
+      long end = Math.max(fault.spent(), fault.from() + Reference.SECOND);
+      if (from < end && end < impact.until()) {
+        lasted.add(new Span(from, end));
       }
       anyFaultInWarmUp |= impact.until() <= measured.from() && impact.lost() > 0;
       if (fault.spent() >= measured.to()) {

@@ -304,7 +304,7 @@ final class Reference {
       long change =
           begun.stream()
               .flatMapToLong(fault -> LongStream.of(fault.from(), fault.to()))
-              .filter(at -> at <= to)
+              .filter(at -> at <= to && at < duration)
               .max()
               .orElse(0);
       boolean tail =
@@ -614,10 +614,13 @@ final class Reference {
                         new Span(faults.get(i).from(), impacts.get(i).until()).has(bucket.from())))
             .flatMap(bucket -> inBucket(bucket, threshold).stream())
             .toList();
-    List<Op> before = backgroundSample(threshold);
-    boolean isNew = !before.isEmpty() && lostShare(before) == 0 && lostShare(outside) > 0.005;
-    return count(outside, Op::lost) >= 10
-        && (isNew || losesMore(outside, before, 100) || isBackgroundOfPeak(threshold));
+    boolean isMore =
+        Stream.of(backgroundSample(threshold), withoutSpikes(calmBuckets(warmUp, threshold)))
+            .filter(before -> !before.isEmpty())
+            .anyMatch(before ->
+                (lostShare(before) == 0 && lostShare(outside) > 0.005)
+                    || losesMore(outside, before, 10));
+    return count(outside, Op::lost) >= 10 && (isMore || isBackgroundOfPeak(threshold));
   }
 
   private boolean exceedsBackground(Dip dip, long threshold) {
