@@ -741,4 +741,35 @@ class GateCoverageTest {
                 "checks=[{ outcomes: { timedOut: \"< 1%\" } }]"))
         .startsWith("PASS");
   }
+
+  private String withLongRequests(String fault, String retried, String check) {
+    return run(
+        FOUR_SERVERS,
+        "system.config={ workers: 50, balancers: { retries: { on: [" + retried + "] } } }",
+        "workload={ clients: 2, rate: 100/s, work: 500ms..1s, timeout: 5s }",
+        "faults=[" + fault + "]",
+        "checks=[" + check + "]");
+  }
+
+  @Test
+  void aGateDuringFaultsCoversTheOperationsThatAreOpenAtTheirStart() {
+    String kill = "{ at: 10s, for: 3s, kill: { target: s1 } }";
+
+    assertThat(
+            withLongRequests(kill, "refused", "{ availability: { atLeast: 99%, during: faults } }"))
+        .startsWith("VIOLATION");
+    assertThat(
+            withLongRequests(
+                kill, "refused, reset", "{ latency: { max: '< 1.2s', during: faults } }"))
+        .startsWith("VIOLATION");
+  }
+
+  @Test
+  void operationsThatAFaultInterruptsAreNotAlsoUnexplained() {
+    String kills = "{ every: 8s, from: 5s, for: 1s, kill: { target: s1 } }";
+
+    assertThat(withLongRequests(kills, "refused", "{ requestsLost: '< 100' }"))
+        .startsWith("PASS")
+        .doesNotContain("attributed to no fault");
+  }
 }

@@ -64,9 +64,18 @@ record Background(long lost, long succeeded) {
   private static List<Background> between(Disruptions found, long from, long to) {
     return found.buckets().stream()
         .filter(bucket -> bucket.from() >= from && bucket.to() <= to)
-        .map(bucket -> new Background(bucket.lost() - bucket.interrupted(), bucket.succeeded()))
+        .map(Background::of)
         .filter(each -> each.due() > 0)
         .toList();
+  }
+
+  /** Without the operations that the next fault interrupted, which are counted for that one. */
+  static Background of(List<Bucket> buckets) {
+    return sum(buckets.stream().map(Background::of).toList());
+  }
+
+  private static Background of(Bucket bucket) {
+    return new Background(bucket.lost() - bucket.interrupted(), bucket.succeeded());
   }
 
   private static Background sum(List<Background> parts) {
@@ -100,8 +109,7 @@ record Background(long lost, long succeeded) {
    * @param tests how many the run makes; the bar rises so that false alarms do not
    */
   boolean isExceededBy(List<Bucket> buckets, int tests) {
-    Background later =
-        sum(buckets.stream().map(each -> new Background(each.lost(), each.succeeded())).toList());
+    Background later = of(buckets);
     // As for a single bucket, no noise is assumed where none was seen.
     return (lost == 0 && succeeded > 0 && later.lost > Dips.STRAY && later.share() > Dips.MARGIN)
         || isExceededBy(later, tests);

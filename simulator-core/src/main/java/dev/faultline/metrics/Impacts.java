@@ -118,10 +118,10 @@ final class Impacts {
     Set<Dip> explained = new HashSet<>();
     faults.forEach(fault -> explained.addAll(dipsOf(fault)));
     return dips.values().stream()
-        .filter(dip -> dip.lost() >= UnexplainedLoss.LEAST && !explained.contains(dip))
+        .filter(dip -> !explained.contains(dip) && ownLosses(dip) >= UnexplainedLoss.LEAST)
         .filter(dip ->
             background.lost() == 0 || background.isExceededBy(bucketsOf(dip), buckets.size()))
-        .map(dip -> new UnexplainedLoss(dip.from(), Math.min(dip.to(), measured), dip.lost()))
+        .map(dip -> new UnexplainedLoss(dip.from(), Math.min(dip.to(), measured), ownLosses(dip)))
         .toList();
   }
 
@@ -136,7 +136,7 @@ final class Impacts {
     return hidesDips
             || background.isExceededBy(all, MANY_SEEDS)
             || wholeCalm.isExceededBy(all, MANY_SEEDS)
-        ? all.stream().mapToLong(Bucket::lost).sum()
+        ? Background.of(all).lost()
         : 0;
   }
 
@@ -160,6 +160,11 @@ final class Impacts {
             (!isPrompt(dip) && !isStray(dip, fault.from()))
                 || (!own.isEmpty() && Math.abs(dip.to() - fault.spent()) < PROMPT))
         .map(dip -> new SharedDip(fault, dip.from(), Math.min(dip.to(), measured)));
+  }
+
+  /** Without the operations that the next fault interrupted. */
+  private long ownLosses(Dip dip) {
+    return dip.lost() - bucketsOf(dip).stream().mapToLong(Bucket::interrupted).sum();
   }
 
   private List<Bucket> bucketsOf(Dip dip) {

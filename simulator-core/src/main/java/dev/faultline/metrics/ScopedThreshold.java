@@ -77,10 +77,14 @@ public record ScopedThreshold(Validation gate, Optional<Duration> window) implem
         gate instanceof AvailabilityThreshold availability
             ? availability.gate(readings, omitted)
             : ((LatencyThreshold) gate).gate(readings);
+    long longest =
+        window.isPresent()
+            ? 0
+            : entries(byDue.values()).mapToLong(LedgerEntry::latency).max().orElse(0);
     Function<Span, Optional<GateReading>> reader =
         span ->
             limit
-                .read(stats(byDue.subMap(span.from(), span.to()).values(), limit), span, omitted)
+                .read(stats(covered(span, byDue, longest), limit), span, omitted)
                 .map(reading -> reading.saying(words(span) + reading.words()));
     return spans(ending, byDue)
         .flatMap(span -> reader.apply(span).map(reading -> Map.entry(span, reading)).stream())
@@ -196,8 +200,7 @@ public record ScopedThreshold(Validation gate, Optional<Duration> window) implem
     }
     ToLongFunction<Disruptions.Bucket> slow =
         bucket ->
-            byDue.subMap(bucket.from(), bucket.to()).values().stream()
-                .flatMap(List::stream)
+            entries(byDue.subMap(bucket.from(), bucket.to()).values())
                 .filter(entry ->
                     entry.succeeded() && !latency.threshold().admits((double) entry.latency()))
                 .count();
@@ -206,9 +209,25 @@ public record ScopedThreshold(Validation gate, Optional<Duration> window) implem
     return LongStream.of(until, slowUntil).distinct();
   }
 
-  private static OperationStats stats(Collection<List<LedgerEntry>> due, Gate limit) {
+  /**
+   * A fault also hits the operations that are open when it starts.
+   *
+   * @param lookBack how long before the span those can have been due; 0 to leave them out
+   */
+  private static Stream<LedgerEntry> covered(
+      Span span, NavigableMap<Long, List<LedgerEntry>> byDue, long lookBack) {
+    long from = span.from() < span.to() ? span.from() - lookBack : span.from();
+    return entries(byDue.subMap(from, span.to()).values())
+        .filter(entry -> entry.operation().completed() >= span.from());
+  }
+
+  private static Stream<LedgerEntry> entries(Collection<List<LedgerEntry>> lists) {
+    return lists.stream().flatMap(List::stream);
+  }
+
+  private static OperationStats stats(Stream<LedgerEntry> entries, Gate limit) {
     OperationStats stats = OperationStats.empty();
-    due.stream().flatMap(List::stream).filter(limit.covers()).forEach(stats::add);
+    entries.filter(limit.covers()).forEach(stats::add);
     return stats;
   }
 

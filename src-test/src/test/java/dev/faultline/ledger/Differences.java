@@ -154,15 +154,15 @@ final class Differences {
       detection(at, run, run.faults().get(i), impact);
       FaultSpan fault = run.faults().get(i);
       long from = Math.max(measured.from(), fault.from());
-      stretches.add(new Span(from, impact.until()));
+      stretches.add(new Span(from, impact.until(), true));
       long end = Math.max(fault.spent(), fault.from() + Reference.SECOND);
       if (from < end && end < impact.until()) {
-        lasted.add(new Span(from, end));
+        lasted.add(new Span(from, end, true));
       }
       anyFaultInWarmUp |= impact.until() <= measured.from() && impact.lost() > 0;
       if (fault.spent() >= measured.to()) {
         long back = fault.from() + Math.min(impact.recoverNanos(), measured.to() - fault.from());
-        endless.add(new Span(from, back));
+        endless.add(new Span(from, back, true));
       }
     }
     return stretches;

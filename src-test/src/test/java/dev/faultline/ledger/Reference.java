@@ -29,7 +29,12 @@ final class Reference {
   private static final Set<String> UNANSWERED =
       Set.of("timedOut", "neverStarted", "openAtEnd", "clientDied");
 
-  record Span(long from, long to) {
+  /** That of a fault also covers the operations that are open at its beginning. */
+  record Span(long from, long to, boolean ofFault) {
+    Span(long from, long to) {
+      this(from, to, false);
+    }
+
     boolean has(long time) {
       return from <= time && time < to;
     }
@@ -218,7 +223,10 @@ final class Reference {
   // Availability and latency
 
   List<Op> dueIn(Span span) {
-    return ops.stream().filter(op -> span.has(op.due())).toList();
+    Span before = new Span(span.ofFault() && span.from() < span.to() ? warmUp : NEVER, span.from());
+    return ops.stream()
+        .filter(op -> span.has(op.due()) || (before.has(op.due()) && op.end() >= span.from()))
+        .toList();
   }
 
   Span measured() {
@@ -360,10 +368,7 @@ final class Reference {
   private List<List<Op>> calmBuckets(long from, long threshold) {
     return buckets().stream()
         .filter(calm -> calm.from() >= from && calm.to() <= firstFault)
-        .map(calm ->
-            inBucket(calm, threshold).stream()
-                .filter(op -> op.served() || !isInterrupted(op))
-                .toList())
+        .map(calm -> uninterrupted(inBucket(calm, threshold)))
         .filter(calm -> !calm.isEmpty())
         .toList();
   }
@@ -596,7 +601,8 @@ final class Reference {
   boolean hasUnexplainedLoss(long threshold) {
     List<Dip> all = dips(threshold);
     return all.stream()
-        .filter(dip -> dip.lost() >= 10)
+        .filter(dip ->
+            dip.lost() - count(opsOf(dip, threshold), op -> op.lost() && isInterrupted(op)) >= 10)
         .filter(
             dip -> faults.stream().noneMatch(fault -> dipsOf(fault, all, threshold).contains(dip)))
         .anyMatch(dip -> exceedsBackground(dip, threshold));
@@ -612,7 +618,7 @@ final class Reference {
                 IntStream.range(0, impacts.size())
                     .noneMatch(i ->
                         new Span(faults.get(i).from(), impacts.get(i).until()).has(bucket.from())))
-            .flatMap(bucket -> inBucket(bucket, threshold).stream())
+            .flatMap(bucket -> uninterrupted(inBucket(bucket, threshold)).stream())
             .toList();
     boolean isMore =
         Stream.of(backgroundSample(threshold), withoutSpikes(calmBuckets(warmUp, threshold)))
@@ -623,13 +629,20 @@ final class Reference {
     return count(outside, Op::lost) >= 10 && (isMore || isBackgroundOfPeak(threshold));
   }
 
+  private List<Op> opsOf(Dip dip, long threshold) {
+    return buckets().stream()
+        .filter(bucket -> bucket.to() > dip.from() && bucket.from() < dip.to())
+        .flatMap(bucket -> inBucket(bucket, threshold).stream())
+        .toList();
+  }
+
+  private List<Op> uninterrupted(List<Op> some) {
+    return some.stream().filter(op -> op.served() || !isInterrupted(op)).toList();
+  }
+
   private boolean exceedsBackground(Dip dip, long threshold) {
     List<Op> before = backgroundSample(threshold);
-    List<Op> later =
-        buckets().stream()
-            .filter(bucket -> bucket.to() > dip.from() && bucket.from() < dip.to())
-            .flatMap(bucket -> inBucket(bucket, threshold).stream())
-            .toList();
+    List<Op> later = uninterrupted(opsOf(dip, threshold));
     return lostShare(before) == 0 || losesMore(later, before, usedBuckets(threshold).size());
   }
 
@@ -773,7 +786,7 @@ final class Reference {
         until = Math.max(until, bucket.to());
       }
     }
-    return new Span(stretch.from(), until);
+    return new Span(stretch.from(), until, true);
   }
 
   private String verdict(List<Span> spans, boolean broken, boolean open) {
