@@ -630,7 +630,7 @@ class GateCoverageTest {
                 "faults=[{ at: 4s, for: 4s, kill: { target: [s1, s2] } }]",
                 "checks=[" + check + "]"))
         .startsWith("UNDECIDED")
-        .contains("fewer were sent while more were lost");
+        .contains("a greater share of the clients' time");
   }
 
   @Test
@@ -771,5 +771,44 @@ class GateCoverageTest {
     assertThat(withLongRequests(kills, "refused", "{ requestsLost: '< 100' }"))
         .startsWith("PASS")
         .doesNotContain("attributed to no fault");
+  }
+
+  @Test
+  void aClientWhoseErrorsAreSlowerThanSuccessesCountsByItsTime() {
+    assertThat(
+            run(
+                FOUR_SERVERS,
+                "duration=3s",
+                "system.config={ errors: { s1: 2% }, errorTime: 80ms, workers: 4 }",
+                "workload={ clients: 2, work: 1ms }",
+                "checks=[{ availability: { atLeast: 98% } }]"))
+        .startsWith("UNDECIDED")
+        .contains("a greater share of the clients' time");
+  }
+
+  @Test
+  void duplicatesMayWaitAtAServerThatIsPausedToTheEnd() {
+    String[] paused = {
+      "duration=6s",
+      "system.config.balancers={ attemptTimeout: 200ms, retries: { on: [timeout] } }",
+      "faults=[{ at: 3s, pause: { target: s1 } }]",
+      "checks=[{ executedTwice: \"<= 0\" }]",
+      "recovery=false"
+    };
+
+    assertThat(run(FOUR_SERVERS, paused)).startsWith("UNDECIDED").contains("may hold more back");
+  }
+
+  @Test
+  void theWaitBeforeAFailbackIsNoTimeToRecover() {
+    assertThat(
+            run(
+                PAIR,
+                "duration=15s",
+                "workload={ service: kv, clients: 4, rate: 200/s, open: unlimited, timeout: 2s }",
+                "faults=[{ at: 3s, for: 4s, crash: { target: n1 } }]",
+                "checks=[{ timeToRecover: \"< 2s\" }]"))
+        .startsWith("PASS")
+        .containsPattern("outages +3.*, 9");
   }
 }

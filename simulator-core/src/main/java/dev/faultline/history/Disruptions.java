@@ -72,6 +72,7 @@ public record Disruptions(
    * @param interrupted those of {@code lost} that were still open when the next fault began
    * @param firstLost when the first lost one was due
    * @param lastLost when the last lost one was due
+   * @param lostNanos how long the lost ones took together, within the fault phase
    * @param slow those of {@code succeeded} whose latency, after a fault, was the outage threshold
    *     or more
    * @param slowNanos their latencies together
@@ -86,6 +87,7 @@ public record Disruptions(
       long interrupted,
       long firstLost,
       long lastLost,
+      long lostNanos,
       long slow,
       long slowNanos,
       long slowest,
@@ -97,7 +99,7 @@ public record Disruptions(
   }
 
   private int firstFrom(long time) {
-    Bucket key = new Bucket(time, time, 0, 0, 0, 0, 0, 0, 0, 0, 0);
+    Bucket key = new Bucket(time, time, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0);
     int place = Collections.binarySearch(buckets, key, Comparator.comparingLong(Bucket::from));
     return place < 0 ? -place - 1 : place;
   }

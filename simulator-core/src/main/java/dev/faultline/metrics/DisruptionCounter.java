@@ -65,6 +65,7 @@ final class DisruptionCounter {
     private long interrupted;
     private long firstLost = Long.MAX_VALUE;
     private long lastLost;
+    private long lostNanos;
     private long slow;
     private long slowNanos;
     private long slowest;
@@ -126,6 +127,7 @@ final class DisruptionCounter {
       Count bucket = bucketOf(operation.intended());
       oldestCutOff = Math.max(oldestCutOff, entry.cutOffAfter().orElse(0));
       bucket.lost++;
+      bucket.lostNanos += Math.min(operation.completed(), planned) - operation.intended();
       bucket.interrupted +=
           faults.startAfter(operation.intended()) <= operation.completed() ? 1 : 0;
       bucket.firstLost = Math.min(bucket.firstLost, operation.intended());
@@ -250,6 +252,7 @@ final class DisruptionCounter {
         count.interrupted,
         count.firstLost,
         count.lastLost,
+        count.lostNanos,
         count.slow,
         count.slowNanos,
         count.slowest,

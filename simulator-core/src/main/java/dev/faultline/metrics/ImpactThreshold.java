@@ -166,7 +166,18 @@ public sealed interface ImpactThreshold extends Validation {
 
     @Override
     public Judgement judge(Ending ending) {
-      return total(this, ending, Symptoms::executedTwice, "requests executed twice");
+      return GateDoubts.doubted(
+          total(this, ending, Symptoms::executedTwice, "requests executed twice"),
+          () -> stillWaiting(ending));
+    }
+
+    /** A server that is paused or cut off executes its copies when the fault ends. */
+    private static Optional<String> stillWaiting(Ending ending) {
+      return FaultImpact.of(ending).stream()
+          .filter(impact -> ending.end() <= ending.duration() && !impact.fault().takesNodesDown())
+          .filter(impact -> impact.fault().spent() >= ending.duration())
+          .findFirst()
+          .map(impact -> impact.inWords() + " may hold more back, and the run has no recovery");
     }
   }
 

@@ -266,17 +266,24 @@ final class Impacts {
   }
 
   /**
-   * The end of a fault is a second disturbance, such as a failback, so a dip that begins after it
-   * is timed from there.
+   * The end of a fault is a second disturbance, so a dip that begins after it is timed from there.
+   * One that loses nothing and interrupts normal service, such as a failback, counts by its length.
    */
   private TimeTo recovery(FaultSpan fault, List<Dip> own, long next) {
     if (own.isEmpty()) {
       return TimeTo.NO_DIP;
     }
     long longest = 0;
+    long lastEnd = 0;
     for (Dip dip : own) {
-      long since = dip.from() < fault.spent() ? fault.from() : changeUpTo(dip.from());
+      long since = fault.from();
+      if (dip.from() >= fault.spent()) {
+        long change = changeUpTo(dip.from());
+        boolean standsAlone = dip.lost() == 0 && dip.from() - Math.max(change, lastEnd) >= PROMPT;
+        since = standsAlone ? dip.from() : change;
+      }
       longest = Math.max(longest, Math.min(dip.to(), next) - since);
+      lastEnd = dip.to();
     }
     if (own.getLast().to() < next) {
       return TimeTo.took(longest);

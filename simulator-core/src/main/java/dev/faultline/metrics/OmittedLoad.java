@@ -44,21 +44,18 @@ record OmittedLoad(Disruptions found, int loops, Span measured) {
         : reading;
   }
 
-  /** The same where the seconds of a span, each with equal weight, lost more than that. */
+  /** The same where lost operations take more than that of the clients' time. */
   GateReading limitLosses(GateReading reading, double tolerated, Span span) {
     if (loops == 0 || reading.verdict() != Verdict.PASS) {
       return reading;
     }
     double lostNanos =
         found.bucketsIn(span.from(), span.to()).stream()
-            .filter(bucket -> bucket.to() <= span.to() && bucket.lost() > Dips.STRAY)
-            .mapToDouble(bucket ->
-                (double) (bucket.to() - bucket.from())
-                    * (double) bucket.lost()
-                    / (double) (bucket.lost() + bucket.succeeded()))
+            .filter(bucket -> bucket.to() <= span.to())
+            .mapToDouble(bucket -> (double) bucket.lostNanos())
             .sum();
-    return lostNanos > tolerated * (double) (span.to() - span.from())
-        ? reading.undecided("fewer were sent while more were lost: " + WHY)
+    return lostNanos > tolerated * loops * (double) (span.to() - span.from())
+        ? reading.undecided("lost operations took a greater share of the clients' time, and " + WHY)
         : reading;
   }
 

@@ -29,7 +29,7 @@ class StretchesTest {
     List<FaultImpact> impacts = List.of(stretch(0, 100), stretch(25, 70), stretch(31, 32));
     List<Bucket> buckets =
         LongStream.range(0, 10)
-            .mapToObj(i -> new Bucket(10 * i, 10 * i + 10, 1, 0, 0, 0, 0, 0, 0, 0, 0))
+            .mapToObj(i -> new Bucket(10 * i, 10 * i + 10, 1, 0, 0, 0, 0, 0, 0, 0, 0, 0))
             .toList();
 
     assertThat(new Stretches(impacts, 100).withoutLaterFaults(buckets, impacts.getFirst()))

@@ -578,11 +578,7 @@ final class Reference {
               inBucket(new Span(0, duration), threshold),
               op -> op.lost() && (stretch.has(op.due()) || caught.test(op)));
       long recover =
-          dips.stream()
-              .mapToLong(dip ->
-                  dip.to() - (dip.from() >= fault.spent() ? lastEdge(dip.from()) : fault.from()))
-              .max()
-              .orElse(0);
+          dips.stream().mapToLong(dip -> dip.to() - timedFrom(dip, dips, fault)).max().orElse(0);
       String word = "measured";
       if (dips.isEmpty()) {
         word = served == 0 || (lost > 2 && isBackgroundOfPeak(threshold)) ? "untold" : "no dip";
@@ -595,6 +591,15 @@ final class Reference {
       stretches.add(stretch);
     }
     return impacts;
+  }
+
+  private long timedFrom(Dip dip, List<Dip> own, FaultSpan fault) {
+    long edge = lastEdge(dip.from());
+    if (dip.from() < fault.spent()) {
+      return fault.from();
+    }
+    long previous = own.stream().mapToLong(Dip::to).filter(to -> to <= dip.from()).max().orElse(0);
+    return dip.lost() == 0 && dip.from() - Math.max(edge, previous) >= SECOND ? dip.from() : edge;
   }
 
   /** Did a dip that no fault has lose ten operations, and more than the background? */
@@ -712,9 +717,12 @@ final class Reference {
   private double lostByTime(Span span, long threshold) {
     return buckets().stream()
         .filter(bucket -> span.from() <= bucket.from() && bucket.to() <= span.to())
-        .filter(bucket -> lostAt(bucket, threshold).length > 2)
-        .mapToDouble(
-            bucket -> lostShare(inBucket(bucket, threshold)) * cover(List.of(bucket), span))
+        .flatMap(bucket -> inBucket(bucket, threshold).stream())
+        .filter(Op::lost)
+        .mapToDouble(op ->
+            (double) (Math.min(op.end(), duration) - op.due())
+                / loops
+                / (double) (span.to() - span.from()))
         .sum();
   }
 
