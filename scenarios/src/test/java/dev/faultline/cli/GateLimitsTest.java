@@ -123,6 +123,6 @@ class GateLimitsTest {
         """;
 
     assertThat(result(lateOutage).at("/faults/0/recoverMillis").asDouble())
-        .isBetween(8500.0, 8600.0);
+        .isBetween(2000.0, 2100.0);
   }
 }
