@@ -757,11 +757,13 @@ class GateCoverageTest {
 
     assertThat(
             withLongRequests(kill, "refused", "{ availability: { atLeast: 99%, during: faults } }"))
-        .startsWith("VIOLATION");
+        .startsWith("UNDECIDED")
+        .contains("open at the fault's start");
     assertThat(
             withLongRequests(
                 kill, "refused, reset", "{ latency: { max: '< 1.2s', during: faults } }"))
-        .startsWith("VIOLATION");
+        .startsWith("UNDECIDED")
+        .contains("open at the fault's start");
   }
 
   @Test

@@ -72,7 +72,8 @@ public record Disruptions(
    * @param interrupted those of {@code lost} that were still open when the next fault began
    * @param firstLost when the first lost one was due
    * @param lastLost when the last lost one was due
-   * @param lostNanos how long the lost ones took together, within the fault phase
+   * @param briefErrorNanos how long those errors took together that were too brief to block a
+   *     client
    * @param slow those of {@code succeeded} whose latency, after a fault, was the outage threshold
    *     or more
    * @param slowNanos their latencies together
@@ -87,7 +88,7 @@ public record Disruptions(
       long interrupted,
       long firstLost,
       long lastLost,
-      long lostNanos,
+      long briefErrorNanos,
       long slow,
       long slowNanos,
       long slowest,

@@ -30,8 +30,11 @@ final class Dips {
 
   private static final long SECOND = 1_000_000_000;
 
-  /** A time in which service was degraded, and what its degraded buckets lost. */
-  record Dip(long from, long to, boolean hasOutage, long lost) {}
+  /**
+   * A time in which service was degraded, what its degraded buckets lost, and how many of those the
+   * next fault interrupted.
+   */
+  record Dip(long from, long to, boolean hasOutage, long lost, long interrupted) {}
 
   private final Disruptions disruptions;
   private final NavigableMap<Long, Long> outageEnds = new TreeMap<>();
@@ -51,7 +54,7 @@ final class Dips {
     List<Dip> dips = new Dips(disruptions, background, starts).losses(starts.first());
     for (Tally.Span outage : disruptions.outages()) {
       boolean ended = outage.to() < until && outage.to() <= disruptions.lastSuccess();
-      dips.add(new Dip(outage.from(), ended ? outage.to() : UNENDED, true, 0));
+      dips.add(new Dip(outage.from(), ended ? outage.to() : UNENDED, true, 0, 0));
     }
     return merged(dips);
   }
@@ -66,7 +69,7 @@ final class Dips {
         continue;
       }
       long to = isInOutage(bucket.lastLost()) ? bucket.lastLost() + 1 : endOfLosses(buckets, i);
-      dips.add(new Dip(bucket.firstLost(), to, false, bucket.lost()));
+      dips.add(new Dip(bucket.firstLost(), to, false, bucket.lost(), bucket.interrupted()));
     }
     return dips;
   }
@@ -121,7 +124,8 @@ final class Dips {
                 last.from(),
                 Math.max(last.to(), dip.to()),
                 last.hasOutage() || dip.hasOutage(),
-                last.lost() + dip.lost()));
+                last.lost() + dip.lost(),
+                last.interrupted() + dip.interrupted()));
       }
     }
     return merged;

@@ -65,7 +65,7 @@ final class DisruptionCounter {
     private long interrupted;
     private long firstLost = Long.MAX_VALUE;
     private long lastLost;
-    private long lostNanos;
+    private long briefErrorNanos;
     private long slow;
     private long slowNanos;
     private long slowest;
@@ -127,7 +127,8 @@ final class DisruptionCounter {
       Count bucket = bucketOf(operation.intended());
       oldestCutOff = Math.max(oldestCutOff, entry.cutOffAfter().orElse(0));
       bucket.lost++;
-      bucket.lostNanos += Math.min(operation.completed(), planned) - operation.intended();
+      boolean isBrief = !entry.isUnanswered() && entry.latency() < LEAST_THRESHOLD;
+      bucket.briefErrorNanos += isBrief ? entry.latency() : 0;
       bucket.interrupted +=
           faults.startAfter(operation.intended()) <= operation.completed() ? 1 : 0;
       bucket.firstLost = Math.min(bucket.firstLost, operation.intended());
@@ -252,7 +253,7 @@ final class DisruptionCounter {
         count.interrupted,
         count.firstLost,
         count.lastLost,
-        count.lostNanos,
+        count.briefErrorNanos,
         count.slow,
         count.slowNanos,
         count.slowest,

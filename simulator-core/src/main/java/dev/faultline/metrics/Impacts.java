@@ -163,8 +163,8 @@ final class Impacts {
   }
 
   /** Without the operations that the next fault interrupted. */
-  private long ownLosses(Dip dip) {
-    return dip.lost() - bucketsOf(dip).stream().mapToLong(Bucket::interrupted).sum();
+  private static long ownLosses(Dip dip) {
+    return dip.lost() - dip.interrupted();
   }
 
   private List<Bucket> bucketsOf(Dip dip) {

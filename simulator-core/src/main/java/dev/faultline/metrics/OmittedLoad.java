@@ -44,18 +44,18 @@ record OmittedLoad(Disruptions found, int loops, Span measured) {
         : reading;
   }
 
-  /** The same where lost operations take more than that of the clients' time. */
+  /** The same where brief errors take more than that of the clients' time. */
   GateReading limitLosses(GateReading reading, double tolerated, Span span) {
     if (loops == 0 || reading.verdict() != Verdict.PASS) {
       return reading;
     }
-    double lostNanos =
+    double briefErrorNanos =
         found.bucketsIn(span.from(), span.to()).stream()
             .filter(bucket -> bucket.to() <= span.to())
-            .mapToDouble(bucket -> (double) bucket.lostNanos())
+            .mapToDouble(bucket -> (double) bucket.briefErrorNanos())
             .sum();
-    return lostNanos > tolerated * loops * (double) (span.to() - span.from())
-        ? reading.undecided("lost operations took a greater share of the clients' time, and " + WHY)
+    return briefErrorNanos > tolerated * loops * (double) (span.to() - span.from())
+        ? reading.undecided("errors took a greater share of the clients' time, and " + WHY)
         : reading;
   }
 

@@ -154,15 +154,15 @@ final class Differences {
       detection(at, run, run.faults().get(i), impact);
       FaultSpan fault = run.faults().get(i);
       long from = Math.max(measured.from(), fault.from());
-      stretches.add(new Span(from, impact.until(), true));
+      stretches.add(new Span(from, impact.until()));
       long end = Math.max(fault.spent(), fault.from() + Reference.SECOND);
       if (from < end && end < impact.until()) {
-        lasted.add(new Span(from, end, true));
+        lasted.add(new Span(from, end));
       }
       anyFaultInWarmUp |= impact.until() <= measured.from() && impact.lost() > 0;
       if (fault.spent() >= measured.to()) {
         long back = fault.from() + Math.min(impact.recoverNanos(), measured.to() - fault.from());
-        endless.add(new Span(from, back, true));
+        endless.add(new Span(from, back));
       }
     }
     return stretches;
@@ -237,15 +237,17 @@ final class Differences {
   private void verdict(
       String check, List<Span> spans, BiFunction<List<Span>, ToLongFunction<Span>, String> gate) {
     Stream<Span> more = check.endsWith(".faults") ? lasted.stream() : Stream.empty();
-    String plain =
-        gate.apply(
-            Stream.concat(spans.stream(), more).toList(),
-            span -> spans.contains(span) ? reference.nextFault(span) : 0);
+    List<Span> all = Stream.concat(spans.stream(), more).toList();
+    ToLongFunction<Span> next =
+        span -> spans.contains(new Span(span.from(), span.to())) ? reference.nextFault(span) : 0;
+    String plain = gate.apply(all, next);
+    List<Span> withOpen = all.stream().map(span -> new Span(span.from(), span.to(), true)).toList();
     boolean doubtful =
         check.endsWith(".faults")
             && (anyFaultInWarmUp
                 || reference.hasLossOutsideStretches(nanos("/availability/outageThresholdMillis"))
                 || reference.hasUnexplainedLoss(nanos("/availability/outageThresholdMillis"))
+                || gate.apply(withOpen, next).equals("violation")
                 || gate.apply(endless, span -> Reference.NEVER).equals("violation"));
     String expected = doubtful && plain.equals("pass") ? "undecided" : plain;
     List<String> verdicts =

@@ -29,8 +29,8 @@ final class Reference {
   private static final Set<String> UNANSWERED =
       Set.of("timedOut", "neverStarted", "openAtEnd", "clientDied");
 
-  /** That of a fault also covers the operations that are open at its beginning. */
-  record Span(long from, long to, boolean ofFault) {
+  /** It may also cover the operations that are open at its beginning. */
+  record Span(long from, long to, boolean withOpen) {
     Span(long from, long to) {
       this(from, to, false);
     }
@@ -46,7 +46,7 @@ final class Reference {
   record Impact(
       long until, long served, long lost, List<Span> outages, String recover, long recoverNanos) {}
 
-  private record Dip(long from, long to, List<Span> outages, long lost) {}
+  private record Dip(long from, long to, List<Span> outages, long lost, long interrupted) {}
 
   final List<Op> ops;
   private final List<Line> lines;
@@ -223,7 +223,8 @@ final class Reference {
   // Availability and latency
 
   List<Op> dueIn(Span span) {
-    Span before = new Span(span.ofFault() && span.from() < span.to() ? warmUp : NEVER, span.from());
+    Span before =
+        new Span(span.withOpen() && span.from() < span.to() ? warmUp : NEVER, span.from());
     return ops.stream()
         .filter(op -> span.has(op.due()) || (before.has(op.due()) && op.end() >= span.from()))
         .toList();
@@ -415,7 +416,7 @@ final class Reference {
     List<Dip> parts = new ArrayList<>();
     for (Span outage : outages) {
       boolean ends = ops.stream().anyMatch(op -> op.served() && op.end() == outage.to());
-      parts.add(new Dip(outage.from(), ends ? outage.to() : NEVER, List.of(outage), 0));
+      parts.add(new Dip(outage.from(), ends ? outage.to() : NEVER, List.of(outage), 0, 0));
     }
     List<Span> used = usedBuckets(threshold);
     for (int i = 0; i < used.size(); i++) {
@@ -427,7 +428,9 @@ final class Reference {
               nextLoss(used.subList(i, used.size()), threshold)
                   .orElse(Math.max(to, waitedUntil(used.get(i), threshold)));
         }
-        parts.add(new Dip(lost[0], to, List.of(), lost.length));
+        long interrupted =
+            count(inBucket(used.get(i), threshold), op -> op.lost() && isInterrupted(op));
+        parts.add(new Dip(lost[0], to, List.of(), lost.length, interrupted));
       }
     }
     parts.sort(comparingLong(Dip::from));
@@ -439,7 +442,12 @@ final class Reference {
         Dip last = dips.removeLast();
         List<Span> both = Stream.concat(last.outages().stream(), part.outages().stream()).toList();
         dips.add(
-            new Dip(last.from(), Math.max(last.to(), part.to()), both, last.lost() + part.lost()));
+            new Dip(
+                last.from(),
+                Math.max(last.to(), part.to()),
+                both,
+                last.lost() + part.lost(),
+                last.interrupted() + part.interrupted()));
       }
     }
     return dips;
@@ -606,8 +614,7 @@ final class Reference {
   boolean hasUnexplainedLoss(long threshold) {
     List<Dip> all = dips(threshold);
     return all.stream()
-        .filter(dip ->
-            dip.lost() - count(opsOf(dip, threshold), op -> op.lost() && isInterrupted(op)) >= 10)
+        .filter(dip -> dip.lost() - dip.interrupted() >= 10)
         .filter(
             dip -> faults.stream().noneMatch(fault -> dipsOf(fault, all, threshold).contains(dip)))
         .anyMatch(dip -> exceedsBackground(dip, threshold));
@@ -718,11 +725,9 @@ final class Reference {
     return buckets().stream()
         .filter(bucket -> span.from() <= bucket.from() && bucket.to() <= span.to())
         .flatMap(bucket -> inBucket(bucket, threshold).stream())
-        .filter(Op::lost)
-        .mapToDouble(op ->
-            (double) (Math.min(op.end(), duration) - op.due())
-                / loops
-                / (double) (span.to() - span.from()))
+        .filter(op -> op.type().equals("failed") && op.end() - op.due() < 100 * MILLI)
+        .mapToDouble(
+            op -> (double) (op.end() - op.due()) / loops / (double) (span.to() - span.from()))
         .sum();
   }
 
@@ -794,7 +799,7 @@ final class Reference {
         until = Math.max(until, bucket.to());
       }
     }
-    return new Span(stretch.from(), until, true);
+    return new Span(stretch.from(), until, stretch.withOpen());
   }
 
   private String verdict(List<Span> spans, boolean broken, boolean open) {
