@@ -16,7 +16,6 @@ import dev.faultline.values.NodeId;
 import dev.faultline.values.Rate;
 import dev.faultline.values.Share;
 import java.time.Duration;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -47,7 +46,7 @@ final class Timing {
   private static final int FEWEST_RESTARTS = 50;
 
   private static final Set<FaultKind> RESTARTING =
-      EnumSet.of(FaultKind.CRASH, FaultKind.KILL, FaultKind.STOP, FaultKind.UPGRADE);
+      Set.of(FaultKind.CRASH, FaultKind.KILL, FaultKind.STOP, FaultKind.UPGRADE);
 
   private final Scene scene;
   private final Usual usual;
