@@ -767,6 +767,17 @@ class GateCoverageTest {
   }
 
   @Test
+  void anInterruptedOperationWithoutAnAnswerHasNoKnownLatency() {
+    assertThat(
+            withLongRequests(
+                "{ at: 10s, for: 3s, kill: { target: s1 } }",
+                "refused",
+                "{ latency: { max: '< 8s', during: faults } }"))
+        .startsWith("UNDECIDED")
+        .contains("open at the fault's start");
+  }
+
+  @Test
   void operationsThatAFaultInterruptsAreNotAlsoUnexplained() {
     String kills = "{ every: 8s, from: 5s, for: 1s, kill: { target: s1 } }";
 

@@ -85,7 +85,10 @@ final class DuringFaults {
    * that hang for another reason are the most likely to be among them.
    */
   private Optional<String> interrupted() {
-    return firstMiss(spans().filter(span -> span.from() < span.to()).map(reader::readWithOpen))
+    return withOpen(spans())
+        .filter(reading -> reading.verdict() != Verdict.PASS)
+        .map(GateReading::words)
+        .findFirst()
         .map(words -> "with those that were open at the fault's start: " + words);
   }
 
@@ -95,22 +98,24 @@ final class DuringFaults {
         .filter(impact -> impact.fault().spent() >= ending.duration())
         .flatMap(impact -> {
           long back = impact.fault().from() + impact.recover().nanos();
-          return firstMiss(spans(impact, back, ending.duration()).map(reader::read))
+          List<Span> dips = spans(impact, back, ending.duration()).toList();
+          return Stream.concat(
+                  dips.stream().flatMap(span -> reader.read(span).stream()),
+                  withOpen(dips.stream()))
+              .filter(reading -> reading.verdict() == Verdict.VIOLATION)
+              .map(GateReading::words)
               .map(words ->
                   impact.inWords()
                       + " lasts to the end of the run, which dilutes the figure ("
                       + words
-                      + "); end the fault sooner, or use window")
-              .stream();
+                      + "); end the fault sooner, or use window");
         })
         .findFirst();
   }
 
-  private static Optional<String> firstMiss(Stream<Optional<GateReading>> readings) {
-    return readings
-        .flatMap(Optional::stream)
-        .filter(reading -> reading.verdict() == Verdict.VIOLATION)
-        .map(GateReading::words)
-        .findFirst();
+  private Stream<GateReading> withOpen(Stream<Span> spans) {
+    return spans
+        .filter(span -> span.from() < span.to())
+        .flatMap(span -> reader.readWithOpen(span).stream());
   }
 }

@@ -44,9 +44,11 @@ record OmittedLoad(Disruptions found, int loops, Span measured) {
         : reading;
   }
 
-  /** The same where brief errors take more than that of the clients' time. */
+  /**
+   * The same where brief errors and blocked time together take more than that of the clients' time.
+   */
   GateReading limitLosses(GateReading reading, double tolerated, Span span) {
-    if (loops == 0 || reading.verdict() != Verdict.PASS) {
+    if (loops == 0 || span.to() <= span.from() || reading.verdict() != Verdict.PASS) {
       return reading;
     }
     double briefErrorNanos =
@@ -54,8 +56,10 @@ record OmittedLoad(Disruptions found, int loops, Span measured) {
             .filter(bucket -> bucket.to() <= span.to())
             .mapToDouble(bucket -> (double) bucket.briefErrorNanos())
             .sum();
-    return briefErrorNanos > tolerated * loops * (double) (span.to() - span.from())
-        ? reading.undecided("errors took a greater share of the clients' time, and " + WHY)
+    double brief = briefErrorNanos / loops / (double) (span.to() - span.from());
+    return brief > 0 && brief + found.blocked().share(span, loops) > tolerated
+        ? reading.undecided(
+            "errors and waits took a greater share of the clients' time, and " + WHY)
         : reading;
   }
 

@@ -241,13 +241,13 @@ final class Differences {
     ToLongFunction<Span> next =
         span -> spans.contains(new Span(span.from(), span.to())) ? reference.nextFault(span) : 0;
     String plain = gate.apply(all, next);
-    List<Span> withOpen = all.stream().map(span -> new Span(span.from(), span.to(), true)).toList();
     boolean doubtful =
         check.endsWith(".faults")
             && (anyFaultInWarmUp
                 || reference.hasLossOutsideStretches(nanos("/availability/outageThresholdMillis"))
                 || reference.hasUnexplainedLoss(nanos("/availability/outageThresholdMillis"))
-                || gate.apply(withOpen, next).equals("violation")
+                || !gate.apply(withOpen(all), next).equals("pass")
+                || gate.apply(withOpen(endless), span -> Reference.NEVER).equals("violation")
                 || gate.apply(endless, span -> Reference.NEVER).equals("violation"));
     String expected = doubtful && plain.equals("pass") ? "undecided" : plain;
     List<String> verdicts =
@@ -257,6 +257,10 @@ final class Differences {
             .map(result -> result.path("verdict").asString())
             .toList();
     same(check, List.of(expected), verdicts);
+  }
+
+  private static List<Span> withOpen(List<Span> spans) {
+    return spans.stream().map(span -> new Span(span.from(), span.to(), true)).toList();
   }
 
   private void outages(String pointer, List<Span> expected) {

@@ -722,13 +722,15 @@ final class Reference {
   }
 
   private double lostByTime(Span span, long threshold) {
-    return buckets().stream()
-        .filter(bucket -> span.from() <= bucket.from() && bucket.to() <= span.to())
-        .flatMap(bucket -> inBucket(bucket, threshold).stream())
-        .filter(op -> op.type().equals("failed") && op.end() - op.due() < 100 * MILLI)
-        .mapToDouble(
-            op -> (double) (op.end() - op.due()) / loops / (double) (span.to() - span.from()))
-        .sum();
+    double brief =
+        buckets().stream()
+            .filter(bucket -> span.from() <= bucket.from() && bucket.to() <= span.to())
+            .flatMap(bucket -> inBucket(bucket, threshold).stream())
+            .filter(op -> op.type().equals("failed") && op.end() - op.due() < 100 * MILLI)
+            .mapToDouble(
+                op -> (double) (op.end() - op.due()) / loops / (double) (span.to() - span.from()))
+            .sum();
+    return brief == 0 ? 0 : brief + cover(blocked(threshold), span) / loops;
   }
 
   String latencyGate(List<Span> spans, int percent, long below, long threshold) {
@@ -756,6 +758,15 @@ final class Reference {
 
   /** Did a closed loop wait for more than a share of any span, all of it or its average client? */
   private boolean omits(double share, List<Span> spans, long threshold) {
+    List<Span> blocked = blocked(threshold);
+    List<Span> outages = outages(threshold);
+    return loops > 0
+        && spans.stream()
+            .filter(span -> span.from() < span.to())
+            .anyMatch(span -> cover(outages, span) > share || cover(blocked, span) / loops > share);
+  }
+
+  private List<Span> blocked(long threshold) {
     long step = 10 * MILLI;
     List<Span> blocked = new ArrayList<>();
     for (Op op : ops) {
@@ -769,11 +780,7 @@ final class Reference {
         blocked.add(new Span(from / step * step, to / step * step));
       }
     }
-    List<Span> outages = outages(threshold);
-    return loops > 0
-        && spans.stream()
-            .filter(span -> span.from() < span.to())
-            .anyMatch(span -> cover(outages, span) > share || cover(blocked, span) / loops > share);
+    return blocked;
   }
 
   private static double cover(List<Span> parts, Span span) {
