@@ -766,6 +766,23 @@ class GateCoverageTest {
         .contains("open at the fault's start");
   }
 
+  @ParameterizedTest
+  @ValueSource(ints = {1, 3, 4})
+  void aMildLossThatLastsIsToldFromSteadyErrors(int seed) {
+    assertThat(
+            run(
+                FOUR_SERVERS,
+                "seed=" + seed,
+                "duration=40s",
+                "system.nodes.servers=5",
+                "system.config={ workers: 8, errors: { s1..s5: 2% } }",
+                "workload={ clients: 10, rate: 200/s, work: 10ms, timeout: 1s }",
+                "faults=[{ at: 10s, for: 20s, network: { to: s1, loss: 10% } }]",
+                "checks=[{ timeToRecover: \"< 10s\" }]"))
+        .startsWith("UNDECIDED")
+        .contains("more operations were still lost");
+  }
+
   @Test
   void anInterruptedOperationWithoutAnAnswerHasNoKnownLatency() {
     assertThat(

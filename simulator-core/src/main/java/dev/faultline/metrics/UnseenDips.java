@@ -23,6 +23,7 @@ final class UnseenDips {
   private final Disruptions found;
   private final OmittedLoad omitted;
   private final Background background;
+  private final Background wholeCalm;
   private final boolean isUnsettled;
   private final long hang;
 
@@ -38,6 +39,7 @@ final class UnseenDips {
     long firstFault = impacts.getFirst().fault().from();
     long lastEnd = impacts.stream().mapToLong(FaultImpact::until).max().orElseThrow();
     this.background = Background.of(found, warmUp, firstFault);
+    this.wholeCalm = Background.ofWholeCalm(found, warmUp, firstFault);
     long slowestBefore =
         found.bucketsIn(Math.max(warmUp, firstFault / 2), firstFault).stream()
             .filter(bucket -> bucket.to() + bucket.slowest() <= firstFault)
@@ -136,6 +138,7 @@ final class UnseenDips {
               + " fault; start the faults later");
     }
     return background.isExceededBy(buckets, impacts.size())
+            || wholeCalm.isExceededBy(buckets, impacts.size())
         ? Optional.of("after the limit more operations were still lost than before the faults")
         : Optional.empty();
   }
