@@ -44,9 +44,7 @@ final class Impacts {
   private final long planned;
   private final long threshold;
   private final NavigableMap<Long, Availability.Outage> outages = new TreeMap<>();
-  private final Background background;
-  private final Background wholeCalm;
-  private final boolean hidesDips;
+  private final LossBaseline baseline;
 
   /** By their beginnings; they do not overlap. */
   private final NavigableMap<Long, Dip> dips = new TreeMap<>();
@@ -77,12 +75,8 @@ final class Impacts {
     threshold = disruptions.outageThreshold();
     Availability.outagesAfter(ending.readings().period().from(), disruptions)
         .forEach(outage -> outages.put(outage.from(), outage));
-    background = Background.of(disruptions, ending.readings().period().from(), byStart.firstKey());
-    wholeCalm =
-        Background.ofWholeCalm(disruptions, ending.readings().period().from(), byStart.firstKey());
-    hidesDips =
-        background.isOfPeak(disruptions, ending.readings().period().from(), byStart.firstKey());
-    Dips.of(disruptions, background, byStart.navigableKeySet(), measured)
+    baseline = LossBaseline.of(disruptions, ending.readings().period().from(), byStart.firstKey());
+    Dips.of(disruptions, baseline.background(), byStart.navigableKeySet(), measured)
         .forEach(dip -> dips.put(dip.from(), dip));
     faults.forEach(fault -> claimed.addAll(dipsAfter(fault)));
   }
@@ -115,6 +109,7 @@ final class Impacts {
   }
 
   List<UnexplainedLoss> unexplained() {
+    Background background = baseline.background();
     Set<Dip> explained = new HashSet<>();
     faults.forEach(fault -> explained.addAll(dipsOf(fault)));
     return dips.values().stream()
@@ -133,15 +128,11 @@ final class Impacts {
     NavigableMap<Long, Bucket> outside = new TreeMap<>(buckets.tailMap(byStart.firstKey(), true));
     all().forEach(impact -> outside.subMap(impact.fault().from(), impact.until()).clear());
     List<Bucket> all = List.copyOf(outside.values());
-    return hidesDips
-            || background.isExceededBy(all, MANY_SEEDS)
-            || wholeCalm.isExceededBy(all, MANY_SEEDS)
-        ? Background.of(all).lost()
-        : 0;
+    return hidesDips() || baseline.isExceededBy(all, MANY_SEEDS) ? Background.of(all).lost() : 0;
   }
 
   boolean hidesDips() {
-    return hidesDips;
+    return baseline.isOfPeak();
   }
 
   /** A dip that is charged to a later fault, although one that still lasted may have caused it. */
@@ -184,7 +175,7 @@ final class Impacts {
       served += bucket.from() < from ? 0 : bucket.succeeded();
       lost += bucket.from() < from ? bucket.interrupted() : bucket.lost();
     }
-    boolean isUnknown = own.isEmpty() && (served == 0 || (hidesDips && lost > Dips.STRAY));
+    boolean isUnknown = own.isEmpty() && (served == 0 || (hidesDips() && lost > Dips.STRAY));
     TimeTo recovery = isUnknown ? TimeTo.UNTOLD : recovery(fault, own, next);
     return new FaultImpact(
         fault,

@@ -22,8 +22,7 @@ final class UnseenDips {
   private final Ending ending;
   private final Disruptions found;
   private final OmittedLoad omitted;
-  private final Background background;
-  private final Background wholeCalm;
+  private final LossBaseline baseline;
   private final boolean isUnsettled;
   private final long hang;
 
@@ -38,8 +37,7 @@ final class UnseenDips {
     long warmUp = omitted.measured().from();
     long firstFault = impacts.getFirst().fault().from();
     long lastEnd = impacts.stream().mapToLong(FaultImpact::until).max().orElseThrow();
-    this.background = Background.of(found, warmUp, firstFault);
-    this.wholeCalm = Background.ofWholeCalm(found, warmUp, firstFault);
+    this.baseline = LossBaseline.of(found, warmUp, firstFault);
     long slowestBefore =
         found.bucketsIn(Math.max(warmUp, firstFault / 2), firstFault).stream()
             .filter(bucket -> bucket.to() + bucket.slowest() <= firstFault)
@@ -48,9 +46,8 @@ final class UnseenDips {
             .orElse(0);
     this.hang = Math.max(Disruptions.hang(found.outageThreshold()), TAIL * slowestBefore);
     this.isUnsettled =
-        background.lost() > 0
-            && (Background.isTransient(found, warmUp, firstFault, lastEnd)
-                || background.isOfPeak(found, warmUp, firstFault));
+        baseline.background().lost() > 0
+            && (Background.isTransient(found, warmUp, firstFault, lastEnd) || baseline.isOfPeak());
   }
 
   /** The first such sign for some of the faults, in words. */
@@ -137,8 +134,7 @@ final class UnseenDips {
           "operations were lost after the limit, and the system had not settled before the first"
               + " fault; start the faults later");
     }
-    return background.isExceededBy(buckets, impacts.size())
-            || wholeCalm.isExceededBy(buckets, impacts.size())
+    return baseline.isExceededBy(buckets, impacts.size())
         ? Optional.of("after the limit more operations were still lost than before the faults")
         : Optional.empty();
   }
