@@ -4,7 +4,7 @@ import static dev.faultline.ledger.Reference.MILLI;
 import static dev.faultline.ledger.Reference.count;
 
 import dev.faultline.fault.FaultSpan;
-import dev.faultline.ledger.Reference.Impact;
+import dev.faultline.ledger.ImpactReference.Impact;
 import dev.faultline.ledger.Reference.Op;
 import dev.faultline.ledger.Reference.Span;
 import java.util.ArrayList;
@@ -29,6 +29,12 @@ final class Differences {
   private final FactReference facts;
   private final JsonNode json;
 
+  /** As the product rounded it, so that everything else must agree to the nanosecond. */
+  private final long threshold;
+
+  private final ImpactReference impactReference;
+  private final GateReference gateReference;
+
   /** Ends early where a violation stopped the run. */
   private final Span measured;
 
@@ -44,6 +50,9 @@ final class Differences {
     this.facts = facts;
     this.reference = reference;
     this.json = run.json();
+    this.threshold = nanos("/availability/outageThresholdMillis");
+    this.impactReference = new ImpactReference(reference, threshold);
+    this.gateReference = new GateReference(reference, threshold);
     this.measured = new Span(reference.measured().from(), run.measured());
   }
 
@@ -128,13 +137,12 @@ final class Differences {
   private List<Span> faults(Run run) {
     double millis = (double) reference.outageThreshold() / 1e6;
     near("/availability/outageThresholdMillis", millis, millis / 100);
-    // With the threshold as the product rounded it, everything else must agree to the nanosecond.
-    long threshold = nanos("/availability/outageThresholdMillis");
     outages(
         "/availability/outages",
-        Reference.within(reference.outages(threshold), measured.from(), measured.to()));
+        Reference.within(
+            new DipReference(reference, threshold).outages(), measured.from(), measured.to()));
     List<Impact> impacts =
-        reference.impacts(threshold).stream()
+        impactReference.impacts().stream()
             .limit(run.faults().size())
             .map(impact -> run.wasStopped() ? stopped(impact) : impact)
             .toList();
@@ -183,7 +191,7 @@ final class Differences {
   private List<Span> windows(long length) {
     long last = Math.max(measured.from(), measured.to() - length);
     return Stream.concat(
-            reference.windows(length).stream().filter(window -> window.from() < last),
+            gateReference.windows(length).stream().filter(window -> window.from() < last),
             Stream.of(new Span(last, last + length)))
         .toList();
   }
@@ -211,14 +219,12 @@ final class Differences {
   }
 
   private void gates(String scope, List<Span> spans, Case.Gates gates) {
-    long threshold = nanos("/availability/outageThresholdMillis");
     boolean ofFaults = scope.equals(".faults");
     long below = gates.below() * MILLI;
     verdict(
         "availability" + scope,
         spans,
-        (parts, next) ->
-            reference.availabilityGate(parts, gates.atLeastPercent() / 100.0, threshold));
+        (parts, next) -> gateReference.availabilityGate(parts, gates.atLeastPercent() / 100.0));
     verdict(
         "latency.p" + gates.percentile() + scope,
         spans,
@@ -227,10 +233,10 @@ final class Differences {
               parts.stream()
                   .filter(part -> ofFaults)
                   .map(part ->
-                      reference.withSlowBuckets(
-                          part, next.applyAsLong(part), gates.percentile(), below, threshold));
-          return reference.latencyGate(
-              Stream.concat(parts.stream(), slow).toList(), gates.percentile(), below, threshold);
+                      gateReference.withSlowBuckets(
+                          part, next.applyAsLong(part), gates.percentile(), below));
+          return gateReference.latencyGate(
+              Stream.concat(parts.stream(), slow).toList(), gates.percentile(), below);
         });
   }
 
@@ -239,13 +245,14 @@ final class Differences {
     Stream<Span> more = check.endsWith(".faults") ? lasted.stream() : Stream.empty();
     List<Span> all = Stream.concat(spans.stream(), more).toList();
     ToLongFunction<Span> next =
-        span -> spans.contains(new Span(span.from(), span.to())) ? reference.nextFault(span) : 0;
+        span ->
+            spans.contains(new Span(span.from(), span.to())) ? impactReference.nextFault(span) : 0;
     String plain = gate.apply(all, next);
     boolean doubtful =
         check.endsWith(".faults")
             && (anyFaultInWarmUp
-                || reference.hasLossOutsideStretches(nanos("/availability/outageThresholdMillis"))
-                || reference.hasUnexplainedLoss(nanos("/availability/outageThresholdMillis"))
+                || impactReference.hasLossOutsideStretches()
+                || impactReference.hasUnexplainedLoss()
                 || !gate.apply(withOpen(all), next).equals("pass")
                 || gate.apply(withOpen(endless), span -> Reference.NEVER).equals("violation")
                 || gate.apply(endless, span -> Reference.NEVER).equals("violation"));

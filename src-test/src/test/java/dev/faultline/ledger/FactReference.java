@@ -1,7 +1,7 @@
 package dev.faultline.ledger;
 
 import dev.faultline.fault.FaultSpan;
-import dev.faultline.ledger.Reference.Impact;
+import dev.faultline.ledger.ImpactReference.Impact;
 import dev.faultline.ledger.Reference.Span;
 import dev.faultline.protocols.primarybackup.Position;
 import dev.faultline.protocols.primarybackup.PrimaryBackupFact.Acknowledged;
