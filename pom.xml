@@ -42,8 +42,7 @@
     <!-- It also runs Error Prone on test code. Until then, a javac option that does nothing. -->
     <faultline.testChecks>-XDnoTestChecks</faultline.testChecks>
     <!-- Tests are over before the second compiler pays; the core that it would take runs more of them. -->
-    <forkCount>2</forkCount>
-    <argLine>-XX:+UseSerialGC -XX:TieredStopAtLevel=1</argLine>
+    <argLine>-XX:+UseParallelGC -XX:TieredStopAtLevel=1</argLine>
     <!-- What a checkout without .git is. -->
     <git.commit.id.describe>unknown</git.commit.id.describe>
 
@@ -352,10 +351,13 @@
             <systemPropertyVariables>
               <!-- No word about missing loggers: Faultline logs nothing. -->
               <slf4j.internal.verbosity>ERROR</slf4j.internal.verbosity>
-              <jqwik.database>${project.build.directory}/jqwik-database-${surefire.forkNumber}</jqwik.database>
+              <jqwik.database>${project.build.directory}/jqwik-database</jqwik.database>
             </systemPropertyVariables>
             <properties>
+              <!-- Classes run concurrently in one JVM: each further fork would load and compile the product again. -->
               <configurationParameters>
+                junit.jupiter.execution.parallel.enabled = true
+                junit.jupiter.execution.parallel.mode.classes.default = concurrent
                 jqwik.reporting.onlyfailures = true
               </configurationParameters>
             </properties>
@@ -534,7 +536,7 @@
       </properties>
     </profile>
 
-    <!-- mvn verify -Dsystem: after the fast tests of each module, those tagged `system`. -->
+    <!-- mvn verify -Dsystem: both tiers in one JVM, after the module is packaged. -->
     <profile>
       <id>system</id>
       <activation>
@@ -543,8 +545,10 @@
         </property>
       </activation>
       <properties>
-        <!-- Also with -Dtest, or a test would run in both executions. -->
-        <faultline.skippedTags>nightly,system</faultline.skippedTags>
+        <faultline.skippedTags>nightly</faultline.skippedTags>
+        <!-- Long enough for the second compiler to pay; with less inlining it is done sooner.
+             Tests read stack traces, which it would otherwise drop from frequent exceptions. -->
+        <argLine>-XX:+UseParallelGC -Xms1g -XX:+IgnoreUnrecognizedVMOptions -XX:InlineSmallCode=1000 -XX:FreqInlineSize=120 -XX:-OmitStackTraceInFastThrow</argLine>
         <maven.javadoc.skip>false</maven.javadoc.skip>
         <faultline.testChecks>-Xplugin:ErrorProne -XepDisableAllWarnings -Xep:NullAway:OFF</faultline.testChecks>
       </properties>
@@ -555,22 +559,8 @@
             <artifactId>maven-surefire-plugin</artifactId>
             <executions>
               <execution>
-                <id>system</id>
+                <id>default-test</id>
                 <phase>integration-test</phase>
-                <goals>
-                  <goal>test</goal>
-                </goals>
-                <configuration>
-                  <groups>system</groups>
-                  <excludedGroups>nightly</excludedGroups>
-                  <!-- A class may have tests in both tiers, and each tier needs its own report. -->
-                  <reportNameSuffix>system</reportNameSuffix>
-                  <!-- Starts the longest, campaigns.ScoresTest, early. -->
-                  <runOrder>alphabetical</runOrder>
-                  <!-- Long enough for the second compiler to pay; with less inlining it is done sooner.
-                       Tests read stack traces, which it would otherwise drop from frequent exceptions. -->
-                  <argLine>-XX:+UseSerialGC -Xms768m -XX:+IgnoreUnrecognizedVMOptions -XX:InlineSmallCode=1000 -XX:FreqInlineSize=120 -XX:-OmitStackTraceInFastThrow</argLine>
-                </configuration>
               </execution>
             </executions>
           </plugin>

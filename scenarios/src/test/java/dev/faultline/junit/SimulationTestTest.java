@@ -18,9 +18,11 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** What users of the extension see in their reports. */
 @Tag("system")
+@Isolated("sets system properties and looks at all threads")
 class SimulationTestTest {
   @TempDir private Path folder;
 
