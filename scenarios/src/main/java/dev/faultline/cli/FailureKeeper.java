@@ -128,7 +128,8 @@ final class FailureKeeper {
             .orElse(OptionalInt.empty()),
         folder.of(name),
         replay,
-        minimal.filter(Minimal::isCutShort).map(small -> shrink(name, CampaignFolder.MINIMAL)));
+        minimal.filter(Minimal::isCutShort).map(small -> shrink(name, CampaignFolder.MINIMAL)),
+        violation.headline());
   }
 
   private String shrink(String finding, String file) {

@@ -20,6 +20,7 @@ import java.util.OptionalInt;
  * @param replay the command that shows it again
  * @param goOn the command that goes on making it small; empty when nothing smaller was found, or
  *     nothing was looked for
+ * @param headline what people read first: the anomaly where there is one, otherwise the message
  */
 public record Finding(
     Kind kind,
@@ -32,7 +33,8 @@ public record Finding(
     OptionalInt steps,
     Path folder,
     String replay,
-    Optional<String> goOn) {
+    Optional<String> goOn,
+    String headline) {
   /** How something was found. */
   public enum Kind {
     /** Seeds of the campaign failed. */
@@ -63,5 +65,21 @@ public record Finding(
       String replay) {
     this(
         kind, check, name, message, details, seeds, count, steps, folder, replay, Optional.empty());
+  }
+
+  /** With the message as its headline. */
+  public Finding(
+      Kind kind,
+      String check,
+      String name,
+      String message,
+      String details,
+      List<Long> seeds,
+      long count,
+      OptionalInt steps,
+      Path folder,
+      String replay,
+      Optional<String> goOn) {
+    this(kind, check, name, message, details, seeds, count, steps, folder, replay, goOn, message);
   }
 }

@@ -26,7 +26,7 @@ public final class GitHubText {
         continue;
       }
       for (Finding finding : report.findings()) {
-        String text = finding.message() + "\nreplay: " + finding.replay();
+        String text = finding.headline() + "\nreplay: " + finding.replay();
         lines.add(annotation("error", report.scenario() + ": " + finding.check(), text));
       }
       if (report.findings().isEmpty()) {
@@ -98,7 +98,7 @@ public final class GitHubText {
         .append("` | ")
         .append(finding.count())
         .append(" | ")
-        .append(cell(finding.message()))
+        .append(cell(finding.headline()))
         .append(" |\n");
   }
 

@@ -143,7 +143,7 @@ public final class CampaignSummary {
 
   private void brief(Finding finding) {
     String label = finding.kind() == Finding.Kind.GRAVEYARD ? "still fails" : "also";
-    rows.row(label, finding.check() + ": " + finding.message());
+    rows.row(label, finding.check() + ": " + finding.headline());
     rows.whole("", finding.replay());
   }
 
