@@ -232,4 +232,13 @@ class OwnProtocolTest {
     assertThatThrownBy(tests(scenario, 3).getLast().getExecutable()::execute)
         .hasMessage("undecided: witness: no longer reaches \"n1 flew\"");
   }
+
+  @Test
+  @DisplayName("it is undecided when the check that was broken is not run")
+  void checkLeftOut() {
+    String scenario = STALE.replace("checks: [linearizable]", "checks: [liveness]");
+
+    assertThatThrownBy(tests(scenario, 1).getLast().getExecutable()::execute)
+        .hasMessageContaining("linearizable was not checked");
+  }
 }

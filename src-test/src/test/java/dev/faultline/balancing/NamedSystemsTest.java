@@ -38,9 +38,14 @@ class NamedSystemsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"1s, false, 5, 6", "3s, false, 11, 12", "1s, true, 3, 4"})
+  @CsvSource({
+    "4, 1s, false, 5, 6",
+    "4, 3s, false, 11, 12",
+    "4, 1s, true, 3, 4",
+    "3, 1s, false, 3, 4"
+  })
   void theIntervalOfProbesBeginsWhenOneHasEnded(
-      String timeout, boolean fixedRate, double best, double worst) {
+      int semantics, String timeout, boolean fixedRate, double best, double worst) {
     String check =
         "health.check={ interval: 1s, timeout: %s, unhealthyThreshold: 3, fixedRate: %s }"
             .formatted(timeout, fixedRate);
@@ -51,6 +56,7 @@ class NamedSystemsTest {
                   simulation(
                       "calm",
                       "seed=" + seed,
+                      "semantics=" + semantics,
                       "workload.rate=1/s",
                       CONFIG + check,
                       "faults=[{ at: 3s, crash: { target: s1 } }]");

@@ -72,6 +72,18 @@ class WarningsTest {
         .contains(" has no effect: it needs ");
   }
 
+  @ParameterizedTest
+  @CsvSource({"5, 0", "6, 1"})
+  void zoneAwareRoutingNeedsItsMinimumOfHosts(int minimum, int warnings) {
+    assertThat(
+            warnings(
+                "calm",
+                "network.zones={ a: [s1..s3, b1], b: [s4, s5] }",
+                "system.config.routing={ zoneAware: true, zoneMinHosts: " + minimum + " }"))
+        .filteredOn(warning -> warning.contains("as many servers as routing.zoneMinHosts"))
+        .hasSize(warnings);
+  }
+
   @Test
   void healthAloneWatchesNothing() {
     assertThat(warnings("calm", "system.config.health=true"))
