@@ -41,6 +41,10 @@ public final class Judges implements Verdicts {
   private @Nullable Seat speaking;
   private @Nullable Fact fact;
   private @Nullable NodeId node;
+
+  /** Of the present fact; shared, because several invariants keep it for the whole run. */
+  private @Nullable Sighting sighting;
+
   private long time;
   private long event;
   private boolean resting;
@@ -62,6 +66,7 @@ public final class Judges implements Verdicts {
       return;
     }
     fact = reported;
+    sighting = null;
     node = reporter;
     time = now;
     event = number;
@@ -133,7 +138,10 @@ public final class Judges implements Verdicts {
     if (fact == null || node == null) {
       throw new IllegalStateException("no fact is being judged");
     }
-    return new Sighting(fact, node, time, event);
+    if (sighting == null) {
+      sighting = new Sighting(fact, node, time, event);
+    }
+    return sighting;
   }
 
   @Override

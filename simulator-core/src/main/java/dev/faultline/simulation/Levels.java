@@ -74,7 +74,12 @@ final class Levels {
 
   /** A node that is up reported a level. */
   void on(Level level, NodeId node, long now) {
-    sums.computeIfAbsent(level.level(), name -> new Sum(level)).set(node, level.value(), now);
+    Sum sum = sums.get(level.level());
+    if (sum == null) {
+      sum = new Sum(level);
+      sums.put(level.level(), sum);
+    }
+    sum.set(node, level.value(), now);
   }
 
   /** A session of a client that is up reported a level; it ends with the client's machine. */

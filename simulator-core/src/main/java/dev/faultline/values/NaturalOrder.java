@@ -4,6 +4,17 @@ package dev.faultline.values;
 final class NaturalOrder {
   private NaturalOrder() {}
 
+  /**
+   * For a letter and a number, as most names are, a positive value that orders like {@link
+   * #compare}; otherwise 0.
+   */
+  static long sortKey(String name) {
+    int length = name.length();
+    boolean isPlain =
+        length > 1 && length <= 10 && name.charAt(1) != '0' && endOfDigits(name, 1) == length;
+    return isPlain ? (long) name.charAt(0) << 32 | Integer.parseInt(name, 1, length, 10) : 0;
+  }
+
   static int compare(String a, String b) {
     int i = 0;
     int j = 0;

@@ -16,10 +16,12 @@ public final class NodeId implements Comparable<NodeId> {
 
   private final String name;
   private final long key;
+  private final long sortKey;
 
   private NodeId(String name) {
     this.name = name;
     this.key = Hash.of(name);
+    this.sortKey = NaturalOrder.sortKey(name);
   }
 
   /**
@@ -76,7 +78,9 @@ public final class NodeId implements Comparable<NodeId> {
 
   @Override
   public int compareTo(NodeId other) {
-    return NaturalOrder.compare(name, other.name);
+    return sortKey != 0 && other.sortKey != 0
+        ? Long.compare(sortKey, other.sortKey)
+        : NaturalOrder.compare(name, other.name);
   }
 
   @Override

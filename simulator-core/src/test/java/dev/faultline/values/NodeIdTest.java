@@ -66,6 +66,21 @@ class NodeIdTest {
     }
   }
 
+  @Test
+  void namesWithASortKeyOrderLikeAllOthers() {
+    List<String> names =
+        List.of(
+            "N3", "c12", "n", "n0", "n02", "n2", "n2a", "n10", "n999999999", "n9999999999", "s1");
+
+    for (int i = 0; i < names.size(); i++) {
+      for (int j = 0; j < names.size(); j++) {
+        assertThat(Integer.signum(NodeId.of(names.get(i)).compareTo(NodeId.of(names.get(j)))))
+            .as("%s and %s", names.get(i), names.get(j))
+            .isEqualTo(Integer.compare(i, j));
+      }
+    }
+  }
+
   @Provide
   Arbitrary<String> names() {
     return Arbitraries.strings()

@@ -95,13 +95,16 @@ public final class Books {
   public void enter(Entry entry) {
     count = entry.number();
     allOverBefore(entry.oldest());
-    entry(entry.id(), entry.step()).ifPresent(before -> hold(before, -1));
+    List<Entry> ofStep =
+        orders
+            .computeIfAbsent(entry.id(), id -> new LinkedHashMap<>())
+            .computeIfAbsent(entry.step(), step -> new ArrayList<>(2));
+    if (!ofStep.isEmpty()) {
+      hold(ofStep.getLast(), -1);
+    }
     entry.shift().ifPresent(shift -> left.put(shift.shelf(), shift.left()));
     hold(entry, 1);
-    orders
-        .computeIfAbsent(entry.id(), id -> new LinkedHashMap<>())
-        .computeIfAbsent(entry.step(), step -> new ArrayList<>())
-        .add(entry);
+    ofStep.add(entry);
   }
 
   private void hold(Entry entry, int times) {
@@ -116,7 +119,9 @@ public final class Books {
   public void allOverBefore(Txid first) {
     if (first.compareTo(oldest) > 0) {
       oldest = first;
-      orders.headMap(first).clear();
+      while (!orders.isEmpty() && orders.firstKey().compareTo(first) < 0) {
+        orders.pollFirstEntry();
+      }
     }
   }
 
@@ -139,7 +144,11 @@ public final class Books {
 
   /** The last word about each step that was asked for. */
   public List<Entry> entries(Txid id) {
-    return steps(id).values().stream().map(List::getLast).toList();
+    List<Entry> latest = new ArrayList<>();
+    for (List<Entry> ofStep : steps(id).values()) {
+      latest.add(ofStep.getLast());
+    }
+    return Collections.unmodifiableList(latest);
   }
 
   private SequencedMap<String, List<Entry>> steps(Txid id) {

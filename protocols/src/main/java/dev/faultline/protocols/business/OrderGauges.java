@@ -7,6 +7,7 @@ import dev.faultline.protocols.transactions.commitment.Txid;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 
 /** Counts what is true of how many orders, and tells whenever it has changed. */
@@ -34,16 +35,13 @@ public final class OrderGauges {
    * @param now nothing for an order that is over
    */
   public void put(Txid id, Set<Gauge> now) {
-    Set<Gauge> before = orders.getOrDefault(id, Set.of());
+    Set<Gauge> before =
+        Objects.requireNonNullElse(
+            now.isEmpty() ? orders.remove(id) : orders.put(id, now), Set.of());
     for (Gauge gauge : Gauge.values()) {
       if (now.contains(gauge) != before.contains(gauge)) {
         tell(gauge, counts.getOrDefault(gauge, 0L) + (now.contains(gauge) ? 1 : -1));
       }
-    }
-    if (now.isEmpty()) {
-      orders.remove(id);
-    } else {
-      orders.put(id, now);
     }
   }
 

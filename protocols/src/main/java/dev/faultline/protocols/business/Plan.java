@@ -4,6 +4,7 @@ import dev.faultline.values.UnknownWordException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -32,6 +33,9 @@ public final class Plan {
 
   private final Optional<Step> pivot;
 
+  /** The names of the steps that take something. */
+  private final List<String> taking;
+
   /**
    * @param services that there are
    * @throws IllegalArgumentException when the steps do not fit together, beginning with the place
@@ -45,6 +49,7 @@ public final class Plan {
     }
     followInOrder();
     this.pivot = pivotOf(steps);
+    this.taking = steps.stream().filter(step -> step.take().isPresent()).map(Step::name).toList();
     for (int i = 0; i < steps.size(); i++) {
       requireUndoing(i, steps.get(i));
     }
@@ -214,9 +219,13 @@ public final class Plan {
 
   /** Those that nothing holds up any more, of those that are not done. */
   public List<Step> ready(Collection<String> done) {
-    return steps.stream()
-        .filter(step -> !done.contains(step.name()) && done.containsAll(before(step.name())))
-        .toList();
+    List<Step> ready = new ArrayList<>();
+    for (Step step : steps) {
+      if (!done.contains(step.name()) && done.containsAll(before(step.name()))) {
+        ready.add(step);
+      }
+    }
+    return Collections.unmodifiableList(ready);
   }
 
   /**
@@ -233,12 +242,12 @@ public final class Plan {
 
   /** Does one of these steps take something? */
   public boolean takesSome(Collection<String> names) {
-    return steps.stream().anyMatch(step -> step.take().isPresent() && names.contains(step.name()));
+    return !Collections.disjoint(names, taking);
   }
 
   /** Are all steps that take something among these? */
   public boolean takesAll(Collection<String> names) {
-    return steps.stream().allMatch(step -> step.take().isEmpty() || names.contains(step.name()));
+    return names.containsAll(taking);
   }
 
   /** The step that decides; empty when all of them can be undone. */

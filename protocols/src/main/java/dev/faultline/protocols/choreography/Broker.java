@@ -48,21 +48,28 @@ final class Broker implements Role<ChoreographyMessage> {
   @Override
   public void start() throws LostWriteException {
     SortedMap<NodeId, SequencedSet<Event>> open = new TreeMap<>();
-    wal.recover(note -> {
-      switch (note) {
-        case Note.Taken(NodeId from, List<Event> events) ->
-            others(from)
-                .forEach(
-                    to -> open.computeIfAbsent(to, each -> new LinkedHashSet<>()).addAll(events));
-        case Note.Brought(NodeId to, List<Event> events) ->
-            events.forEach(open.getOrDefault(to, new LinkedHashSet<>())::remove);
-      }
-    });
+    subscribers.forEach(to -> open.put(to, new LinkedHashSet<>()));
+    wal.recover(note -> open.forEach((to, undelivered) -> replay(note, to, undelivered)));
     wal.whenDurable(() -> {
       ready = true;
       open.forEach(courier::bring);
       tellLevel();
     });
+  }
+
+  private static void replay(Note note, NodeId subscriber, SequencedSet<Event> undelivered) {
+    switch (note) {
+      case Note.Taken(NodeId from, List<Event> events) -> {
+        if (!from.equals(subscriber)) {
+          undelivered.addAll(events);
+        }
+      }
+      case Note.Brought(NodeId to, List<Event> events) -> {
+        if (to.equals(subscriber)) {
+          events.forEach(undelivered::remove);
+        }
+      }
+    }
   }
 
   private List<NodeId> others(NodeId from) {

@@ -13,11 +13,9 @@ import dev.faultline.protocols.choreography.Event.Stuck;
 import dev.faultline.protocols.choreography.Event.Undone;
 import dev.faultline.protocols.orders.OrdersOperation.Order;
 import dev.faultline.protocols.transactions.commitment.Txid;
-import java.util.LinkedHashSet;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.SequencedSet;
-import java.util.stream.Stream;
 
 /**
  * How far an order is, as far as a server has heard. It is the set of the events about it: neither
@@ -26,7 +24,10 @@ import java.util.stream.Stream;
 final class Course {
   private final Txid id;
   private final Plan plan;
-  private final SequencedSet<Event> events = new LinkedHashSet<>();
+
+  /** Few, so a list is quicker than a set. */
+  private final List<Event> events = new ArrayList<>();
+
   private boolean over;
 
   Course(Txid id, Plan plan) {
@@ -35,7 +36,9 @@ final class Course {
   }
 
   void add(Event event) {
-    events.add(event);
+    if (!knows(event)) {
+      events.add(event);
+    }
     over |= event instanceof Ended;
   }
 
@@ -43,12 +46,23 @@ final class Course {
     return events.contains(event);
   }
 
-  private <E extends Event> Stream<E> all(Class<E> type) {
-    return events.stream().filter(type::isInstance).map(type::cast);
+  private <E extends Event> Optional<E> first(Class<E> type) {
+    for (Event event : events) {
+      if (type.isInstance(event)) {
+        return Optional.of(type.cast(event));
+      }
+    }
+    return Optional.empty();
   }
 
   private List<String> steps(Class<? extends OfService> type) {
-    return all(type).map(OfService::step).toList();
+    List<String> steps = new ArrayList<>();
+    for (Event event : events) {
+      if (type.isInstance(event)) {
+        steps.add(type.cast(event).step());
+      }
+    }
+    return steps;
   }
 
   Txid id() {
@@ -57,7 +71,7 @@ final class Course {
 
   /** What the customer wants; empty as long as only others have heard of it. */
   Optional<Order> order() {
-    return all(Placed.class).map(Placed::order).findFirst();
+    return first(Placed.class).map(Placed::order);
   }
 
   /** The steps that are done, whether they have been undone since or not. */
@@ -72,12 +86,12 @@ final class Course {
 
   /** Was it resumed? Then whatever was in the way of undoing is mended. */
   boolean isMended() {
-    return all(Resumed.class).findFirst().isPresent();
+    return first(Resumed.class).isPresent();
   }
 
   /** The step that takes too long. */
   Optional<String> late() {
-    return all(Late.class).map(Late::step).findFirst();
+    return first(Late.class).map(Late::step);
   }
 
   /** Can it still end one way or the other? */
@@ -94,7 +108,7 @@ final class Course {
    * What made it turn back; empty while it goes forward. Without a pivot, a late step is enough.
    */
   Optional<String> refusedBy() {
-    Optional<String> refused = steps(Refused.class).stream().findFirst();
+    Optional<String> refused = first(Refused.class).map(Refused::step);
     return refused.isPresent() || plan.pivot().isEmpty() ? late().or(() -> refused) : refused;
   }
 

@@ -3,7 +3,6 @@ package dev.faultline.protocols.client;
 import dev.faultline.node.Context;
 import dev.faultline.node.Timer;
 import java.time.Duration;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.SortedMap;
@@ -32,12 +31,11 @@ public final class Alarms<K> {
 
   /** When an alarm goes off; of several at once, the one that was set first comes first. */
   private record Due(long time, long number) implements Comparable<Due> {
-    private static final Comparator<Due> ORDER =
-        Comparator.comparingLong(Due::time).thenComparingLong(Due::number);
-
     @Override
     public int compareTo(Due other) {
-      return ORDER.compare(this, other);
+      return time != other.time
+          ? Long.compare(time, other.time)
+          : Long.compare(number, other.number);
     }
   }
 
@@ -58,11 +56,13 @@ public final class Alarms<K> {
 
   /** Sets the alarm of a thing, in place of an earlier one. */
   public void set(K thing, Duration after) {
-    cancel(thing);
     Due due = new Due(now() + after.toNanos(), count++);
-    dues.put(thing, due);
+    Due before = dues.put(thing, due);
+    if (before != null) {
+      order.remove(before);
+    }
     order.put(due, thing);
-    if (due.equals(order.firstKey())) {
+    if (order.firstKey().number() == due.number()) {
       timer.restart(after.toNanos());
     }
   }

@@ -62,12 +62,10 @@ public final class Retries<K> {
 
   /** Asks now, and begins to wait. */
   public void ask(K thing) {
-    next.put(thing, pauses.min().toNanos());
-    askOnce(thing);
+    askOnce(thing, pauses.min().toNanos());
   }
 
-  private void askOnce(K thing) {
-    long pause = next.getOrDefault(thing, 0L);
+  private void askOnce(K thing, long pause) {
     next.put(thing, longer(pause));
     alarms.set(thing, Duration.ofNanos(pause));
     ask.accept(thing);
@@ -90,7 +88,8 @@ public final class Retries<K> {
         silence = longer(silence);
       }
       last = context.nanoTime();
-      askOnce(waiting.removeFirst());
+      K thing = waiting.removeFirst();
+      askOnce(thing, next.getOrDefault(thing, 0L));
     }
     if (!waiting.isEmpty() && !allowance.isRunning()) {
       allowance.restart(silence - sinceLast());
@@ -115,7 +114,9 @@ public final class Retries<K> {
   public void giveUp(K thing) {
     next.remove(thing);
     alarms.cancel(thing);
-    waiting.remove(thing);
+    if (!waiting.isEmpty()) {
+      waiting.remove(thing);
+    }
   }
 
   /** Is it still open? */

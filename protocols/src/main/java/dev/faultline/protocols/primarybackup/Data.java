@@ -8,10 +8,12 @@ import dev.faultline.service.KvResult;
 import dev.faultline.values.Hash;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 
 /**
@@ -21,6 +23,10 @@ import java.util.TreeMap;
 final class Data {
   private final KvStore store = new KvStore();
   private final Map<Session, Writes> sessions = new LinkedHashMap<>();
+
+  // The digest is updated when it is asked for: values grow, and a restart replays every write.
+  private final Map<String, Long> digestByKey = new LinkedHashMap<>();
+  private final Set<String> changedKeys = new LinkedHashSet<>();
   private long digest;
 
   /** A {@link Snapshot.Used} whose runs can grow: the last number of each by its first. */
@@ -31,10 +37,8 @@ final class Data {
   }
 
   void execute(Command write, Position position) {
-    String key = write.operation().key();
-    digest -= digest(key);
+    changedKeys.add(write.operation().key());
     KvResult result = store.execute(write.operation());
-    digest += digest(key);
     WriteId id = write.id();
     Writes before = sessions.get(id.session());
     NavigableMap<Long, Long> runs = before == null ? new TreeMap<>() : before.runs();
@@ -72,6 +76,11 @@ final class Data {
 
   /** A hash of all keys and values. */
   long digest() {
+    for (String key : changedKeys) {
+      long current = digest(key);
+      digest += current - Objects.requireNonNullElse(digestByKey.put(key, current), 0L);
+    }
+    changedKeys.clear();
     return digest;
   }
 
@@ -91,7 +100,8 @@ final class Data {
 
   void restore(Snapshot snapshot) {
     store.restore(snapshot.pairs());
-    digest = snapshot.pairs().stream().mapToLong(pair -> digest(((Item.Pair) pair).key())).sum();
+    changedKeys.addAll(digestByKey.keySet());
+    snapshot.pairs().forEach(pair -> changedKeys.add(((Item.Pair) pair).key()));
     sessions.clear();
     for (Snapshot.Used used : snapshot.sessions()) {
       NavigableMap<Long, Long> runs = new TreeMap<>();

@@ -4,7 +4,8 @@ import dev.faultline.protocols.primarybackup.PrimaryBackupFact.InSync;
 import dev.faultline.protocols.primarybackup.PrimaryBackupMessage.Heartbeat;
 import dev.faultline.protocols.primarybackup.PrimaryBackupMessage.Noted;
 import dev.faultline.values.NodeId;
-import java.util.Comparator;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -43,11 +44,11 @@ final class Mandate {
 
   void noted(NodeId monitor, Noted note) {
     renewed.merge(monitor, note.sent(), Math::max);
-    renewed.values().stream()
-        .sorted(Comparator.reverseOrder())
-        .skip(seat.majority() - 1L)
-        .findFirst()
-        .ifPresent(sent -> leaseEnds = sent + seat.config().lease().toNanos());
+    if (renewed.size() >= seat.majority()) {
+      List<Long> times = new ArrayList<>(renewed.values());
+      Collections.sort(times);
+      leaseEnds = times.get(times.size() - seat.majority()) + seat.config().lease().toNanos();
+    }
     if (note.version() == proposed.version()
         && noted.add(monitor)
         && noted.size() == seat.majority()) {

@@ -32,6 +32,7 @@ public final class PrimaryBackupClient
   private final Context<PrimaryBackupMessage> context;
   private final PrimaryBackupConfig config;
   private final Layout layout;
+  private final long patienceNanos;
   private final Timer retry;
 
   /** By group; looked up only. */
@@ -77,6 +78,7 @@ public final class PrimaryBackupClient
     this.context = context;
     config = setup.config();
     layout = setup.layout();
+    patienceNanos = config.patience().toNanos();
     retry = context.timer("retry", this::retry);
     session = new Session(context.self(), 0);
   }
@@ -87,7 +89,12 @@ public final class PrimaryBackupClient
   }
 
   private Route route(int group) {
-    return routes.computeIfAbsent(group, absent -> new Route(layout.members(group).getFirst()));
+    Route route = routes.get(group);
+    if (route == null) {
+      route = new Route(layout.members(group).getFirst());
+      routes.put(group, route);
+    }
+    return route;
   }
 
   @Override
@@ -107,7 +114,7 @@ public final class PrimaryBackupClient
     int group = call.command.id().group();
     Route route = route(group);
     long since = route.unansweredSince.orElse(context.nanoTime());
-    if (context.nanoTime() - since < config.patience().toNanos()) {
+    if (context.nanoTime() - since < patienceNanos) {
       call.sent = true;
       route.toAsk.forEach(server -> context.send(server, new Request(number, call.command, false)));
     } else {

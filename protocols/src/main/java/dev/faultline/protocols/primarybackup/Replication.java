@@ -162,9 +162,13 @@ final class Replication {
 
   /** The servers in sync that have the log up to an index. */
   List<NodeId> copies(long index) {
-    return mandate.inSync().stream()
-        .filter(server -> server.equals(seat.self()) || backup(server).has(index, 0))
-        .toList();
+    List<NodeId> copies = new ArrayList<>();
+    for (NodeId server : mandate.inSync()) {
+      if (server.equals(seat.self()) || backup(server).has(index, 0)) {
+        copies.add(server);
+      }
+    }
+    return List.copyOf(copies);
   }
 
   /** Of the slowest backup that could be promoted. */

@@ -42,6 +42,11 @@ public interface Translation<O, R> {
 
   /** What was found under a key. */
   static Optional<String> at(String key, List<Seen> seen) {
-    return seen.stream().filter(each -> each.key().equals(key)).findFirst().flatMap(Seen::value);
+    for (Seen each : seen) {
+      if (each.key().equals(key)) {
+        return each.value();
+      }
+    }
+    return Optional.empty();
   }
 }

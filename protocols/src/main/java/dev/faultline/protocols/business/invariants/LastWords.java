@@ -7,24 +7,19 @@ import dev.faultline.protocols.business.BusinessFact.OfService;
 import dev.faultline.protocols.transactions.commitment.Txid;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
-import java.util.Collections;
+import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SequencedMap;
 
 /** What services said last about each step of each order. */
 final class LastWords {
-  private static final SequencedMap<String, Sighting> NOTHING =
-      Collections.unmodifiableSequencedMap(new LinkedHashMap<>());
-
   /** The newest line that each server reported; looked up only. */
   private final Map<NodeId, Long> lines = new HashMap<>();
 
-  /** By step; looked up only. */
-  private final Map<Txid, SequencedMap<String, Sighting>> orders = new HashMap<>();
+  /** One for each step, in the order of their first reports; looked up only. */
+  private final Map<Txid, List<Sighting>> orders = new HashMap<>();
 
   /**
    * Takes a report into account, unless a server that came back only repeats it.
@@ -36,13 +31,34 @@ final class LastWords {
       return false;
     }
     lines.put(seen.node(), report.line());
-    orders.computeIfAbsent(report.id(), id -> new LinkedHashMap<>()).put(report.step(), seen);
+    List<Sighting> steps = orders.get(report.id());
+    if (steps == null) {
+      steps = new ArrayList<>(4);
+      orders.put(report.id(), steps);
+    }
+    int place = indexOf(report.step(), steps);
+    if (place < 0) {
+      steps.add(seen);
+    } else {
+      steps.set(place, seen);
+    }
     return true;
+  }
+
+  private static int indexOf(String step, List<Sighting> steps) {
+    for (int i = 0; i < steps.size(); i++) {
+      if (((OfService) steps.get(i).fact()).step().equals(step)) {
+        return i;
+      }
+    }
+    return -1;
   }
 
   /** About one step. */
   Optional<Sighting> about(Txid id, String step) {
-    return Optional.ofNullable(orders.getOrDefault(id, NOTHING).get(step));
+    List<Sighting> steps = orders.getOrDefault(id, List.of());
+    int place = indexOf(step, steps);
+    return place < 0 ? Optional.empty() : Optional.of(steps.get(place));
   }
 
   /** That a step is done, if it is, and has not been undone. */
@@ -52,9 +68,9 @@ final class LastWords {
 
   /** That steps of an order are done and have not been undone. */
   List<Sighting> done(Txid id) {
-    return orders.getOrDefault(id, NOTHING).values().stream()
-        .filter(seen -> isDone(seen.fact()))
-        .toList();
+    List<Sighting> done = new ArrayList<>(orders.getOrDefault(id, List.of()));
+    done.removeIf(seen -> !isDone(seen.fact()));
+    return done;
   }
 
   /** Does it tell of a step that is done, and has not been undone? */

@@ -12,10 +12,11 @@ import dev.faultline.protocols.transactions.commitment.Txid;
 import dev.faultline.trace.Emitted;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
-import java.util.HashSet;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Function;
 
 /**
@@ -29,7 +30,7 @@ public final class RepliesFromBooks<R> extends CauseInvariant {
   private final Function<R, Optional<Line>> needed;
 
   /** Never iterated. */
-  private final Set<Line> reported = new HashSet<>();
+  private final Map<Txid, List<Line>> reported = new HashMap<>();
 
   /** What a service may say about a step. */
   public enum State {
@@ -73,11 +74,15 @@ public final class RepliesFromBooks<R> extends CauseInvariant {
   @Override
   public void on(Fact fact, NodeId node, Verdicts verdicts) {
     if (fact instanceof OfService report) {
-      reported.add(line(report));
+      Line line = line(report);
+      List<Line> ofOrder = reported.computeIfAbsent(line.id(), id -> new ArrayList<>(4));
+      if (!ofOrder.contains(line)) {
+        ofOrder.add(line);
+      }
       return;
     }
     said(fact)
-        .filter(line -> !reported.contains(line))
+        .filter(line -> !reported.getOrDefault(line.id(), List.of()).contains(line))
         .ifPresent(line ->
             verdicts.violated(
                 List.of(verdicts.sighting()),

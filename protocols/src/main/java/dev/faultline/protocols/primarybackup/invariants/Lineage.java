@@ -30,6 +30,9 @@ final class Lineage {
 
   /** The first promotion after an epoch that did without an entry. */
   Optional<Promoted> firstWithout(Position entry, long epoch) {
+    if (promotions.higherKey(epoch) == null) {
+      return Optional.empty();
+    }
     return promotions.tailMap(epoch, false).values().stream()
         .filter(promoted -> !includes(promoted.base(), entry))
         .findFirst();

@@ -58,7 +58,9 @@ public final class Holdings {
   public void allDecidedBefore(Txid id) {
     if (id.compareTo(oldest) > 0) {
       oldest = id;
-      over.headMap(id).clear();
+      while (!over.isEmpty() && over.firstKey().compareTo(id) < 0) {
+        over.pollFirstEntry();
+      }
     }
   }
 

@@ -1,7 +1,5 @@
 package dev.faultline.protocols.transactions.commitment;
 
-import java.util.Comparator;
-
 /**
  * The number of a transaction; one that was begun later is greater.
  *
@@ -9,12 +7,9 @@ import java.util.Comparator;
  * @param number in that life, from 1
  */
 public record Txid(long life, long number) implements Comparable<Txid> {
-  private static final Comparator<Txid> ORDER =
-      Comparator.comparingLong(Txid::life).thenComparingLong(Txid::number);
-
   @Override
   public int compareTo(Txid other) {
-    return ORDER.compare(this, other);
+    return life != other.life ? Long.compare(life, other.life) : Long.compare(number, other.number);
   }
 
   @Override
