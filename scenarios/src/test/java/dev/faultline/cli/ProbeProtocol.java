@@ -247,7 +247,7 @@ public final class ProbeProtocol implements Protocol<ProbeProtocol.Config> {
       if (behaviour == Behaviour.REMEMBERING && version >= 5) {
         return 5 + SURVIVOR.incrementAndGet();
       }
-      if (behaviour == Behaviour.THREADED && Thread.currentThread().isDaemon()) {
+      if (behaviour == Behaviour.THREADED && isInCampaign()) {
         return 2 * version;
       }
       return behaviour == Behaviour.FORGETTING && version == 5 ? 3 : version;
@@ -278,12 +278,16 @@ public final class ProbeProtocol implements Protocol<ProbeProtocol.Config> {
       };
     }
 
+    private static boolean isInCampaign() {
+      return Thread.currentThread().getName().startsWith("campaign-");
+    }
+
     private static void interrupt() {
       boolean second = Locale.getDefault().getCountry().equals("TR");
       if (second) {
         Runtime.getRuntime().halt(130);
       }
-      if (!Thread.currentThread().isDaemon()) {
+      if (!isInCampaign()) {
         CTRL_C.set(true);
       }
     }
