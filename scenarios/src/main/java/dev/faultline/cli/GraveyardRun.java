@@ -73,8 +73,10 @@ final class GraveyardRun {
   private void settle(Path file, Shift.End<SeedRun> end) {
     switch (end) {
       case Shift.End.Done<SeedRun>(SeedRun run) -> settle(file, run);
-      case Shift.End.Stuck<SeedRun>(Hang hang) ->
-          add(file, "hang", FailureText.message(hang), FailureText.of(hang));
+      case Shift.End.Stuck<SeedRun>(Hang hang) -> {
+        String message = FailureText.message(hang);
+        add(file, "hang", message, message, FailureText.of(hang));
+      }
       case Shift.End.Threw<SeedRun>(Throwable thrown) -> settle(file, thrown);
       case Shift.End.Skipped<SeedRun> skip -> skipped++;
     }
@@ -92,7 +94,7 @@ final class GraveyardRun {
     Optional<Violation> violation = run.violation();
     if (violation.isPresent()) {
       Violation broken = violation.get();
-      add(file, broken.check(), broken.message(), FailureText.of(broken));
+      add(file, broken.check(), broken.message(), broken.headline(), FailureText.of(broken));
     } else if (run.outcome() == SeedOutcome.UNDECIDED) {
       notes.add("graveyard: " + file + " decides nothing: " + doubt(run));
     } else {
@@ -108,7 +110,7 @@ final class GraveyardRun {
         .orElseGet(() -> String.join(", ", run.result().undecided()));
   }
 
-  private void add(Path file, String check, String message, String details) {
+  private void add(Path file, String check, String message, String headline, String details) {
     findings.add(
         new Finding(
             Finding.Kind.GRAVEYARD,
@@ -120,7 +122,9 @@ final class GraveyardRun {
             0,
             OptionalInt.empty(),
             file,
-            CommandText.of(surroundings.command(), classPath, List.of("run", file.toString()))));
+            CommandText.of(surroundings.command(), classPath, List.of("run", file.toString())),
+            Optional.empty(),
+            headline));
   }
 
   /** A file in a folder of its own has the folder's name. */

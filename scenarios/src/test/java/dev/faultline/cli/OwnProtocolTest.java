@@ -189,6 +189,25 @@ class OwnProtocolTest {
   }
 
   @Test
+  @DisplayName("an earlier failure that still fails is told by its anomaly")
+  void headlineInGraveyard() {
+    shell.write("out/stale/fuzz/graveyard/old.yaml", STALE);
+    String out = folder.resolve("out").toString();
+
+    Answer answer =
+        shell.probe(
+            "fuzz",
+            shell.write("case.yaml", UNSHRUNK),
+            "--seeds=1",
+            "--no-shrink",
+            "--no-canary",
+            "--out",
+            out);
+
+    assertThat(answer.out()).containsPattern("still fails +linearizable: Stale read");
+  }
+
+  @Test
   @DisplayName("next violation stops where the offending operation returns, and then at the end")
   void debugger() {
     shell = shell.typing("next violation", "why", "next violation");
@@ -236,7 +255,8 @@ class OwnProtocolTest {
   @Test
   @DisplayName("it is undecided when the check that was broken is not run")
   void checkLeftOut() {
-    String scenario = STALE.replace("checks: [linearizable]", "checks: [liveness]");
+    String scenario =
+        STALE.replace("checks: [linearizable]", "checks: [{ availability: { atLeast: 1% } }]");
 
     assertThatThrownBy(tests(scenario, 1).getLast().getExecutable()::execute)
         .hasMessageContaining("linearizable was not checked");
