@@ -13,19 +13,22 @@ import org.jspecify.annotations.Nullable;
 public final class Judges implements Verdicts {
   private static final class Seat {
     private final Invariant invariant;
+    private final boolean mayBeIdle;
     private final boolean judgesRest;
     private boolean sawRest;
     private long evaluations;
     private int violations;
 
     Seat(Invariant invariant) {
-      this.invariant = invariant;
+      // Unwrapped, which saves a call for each fact.
+      this.invariant = invariant instanceof SameRule same ? same.rule() : invariant;
+      this.mayBeIdle = invariant.mayBeIdle();
       this.judgesRest = invariant.judgesRest();
     }
 
     /** Had it nothing to judge, which is no matter? */
     private boolean isIdle() {
-      return evaluations == 0 && invariant.mayBeIdle();
+      return evaluations == 0 && mayBeIdle;
     }
   }
 
