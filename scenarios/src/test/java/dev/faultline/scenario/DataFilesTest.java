@@ -141,6 +141,20 @@ class DataFilesTest {
   }
 
   @Test
+  void nginxWritesMsecInSecondsAndATimeForEachAttempt() throws IOException {
+    String line = "10.0.0.1 - - [01/Mar/2026:12:00:00 +0000] \"GET / HTTP/1.1\" 200 5 ";
+    write(
+        line
+            + "urt=\"0.049\" msec=1772366400.001~"
+            + line
+            + "urt=\"0.001, 0.027\" msec=1772366400.251");
+
+    assertThat(arrivals("column: msec")).isEqualTo("0s 250ms");
+    assertThatThrownBy(() -> durations("column: urt, unit: s"))
+        .hasMessageContainingAll("line 2", "use $request_time");
+  }
+
+  @Test
   void anAccessLogIsATable() throws IOException {
     write(ACCESS_LOG);
     assertThat(arrivals(null)).isEqualTo("0s 2s 4s");

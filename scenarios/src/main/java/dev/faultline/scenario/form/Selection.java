@@ -41,7 +41,11 @@ record Selection(
     Optional<Unit> unit =
         options
             .unit()
-            .or(() -> columns.headings().stream().skip(column).findFirst().flatMap(Unit::ofHeading))
+            .or(() ->
+                columns.headings().stream()
+                    .skip(column)
+                    .findFirst()
+                    .flatMap(heading -> unitOf(heading, table)))
             .or(() -> export.flatMap(Export::unit));
     return new Selection(
         columns,
@@ -51,6 +55,13 @@ record Selection(
         filter(table, columns, options, export.flatMap(Export::metric)),
         table instanceof AccessLog ? Optional.of("access log") : export.map(Export::tool),
         candidates.stream().skip(1).filter(other -> other != date.orElse(-1)).toList());
+  }
+
+  /** In spite of its name, nginx's {@code $msec} is in seconds. */
+  private static Optional<Unit> unitOf(String heading, Table table) {
+    return table instanceof AccessLog && heading.equals("msec")
+        ? Optional.empty()
+        : Unit.ofHeading(heading);
   }
 
   private static List<Integer> byHeading(Columns columns, Quantity quantity) {

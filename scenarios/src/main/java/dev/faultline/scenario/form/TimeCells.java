@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.regex.Pattern;
 
 /** Turns the cells of one column into nanoseconds, and remembers how it read them. */
 final class TimeCells {
@@ -17,6 +18,8 @@ final class TimeCells {
 
   /** Spreadsheets show long numbers with so many digits, and save what they show. */
   private static final int ROUNDED_DIGITS = 6;
+
+  private static final Pattern UPSTREAM_TIMES = Pattern.compile("\\d++\\.\\d{3}(,| :) [-\\d]");
 
   private final Quantity quantity;
   private final Selection selection;
@@ -44,7 +47,7 @@ final class TimeCells {
       dates = true;
       return timestamp.getAsLong();
     }
-    Amount amount = amounts.read(cell).orElseThrow(() -> unreadable(cell, ""));
+    Amount amount = amounts.read(cell).orElseThrow(() -> unreadable(cell, adviceOnList(cell)));
     if (amount.unit().isPresent()) {
       ownUnits = true;
       return amount.unit().get().toNanos(amount.number());
@@ -62,6 +65,12 @@ final class TimeCells {
     }
     plainUnit = unit;
     return unit.get().toNanos(amount.number());
+  }
+
+  private static String adviceOnList(String cell) {
+    return UPSTREAM_TIMES.matcher(cell).lookingAt()
+        ? "; nginx lists a time for each upstream attempt: use $request_time, or leave such rows out with where"
+        : "";
   }
 
   private Optional<Unit> epochUnit(BigDecimal number) {
