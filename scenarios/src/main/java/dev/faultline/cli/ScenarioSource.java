@@ -15,6 +15,7 @@ import dev.faultline.scenario.budget.ArrivalsOutlook;
 import dev.faultline.scenario.budget.Budgets;
 import dev.faultline.scenario.budget.FaultOutlook;
 import dev.faultline.scenario.budget.NetworkOutlook;
+import dev.faultline.scenario.budget.RestartOutlook;
 import dev.faultline.values.NodeId;
 import dev.faultline.workload.WorkloadSettings;
 import java.nio.file.Path;
@@ -77,8 +78,17 @@ final class ScenarioSource {
         drawn.flatMap(load -> ArrivalsOutlook.warning(load, scenario.duration()));
     Optional<String> resolution = drawn.flatMap(ArrivalsOutlook::resolutionWarning);
     List<String> settings = SettingWarnings.of(scenario, run.settings(), protocols);
+    boolean isByUser =
+        scenario.system().stated().isPresent()
+            && scenario.recorded().isEmpty()
+            && scenario.found().isEmpty();
+    List<String> restarts =
+        isByUser
+            ? RestartOutlook.warnings(run.settings(), budgets.apply(run.settings().nodes()))
+            : List.of();
     return Stream.of(
             settings.stream(),
+            restarts.stream(),
             network.stream(),
             arrivals.stream(),
             resolution.stream(),

@@ -39,7 +39,8 @@ class ProcessFaultScenariosTest {
   void aBatchOrAnotherFaultBesideATurnExceedsTheBudget() {
     String rollout = "{ at: 1s, rollingRestart: { target: all, down: 500ms, every: 1s } }";
 
-    assertThat(run("faults[0].rollingRestart.batch=2").err()).contains("can stop 2 of 3");
+    assertThat(run("faults[0].rollingRestart.batch=2").err())
+        .contains("can stop 2 of 3", "during the rolling restart that begins at 1 s");
     assertThat(run("faults=[" + rollout + ", { at: 2s, for: 1s, kill: { target: n1 } }]").err())
         .contains("can stop 2 of 3");
     assertThat(run("faults=[" + rollout + ", { at: 4s, for: 1s, kill: { target: n1 } }]").err())
@@ -50,6 +51,31 @@ class ProcessFaultScenariosTest {
   @ValueSource(strings = {"true", "{ userTimeout: 1s }"})
   void aProtocolRunsOverLossyTcp(String tcp) {
     assertThat(run("network={ loss: 2%, tcp: " + tcp + " }").out()).startsWith("PASS");
+  }
+
+  @Test
+  void aRollingRestartThatOutlastsTheRunGetsAWarning() {
+    String slow = "faults[0].rollingRestart.every=3500ms";
+
+    assertThat(run(slow).err()).hasLineCount(1).contains("gets 2 of its 3 turns", "begin at 8 s");
+    assertThat(run(slow, "duration=8001ms").err()).isEmpty();
+    assertThat(run(slow, "faults[0].for=7s").err()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          rollingRestart: { target: all, down: 500ms, every: 1s, grace: %s } | down
+          for: 500ms, stop: { target: n1, grace: %s }                        | for
+          """)
+  void aGracePeriodThatOutlastsItsFaultGetsAWarning(String fault, String key) {
+    String faults = "faults=[{ at: 1s, " + fault + " }]";
+
+    assertThat(run(faults.formatted("2s")).err())
+        .contains("grace, 2s, is longer than " + key, "killed after 500ms");
+    assertThat(run(faults.formatted("500ms")).err()).isEmpty();
   }
 
   @Test
