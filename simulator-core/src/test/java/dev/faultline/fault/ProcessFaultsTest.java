@@ -133,17 +133,19 @@ class ProcessFaultsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"kill, true", "crash, false"})
-  void unsyncedWritesSurviveAKillButNotEveryCrash(String kind, boolean allSurvive) {
+  @CsvSource({"kill, true", "stop, true", "crash, false"})
+  void unsyncedWritesSurviveAKillOrAStopButNotEveryCrash(String kind, boolean allSurvive) {
     runs.nodes(20);
     play(
         fault(
             "f",
             10,
             5,
-            kind.equals("kill")
-                ? new Effect.Kill(new Target.All())
-                : new Effect.Crash(new Target.All(), false)));
+            switch (kind) {
+              case "kill" -> new Effect.Kill(new Target.All());
+              case "stop" -> new Effect.Stop(new Target.All(), Duration.ofSeconds(1));
+              default -> new Effect.Crash(new Target.All(), false);
+            }));
     run(5);
     List<String> nodes = IntStream.rangeClosed(1, 20).mapToObj(i -> "n" + i).toList();
     nodes.forEach(node -> stage.context(node).disk().<String>cell("c").write("v"));

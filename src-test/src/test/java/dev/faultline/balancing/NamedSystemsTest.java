@@ -111,6 +111,16 @@ class NamedSystemsTest {
   }
 
   @Test
+  void aServerWithExactlyMaxFailsIsTestedWithOneRequestToo() {
+    // A refusal returns before the next request, so no further failure is on its way.
+    String config = "health: { passive: { maxFails: 1, failTimeout: 2s } }";
+    String faults =
+        "{ at: 1s, for: 100ms, kill: { target: s1 } }, { at: 2s, for: 2s, crash: { target: s1 } }";
+
+    assertThat(failures(run("calm", pair(config, faults, 5)))).isEqualTo(2);
+  }
+
+  @Test
   void aServerThatPassesItsTestGetsItsShareAgain() {
     RunResult result =
         run(

@@ -84,6 +84,15 @@ class WarningsTest {
         .hasSize(warnings);
   }
 
+  @ParameterizedTest
+  @CsvSource({"999ms, 0", "1s, 1"})
+  void anAttemptTimeoutHasToBeBelowTheDeadline(String timeout, int warnings) {
+    assertThat(
+            warnings(
+                "calm", "workload.timeout=1s", "system.config.clients.attemptTimeout=" + timeout))
+        .hasSize(warnings);
+  }
+
   @Test
   void healthAloneWatchesNothing() {
     assertThat(warnings("calm", "system.config.health=true"))

@@ -4,17 +4,14 @@ import dev.faultline.fault.Anchor;
 import dev.faultline.fault.Effect;
 import dev.faultline.fault.FaultAction;
 import dev.faultline.fault.FaultRule;
-import dev.faultline.fault.Target;
 import dev.faultline.simulation.RunSettings;
 import dev.faultline.values.Durations;
 import dev.faultline.values.NodeId;
 import java.time.Duration;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * Says when faults begin. The {@link Hold} of a fault that waits for a fact or a sync starts at the
@@ -28,9 +25,6 @@ final class Onsets {
 
   /** Never iterated. */
   private final Map<Start, String> triggers = new HashMap<>();
-
-  /** When rolling restarts begin; looked up only. */
-  private final Set<Long> rollouts = new HashSet<>();
 
   Onsets(RunSettings settings, Budgets budgets) {
     for (FaultAction action : settings.actions()) {
@@ -48,23 +42,12 @@ final class Onsets {
   /** To be appended to a clause: {@code " at 3 s"}, {@code ", 50 ms after the third Locked"}. */
   String of(Hold hold) {
     String trigger = triggers.get(new Start(hold.from(), hold.effect()));
-    if (trigger != null) {
-      return trigger;
-    }
-    // One hold stands for all turns, so its beginning is not the time of any particular one.
-    boolean isTurn =
-        rollouts.contains(hold.from())
-            && hold.effect().aim().orElse(null) instanceof Target.RandomSets;
-    return (isTurn ? " during the rolling restart that begins at " : " at ") + hold.beginning();
+    return trigger == null ? " at " + hold.beginning() : trigger;
   }
 
   private void add(Anchor anchor, Effect effect, Budgets budgets) {
     switch (anchor) {
-      case Anchor.At(Duration time) -> {
-        if (effect instanceof Effect.RollingRestart) {
-          rollouts.add(time.toNanos());
-        }
-      }
+      case Anchor.At at -> {}
       case Anchor.OnFact fact ->
           put(
               fact.offset(),
