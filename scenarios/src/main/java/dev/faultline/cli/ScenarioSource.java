@@ -78,10 +78,7 @@ final class ScenarioSource {
         drawn.flatMap(load -> ArrivalsOutlook.warning(load, scenario.duration()));
     Optional<String> resolution = drawn.flatMap(ArrivalsOutlook::resolutionWarning);
     List<String> settings = SettingWarnings.of(scenario, run.settings(), protocols);
-    boolean isByUser =
-        scenario.system().stated().isPresent()
-            && scenario.recorded().isEmpty()
-            && scenario.found().isEmpty();
+    boolean isByUser = scenario.recorded().isEmpty() && scenario.found().isEmpty();
     List<String> restarts =
         isByUser
             ? RestartOutlook.warnings(run.settings(), budgets.apply(run.settings().nodes()))

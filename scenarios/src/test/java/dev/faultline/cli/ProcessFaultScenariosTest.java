@@ -57,8 +57,9 @@ class ProcessFaultScenariosTest {
   void aRollingRestartThatOutlastsTheRunGetsAWarning() {
     String slow = "faults[0].rollingRestart.every=3500ms";
 
-    assertThat(run(slow).err()).hasLineCount(1).contains("gets 2 of its 3 turns", "begin at 8 s");
-    assertThat(run(slow, "duration=8001ms").err()).isEmpty();
+    assertThat(run(slow).err()).hasLineCount(1).contains("cut short", "would end at 8.5 s");
+    assertThat(run(slow, "duration=8001ms").err()).contains("cut short");
+    assertThat(run(slow, "duration=8500ms", "system.spares=2").err()).isEmpty();
     assertThat(run(slow, "faults[0].for=7s").err()).isEmpty();
   }
 
@@ -67,11 +68,12 @@ class ProcessFaultScenariosTest {
       delimiter = '|',
       textBlock =
           """
-          rollingRestart: { target: all, down: 500ms, every: 1s, grace: %s } | down
-          for: 500ms, stop: { target: n1, grace: %s }                        | for
+          at: 1s, rollingRestart: { target: all, down: 500ms, every: 1s, grace: %s } | down
+          at: 1s, for: 500ms, stop: { target: n1, grace: %s }                        | for
+          every: 3s, for: 500ms, stop: { target: n1, grace: %s }                     | for
           """)
   void aGracePeriodThatOutlastsItsFaultGetsAWarning(String fault, String key) {
-    String faults = "faults=[{ at: 1s, " + fault + " }]";
+    String faults = "faults=[{ " + fault + " }]";
 
     assertThat(run(faults.formatted("2s")).err())
         .contains("grace, 2s, is longer than " + key, "killed after 500ms");

@@ -57,15 +57,22 @@ record Hold(long from, long to, long lasts, Effect effect, boolean repeats) {
     if (!(effect instanceof Effect.RollingRestart rolling)) {
       return this;
     }
-    Target target = rolling.aim().orElseThrow();
-    List<List<NodeId>> batches =
-        rolling.batches(target instanceof Target.Named(List<NodeId> nodes) ? nodes : servers);
+    List<List<NodeId>> batches = batches(rolling, servers);
     long down = rolling.down().toNanos();
     double turns = (double) (batches.size() - 1) * (double) rolling.every().toNanos();
     long lastTurn = isAtTime ? (long) Math.min((double) to, (double) from + turns) : to;
     long until = Math.min(end, lastTurn + down);
-    Effect turn = rolling.each().aimedAt(new Target.RandomSets(1, batches));
-    return new Hold(from, until, down, turn, repeats);
+    return new Hold(from, until, down, anyTurn(rolling, servers), repeats);
+  }
+
+  /** The effect that stands for all turns of a rolling restart. */
+  static Effect anyTurn(Effect.RollingRestart rolling, List<NodeId> servers) {
+    return rolling.each().aimedAt(new Target.RandomSets(1, batches(rolling, servers)));
+  }
+
+  private static List<List<NodeId>> batches(Effect.RollingRestart rolling, List<NodeId> servers) {
+    Target target = rolling.aim().orElseThrow();
+    return rolling.batches(target instanceof Target.Named(List<NodeId> nodes) ? nodes : servers);
   }
 
   /** What waits for a fact or a disk can strike at any time. */

@@ -29,6 +29,13 @@ final class Onsets {
   Onsets(RunSettings settings, Budgets budgets) {
     for (FaultAction action : settings.actions()) {
       add(action.anchor(), action.effect(), budgets);
+      if (action.anchor() instanceof Anchor.At(Duration time)
+          && budgets.settled(action.effect()) instanceof Effect.RollingRestart rolling) {
+        put(
+            time,
+            Hold.anyTurn(rolling, settings.servers()),
+            " during the rolling restart that begins at " + Durations.words(time));
+      }
     }
     if (!settings.replayed()) {
       for (FaultRule rule : settings.rules()) {

@@ -3,14 +3,17 @@ package dev.faultline.scenario.budget;
 import dev.faultline.fault.Anchor;
 import dev.faultline.fault.Effect;
 import dev.faultline.fault.FaultAction;
+import dev.faultline.fault.FaultRule;
 import dev.faultline.fault.Target;
 import dev.faultline.simulation.RunSettings;
+import dev.faultline.values.DurationRange;
 import dev.faultline.values.Durations;
 import dev.faultline.values.NodeId;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Looks ahead at stops and rolling restarts: do they get the time that their settings ask for? */
 public final class RestartOutlook {
@@ -20,17 +23,22 @@ public final class RestartOutlook {
   public static List<String> warnings(RunSettings run, Budgets budgets) {
     List<String> warnings = new ArrayList<>();
     for (FaultAction action : run.actions()) {
-      if (budgets.settled(action.effect()) instanceof Effect.RollingRestart rolling) {
-        shortenedGrace(rolling.each(), "down", rolling.down()).ifPresent(warnings::add);
-        unfinished(action, rolling, run).ifPresent(warnings::add);
-      } else {
-        action
-            .lasts()
-            .flatMap(lasts -> shortenedGrace(action.effect(), "for", lasts))
-            .ifPresent(warnings::add);
+      shortenedGrace(action.effect(), action.lasts()).ifPresent(warnings::add);
+      if (action.anchor() instanceof Anchor.At(Duration start)
+          && budgets.settled(action.effect()) instanceof Effect.RollingRestart rolling) {
+        unfinished(rolling, start, action.lasts(), run).ifPresent(warnings::add);
       }
     }
+    for (FaultRule rule : run.rules()) {
+      shortenedGrace(rule.effect(), rule.lasts().map(DurationRange::max)).ifPresent(warnings::add);
+    }
     return warnings.stream().distinct().toList();
+  }
+
+  private static Optional<String> shortenedGrace(Effect effect, Optional<Duration> lasts) {
+    return effect instanceof Effect.RollingRestart rolling
+        ? shortenedGrace(rolling.each(), "down", rolling.down())
+        : lasts.flatMap(down -> shortenedGrace(effect, "for", down));
   }
 
   /** The default cannot be told from a stated value, and usually outlasts the fault. */
@@ -49,38 +57,34 @@ public final class RestartOutlook {
   }
 
   private static Optional<String> unfinished(
-      FaultAction action, Effect.RollingRestart rolling, RunSettings run) {
-    if (!(action.anchor() instanceof Anchor.At(Duration start))) {
-      return Optional.empty();
-    }
-    List<NodeId> nodes =
-        switch (rolling.aim().orElseThrow()) {
-          case Target.Named named -> named.nodes();
-          case Target.All all -> run.servers();
-          default -> List.of();
-        };
+      Effect.RollingRestart rolling, Duration start, Optional<Duration> lasts, RunSettings run) {
     long every = rolling.every().toNanos();
     // Turns that `for` leaves out are meant to be left out.
-    long wanted =
-        Math.min(
-            rolling.batches(nodes).size(),
-            action
-                .lasts()
-                .map(lasts -> Math.ceilDiv(lasts.toNanos(), every))
-                .orElse(Long.MAX_VALUE));
-    long begun = Math.max(0, Math.ceilDiv(run.duration().minus(start).toNanos(), every));
-    return begun < wanted
+    long allowed = lasts.map(time -> Math.ceilDiv(time.toNanos(), every)).orElse(Long.MAX_VALUE);
+    long turns = Math.min(rolling.batches(knownTargets(rolling, run)).size(), allowed);
+    Duration end = start.plus(rolling.every().multipliedBy(turns - 1)).plus(rolling.down());
+    return turns > 0 && end.compareTo(run.duration()) > 0
         ? Optional.of(
             "the rolling restart at "
                 + Durations.words(start)
-                + " gets "
-                + begun
-                + " of its "
-                + wanted
-                + " turns: the last would begin at "
-                + Durations.words(start.plus(rolling.every().multipliedBy(wanted - 1)))
+                + " is cut short: its last turn would end at "
+                + Durations.words(end)
                 + ", and duration is "
                 + Durations.words(run.duration()))
         : Optional.empty();
+  }
+
+  /** Empty where they are drawn, or orders may change the members. */
+  private static List<NodeId> knownTargets(Effect.RollingRestart rolling, RunSettings run) {
+    boolean hasOrders =
+        Stream.concat(
+                run.actions().stream().map(FaultAction::effect),
+                run.rules().stream().map(FaultRule::effect))
+            .anyMatch(Effect.Order.class::isInstance);
+    return switch (rolling.aim().orElseThrow()) {
+      case Target.Named named -> named.nodes();
+      case Target.All all when !hasOrders -> run.nodes();
+      default -> List.of();
+    };
   }
 }

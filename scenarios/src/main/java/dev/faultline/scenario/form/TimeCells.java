@@ -19,7 +19,7 @@ final class TimeCells {
   /** Spreadsheets show long numbers with so many digits, and save what they show. */
   private static final int ROUNDED_DIGITS = 6;
 
-  private static final Pattern UPSTREAM_TIMES = Pattern.compile("\\d++\\.\\d{3}(,| :) [-\\d]");
+  private static final Pattern UPSTREAM_TIMES = Pattern.compile("\\d++\\.\\d{3}(,$|(,| :) [-\\d])");
 
   private final Quantity quantity;
   private final Selection selection;
@@ -69,7 +69,7 @@ final class TimeCells {
 
   private static String adviceOnList(String cell) {
     return UPSTREAM_TIMES.matcher(cell).lookingAt()
-        ? "; nginx lists a time for each upstream attempt: use $request_time, or leave such rows out with where"
+        ? "; nginx lists a time for each upstream attempt: use $request_time"
         : "";
   }
 
