@@ -135,6 +135,7 @@ class ProcessFaultsTest {
   @ParameterizedTest
   @CsvSource({"kill, true", "stop, true", "crash, false"})
   void unsyncedWritesSurviveAKillOrAStopButNotEveryCrash(String kind, boolean allSurvive) {
+    stage.listening((context, shutdown) -> shutdown.exit());
     runs.nodes(20);
     play(
         fault(

@@ -1,6 +1,7 @@
 package dev.faultline.scenario.budget;
 
 import dev.faultline.fault.Anchor;
+import dev.faultline.fault.Ask;
 import dev.faultline.fault.Effect;
 import dev.faultline.fault.FaultAction;
 import dev.faultline.fault.FaultRule;
@@ -52,7 +53,8 @@ public final class RestartOutlook {
                 + ", is longer than "
                 + key
                 + ": a node that has not exited is killed after "
-                + Durations.format(down))
+                + Durations.format(down)
+                + " at the latest")
         : Optional.empty();
   }
 
@@ -76,14 +78,15 @@ public final class RestartOutlook {
 
   /** Empty where they are drawn, or orders may change the members. */
   private static List<NodeId> knownTargets(Effect.RollingRestart rolling, RunSettings run) {
-    boolean hasOrders =
+    boolean membersChange =
         Stream.concat(
                 run.actions().stream().map(FaultAction::effect),
                 run.rules().stream().map(FaultRule::effect))
-            .anyMatch(Effect.Order.class::isInstance);
+            .anyMatch(effect ->
+                effect instanceof Effect.Order order && !(order.ask() instanceof Ask.Transfer));
     return switch (rolling.aim().orElseThrow()) {
       case Target.Named named -> named.nodes();
-      case Target.All all when !hasOrders -> run.nodes();
+      case Target.All all when !membersChange -> run.nodes();
       default -> List.of();
     };
   }
