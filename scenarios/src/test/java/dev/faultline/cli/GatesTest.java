@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.within;
 import dev.faultline.cli.Shell.Answer;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -15,6 +16,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Runs that went badly do not pass their gates, and healthy ones raise no alarm. */
+@Tag("system")
 class GatesTest {
   /** 80 writes are due, 60 of them while the only backup is down and no write is accepted. */
   private static final String BLOCKED_STORE =

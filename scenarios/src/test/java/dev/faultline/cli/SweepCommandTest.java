@@ -24,6 +24,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
+@Tag("system")
 class SweepCommandTest {
   /** Four servers that carry 400/s together. */
   private static final String POOL =
@@ -205,7 +206,6 @@ class SweepCommandTest {
         .doesNotContain("<b>");
   }
 
-  @Tag("system")
   @ParameterizedTest
   @CsvSource({
     "forgetting, pass, 1, VIOLATION",

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -16,6 +17,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** What commands print and write about runs with workers, a warm-up and no history. */
+@Tag("system")
 class UnderLoadTest {
   /** Each server gets a request of 10 ms every 20 ms; its answer takes four messages of 1 ms. */
   private static final String EVEN =

@@ -15,12 +15,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.spi.ToolProvider;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Classes are rewritten, and yet all is as an ordinary class loader has it. */
+@Tag("system")
 class WatchingLoaderTest {
   private static final String SOURCE =
       """

@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -24,6 +25,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What scenarios say of many requests at once, of arrivals, and of what is measured and kept. */
+@Tag("system")
 class LoadSettingsTest {
   private static final Protocols PROTOCOLS = Protocols.installed();
   private static final String FROM_FILE = "workload.arrivals={ file: times.csv }";

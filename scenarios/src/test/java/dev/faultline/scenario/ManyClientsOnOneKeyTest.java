@@ -14,11 +14,13 @@ import dev.faultline.simulation.Simulation;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Histories of Raft that offer a checker many orders are decided with a few steps for each. */
+@Tag("system")
 class ManyClientsOnOneKeyTest {
   private static final String CALM =
       """

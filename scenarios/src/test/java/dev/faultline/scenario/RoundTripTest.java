@@ -8,12 +8,14 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** What is printed reads back equal, and says everything. */
+@Tag("system")
 class RoundTripTest {
   private final ScenarioLoader loader = new ScenarioLoader(ToyProtocol.INSTALLED);
   private final ScenarioWriter writer = new ScenarioWriter(ToyProtocol.INSTALLED);

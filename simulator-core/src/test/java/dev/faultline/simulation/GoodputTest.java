@@ -20,11 +20,13 @@ import dev.faultline.workload.WorkloadSettings;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Recovery under load, of a server that does 100 a second and stalls for the last five seconds. */
+@Tag("system")
 class GoodputTest {
   private static final WorkerSettings ENDLESS = OneQueue.of(1).workers();
 

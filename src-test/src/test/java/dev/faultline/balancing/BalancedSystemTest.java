@@ -11,11 +11,13 @@ import dev.faultline.history.Tally;
 import dev.faultline.protocols.balancer.policy.StandardPolicy;
 import dev.faultline.simulation.RunResult;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
+@Tag("system")
 class BalancedSystemTest {
   private static final String RULES_ONLY = "checks=[balancer]";
 

@@ -12,11 +12,13 @@ import dev.faultline.simulation.Simulation;
 import java.time.Duration;
 import java.util.DoubleSummaryStatistics;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Settings that users copy from Envoy and nginx behave as they do there. */
+@Tag("system")
 class NamedSystemsTest {
   private static final String CONFIG = "system.config.";
 

@@ -13,11 +13,13 @@ import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Seeds cover the best and the worst time to detect a fault that happens at a round time. */
+@Tag("system")
 class TimerPhasesTest {
   private static final Protocols PROTOCOLS = Protocols.installed();
   private static final Duration FAULT = Duration.ofSeconds(40);

@@ -21,8 +21,10 @@ import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("system")
 class ScorerTest {
   private static final Protocols PROTOCOLS = Protocols.installed();
   private static final SeedRunner RUNNER = new SeedRunner(PROTOCOLS);

@@ -13,9 +13,11 @@ import dev.faultline.scenario.budget.Tolerance;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What a swarm draws for a system whose servers do different things. */
+@Tag("system")
 class GroupsInSwarmsTest {
   private static final Protocols PROTOCOLS = Protocols.of(List.of(new GroupedProtocol()));
   private static final ScenarioLoader LOADER = new ScenarioLoader(PROTOCOLS);

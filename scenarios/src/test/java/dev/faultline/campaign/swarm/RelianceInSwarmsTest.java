@@ -25,9 +25,11 @@ import java.util.Map;
 import java.util.function.Consumer;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What a swarm draws for a system that relies on more than enough servers. */
+@Tag("system")
 class RelianceInSwarmsTest {
   private static final TimingAssumption NONE = TimingAssumption.NONE;
   private static final Duration BOUND = Duration.ofMillis(20);

@@ -36,9 +36,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What a swarm draws from. */
+@Tag("system")
 class SwarmTest {
   private static final String FIVE = "system: { protocol: raft, nodes: 5 }\n";
 
