@@ -169,16 +169,21 @@ final class FuzzSession {
     }
   }
 
-  /** Seeds that run the scenario as it is written get the warnings of {@code run}. */
+  /** Prints the warnings of {@code run} where some seeds, or all, have the scenario's faults. */
   private void warnOfOwnFaults(Swarm swarm) {
     if (AsWritten.applies(scenario)) {
-      Scenario own = swarm.scenario(scenario, AsWritten.next(settings.seeds().first()));
-      // Other seeds draw the modes in which an inactive setting or flaw takes effect.
-      ScenarioSource.warnings(
-              own.edited(draft -> draft.system = own.system().withConfig(own.system().config())),
-              protocols)
-          .forEach(warning -> surroundings.complain("faultline: warning: " + warning));
+      warnAsRun(swarm.scenario(scenario, AsWritten.next(settings.seeds().first())));
+    } else if (!scenario.faults().isEmpty()) {
+      warnAsRun(scenario);
     }
+  }
+
+  private void warnAsRun(Scenario own) {
+    // Other seeds draw the modes in which an inactive setting or flaw takes effect.
+    ScenarioSource.warnings(
+            own.edited(draft -> draft.system = own.system().withConfig(own.system().config())),
+            protocols)
+        .forEach(warning -> surroundings.complain("faultline: warning: " + warning));
   }
 
   /** Every drawn seed has what is kept, and what is drawn is tolerated: so one seed shows all. */

@@ -78,11 +78,10 @@ final class ScenarioSource {
         drawn.flatMap(load -> ArrivalsOutlook.warning(load, scenario.duration()));
     Optional<String> resolution = drawn.flatMap(ArrivalsOutlook::resolutionWarning);
     List<String> settings = SettingWarnings.of(scenario, run.settings(), protocols);
-    boolean isByUser = scenario.recorded().isEmpty() && scenario.found().isEmpty();
     List<String> restarts =
-        isByUser
-            ? RestartOutlook.warnings(run.settings(), budgets.apply(run.settings().nodes()))
-            : List.of();
+        scenario.isStored()
+            ? List.of()
+            : RestartOutlook.warnings(run.settings(), budgets.apply(run.settings().nodes()));
     return Stream.of(
             settings.stream(),
             restarts.stream(),

@@ -19,11 +19,15 @@ import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.HashSet;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -137,21 +141,34 @@ final class SweepCommand implements Callable<Integer> {
         json ? QUIET_FOR_JSON : Duration.ZERO);
   }
 
-  /** Each warning once, with the first point that it is about. */
+  /** Each warning once; unless it is about all points, with the first that it is about. */
   private void warn(Sweep sweep, Protocols protocols) {
-    Set<String> told = new HashSet<>();
+    Map<String, List<Point>> concerned = new LinkedHashMap<>();
     for (Point point : sweep.points()) {
-      for (String warning : ScenarioSource.warnings(point.scenario(), protocols)) {
-        if (told.size() < MOST_WARNINGS && told.add(warning)) {
-          surroundings.complain(
-              "faultline: warning: "
-                  + (point.values().isEmpty()
-                      ? ""
-                      : "with " + String.join(", ", point.values()) + ": ")
-                  + warning);
-        }
+      for (String warning :
+          new LinkedHashSet<>(ScenarioSource.warnings(point.scenario(), protocols))) {
+        concerned.computeIfAbsent(warning, unused -> new ArrayList<>()).add(point);
       }
     }
+    concerned.entrySet().stream()
+        .limit(MOST_WARNINGS)
+        .map(each -> where(each.getValue(), sweep) + each.getKey())
+        .forEach(warning -> surroundings.complain("faultline: warning: " + warning));
+  }
+
+  private static String where(List<Point> concerned, Sweep sweep) {
+    if (concerned.size() == sweep.points().size()) {
+      return "";
+    }
+    List<Axis> axes = sweep.grid().axes();
+    List<String> values = concerned.getFirst().values();
+    int others = concerned.size() - 1;
+    return "with "
+        + IntStream.range(0, axes.size())
+            .mapToObj(i -> sweep.grid().name(axes.get(i)) + "=" + values.get(i))
+            .collect(Collectors.joining(", "))
+        + (others == 0 ? "" : " and at " + others + (others == 1 ? " more point" : " more points"))
+        + ": ";
   }
 
   /** A scenario that names no service gets the first one of each protocol. */

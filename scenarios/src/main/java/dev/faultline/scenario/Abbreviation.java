@@ -97,8 +97,7 @@ final class Abbreviation {
 
   private Optional<Entry> shortened(Entry entry, Optional<Tree> usual) {
     // A stored run that left its semantics out would be read as one of the first release.
-    boolean stored = scenario.recorded().isPresent() || scenario.found().isPresent();
-    if (stored && entry.key().equals("semantics")) {
+    if (scenario.isStored() && entry.key().equals("semantics")) {
       return Optional.of(entry);
     }
     if (KEPT.contains(entry.key()) || usual.isEmpty()) {

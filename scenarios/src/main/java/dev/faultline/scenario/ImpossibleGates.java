@@ -66,8 +66,7 @@ final class ImpossibleGates {
         scenario
             .duration()
             .minus(scenario.measure().map(MeasureSection::from).orElse(Duration.ZERO));
-    boolean isStored = scenario.recorded().isPresent() || scenario.found().isPresent();
-    if (window.compareTo(measured) > 0 && !isStored) {
+    if (window.compareTo(measured) > 0 && !scenario.isStored()) {
       throw value.expected("at most the " + Durations.format(measured) + " that are measured");
     }
     Duration shortest = measured.dividedBy(MOST_WINDOWS);

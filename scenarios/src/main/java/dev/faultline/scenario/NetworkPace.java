@@ -19,7 +19,7 @@ final class NetworkPace {
    * worst-placed node. Empty for a run that was written down, which keeps the defaults that it had.
    */
   static Optional<Duration> of(Scenario scenario) {
-    if (scenario.recorded().isPresent() || scenario.found().isPresent()) {
+    if (scenario.isStored()) {
       return Optional.empty();
     }
     RoundTrips network = new RoundTrips(scenario.network().settings(), scenario.placement());

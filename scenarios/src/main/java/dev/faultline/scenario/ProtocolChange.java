@@ -82,13 +82,13 @@ public record ProtocolChange(List<String> overrides, List<String> dropped) {
     List<String> dropped = new ArrayList<>();
     String first = original.system().protocol();
     List<String> changed = changedKeys(original, protocols);
-    // A stored scenario spells out every default; the user chose only what differs.
-    boolean stored = original.recorded().isPresent() || original.found().isPresent();
     for (String key : written) {
       String path = CONFIG + "." + key;
       if (!sharedKeys(first, protocols).contains(key)) {
         overrides.add(path + "=null");
-        if ((!stored || changed.contains(key)) && !sets(variant, path) && !sets(variant, CONFIG)) {
+        // A stored scenario spells out every default; the user chose only what differs.
+        boolean chosen = !original.isStored() || changed.contains(key);
+        if (chosen && !sets(variant, path) && !sets(variant, CONFIG)) {
           dropped.add(path);
         }
       } else if (!changed.contains(key) && !sharedKeys(other, protocols).contains(key)) {

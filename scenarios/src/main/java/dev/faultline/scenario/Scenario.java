@@ -169,6 +169,11 @@ public record Scenario(
     return stored ? Semantics.V1 : Semantics.CURRENT;
   }
 
+  /** Whether the program wrote it, as a recording or a failure, rather than a user. */
+  public boolean isStored() {
+    return recorded.isPresent() || found.isPresent();
+  }
+
   /** Where servers and clients stand. */
   public Placement placement() {
     int clients = workload.map(WorkloadSettings::clients).orElse(0);

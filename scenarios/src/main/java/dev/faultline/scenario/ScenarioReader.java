@@ -120,7 +120,7 @@ final class ScenarioReader {
 
   /** What was recorded or found happened, on whatever network was drawn for it. */
   private void refuseMisfit(Scenario scenario, Value root) {
-    if (scenario.recorded().isPresent() || scenario.found().isPresent()) {
+    if (scenario.isStored()) {
       return;
     }
     Preparation.refusal(scenario, protocols)
@@ -165,7 +165,7 @@ final class ScenarioReader {
    * A warm-up ends, and listed arrivals begin, before the end; a search may have cut a run short.
    */
   private static void refuseLateBeginnings(Scenario scenario, Keys keys) {
-    if (scenario.recorded().isPresent() || scenario.found().isPresent()) {
+    if (scenario.isStored()) {
       return;
     }
     MomentForm moment = new MomentForm(Optional.of(scenario.duration()));
@@ -190,7 +190,7 @@ final class ScenarioReader {
 
   /** What was recorded or found happened, orders that were refused included. */
   private static void refuseLastRemoval(Scenario scenario, Keys keys, FaultsForm form) {
-    if (scenario.recorded().isPresent() || scenario.found().isPresent()) {
+    if (scenario.isStored()) {
       return;
     }
     LastVoter.removal(scenario.system().nodes(), scenario.faults())

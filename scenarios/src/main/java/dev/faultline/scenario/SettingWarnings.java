@@ -18,7 +18,7 @@ public final class SettingWarnings {
    */
   public static List<String> of(Scenario scenario, RunSettings run, Protocols protocols) {
     SystemSection system = scenario.system();
-    if (scenario.recorded().isPresent() || scenario.found().isPresent()) {
+    if (scenario.isStored()) {
       return List.of();
     }
     return system

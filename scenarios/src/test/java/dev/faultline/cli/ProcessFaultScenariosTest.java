@@ -64,6 +64,29 @@ class ProcessFaultScenariosTest {
   }
 
   @ParameterizedTest
+  @ValueSource(strings = {"[]", "[faults, workload]"})
+  void fuzzRepeatsThatWarningWhateverItKeeps(String kept) {
+    Shell shell = Shell.in(folder);
+    String slow = ROLLOUT.replace("every: 1s", "every: 3500ms") + "fuzz: { keep: " + kept + " }";
+    String file = shell.write("slow.yaml", slow).toString();
+
+    assertThat(shell.run("fuzz", file, "--seeds", "1", "--no-canary").err())
+        .containsOnlyOnce("is cut short");
+  }
+
+  @Test
+  void aSweepNamesThePointsOfAWarningUnlessItIsAboutAll() {
+    Shell shell = Shell.in(folder);
+    String slow = ROLLOUT.replace("every: 1s", "every: 3500ms");
+    String file = shell.write("slow.yaml", slow).toString();
+
+    assertThat(shell.run("sweep", file, "--vary", "workload.clients=1,2").err())
+        .contains("warning: the rolling restart at");
+    assertThat(shell.run("sweep", file, "--vary", "system.nodes=1,3").err())
+        .contains("warning: with nodes=3: the rolling restart at");
+  }
+
+  @ParameterizedTest
   @CsvSource(
       delimiter = '|',
       textBlock =
