@@ -41,6 +41,7 @@
     <maven.javadoc.skip>true</maven.javadoc.skip>
     <!-- It also runs Error Prone on test code. Until then, a javac option that does nothing. -->
     <faultline.testChecks>-XDnoTestChecks</faultline.testChecks>
+    <faultline.mainChecks>-Xplugin:ErrorProne -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true -XepOpt:NullAway:ExcludedFieldAnnotations=picocli.CommandLine.Option,picocli.CommandLine.Parameters,picocli.CommandLine.Spec,picocli.CommandLine.ParentCommand,picocli.CommandLine.Mixin,picocli.CommandLine.ArgGroup -Xep:RequireExplicitNullMarking:ERROR -Xep:StringSplitter:OFF -Xep:MissingSummary:OFF -Xep:InvalidBlockTag:OFF -Xep:InlineMeSuggester:OFF -Xep:ReferenceEquality:OFF</faultline.mainChecks>
     <!-- Tests are over before the second compiler pays; the core that it would take runs more of them. -->
     <argLine>-XX:+UseParallelGC -XX:TieredStopAtLevel=1</argLine>
     <!-- What a checkout without .git is. -->
@@ -83,6 +84,61 @@
       <dependency>
         <groupId>dev.faultline</groupId>
         <artifactId>protocols</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.faultline</groupId>
+        <artifactId>protocols-kit</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.faultline</groupId>
+        <artifactId>protocols-consensus</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.faultline</groupId>
+        <artifactId>protocols-transactions</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.faultline</groupId>
+        <artifactId>protocols-coordination</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.faultline</groupId>
+        <artifactId>protocols-storage</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.faultline</groupId>
+        <artifactId>protocols-balancing</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.faultline</groupId>
+        <artifactId>testkit</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.faultline</groupId>
+        <artifactId>scenarios-language</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.faultline</groupId>
+        <artifactId>scenarios-campaigns</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.faultline</groupId>
+        <artifactId>scenarios-cli</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.faultline</groupId>
+        <artifactId>scenarios-junit</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -377,7 +433,7 @@
           </configuration>
         </plugin>
         <plugin>
-          <!-- Refuses libraries whose licence does not fit. Their texts are in scenarios/src/dist/licences. -->
+          <!-- Refuses libraries whose licence does not fit. Their texts are in scenarios/all/src/dist/licences. -->
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>license-maven-plugin</artifactId>
           <version>2.7.1</version>
@@ -592,6 +648,8 @@
               <groupId>org.apache.maven.plugins</groupId>
               <artifactId>maven-compiler-plugin</artifactId>
               <configuration>
+                <!-- One warm compiler for all modules. Maven still forks where it needs a newer JDK. -->
+                <fork>false</fork>
                 <showWarnings>false</showWarnings>
               </configuration>
             </plugin>
@@ -654,7 +712,7 @@
                       <arg>-XDcompilePolicy=simple</arg>
                       <arg>--should-stop=ifError=FLOW</arg>
                       <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-                      <arg>-Xplugin:ErrorProne -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true -XepOpt:NullAway:ExcludedFieldAnnotations=picocli.CommandLine.Option,picocli.CommandLine.Parameters,picocli.CommandLine.Spec,picocli.CommandLine.ParentCommand,picocli.CommandLine.Mixin,picocli.CommandLine.ArgGroup -Xep:RequireExplicitNullMarking:ERROR -Xep:StringSplitter:OFF -Xep:MissingSummary:OFF -Xep:InvalidBlockTag:OFF -Xep:InlineMeSuggester:OFF -Xep:ReferenceEquality:OFF</arg>
+                      <arg>${faultline.mainChecks}</arg>
                       <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
                       <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
                       <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>

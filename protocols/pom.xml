@@ -9,9 +9,21 @@
     <version>0.1.0</version>
   </parent>
 
-  <artifactId>protocols</artifactId>
+  <artifactId>protocols-parent</artifactId>
+  <packaging>pom</packaging>
   <name>Faultline: protocols</name>
-  <description>The systems under test, one package each.</description>
+  <description>The systems under test, a module for each family.</description>
+
+  <modules>
+    <module>testkit</module>
+    <module>kit</module>
+    <module>consensus</module>
+    <module>transactions</module>
+    <module>coordination</module>
+    <module>storage</module>
+    <module>balancing</module>
+    <module>all</module>
+  </modules>
 
   <dependencies>
     <dependency>

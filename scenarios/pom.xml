@@ -9,179 +9,29 @@
     <version>0.1.0</version>
   </parent>
 
-  <artifactId>scenarios</artifactId>
+  <artifactId>scenarios-parent</artifactId>
+  <packaging>pom</packaging>
   <name>Faultline: scenarios</name>
   <description>The scenario language and library, campaigns, the command line, the JUnit extension.</description>
+
+  <modules>
+    <module>language</module>
+    <module>campaigns</module>
+    <module>cli</module>
+    <module>junit</module>
+    <module>all</module>
+  </modules>
 
   <dependencies>
     <dependency>
       <groupId>dev.faultline</groupId>
-      <artifactId>simulator-core</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>dev.faultline</groupId>
-      <artifactId>protocols</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>dev.faultline</groupId>
-      <artifactId>reports</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>tools.jackson.core</groupId>
-      <artifactId>jackson-databind</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>tools.jackson.dataformat</groupId>
-      <artifactId>jackson-dataformat-yaml</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>info.picocli</groupId>
-      <artifactId>picocli</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.jline</groupId>
-      <artifactId>jline</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>me.tongfei</groupId>
-      <artifactId>progressbar</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>com.github.victools</groupId>
-      <artifactId>jsonschema-generator</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.ow2.asm</groupId>
-      <artifactId>asm</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>de.siegmar</groupId>
-      <artifactId>fastcsv</artifactId>
-    </dependency>
-    <!-- The JUnit extension and the arbitraries: whoever uses them has JUnit and jqwik. -->
-    <dependency>
-      <groupId>org.junit.jupiter</groupId>
-      <artifactId>junit-jupiter-api</artifactId>
-      <scope>provided</scope>
-    </dependency>
-    <dependency>
-      <groupId>net.jqwik</groupId>
-      <artifactId>jqwik-api</artifactId>
-      <scope>provided</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.junit.platform</groupId>
-      <artifactId>junit-platform-launcher</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>com.networknt</groupId>
-      <artifactId>json-schema-validator</artifactId>
+      <artifactId>testkit</artifactId>
       <scope>test</scope>
     </dependency>
   </dependencies>
 
   <build>
-    <resources>
-      <resource>
-        <directory>src/main/resources</directory>
-        <excludes>
-          <exclude>dev/faultline/cli/version.properties</exclude>
-        </excludes>
-      </resource>
-      <resource>
-        <directory>src/main/resources</directory>
-        <filtering>true</filtering>
-        <includes>
-          <include>dev/faultline/cli/version.properties</include>
-        </includes>
-      </resource>
-    </resources>
     <plugins>
-      <plugin>
-        <groupId>io.github.git-commit-id</groupId>
-        <artifactId>git-commit-id-maven-plugin</artifactId>
-        <executions>
-          <execution>
-            <goals>
-              <goal>revision</goal>
-            </goals>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-jar-plugin</artifactId>
-        <configuration>
-          <archive>
-            <manifestEntries>
-              <!-- For tests: java -javaagent:scenarios.jar notices calls to real clocks and threads. -->
-              <Premain-Class>dev.faultline.outside.Agent</Premain-Class>
-            </manifestEntries>
-          </archive>
-        </configuration>
-        <executions>
-          <execution>
-            <!-- What the launchers start: it names the jars beside it. The jar that other projects depend on
-                 does not, because compilers warn of jars that are named and not there. -->
-            <id>cli</id>
-            <goals>
-              <goal>jar</goal>
-            </goals>
-            <configuration>
-              <classifier>cli</classifier>
-              <archive>
-                <manifest>
-                  <mainClass>dev.faultline.cli.Main</mainClass>
-                  <addClasspath>true</addClasspath>
-                  <classpathLayoutType>custom</classpathLayoutType>
-                  <customClasspathLayout>$${artifact.artifactId}-$${artifact.baseVersion}.$${artifact.extension}</customClasspathLayout>
-                </manifest>
-              </archive>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-assembly-plugin</artifactId>
-        <configuration>
-          <appendAssemblyId>false</appendAssemblyId>
-          <attach>false</attach>
-          <!-- Off: a class cache knows a jar by its time and size, so each build has its own time. -->
-          <outputTimestamp>x</outputTimestamp>
-          <!-- The same place for a quick and a full build: ./faultline runs what was built last. -->
-          <outputDirectory>${project.basedir}/target/dist</outputDirectory>
-        </configuration>
-        <executions>
-          <execution>
-            <id>folder</id>
-            <phase>package</phase>
-            <goals>
-              <goal>single</goal>
-            </goals>
-            <configuration>
-              <finalName>faultline</finalName>
-              <descriptors>
-                <descriptor>src/assembly/folder.xml</descriptor>
-              </descriptors>
-            </configuration>
-          </execution>
-          <execution>
-            <id>archive</id>
-            <phase>package</phase>
-            <goals>
-              <goal>single</goal>
-            </goals>
-            <configuration>
-              <finalName>faultline-${project.version}</finalName>
-              <descriptors>
-                <descriptor>src/assembly/archive.xml</descriptor>
-              </descriptors>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
       <plugin>
         <groupId>de.thetaphi</groupId>
         <artifactId>forbiddenapis</artifactId>
@@ -195,7 +45,6 @@
                 <bundledSignature>jdk-unsafe</bundledSignature>
                 <bundledSignature>jdk-deprecated</bundledSignature>
               </bundledSignatures>
-
             </configuration>
           </execution>
         </executions>

@@ -3,6 +3,7 @@ package dev.faultline.distribution;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
+import dev.faultline.documentation.Modules;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -31,23 +32,6 @@ class DependentProjectTest {
   private static final Path FETCHED =
       Path.of(System.getProperty("faultline.repository", "missing"));
 
-  /** What the program is built from; the modules of tests only have to be there. */
-  private static final List<String> SOURCES =
-      List.of(
-          "pom.xml",
-          "simulator-core/pom.xml",
-          "simulator-core/src/main",
-          "protocols/pom.xml",
-          "protocols/src/main",
-          "reports/pom.xml",
-          "reports/src/main",
-          "scenarios/pom.xml",
-          "scenarios/src/main",
-          "src-test/pom.xml",
-          "src-test/example/pom.xml",
-          "src-test/guests/microraft/pom.xml",
-          "src-test/guests/kafka-raft/pom.xml");
-
   @TempDir private Path folder;
 
   @Test
@@ -55,18 +39,23 @@ class DependentProjectTest {
   void dependsOnInstalledModules() throws Exception {
     assumeThat(MAVEN).isExecutable();
     Path checkout = folder.resolve("checkout");
-    for (String source : SOURCES) {
-      copy(ROOT.resolve(source), checkout.resolve(source));
+    copy(ROOT.resolve("pom.xml"), checkout.resolve("pom.xml"));
+    for (Path module : Modules.all()) {
+      copy(ROOT.resolve(module).resolve("pom.xml"), checkout.resolve(module).resolve("pom.xml"));
     }
-    // This build has compiled the same sources; what is tested is how they are installed.
-    for (String module : List.of("simulator-core", "protocols", "reports", "scenarios")) {
-      Path classes = ROOT.resolve(module).resolve(BUILD).resolve("classes");
-      copy(classes, checkout.resolve(module).resolve("target/quick/classes"));
+    for (Path module : Modules.ofProduct()) {
+      Path from = ROOT.resolve(module);
+      Path to = checkout.resolve(module);
+      if (Files.exists(from.resolve("src/main"))) {
+        copy(from.resolve("src/main"), to.resolve("src/main"));
+        // This build has compiled the same sources; what is tested is how they are installed.
+        copy(from.resolve(BUILD).resolve("classes"), to.resolve("target/quick/classes"));
+      }
     }
     maven(
         checkout,
         "install",
-        "--projects=scenarios",
+        "--projects=:scenarios",
         "--also-make",
         "-Dquick",
         "-Dmaven.source.skip=false",
@@ -86,23 +75,29 @@ class DependentProjectTest {
     }
     Path pom = project.resolve("pom.xml");
     Files.writeString(pom, withLinesOfReadme(Files.readString(pom)));
-    maven(project, "test", "-Dtest=MirrorTest#noticesAPrimaryThatDoesNotWait");
+    maven(
+        project,
+        "test",
+        "-Dtest=MirrorTest#noticesAPrimaryThatDoesNotWait",
+        // The jar only names the agent; the class is in one of its dependencies.
+        "-DargLine=-javaagent:" + installedJar());
     assertThat(project.resolve("target/surefire-reports/TEST-com.example.mirror.MirrorTest.xml"))
         .content()
         .containsPattern("<testsuite [^>]*tests=\"[1-9]");
   }
 
   private @Nullable String jarsNamedByTheInstalledJar() throws IOException {
-    Path place = folder.resolve("repository/dev/faultline/scenarios");
-    try (Stream<Path> files = Files.walk(place)) {
-      Path jar =
-          files
-              .filter(file -> file.toString().matches(".*/scenarios-[0-9.]+\\.jar"))
-              .findFirst()
-              .orElseThrow();
-      try (JarFile open = new JarFile(jar.toFile())) {
-        return open.getManifest().getMainAttributes().getValue(Attributes.Name.CLASS_PATH);
-      }
+    try (JarFile open = new JarFile(installedJar().toFile())) {
+      return open.getManifest().getMainAttributes().getValue(Attributes.Name.CLASS_PATH);
+    }
+  }
+
+  private Path installedJar() throws IOException {
+    try (Stream<Path> files = Files.walk(folder.resolve("repository/dev/faultline/scenarios"))) {
+      return files
+          .filter(file -> file.toString().matches(".*/scenarios-[0-9.]+\\.jar"))
+          .findFirst()
+          .orElseThrow();
     }
   }
 

@@ -164,6 +164,6 @@ class LauncherTest {
 
   private static String windows() throws IOException {
     Path root = Path.of(System.getProperty("faultline.root", "."));
-    return Files.readString(root.resolve("scenarios/src/dist/bin/faultline.cmd"));
+    return Files.readString(root.resolve("scenarios/all/src/dist/bin/faultline.cmd"));
   }
 }

@@ -17,8 +17,7 @@ import org.junit.jupiter.api.Test;
 
 class LicencesTest {
   private static final Path DIST = Path.of(System.getProperty("faultline.dist", "missing"));
-  private static final Set<String> OURS =
-      Set.of("faultline-cli", "protocols", "reports", "simulator-core");
+  private static final String OURS = "(faultline|protocols|reports|scenarios|simulator)(-.*)?";
 
   @Test
   @DisplayName("the package tells the licence of every library in it, and of no other")
@@ -38,7 +37,7 @@ class LicencesTest {
           .map(file -> file.getFileName().toString())
           .filter(name -> name.endsWith(".jar"))
           .map(name -> name.replaceFirst("(-\\d[^-]*)?\\.jar$", ""))
-          .filter(name -> !OURS.contains(name))
+          .filter(name -> !name.matches(OURS))
           .collect(Collectors.toCollection(TreeSet::new));
     }
   }

@@ -114,9 +114,9 @@ class DocumentationTest {
   private static boolean isTest(String name) {
     // Only sources are searched: other tests create and delete files in the build's folders.
     try {
-      for (String module :
-          List.of("simulator-core", "protocols", "reports", "scenarios", "src-test")) {
-        try (Stream<Path> files = Files.walk(Page.ROOT.resolve(module).resolve("src/test"))) {
+      for (Path module : Modules.all()) {
+        Path tests = Page.ROOT.resolve(module).resolve("src/test");
+        try (Stream<Path> files = Files.exists(tests) ? Files.walk(tests) : Stream.empty()) {
           if (files.anyMatch(file -> file.endsWith(name + ".java"))) {
             return true;
           }

@@ -12,7 +12,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
@@ -89,15 +88,13 @@ class ReferencesTest {
   @DisplayName("ARCHITECTURE.md gives a reason for every library and plugin of the build")
   void dependencies() throws IOException {
     Set<String> artifacts = new TreeSet<>();
-    try (Stream<Path> files = Files.walk(Page.ROOT, 2)) {
-      for (Path pom : files.filter(file -> file.endsWith("pom.xml")).toList()) {
-        Matcher artifact = ARTIFACT.matcher(Files.readString(pom));
-        while (artifact.find()) {
-          artifacts.add(artifact.group(1));
-        }
-      }
+    List<Path> folders = new ArrayList<>(List.of(Path.of(""), Path.of("src-test")));
+    folders.addAll(Modules.ofProduct());
+    for (Path folder : folders) {
+      String pom = Files.readString(Page.ROOT.resolve(folder).resolve("pom.xml"));
+      ARTIFACT.matcher(pom).results().forEach(artifact -> artifacts.add(artifact.group(1)));
     }
-    artifacts.remove("faultline-parent");
+    artifacts.removeIf(name -> name.matches("(faultline|protocols|scenarios)-.*|testkit"));
     assertThat(artifacts).contains("picocli", "spotless-maven-plugin");
     assertThat(missing(artifacts, "ARCHITECTURE.md")).isEmpty();
   }
@@ -115,21 +112,12 @@ class ReferencesTest {
   }
 
   @Test
-  @DisplayName("ARCHITECTURE.md names every package")
-  void packages() throws IOException {
-    Set<String> packages = new TreeSet<>();
-    for (String module : List.of("simulator-core", "protocols", "reports", "scenarios")) {
-      Path sources = Page.ROOT.resolve(module).resolve("src/main/java/dev/faultline");
-      try (Stream<Path> files = Files.walk(sources)) {
-        files
-            .filter(file -> file.endsWith("package-info.java"))
-            .map(file -> sources.relativize(file.getParent()).toString().replace('/', '.'))
-            .filter(name -> !name.isEmpty())
-            .forEach(packages::add);
-      }
-    }
-    assertThat(packages).contains("engine", "scenario.form");
-    assertThat(missing(packages, "ARCHITECTURE.md")).isEmpty();
+  @DisplayName("ARCHITECTURE.md names every module")
+  void modules() throws IOException {
+    Set<String> modules = new TreeSet<>();
+    Modules.ofProduct().forEach(module -> modules.add(module.toString().replace('\\', '/')));
+    assertThat(modules).contains("reports", "protocols/kit");
+    assertThat(missing(modules, "ARCHITECTURE.md")).isEmpty();
   }
 
   /** The names that a page does not have as words in code. */

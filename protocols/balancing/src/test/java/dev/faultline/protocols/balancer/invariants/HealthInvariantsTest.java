@@ -1,0 +1,46 @@
+package dev.faultline.protocols.balancer.invariants;
+
+import dev.faultline.protocols.balancer.health.HealthFact.Ejected;
+import dev.faultline.protocols.balancer.health.HealthFact.Panic;
+import dev.faultline.protocols.balancer.health.HealthFact.PickedWhileOut;
+import dev.faultline.protocols.balancer.health.HealthFact.Readmitted;
+import dev.faultline.protocols.balancer.health.HealthFact.Watching;
+import dev.faultline.protocols.balancer.health.OutlierSettings;
+import dev.faultline.testkit.InvariantHarness;
+import dev.faultline.values.NodeId;
+import org.junit.jupiter.api.Test;
+
+class HealthInvariantsTest {
+  private static Ejected ejected(String host) {
+    return new Ejected(NodeId.of(host), 1, "consecutive errors");
+  }
+
+  @Test
+  void ejectionsCountUntilTheyOrTheLifeEnd() {
+    InvariantHarness court =
+        new InvariantHarness(new EjectionsCapped(OutlierSettings.DEFAULT))
+            .sees(
+                "b1",
+                new Watching(10),
+                ejected("s1"),
+                new Readmitted(NodeId.of("s1")),
+                ejected("s2"),
+                new Watching(10),
+                ejected("s3"));
+    court.findsNothing();
+    court
+        .sees("b1", ejected("s4"))
+        .finds("b1 has ejected 2 of 10 servers, more than 10%", ejected("s3"), ejected("s4"));
+  }
+
+  @Test
+  void onlyThePanicOfItsLevelExcusesAHostThatIsOut() {
+    PickedWhileOut picked = new PickedWhileOut(NodeId.of("s1"), 0);
+    InvariantHarness court =
+        new InvariantHarness(new HealthRespected()).sees("b1", new Panic(0, true), picked);
+    court.findsNothing();
+    court
+        .sees("b1", new Panic(0, false), new Panic(1, true), picked)
+        .finds("b1 picked s1, which is out, and is not in panic", picked);
+  }
+}

@@ -1,0 +1,282 @@
+package dev.faultline.protocols.multipaxos.invariants;
+
+import dev.faultline.protocols.multipaxos.Ballot;
+import dev.faultline.protocols.multipaxos.Configurations;
+import dev.faultline.protocols.multipaxos.MultiPaxosConduct.HeededRival;
+import dev.faultline.protocols.multipaxos.MultiPaxosConduct.ReadByLateLease;
+import dev.faultline.protocols.multipaxos.MultiPaxosConduct.ReadsBegan;
+import dev.faultline.protocols.multipaxos.MultiPaxosFact.Accepted;
+import dev.faultline.protocols.multipaxos.MultiPaxosFact.Acknowledged;
+import dev.faultline.protocols.multipaxos.MultiPaxosFact.BecameLeader;
+import dev.faultline.protocols.multipaxos.MultiPaxosFact.Chosen;
+import dev.faultline.protocols.multipaxos.MultiPaxosFact.Executed;
+import dev.faultline.protocols.multipaxos.MultiPaxosFact.LostQuorum;
+import dev.faultline.protocols.multipaxos.MultiPaxosFact.Promised;
+import dev.faultline.protocols.multipaxos.MultiPaxosFact.Proposed;
+import dev.faultline.protocols.multipaxos.MultiPaxosFact.ReadByLease;
+import dev.faultline.protocols.multipaxos.MultiPaxosFact.Recovered;
+import dev.faultline.protocols.quorum.Quorum;
+import dev.faultline.protocols.replicated.Command;
+import dev.faultline.protocols.replicated.Command.NoOp;
+import dev.faultline.protocols.replicated.Command.Write;
+import dev.faultline.protocols.replicated.Configuration;
+import dev.faultline.protocols.replicated.Session;
+import dev.faultline.service.KvOperation.Put;
+import dev.faultline.testkit.InvariantHarness;
+import dev.faultline.values.NodeId;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Test;
+
+/** The invariants that see a mistake itself, with facts that break them and similar ones. */
+class CauseInvariantsTest {
+  private static final List<NodeId> SERVERS = Stream.of("n1", "n2", "n3").map(NodeId::of).toList();
+  private static final Configuration MEMBERS = Configuration.initial(SERVERS);
+  private static final Session SESSION = new Session(NodeId.of("c1"), 1);
+  private static final Command A = new Write(SESSION, 1, new Put("k", "a"));
+  private static final Ballot ONE = new Ballot(1, NodeId.of("n1"));
+  private static final Ballot TWO = new Ballot(2, NodeId.of("n2"));
+  private static final int WINDOW = 8;
+
+  /** What the disks of the first members are numbered. */
+  private static final long DISK = 0;
+
+  private static Configurations configurations() {
+    return new Configurations(new Quorum.Majority(), WINDOW, MEMBERS);
+  }
+
+  private static Recovered recovered(long lastSlot) {
+    return new Recovered(DISK, ONE, 0, 0, lastSlot);
+  }
+
+  @Nested
+  @DisplayName("a leader proposes the highest that a quorum accepted")
+  class Highest {
+    private final InvariantHarness court =
+        new InvariantHarness(new HighestAccepted(configurations()));
+    private final Promised promise = new Promised(DISK, TWO);
+
+    @Test
+    void nobodyHadAcceptedAnything() {
+      court.sees("n2", promise).sees("n3", promise).sees("n2", new Proposed(1, TWO, A));
+      court.findsNothing();
+    }
+
+    @Test
+    void noQuorumPromised() {
+      court.sees("n2", promise, new Proposed(1, TWO, A));
+      court.finds(
+          "n2 proposed under ballot 2.n2, which only [n2] promised", new Proposed(1, TWO, A));
+    }
+
+    @Test
+    void proposesItAgain() {
+      court.sees("n1", new Promised(DISK, ONE)).sees("n3", new Promised(DISK, ONE));
+      court.sees("n1", new Proposed(1, ONE, A)).sees("n3", new Accepted(DISK, 1, ONE, A), promise);
+      court.sees("n2", promise, new Proposed(1, TWO, A));
+      court.findsNothing();
+    }
+
+    @Test
+    void replacesIt() {
+      court.sees("n3", new Accepted(DISK, 1, ONE, A), promise);
+      court.sees("n2", promise, new Proposed(1, TWO, new NoOp()));
+      court.finds(
+          "n2 proposed for slot 1 under ballot 2.n2, not what is highest of what a quorum accepted",
+          new Proposed(1, TWO, new NoOp()));
+    }
+
+    /** Its disk has ended a later sync first. */
+    @Test
+    void proposesWhatNobodyReported() {
+      Ballot three = new Ballot(3, NodeId.of("n2"));
+      Promised last = new Promised(DISK, three);
+      court.sees("n1", new Promised(DISK, ONE)).sees("n3", new Promised(DISK, ONE));
+      court.sees("n1", new Proposed(1, ONE, A)).sees("n3", new Accepted(DISK, 1, ONE, A));
+      court.sees("n1", promise).sees("n2", promise, new Proposed(1, TWO, new NoOp()), last);
+      court.sees("n3", last).sees("n2", new Proposed(1, three, new NoOp()));
+      court.findsNothing();
+    }
+
+    @Test
+    void needNotHaveHeardOfIt() {
+      court.sees("n3", new Accepted(DISK, 1, ONE, A), promise).sees("n1", promise);
+      court.sees("n2", promise, new Proposed(1, TWO, new NoOp()));
+      court.findsNothing();
+    }
+  }
+
+  @Test
+  @DisplayName("an acceptor comes back with what it accepted, unless it has another disk")
+  void accepted() {
+    InvariantHarness court = new InvariantHarness(new AcceptedIsKept());
+    Accepted accepted = new Accepted(DISK, 4, ONE, A);
+    court.sees("n1", accepted, recovered(4), new Recovered(7, ONE, 0, 0, 0));
+    court.findsNothing();
+    court.sees("n1", recovered(3));
+    court.finds(
+        "n1 had accepted a value for slot 4 and came back with slots up to 3",
+        accepted,
+        recovered(3));
+  }
+
+  @Nested
+  @DisplayName("reads are current")
+  class Reads {
+    private final InvariantHarness court =
+        new InvariantHarness(new ReadsAreCurrent(configurations(), Duration.ofNanos(150)));
+    private final Acknowledged acknowledged = new Acknowledged(SESSION, 1, 5);
+
+    @Test
+    void leaderKnowsWhatWasAcknowledged() {
+      court.sees("n1", acknowledged).sees("n2", new BecameLeader(TWO, 3));
+      court.sees("n2", new ReadsBegan(TWO, 5, false));
+      court.findsNothing();
+    }
+
+    @Test
+    void leaderLacksWhatWasAcknowledged() {
+      court.sees("n1", acknowledged).sees("n2", new BecameLeader(TWO, 3));
+      court.sees("n2", new ReadsBegan(TWO, 4, false));
+      court.finds(
+          "n2, leader with ballot 2.n2, answers reads as of slot 4, and slot 5 was acknowledged",
+          acknowledged,
+          new ReadsBegan(TWO, 4, false));
+    }
+
+    @Test
+    void nobodyConfirmed() {
+      court.sees("n1", new BecameLeader(ONE, 1), new ReadsBegan(ONE, 0, true));
+      court.finds(
+          "n1, leader with ballot 1.n1, answers reads and nobody confirmed that it still leads",
+          new ReadsBegan(ONE, 0, true));
+    }
+
+    @Test
+    void newerLeaderDecidesNothing() {
+      court.sees("n1", new Executed(1, A)).sees("n2", new BecameLeader(TWO, 1));
+      court.sees("n2", new Chosen(1, TWO, A)).sees("n1", new ReadByLease(ONE));
+      court.findsNothing();
+    }
+
+    @Test
+    void newerLeaderDecides() {
+      court.sees("n1", new Executed(1, A)).sees("n2", new Chosen(2, TWO, A));
+      court.sees("n1", new ReadByLease(ONE));
+      court.finds(
+          "n1, leader with ballot 1.n1, answers reads by its lease while a newer leader decides",
+          new ReadByLease(ONE));
+    }
+
+    @Test
+    void leaseIsOver() {
+      court.sees("n1", new ReadByLateLease(ONE, 149, false));
+      court.findsNothing();
+      court.sees("n1", new ReadByLateLease(ONE, 150, false));
+      court.finds(
+          "n1, leader with ballot 1.n1, answers reads by a lease that lasts 150ns and is older",
+          new ReadByLateLease(ONE, 150, false));
+    }
+
+    @Test
+    void leaseWasGivenUp() {
+      court.sees("n1", new ReadByLateLease(ONE, 10, true));
+      court.finds(
+          "n1, leader with ballot 1.n1, answers reads by its lease after it told another to take"
+              + " over",
+          new ReadByLateLease(ONE, 10, true));
+    }
+  }
+
+  @Test
+  @DisplayName("a command takes effect in one slot")
+  void once() {
+    InvariantHarness court = new InvariantHarness(new ExecutedOnce());
+    court.sees("n1", new Executed(3, A), new Acknowledged(SESSION, 1, 3), new Executed(4, A));
+    court.findsNothing();
+    court.sees("n1", new Acknowledged(SESSION, 1, 4));
+    court.finds(
+        "n1 executed c1's command 1 again at 4, which had taken effect at 3",
+        new Executed(3, A),
+        new Acknowledged(SESSION, 1, 4));
+  }
+
+  @Nested
+  @DisplayName("the members change once the last ones govern")
+  class Changes {
+    private final InvariantHarness court = new InvariantHarness(new OneChangeAtATime(WINDOW));
+
+    @Test
+    void lastOnesGovern() {
+      court.sees("n1", new Proposed(3, ONE, MEMBERS), new Executed(3, MEMBERS));
+      court.sees("n1", new Proposed(11, ONE, MEMBERS));
+      court.findsNothing();
+    }
+
+    @Test
+    void lastOnesAreChosen() {
+      court.sees("n1", new Executed(3, MEMBERS), new Proposed(10, ONE, MEMBERS));
+      court.finds(
+          "n1 changes the members in slot 10, before those of slot 3 govern",
+          new Executed(3, MEMBERS),
+          new Proposed(10, ONE, MEMBERS));
+    }
+
+    @Test
+    void lastOnesAreProposed() {
+      court.sees("n1", new Proposed(3, ONE, MEMBERS), new Proposed(4, ONE, MEMBERS));
+      court.finds(
+          "n1 changes the members in slot 4, before those of slot 3 govern",
+          new Proposed(3, ONE, MEMBERS),
+          new Proposed(4, ONE, MEMBERS));
+    }
+
+    /** Nobody whom the second leader asked knew of the first one's change. */
+    @Test
+    void earlierLeadersChangeIsProposedAgain() {
+      Ballot three = new Ballot(3, NodeId.of("n1"));
+      court.sees("n1", new Proposed(5, ONE, MEMBERS));
+      court.sees("n2", new Proposed(1, TWO, MEMBERS), new Executed(1, MEMBERS));
+      court.sees("n1", new Executed(1, MEMBERS), new Proposed(5, three, MEMBERS));
+      court.findsNothing();
+    }
+  }
+
+  @Test
+  @DisplayName("a leader proposes no more than a window ahead")
+  void window() {
+    InvariantHarness court = new InvariantHarness(new DecidersAreKnown(WINDOW));
+    court.sees("n1", new Executed(3, A), new Proposed(11, ONE, A));
+    court.findsNothing();
+    court.sees("n1", new Proposed(12, ONE, A));
+    court.finds(
+        "n1 proposed for slot 12, and knows who decides up to slot 11", new Proposed(12, ONE, A));
+  }
+
+  @Test
+  @DisplayName("a leader that finds no quorum steps down")
+  void quorum() {
+    InvariantHarness court = new InvariantHarness(new LeaderHasQuorum());
+    court.sees("n1", new BecameLeader(ONE, 1), new LostQuorum(ONE), new LostQuorum(TWO));
+    court.findsNothing();
+    court.sees("n1", new LostQuorum(TWO));
+    court.finds(
+        "n1 stayed leader with ballot 2.n2 although no quorum answered it",
+        new LostQuorum(TWO),
+        new LostQuorum(TWO));
+  }
+
+  @Test
+  @DisplayName("nobody helps to replace a leader that it hears")
+  void heeded() {
+    InvariantHarness court = new InvariantHarness(new LeadersAreHeeded());
+    HeededRival rival = new HeededRival(ONE, NodeId.of("n2"));
+    court.sees("n2", new BecameLeader(TWO, 1));
+    court.findsNothing();
+    court.sees("n3", rival);
+    court.finds("n3 helps n2 to replace the leader with ballot 1.n1, which it hears", rival);
+  }
+}

@@ -1,0 +1,397 @@
+package dev.faultline.protocols.raft.invariants;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.faultline.protocols.raft.RaftConduct.HeededRival;
+import dev.faultline.protocols.raft.RaftConduct.KeptOwnEntry;
+import dev.faultline.protocols.raft.RaftConduct.LeftBehind;
+import dev.faultline.protocols.raft.RaftConduct.LeftUnanswered;
+import dev.faultline.protocols.raft.RaftConduct.ReadByLateLease;
+import dev.faultline.protocols.raft.RaftConduct.ReadsBegan;
+import dev.faultline.protocols.raft.RaftFact.Acknowledged;
+import dev.faultline.protocols.raft.RaftFact.Appended;
+import dev.faultline.protocols.raft.RaftFact.Applied;
+import dev.faultline.protocols.raft.RaftFact.BecameFollower;
+import dev.faultline.protocols.raft.RaftFact.BecameLeader;
+import dev.faultline.protocols.raft.RaftFact.CaughtUp;
+import dev.faultline.protocols.raft.RaftFact.Committed;
+import dev.faultline.protocols.raft.RaftFact.Configured;
+import dev.faultline.protocols.raft.RaftFact.FoundBlankDisk;
+import dev.faultline.protocols.raft.RaftFact.LostQuorum;
+import dev.faultline.protocols.raft.RaftFact.Matched;
+import dev.faultline.protocols.raft.RaftFact.Recovered;
+import dev.faultline.protocols.raft.RaftFact.SnapshotInstalled;
+import dev.faultline.protocols.raft.RaftFact.Truncated;
+import dev.faultline.protocols.raft.RaftFact.Voted;
+import dev.faultline.protocols.replicated.Command.NoOp;
+import dev.faultline.protocols.replicated.Command.Write;
+import dev.faultline.protocols.replicated.Configuration;
+import dev.faultline.protocols.replicated.Member;
+import dev.faultline.protocols.replicated.Session;
+import dev.faultline.service.KvOperation.Put;
+import dev.faultline.testkit.InvariantHarness;
+import dev.faultline.values.NodeId;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Test;
+
+/**
+ * The invariants that see a mistake itself: facts that break each, and similar ones that do not.
+ */
+class CauseInvariantsTest {
+  private static final NodeId N1 = NodeId.of("n1");
+  private static final NodeId N2 = NodeId.of("n2");
+  private static final NodeId N3 = NodeId.of("n3");
+
+  private static List<NodeId> servers(int count) {
+    return Stream.iterate(1, i -> i + 1).limit(count).map(i -> NodeId.of("n" + i)).toList();
+  }
+
+  private static Recovered recovered(long term, long lastIndex) {
+    return new Recovered(term, Optional.empty(), lastIndex, 1);
+  }
+
+  @Nested
+  class OneVotePerTermRule {
+    private final InvariantHarness court = new InvariantHarness(new OneVotePerTerm());
+
+    @Test
+    void votesAgain() {
+      court.sees("n3", new Voted(1, N1), new Voted(1, N1), new Voted(2, N2));
+      court.sees("n2", new Voted(1, N2));
+      court.findsNothing();
+    }
+
+    @Test
+    void votesForTwo() {
+      court.sees("n3", new Voted(1, N1), new Voted(1, N2));
+      court.finds("n3 voted for n1 and for n2 in term 1", new Voted(1, N1), new Voted(1, N2));
+    }
+
+    @Test
+    void anotherDiskIsAnotherMember() {
+      court.sees("n3", new Voted(1, N1), new FoundBlankDisk(7), new Voted(1, N2));
+      court.findsNothing();
+    }
+  }
+
+  @Nested
+  class ElectedByMajorityRule {
+    private final InvariantHarness court = new InvariantHarness(new ElectedByMajority(servers(3)));
+
+    private void win(String leader, long term) {
+      court.sees(leader, new BecameLeader(term, 0, 0));
+    }
+
+    @Test
+    void hasMajority() {
+      court.sees("n1", new Voted(2, N1)).sees("n3", new Voted(2, N1));
+      win("n1", 2);
+      court.findsNothing();
+    }
+
+    @Test
+    void countsOneVoteTwice() {
+      court.sees("n1", new Voted(2, N1), new Voted(2, N1));
+      win("n1", 2);
+      court.finds(
+          "n1 became leader of term 2 without the votes of a majority", new BecameLeader(2, 0, 0));
+    }
+
+    @Test
+    void countsVoteOfEarlierTerm() {
+      court.sees("n3", new Voted(1, N1)).sees("n1", new Voted(2, N1));
+      win("n1", 2);
+      court.finds(
+          "n1 became leader of term 2 without the votes of a majority", new BecameLeader(2, 0, 0));
+    }
+
+    /** Nobody heard of the terms in which it stood with the disk that it lost. */
+    @Test
+    void standsInEarlierTermWithAnotherDisk() {
+      court.sees("n1", new Voted(9, N1), new FoundBlankDisk(7), new Voted(3, N1));
+      court.sees("n3", new Voted(3, N1));
+      win("n1", 3);
+      court.findsNothing();
+    }
+
+    @Test
+    void needsBothMajoritiesWhileMembersChangeJointly() {
+      Configuration joint =
+          Configuration.initial(servers(3)).jointWith(List.of(new Member(NodeId.of("n4"), 4)));
+      court.sees("n1", new Configured(5, joint), new Voted(2, N1)).sees("n2", new Voted(2, N1));
+      win("n1", 2);
+      court.finds(
+          "n1 became leader of term 2 without the votes of a majority", new BecameLeader(2, 0, 0));
+    }
+  }
+
+  @Nested
+  class MembersTakePartRule {
+    private final InvariantHarness court = new InvariantHarness(new MembersTakePart());
+    private final Configuration withNewDisk =
+        Configuration.initial(List.of(N1, N2)).withLearners(List.of(new Member(N3, 7)));
+
+    @Test
+    void votesForWhatItWas() {
+      court.sees("n3", new Voted(1, N1), new FoundBlankDisk(7), new Voted(2, N1));
+      court.finds(
+          "n3 takes part with a blank disk that no configuration names",
+          new FoundBlankDisk(7),
+          new Voted(2, N1));
+    }
+
+    @Test
+    void isAddedWithItsDisk() {
+      court.sees("n3", new FoundBlankDisk(7));
+      court.sees("n1", new Appended(4, 1, 1, withNewDisk));
+      court.sees("n3", new Appended(1, 1, 0, new NoOp()));
+      court.findsNothing();
+    }
+  }
+
+  @Nested
+  class StoredByMajorityRule {
+    private final InvariantHarness court = new InvariantHarness(new StoredByMajority(servers(3)));
+
+    StoredByMajorityRule() {
+      court.sees("n1", recovered(0, 0), new BecameLeader(1, 0, 0));
+      court.sees("n2", recovered(0, 6), new BecameFollower(1));
+    }
+
+    @Test
+    void comesBackWithWhatItConfirmed() {
+      court.sees("n1", new Matched(1, N2, 5)).sees("n2", recovered(1, 5));
+      court.findsNothing();
+    }
+
+    @Test
+    void comesBackWithLess() {
+      court.sees("n1", new Matched(1, N2, 5)).sees("n2", recovered(1, 4));
+      court.finds(
+          "n2 was counted for entry 5 and came back with entries up to 4",
+          new Matched(1, N2, 5),
+          recovered(1, 4));
+    }
+
+    @Test
+    void newerLeaderReplacedIt() {
+      court.sees("n1", new Matched(1, N2, 5));
+      court.sees("n2", new BecameFollower(2), new Truncated(3));
+      court.sees("n1", new Matched(1, N2, 6)).sees("n2", recovered(2, 2));
+      court.findsNothing();
+    }
+
+    @Test
+    void snapshotReplacedIt() {
+      court.sees("n1", new Matched(1, N2, 5));
+      court.sees("n2", new SnapshotInstalled(3, 2, 0), recovered(1, 3));
+      court.findsNothing();
+    }
+
+    @Test
+    void leaderCountedItself() {
+      court.sees("n1", new Matched(1, N2, 5), new Committed(5, 1, 1, true), recovered(1, 3));
+      court.finds(
+          "n1 was counted for entry 5 and came back with entries up to 3",
+          new Committed(5, 1, 1, true),
+          recovered(1, 3));
+    }
+
+    @Test
+    void noMajorityConfirmed() {
+      court.sees("n1", new Committed(5, 1, 1, true));
+      court.finds(
+          "n1, leader of term 1, committed entry 5, which no majority has confirmed",
+          new Committed(5, 1, 1, true));
+    }
+
+    @Test
+    void needsBothMajoritiesWhileMembersChangeJointly() {
+      Configuration joint =
+          Configuration.initial(servers(3)).jointWith(List.of(new Member(NodeId.of("n4"), 4)));
+      court.sees("n1", new Configured(4, joint), new Matched(1, N2, 5));
+      court.sees("n1", new Committed(5, 1, 1, true));
+      court.finds(
+          "n1, leader of term 1, committed entry 5, which no majority has confirmed",
+          new Committed(5, 1, 1, true));
+    }
+
+    @Test
+    void whoComesBackMayHaveConfirmedUnseen() {
+      court.sees("n1", new Configured(4, Configuration.initial(List.of(N1, N3))));
+      court.sees("n1", new Configured(5, Configuration.initial(servers(3))));
+      court.sees("n1", new Committed(6, 1, 1, true));
+      court.findsNothing();
+    }
+
+    @Test
+    void leaderWasNotNeeded() {
+      court.sees("n1", new Matched(1, N2, 5), new Matched(1, N3, 5));
+      court.sees("n1", new Committed(5, 1, 1, true), recovered(1, 3));
+      court.findsNothing();
+    }
+  }
+
+  @Nested
+  class ReadsAreCurrentRule {
+    private final InvariantHarness court =
+        new InvariantHarness(new ReadsAreCurrent(servers(3), Duration.ofNanos(150)));
+
+    @Test
+    void hasCommittedInItsTerm() {
+      court.sees("n1", new BecameLeader(2, 4, 1), new Committed(5, 2, 2, true));
+      court.sees("n1", new ReadsBegan(2, false), new ReadByLateLease(2, 149, false));
+      court.findsNothing();
+    }
+
+    @Test
+    void doesNotKnowWhatIsCommitted() {
+      court.sees("n1", new Committed(4, 1, 1, false), new ReadsBegan(2, false));
+      court.finds(
+          "n1, leader of term 2, answers reads before it has committed an entry of its term",
+          new ReadsBegan(2, false));
+    }
+
+    @Test
+    void asksNobody() {
+      court.sees("n1", new Committed(5, 2, 2, true), new ReadsBegan(2, true));
+      court.finds(
+          "n1, leader of term 2, answers reads and nobody confirmed that it still leads",
+          new ReadsBegan(2, true));
+    }
+
+    @Test
+    void lastServerNeedsNobody() {
+      court.sees("n1", new Configured(3, Configuration.initial(servers(1))));
+      court.sees("n1", new Committed(5, 2, 2, true), new ReadsBegan(2, true));
+      court.findsNothing();
+    }
+
+    @Test
+    void leaseOutlastsTheLeader() {
+      court.sees("n2", new BecameLeader(3, 0, 0)).sees("n1", new ReadByLateLease(2, 140, false));
+      court.finds(
+          "n1, leader of term 2, answers reads by its lease while there is a newer leader",
+          new ReadByLateLease(2, 140, false));
+    }
+
+    @Test
+    void leaseIsOver() {
+      court.sees("n1", new ReadByLateLease(2, 150, false));
+      court.finds(
+          "n1, leader of term 2, answers reads by a lease that lasts 150ns and is older",
+          new ReadByLateLease(2, 150, false));
+    }
+
+    @Test
+    void leaseIsGivenUp() {
+      court.sees("n1", new ReadByLateLease(2, 10, true));
+      court.finds(
+          "n1, leader of term 2, answers reads by its lease after it told another to take over",
+          new ReadByLateLease(2, 10, true));
+    }
+  }
+
+  @Nested
+  class ExecutedOnceRule {
+    private final InvariantHarness court = new InvariantHarness(new ExecutedOnce());
+    private final Session session = new Session(NodeId.of("c1"), 1);
+    private final Write write = new Write(session, 5, new Put("k", "v"));
+
+    @Test
+    void answersAgain() {
+      court.sees("n1", new Applied(1, 1, write), new Acknowledged(session, 5, 1));
+      court.sees("n1", new Applied(2, 1, write), new Acknowledged(session, 5, 1));
+      court.findsNothing();
+    }
+
+    @Test
+    void executesAgain() {
+      court.sees("n1", new Applied(1, 1, write), new Applied(2, 1, write));
+      court.sees("n1", new Acknowledged(session, 5, 2));
+      court.finds(
+          "n1 executed c1's command 5 again at 2, which had taken effect at 1",
+          new Applied(1, 1, write),
+          new Acknowledged(session, 5, 2));
+    }
+  }
+
+  @Nested
+  class VotersCaughtUpRule {
+    private final InvariantHarness court = new InvariantHarness(new VotersCaughtUp());
+    private final Configured learning =
+        new Configured(
+            7, Configuration.initial(List.of(N1, N2)).withLearners(List.of(new Member(N3, 3))));
+
+    VotersCaughtUpRule() {
+      court.sees("n1", learning, new BecameLeader(2, 7, 1));
+    }
+
+    @Test
+    void hasCaughtUp() {
+      court.sees("n1", new Matched(2, N3, 7), new CaughtUp(2, N3));
+      court.findsNothing();
+    }
+
+    @Test
+    void lacksWhatMadeItLearn() {
+      court.sees("n1", new Matched(2, N3, 6), new CaughtUp(2, N3));
+      court.finds("n1 gives n3 a vote, which has entries up to 6 of 7", new CaughtUp(2, N3));
+    }
+  }
+
+  @Nested
+  class ConductRules {
+    @Test
+    void leaderStaysWithoutMajority() {
+      InvariantHarness court = new InvariantHarness(new LeaderHasMajority());
+      court.sees("n1", new LostQuorum(2), new LostQuorum(3));
+      court.findsNothing();
+      court.sees("n1", new LostQuorum(3));
+      court.finds(
+          "n1 stayed leader of term 3 although no majority answered it",
+          new LostQuorum(3),
+          new LostQuorum(3));
+    }
+
+    @Test
+    void helpsRival() {
+      InvariantHarness court = new InvariantHarness(new LeadersAreHeeded());
+      court.sees("n1", new HeededRival(2, N3, true));
+      court.findsNothing();
+      court.sees("n1", new HeededRival(2, N3, false));
+      court.finds(
+          "n1 helps n3 to replace the leader of term 2, which it hears",
+          new HeededRival(2, N3, false));
+    }
+
+    @Test
+    void leavesSomebody() {
+      InvariantHarness behind =
+          new InvariantHarness(new NobodyIsLeft()).sees("n1", new LeftBehind(2, N3, 4));
+      behind.finds(
+          "n1, leader of term 2, sends n3 no snapshot, which needs entry 4",
+          new LeftBehind(2, N3, 4));
+      InvariantHarness unanswered =
+          new InvariantHarness(new NobodyIsLeft()).sees("n1", new LeftUnanswered(2, N3, 1));
+      unanswered.finds(
+          "n1 does not tell n3, which is in term 1, of term 2", new LeftUnanswered(2, N3, 1));
+      InvariantHarness stuck =
+          new InvariantHarness(new NobodyIsLeft()).sees("n1", new KeptOwnEntry(4, 1, 2));
+      stuck.finds(
+          "n1 keeps its entry 4 of term 1 though the leader's snapshot ends with one of term 2: the"
+              + " entries that follow do not fit",
+          new KeptOwnEntry(4, 1, 2));
+    }
+  }
+
+  @Test
+  void theySeeCauses() {
+    assertThat(new OneVotePerTerm().seesCause()).isTrue();
+    assertThat(new ElectionSafety().seesCause()).isFalse();
+  }
+}

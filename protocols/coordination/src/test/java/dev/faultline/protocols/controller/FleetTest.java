@@ -1,0 +1,78 @@
+package dev.faultline.protocols.controller;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.faultline.protocols.controller.ControllerFact.Obeyed;
+import dev.faultline.protocols.controller.ControllerMessage.EpochRefused;
+import dev.faultline.protocols.controller.ControllerMessage.OrderTaken;
+import dev.faultline.protocols.controller.ControllerMessage.RunRelease;
+import dev.faultline.protocols.coordination.CoordinationFact.EntryChanged;
+import dev.faultline.protocols.durable.LostWriteException;
+import dev.faultline.protocols.exclusion.Fence;
+import dev.faultline.testkit.FakeContext;
+import dev.faultline.testkit.InvariantHarness;
+import dev.faultline.values.NodeId;
+import java.util.List;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.Test;
+
+class FleetTest {
+  private static final NodeId CONTROLLER = NodeId.of("m1");
+
+  private final FakeContext<ControllerMessage> context = new FakeContext<>("w1");
+
+  private Worker newLife() throws LostWriteException {
+    Worker worker = new Worker(context, Fence.BY_TOKEN);
+    worker.start();
+    return worker;
+  }
+
+  @Test
+  void aWorkerRemembersTheLatestEpochAndOrder() throws LostWriteException {
+    newLife().receive(CONTROLLER, new RunRelease(7, 2, "v2"));
+    assertThat(context.takeSent()).as("before the order is durable").isEmpty();
+    context.fakeDisk().completeSyncs();
+    context.takeSent();
+    Worker again = newLife();
+    context.fakeDisk().completeSyncs();
+
+    again.receive(CONTROLLER, new RunRelease(4, 9, "v9"));
+    again.receive(CONTROLLER, new RunRelease(7, 1, "v1"));
+
+    assertThat(context.takeSent())
+        .map(FakeContext.Sent::message)
+        .containsExactly(new EpochRefused(4), new OrderTaken(7, 1));
+    assertThat(context.facts())
+        .filteredOn(Obeyed.class::isInstance)
+        .containsOnly(new Obeyed(7, "v2"));
+  }
+
+  @Test
+  void eachWorkerGoesByTheEpochsThatItHasSeen() {
+    Obeyed later = new Obeyed(7, "v2");
+    Obeyed earlier = new Obeyed(4, "v1");
+    new InvariantHarness(new DeposedRefused())
+        .sees("w1", later, later)
+        .sees("w2", earlier)
+        .findsNothing();
+    new InvariantHarness(new DeposedRefused())
+        .sees("w1", later, earlier)
+        .finds("w1 obeyed the controller of epoch 4 after that of epoch 7", later, earlier);
+  }
+
+  @Test
+  void allRunWhatIsWantedAtRest() {
+    EntryChanged wanted = new EntryChanged(9, FleetEntries.WANTED, "v2");
+    Supplier<InvariantHarness> court =
+        () ->
+            new InvariantHarness(new FleetConverges(List.of(context.self())))
+                .sees("n1", wanted, new EntryChanged(10, FleetEntries.DONE, "1"));
+    court.get().sees("w1", new Obeyed(7, "v2")).atRest().findsNothing();
+    court
+        .get()
+        .sees("w1", new Obeyed(7, "v1"))
+        .atRest()
+        .finds("w1 runs v1 at rest, and v2 is wanted", wanted, new Obeyed(7, "v1"));
+    court.get().atRest().finds("w1 runs nothing at rest, and v2 is wanted", wanted);
+  }
+}

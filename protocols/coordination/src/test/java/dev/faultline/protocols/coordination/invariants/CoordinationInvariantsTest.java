@@ -1,0 +1,153 @@
+package dev.faultline.protocols.coordination.invariants;
+
+import dev.faultline.protocols.coordination.CoordinationFact.ActedAsLeader;
+import dev.faultline.protocols.coordination.CoordinationFact.CameFirst;
+import dev.faultline.protocols.coordination.CoordinationFact.EntryChanged;
+import dev.faultline.protocols.coordination.CoordinationFact.EntryCreated;
+import dev.faultline.protocols.coordination.CoordinationFact.EntryDeleted;
+import dev.faultline.protocols.coordination.CoordinationFact.Notified;
+import dev.faultline.protocols.coordination.CoordinationFact.PassedBarrier;
+import dev.faultline.protocols.coordination.CoordinationFact.SawRevision;
+import dev.faultline.protocols.coordination.CoordinationFact.SessionBegan;
+import dev.faultline.protocols.coordination.CoordinationFact.SessionEnded;
+import dev.faultline.protocols.coordination.CoordinationFact.WatchSet;
+import dev.faultline.protocols.coordination.EntryPath;
+import dev.faultline.protocols.coordination.Watch;
+import dev.faultline.protocols.coordination.recipes.Barrier;
+import dev.faultline.testkit.InvariantHarness;
+import dev.faultline.trace.Fact;
+import dev.faultline.values.NodeId;
+import org.junit.jupiter.api.Test;
+
+class CoordinationInvariantsTest {
+  private static final EntryPath A = EntryPath.parse("/a");
+  private static final EntryPath B = EntryPath.parse("/b");
+  private static final EntryPath LINE = EntryPath.RECIPES.child("line");
+  private static final NodeId C1 = NodeId.of("c1");
+
+  private final EntryChanged changeOfA = new EntryChanged(4, A, "v");
+  private final Fact[] bothChanged = {
+    new WatchSet(2, 1, Watch.entry(A)),
+    new WatchSet(3, 1, Watch.entry(B)),
+    changeOfA,
+    new EntryChanged(5, B, "v")
+  };
+  private final Notified ofA = new Notified(1, Watch.entry(A), 4);
+  private final Notified ofB = new Notified(1, Watch.entry(B), 5);
+
+  @Test
+  void noticesComeInOrderAndOnce() {
+    new InvariantHarness(new WatchesInOrder("s"))
+        .sees("n1", bothChanged)
+        .sees("n2", bothChanged)
+        .sees("c1", ofA, ofB)
+        .findsNothing();
+    new InvariantHarness(new WatchesInOrder("s"))
+        .sees("n1", bothChanged)
+        .sees("c1", ofB)
+        .finds("c1 heard of the change of /b at revision 5 before that of /a at 4", changeOfA, ofB);
+    new InvariantHarness(new WatchesInOrder("s"))
+        .sees("n1", bothChanged)
+        .sees("c1", ofA, ofB, ofB)
+        .finds("c1 heard of a change of /b that fired none of its watches", ofB);
+  }
+
+  @Test
+  void aNoticeComesBeforeTheStateThatItTellsOf() {
+    new InvariantHarness(new WatchesNeverLost("s"))
+        .sees("n1", bothChanged)
+        .sees("c1", new SawRevision(1, 3), ofA, new SawRevision(1, 4))
+        .findsNothing();
+    new InvariantHarness(new WatchesNeverLost("s"))
+        .sees("n1", bothChanged)
+        .sees("c1", new SawRevision(1, 4))
+        .finds(
+            "c1 saw revision 4 and had not heard of the change of /a at 4",
+            changeOfA,
+            new SawRevision(1, 4));
+  }
+
+  @Test
+  void entriesGoBeforeTheirSession() {
+    EntryCreated made = new EntryCreated(2, A, "", 1);
+    SessionEnded ended = new SessionEnded(4, 1, C1);
+    new InvariantHarness(new EphemeralsVanish("s"))
+        .sees("n1", made, new EntryDeleted(3, A, "", 1), ended)
+        .findsNothing();
+    new InvariantHarness(new EphemeralsVanish("s"))
+        .sees("n1", made, ended)
+        .finds("/a outlasted session 1", made, ended);
+  }
+
+  @Test
+  void theSessionOfAnEarlierLifeHasEndedAtRest() {
+    Fact[] both = {new SessionBegan(1, C1), new SessionBegan(2, C1)};
+    new InvariantHarness(new DeadSessionsEnd("s"))
+        .sees("n1", both)
+        .sees("n1", new SessionEnded(3, 1, C1))
+        .atRest()
+        .findsNothing();
+    new InvariantHarness(new DeadSessionsEnd("s"))
+        .sees("n1", both)
+        .atRest()
+        .finds("c1 still has two sessions at rest", both);
+  }
+
+  @Test
+  void whoHoldsWasFirstInLineOnce() {
+    EntryCreated holder = new EntryCreated(3, LINE.child("n3"), "c1", 1);
+    EntryCreated waiter = new EntryCreated(4, LINE.child("n4"), "c2", 2);
+    CameFirst claim = new CameFirst(LINE, 4);
+    new InvariantHarness(new GrantedInTurn("s"))
+        .sees("n1", holder, waiter, gone(holder, 5), gone(waiter, 6))
+        .sees("c2", claim)
+        .findsNothing();
+    new InvariantHarness(new GrantedInTurn("s"))
+        .sees("n1", holder, waiter)
+        .sees("c2", claim)
+        .finds("c2 took its turn at /recipes/line, though its entry was not first", waiter, claim);
+    new InvariantHarness(new GrantedInTurn("s"))
+        .sees("n1", holder, waiter, gone(waiter, 5), gone(holder, 6))
+        .sees("c2", claim)
+        .finds(
+            "c2 took its turn at /recipes/line, though its entry was gone before it came first",
+            gone(waiter, 5),
+            claim);
+  }
+
+  private static EntryDeleted gone(EntryCreated entry, long revision) {
+    return new EntryDeleted(revision, entry.path(), entry.data(), entry.owner());
+  }
+
+  @Test
+  void anEarlierWinnerMayHearLateButNotAct() {
+    CameFirst later = new CameFirst(LINE, 7);
+    ActedAsLeader act = new ActedAsLeader(LINE, 3);
+    new InvariantHarness(new OneHolder("s"))
+        .sees("c2", later)
+        .sees("c1", new CameFirst(LINE, 3))
+        .sees("c2", new ActedAsLeader(LINE, 7))
+        .findsNothing();
+    new InvariantHarness(new OneHolder("s"))
+        .sees("c2", later)
+        .sees("c1", new CameFirst(LINE, 3), act)
+        .finds("c1 acted as leader of /recipes/line after c2 had taken over", later, act);
+  }
+
+  @Test
+  void aClientCountsOnceAtABarrierAndOnlyWhileItIsThere() {
+    EntryPath barrier = Barrier.ALL.child("b");
+    EntryCreated one = new EntryCreated(3, Barrier.waitingAt(barrier).child("n3"), "c1", 1);
+    EntryCreated again = new EntryCreated(4, Barrier.waitingAt(barrier).child("n4"), "c1", 2);
+    EntryCreated other = new EntryCreated(9, Barrier.waitingAt(barrier).child("n9"), "c2", 8);
+    PassedBarrier passed = new PassedBarrier(barrier, 2);
+    new InvariantHarness(new BarrierHolds("s"))
+        .sees("n1", one, other, gone(one, 10))
+        .sees("c2", passed)
+        .findsNothing();
+    new InvariantHarness(new BarrierHolds("s"))
+        .sees("n1", one, again, gone(one, 5), gone(again, 6), other)
+        .sees("c2", passed)
+        .finds("c2 passed /recipes/barriers/b, where no more than 1 had waited at once", passed);
+  }
+}

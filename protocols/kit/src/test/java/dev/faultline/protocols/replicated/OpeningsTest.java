@@ -1,0 +1,60 @@
+package dev.faultline.protocols.replicated;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.faultline.protocols.replicated.Command.OpenSession;
+import dev.faultline.testkit.FakeContext;
+import dev.faultline.values.NodeId;
+import java.time.Duration;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+/** When a leader opens sessions: Ongaro's dissertation, section 6.3. */
+class OpeningsTest {
+  private static final Duration PAUSE = Duration.ofMillis(200);
+  private static final int MOST = 2;
+
+  private final FakeContext<Object> context = new FakeContext<>("n1");
+  private final Sessions machine = new Sessions(new SessionRules(), new KvStore());
+  private final Openings openings = new Openings(context, MOST, PAUSE, machine);
+  private long index;
+
+  @Test
+  @DisplayName("as long as sessions are free they are opened at once, those under way included")
+  void free() {
+    openings.proposed();
+    assertThat(openings.mayOpen()).isTrue();
+    openings.proposed();
+    assertThat(openings.mayOpen()).isFalse();
+  }
+
+  @Test
+  @DisplayName("when all are taken, whoever got the last one has time to use it")
+  void taken() {
+    open();
+    open();
+    context.pass(PAUSE.minusNanos(1));
+    assertThat(openings.mayOpen()).isFalse();
+    context.pass(Duration.ofNanos(1));
+    assertThat(openings.mayOpen()).isTrue();
+
+    openings.proposed();
+    assertThat(openings.mayOpen()).isFalse();
+  }
+
+  @Test
+  @DisplayName("a new leader knows of no opening under way, and may begin one")
+  void newTerm() {
+    open();
+    open();
+    openings.proposed();
+    openings.start();
+    assertThat(openings.mayOpen()).isTrue();
+  }
+
+  private void open() {
+    openings.proposed();
+    machine.open(++index, new OpenSession(new Session(NodeId.of("c" + index), 7), 1, MOST));
+    openings.opened();
+  }
+}

@@ -1,0 +1,205 @@
+package dev.faultline.protocols.counter;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.faultline.check.Linearizability;
+import dev.faultline.check.Verdict;
+import dev.faultline.history.Operation;
+import dev.faultline.history.Outcome;
+import dev.faultline.protocols.counter.CounterCommand.Add;
+import dev.faultline.protocols.counter.CounterFact.ChangeAsked;
+import dev.faultline.protocols.counter.CounterFact.ChangeConfirmed;
+import dev.faultline.protocols.counter.CounterFact.CounterIs;
+import dev.faultline.protocols.counter.CounterFact.CountersEmpty;
+import dev.faultline.protocols.counter.CounterMessage.CounterAnswer;
+import dev.faultline.protocols.counter.CounterMessage.CounterRequest;
+import dev.faultline.protocols.counter.CounterMessage.Rumour;
+import dev.faultline.protocols.counter.CounterOperation.Count;
+import dev.faultline.protocols.counter.CounterOperation.Increment;
+import dev.faultline.protocols.counter.invariants.Convergence;
+import dev.faultline.protocols.counter.invariants.NoLostIncrements;
+import dev.faultline.protocols.durable.LostWriteException;
+import dev.faultline.protocols.replicated.Session;
+import dev.faultline.random.KeyedRandom;
+import dev.faultline.simulation.Tier;
+import dev.faultline.testkit.FakeContext;
+import dev.faultline.testkit.InvariantHarness;
+import dev.faultline.trace.Fact;
+import dev.faultline.values.NodeId;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class CountersTest {
+  private static final List<NodeId> SERVERS = Tier.SERVERS.numbered(3);
+
+  private final FakeContext<CounterMessage> context = new FakeContext<>("n1");
+
+  private static CounterRequest increment(String client) {
+    return new CounterRequest(new Session(NodeId.of(client), 1), 1, new Add("k", 1));
+  }
+
+  private static void ask(OwnDiskServer server, String client) {
+    server.receive(NodeId.of(client), increment(client));
+  }
+
+  private <S extends OwnDiskServer> S started(S server) throws LostWriteException {
+    server.start();
+    context.fakeDisk().completeSyncs();
+    return server;
+  }
+
+  private <M> List<M> sent(Class<M> type) {
+    return context.takeSent().stream()
+        .map(FakeContext.Sent::message)
+        .filter(type::isInstance)
+        .map(type::cast)
+        .toList();
+  }
+
+  @Test
+  void aSingleServerCountsOneAfterTheOtherAndEachOnce() throws LostWriteException {
+    SingleServer server = started(new SingleServer(context, new CounterRules()));
+    Stream.of("c1", "c2", "c1", "c2").forEach(client -> ask(server, client));
+    assertThat(context.takeSent()).isEmpty();
+    context.fakeDisk().completeSyncs();
+
+    ask(started(new SingleServer(context, new CounterRules())), "c1");
+
+    assertThat(sent(CounterAnswer.class)).map(CounterAnswer::value).containsExactly(1L, 2L, 1L);
+  }
+
+  @Test
+  void aServerGossipsNothingThatACrashCouldTakeBack() throws LostWriteException {
+    GossipingServer server =
+        started(
+            new GossipingServer(
+                context.embed("", message -> message),
+                SERVERS,
+                CounterConfig.DEFAULT.gossip(),
+                new CounterRules()));
+    ask(server, "c1");
+    context.runFor(CounterConfig.DEFAULT.round());
+    assertThat(sent(Rumour.class)).isEmpty();
+
+    context.fakeDisk().completeSyncs();
+    context.runFor(CounterConfig.DEFAULT.round());
+
+    assertThat(sent(Rumour.class))
+        .containsExactly(
+            new Rumour(
+                List.of(
+                    new PnCounter.State(
+                        "k", List.of(new GCounter.Slot(context.self(), 1)), List.of()))));
+  }
+
+  @Test
+  void aChangeStaysWithItsServerAndTheNextGoesElsewhere() {
+    List<Outcome<CounterValue>> told = new ArrayList<>();
+    StickyClient client = new StickyClient(context, SERVERS, Duration.ofMillis(1));
+    client.invoke(new Add("k", 1), told::add);
+    context.runFor(Duration.ofSeconds(1));
+    client.invoke(new Add("k", 1), told::add);
+
+    assertThat(context.takeSent())
+        .map(FakeContext.Sent::to)
+        .containsExactly("n1", "n1", "n1", "n2");
+    assertThat(told).containsExactly(new Outcome.Unknown<>());
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {1, 2, 3, 4, 5})
+  void copiesEndAtTheSumHoweverOldAndOftenTheirStatesCome(long seed) {
+    KeyedRandom random = new KeyedRandom(seed);
+    List<PnCounter> copies = SERVERS.stream().map(server -> new PnCounter("k")).toList();
+    List<PnCounter.State> states = new ArrayList<>();
+    long sum = 0;
+    for (int step = 0; step < 500; step++) {
+      int at = random.nextInt(copies.size());
+      long delta = random.nextBoolean() ? 1 : -1;
+      copies.get(at).add(SERVERS.get(at), delta);
+      sum += delta;
+      states.add(copies.get(at).state());
+      copies.get(random.nextInt(copies.size())).merge(states.get(random.nextInt(states.size())));
+    }
+
+    copies.forEach(copy -> states.reversed().forEach(copy::merge));
+
+    assertThat(copies).map(PnCounter::value).containsOnly(sum);
+  }
+
+  /** Sixty increments of unknown outcome, and then reads one after the other. */
+  private static Verdict verdictOnReads(long... values) {
+    List<Operation> history = new ArrayList<>();
+    for (int i = 0; i < 60 + values.length; i++) {
+      Outcome<CounterValue> outcome =
+          i < 60 ? new Outcome.Unknown<>() : new Outcome.Ok<>(new CounterValue(values[i - 60]));
+      history.add(
+          new Operation(
+              i,
+              NodeId.of("c1"),
+              i,
+              i < 60 ? new Increment("k") : new Count("k"),
+              outcome,
+              10L * i,
+              10L * i,
+              10L * i + 5));
+    }
+    return new Linearizability<>(new CounterModel()).check(history).verdict();
+  }
+
+  @Test
+  void manyIncrementsOfUnknownOutcomeAreJudged() {
+    assertThat(verdictOnReads(20, 20, 45)).isEqualTo(Verdict.PASS);
+    assertThat(verdictOnReads(45, 20)).isEqualTo(Verdict.VIOLATION);
+    assertThat(verdictOnReads(61)).isEqualTo(Verdict.VIOLATION);
+  }
+
+  @Test
+  void aChangeOfUnknownOutcomeMayCountOrNot() {
+    ChangeConfirmed confirmed = new ChangeConfirmed("k", 1, 1);
+    Fact[] changes = {
+      new ChangeAsked("k", 1), confirmed, new ChangeAsked("k", 1), new ChangeAsked("k", -1)
+    };
+    Function<Long, InvariantHarness> restingAt =
+        value ->
+            new InvariantHarness(new NoLostIncrements(SERVERS.subList(0, 1)))
+                .sees("c1", changes)
+                .sees("n1", new CounterIs("k", value))
+                .atRest();
+
+    Stream.of(0L, 1L, 2L).forEach(value -> restingAt.apply(value).findsNothing());
+    restingAt
+        .apply(-1L)
+        .finds(
+            "at rest k is -1 at n1, and what clients did makes it at least 0",
+            confirmed,
+            new CounterIs("k", -1));
+    restingAt
+        .apply(3L)
+        .finds(
+            "at rest k is 3 at n1, and what clients did makes it at most 2",
+            confirmed,
+            new CounterIs("k", 3));
+  }
+
+  @Test
+  void whatAnEarlierLifeKnewDoesNotCountAsConverged() {
+    CounterIs two = new CounterIs("k", 2);
+    new InvariantHarness(new Convergence(SERVERS.subList(0, 2)))
+        .sees("n1", two)
+        .sees("n2", two)
+        .atRest()
+        .findsNothing();
+    new InvariantHarness(new Convergence(SERVERS.subList(0, 2)))
+        .sees("n1", two)
+        .sees("n2", two, new CountersEmpty())
+        .atRest()
+        .finds("at rest k is 2 at n1 and 0 at n2", two);
+  }
+}

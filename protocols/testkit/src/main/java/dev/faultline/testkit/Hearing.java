@@ -1,0 +1,66 @@
+package dev.faultline.testkit;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.faultline.check.Invariant;
+import dev.faultline.check.Judges;
+import dev.faultline.check.Violation;
+import dev.faultline.trace.Emitted;
+import dev.faultline.trace.Fact;
+import dev.faultline.values.NodeId;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/** Shows one rule facts, silent ones too, as a run does: by their classes, and at their times. */
+public final class Hearing {
+  private final Judges judges;
+  private long time;
+  private long events;
+
+  /** For the rule of this name. */
+  public Hearing(List<Invariant> rules, String name) {
+    List<Invariant> named = rules.stream().filter(rule -> rule.name().equals(name)).toList();
+    assertThat(named).hasSize(1);
+    judges = new Judges(named);
+  }
+
+  public Hearing after(Duration duration) {
+    time += duration.toNanos();
+    return this;
+  }
+
+  public Hearing sees(String node, Fact... facts) {
+    for (Fact fact : facts) {
+      judges.on(fact, NodeId.of(node), time, ++events);
+    }
+    return this;
+  }
+
+  /** A node sends a message, which the rule sees if it watches its class. */
+  public Hearing sends(String node, Object message, String to, String... unsynced) {
+    return emits(node, new Emitted<>(message, Optional.of(NodeId.of(to)), List.of(unsynced)));
+  }
+
+  /** The same for a fact. */
+  public Hearing reports(String node, Fact fact, String... unsynced) {
+    return emits(node, new Emitted<>(fact, Optional.empty(), List.of(unsynced)));
+  }
+
+  private Hearing emits(String node, Emitted<?> emitted) {
+    return judges.watched().stream().anyMatch(type -> type.isInstance(emitted.content()))
+        ? sees(node, emitted)
+        : this;
+  }
+
+  /** These are the messages of all violations so far. */
+  public Hearing finds(String... messages) {
+    assertThat(judges.violations()).extracting(Violation::message).containsExactly(messages);
+    return this;
+  }
+
+  public Hearing findsNothing() {
+    assertThat(judges.violations()).isEmpty();
+    return this;
+  }
+}

@@ -1,0 +1,111 @@
+package dev.faultline.cli.sweep;
+
+import dev.faultline.protocols.replicated.StateMachine;
+import dev.faultline.scenario.Protocols;
+import dev.faultline.scenario.Scenario;
+import dev.faultline.simulation.Simulation;
+import dev.faultline.sweep.Digest;
+import dev.faultline.sweep.Sweep;
+import java.io.File;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.URISyntaxException;
+import java.nio.file.FileVisitOption;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.jar.Attributes;
+import java.util.jar.JarFile;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Tells whether the code that runs is still the same. A version stays while sources are edited. */
+public final class CodeDigest {
+  /** A class of each module that decides a run but has no protocol. */
+  private static final List<Class<?>> OURS =
+      List.of(Simulation.class, StateMachine.class, Scenario.class, Sweep.class);
+
+  private final Digest digest = new Digest();
+  private final Set<Path> seen = new HashSet<>();
+  private final Predicate<Path> isResult;
+
+  private CodeDigest(Predicate<Path> isResult) {
+    this.isResult = isResult;
+  }
+
+  /**
+   * The digest of this program and of the user's code.
+   *
+   * @param classPath jars and folders, which exist
+   * @param out where results go; a folder of classes may contain it
+   */
+  public static String of(String version, Optional<String> classPath, Path out) throws IOException {
+    Path results = out.toAbsolutePath().normalize();
+    CodeDigest code =
+        new CodeDigest(
+            file -> file.startsWith(results) && !file.toString().matches(".*\\.(class|jar)"));
+    for (Path module : modules()) {
+      code.add(module);
+    }
+    for (String part :
+        classPath.stream().flatMap(Pattern.compile(File.pathSeparator)::splitAsStream).toList()) {
+      code.addWithLibraries(Path.of(part).toAbsolutePath().normalize());
+    }
+    return code.digest.add(version).finish();
+  }
+
+  /** The jars or folders of this program whose code decides a run. */
+  static List<Path> modules() {
+    Stream<Class<?>> families = Protocols.installed().all().stream().map(Object::getClass);
+    return Stream.concat(OURS.stream(), families).map(CodeDigest::home).distinct().toList();
+  }
+
+  static Path home(Class<?> type) {
+    try {
+      return Path.of(type.getProtectionDomain().getCodeSource().getLocation().toURI());
+    } catch (URISyntaxException e) {
+      throw new IllegalStateException(e);
+    }
+  }
+
+  private void add(Path place) throws IOException {
+    try (Stream<Path> all = Files.walk(place, FileVisitOption.FOLLOW_LINKS)) {
+      for (Path file :
+          all.filter(Files::isRegularFile).filter(isResult.negate()).sorted().toList()) {
+        digest.add(place.relativize(file).toString()).addContents(file);
+      }
+    } catch (UncheckedIOException e) {
+      throw new IOException("cannot read all of " + place, e);
+    }
+  }
+
+  private void addWithLibraries(Path place) throws IOException {
+    if (Files.exists(place) && seen.add(place)) {
+      add(place);
+      for (Path library : libraries(place)) {
+        addWithLibraries(library);
+      }
+    }
+  }
+
+  /** The files that the manifest of a jar adds to the class path. */
+  private static List<Path> libraries(Path place) {
+    try (JarFile jar = new JarFile(place.toFile())) {
+      return Optional.ofNullable(jar.getManifest())
+          .map(manifest -> manifest.getMainAttributes().getValue(Attributes.Name.CLASS_PATH))
+          .stream()
+          .flatMap(Pattern.compile(" +")::splitAsStream)
+          .filter(name -> !name.isEmpty())
+          .map(name -> place.toUri().resolve(name))
+          .filter(uri -> "file".equals(uri.getScheme()))
+          .map(Path::of)
+          .toList();
+    } catch (IOException | IllegalArgumentException noJar) {
+      return List.of();
+    }
+  }
+}

@@ -1,0 +1,280 @@
+package dev.faultline.cli;
+
+import static dev.faultline.testkit.ProbeProtocol.Behaviour.FORGETTING;
+import static dev.faultline.testkit.ProbeProtocol.Behaviour.SILENT;
+import static dev.faultline.testkit.ProbeProtocol.Behaviour.SOUND;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.faultline.cli.Shell.Answer;
+import dev.faultline.testkit.LocksProtocol;
+import dev.faultline.testkit.ProbeProtocol;
+import java.nio.file.Path;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+class CompareCommandTest {
+  private static final String FAULT =
+      "faults: [{ at: 500ms, for: 300ms, network: { latency: 3ms } }]";
+
+  private static final String ONE_WRITE =
+      "operations: [{ at: 1s, client: c1, write: { value: a } }]";
+
+  @TempDir private Path folder;
+  private Shell shell;
+
+  @BeforeEach
+  void open() {
+    shell = Shell.in(folder);
+  }
+
+  private Answer compare(Path scenario, String... more) {
+    return shell.probe("compare", scenario, more);
+  }
+
+  @Test
+  void aLineForEachSystem() {
+    Path scenario = shell.scenario(SOUND, FAULT);
+    Answer answer = compare(scenario, "--with", "network.latency=20ms", "--no-files");
+
+    assertThat(answer.err()).isEqualTo("");
+    assertThat(answer.code()).isZero();
+    assertThat(answer.out())
+        .containsPattern("\n  sound +2 ms .* PASS\n")
+        .containsPattern("\n  with network.latency=20ms +40 ms .* PASS\n")
+        .containsPattern("same for all +seed 1 · [0-9]+ operations · 1 fault · 2 s\n")
+        .contains("not the same  with network.latency=20ms: its own network\n")
+        .containsPattern("faults +0.5–0.8 s +network")
+        .contains("--seed 1 --with network.latency=20ms --classpath ");
+    assertThat(answer.out().lines().filter(line -> !line.contains("replay")))
+        .allMatch(line -> line.length() <= 100);
+  }
+
+  @Test
+  void whatClientsHadNoTimeForIsCountedApart() {
+    Path scenario = shell.scenario(SOUND);
+    String slow = "network.latency=400ms";
+
+    assertThat(compare(scenario, "--with", slow, "--no-files").out())
+        .containsPattern(
+            "clients +with network.latency=400ms: the clients did not keep up; set workload.open")
+        .doesNotContain("sound: ");
+    JsonNode runs =
+        JsonMapper.shared()
+            .readTree(compare(scenario, "--with", slow, "--no-files", "--json").out())
+            .get("runs");
+    assertThat(runs.get(0).get("clientBusy").asInt()).isZero();
+    assertThat(runs.get(1).get("clientBusy").asInt()).isPositive();
+  }
+
+  @Test
+  void whoeverInterruptsSeesWhatWasRun() {
+    Path scenario = shell.scenario(SOUND, FAULT);
+    shell = shell.with(new Impatience(0));
+    Answer nothing = compare(scenario, "--with", "network.latency=20ms", "--no-files");
+
+    assertThat(nothing.code()).isEqualTo(2);
+    assertThat(nothing.out()).isEmpty();
+    assertThat(nothing.err())
+        .isEqualTo("faultline: interrupted before anything could be compared\n");
+  }
+
+  @Test
+  void allSeeTheOperationsAndFaultsOfTheFirst() {
+    Path first = shell.scenario(SOUND, FAULT);
+    Path second =
+        shell.write(
+            "other.yaml",
+            """
+            name: other
+            seed: 9
+            duration: 5s
+            system: { protocol: probe, nodes: 1 }
+            workload: { service: register, clients: 1, rate: 1/s }
+            """);
+    Answer answer =
+        compare(first, second.toString(), "--out", shell.file("out").toString(), "--seed", "4");
+
+    assertThat(answer.code()).isZero();
+    Path results = shell.file("out/sound/comparison-seed-4");
+    String one = Shell.read(results.resolve("1-sound/scenario.yaml"));
+    String other = Shell.read(results.resolve("2-other/scenario.yaml"));
+    assertThat(one.substring(one.indexOf("\noperations:")))
+        .startsWith(other.substring(other.indexOf("\noperations:"), other.indexOf("\nchecks:")));
+    assertThat(Shell.read(results.resolve("1-sound/history.jsonl")))
+        .isEqualTo(Shell.read(results.resolve("2-other/history.jsonl")));
+    assertThat(results.resolve("comparison.svg")).content().contains("other: pass");
+    assertThat(results.resolve("comparison.png")).exists();
+    assertThat(results.resolve("comparison.json")).content().contains("\"name\": \"other\"");
+  }
+
+  @Test
+  void whatWasComparedReplays() {
+    Path scenario = shell.scenario(FORGETTING, FAULT, "expect: violation");
+    compare(
+        scenario,
+        "--with",
+        "system.config.behaviour=sound expect=pass",
+        "--out",
+        shell.file("out").toString());
+
+    Path results = shell.file("out/forgetting/comparison-seed-1");
+    assertThat(shell.probe("replay", results.resolve("1-forgetting")).out())
+        .contains("the same run");
+    assertThat(shell.probe("replay", results.resolve("2-with-behaviour-sound-expect-pass")).out())
+        .contains("the same run");
+  }
+
+  @Test
+  void theGravestVerdictCountsAgainstItsOwnExpectation() {
+    Path scenario = shell.scenario(SOUND);
+    Answer expected =
+        compare(
+            scenario,
+            "--with",
+            "system.config.behaviour=forgetting expect=violation",
+            "--no-files");
+    assertThat(expected.code()).isZero();
+    assertThat(expected.out()).contains("VIOLATION, as expected");
+
+    Answer unexpected =
+        compare(scenario, "--with", "system.config.behaviour=forgetting", "--no-files");
+    assertThat(unexpected.code()).isEqualTo(1);
+    assertThat(unexpected.out())
+        .contains("broken        with behaviour=forgetting: probe/versions-grow");
+  }
+
+  @Test
+  void aSystemThatNeverAnswersHasNoLatency() {
+    Answer answer = compare(shell.scenario(SOUND), shell.scenario(SILENT).toString(), "--no-files");
+
+    assertThat(answer.out()).containsPattern("\n  silent +- +- +- +0 % +- +- +- ");
+  }
+
+  @Test
+  void jsonSaysTheSame() {
+    Answer answer =
+        compare(shell.scenario(SOUND), "--with", "network.latency=20ms", "--json", "--no-files");
+
+    assertThat(answer.out())
+        .contains("\"name\": \"with network.latency=20ms\"")
+        .containsPattern("\"p50\": 4[0-9][,.]")
+        .contains("\"longestOutageMillis\": 0")
+        .containsPattern("\"syncsPerOperation\": 0")
+        .endsWith("}\n");
+  }
+
+  @Test
+  void aLevelThatSystemsAreComparedByHasAColumn() {
+    announceLocks();
+    Path scenario = shell.scenario(SOUND, ONE_WRITE);
+    String[] locks = {"--with", "system.protocol=locks", "--no-files"};
+
+    assertThat(compare(scenario, locks).out().lines().limit(4))
+        .satisfiesExactly(
+            above -> assertThat(above).endsWith("  messages   syncs  locked"),
+            headings -> assertThat(headings).endsWith("    per op  per op  per op"),
+            probe -> assertThat(probe).matches("  sound .* -  PASS"),
+            other -> assertThat(other).matches("  with protocol=locks .* 2 ms  PASS"));
+    assertThat(compare(scenario, "--with", "network.latency=2ms", "--no-files").out())
+        .doesNotContain("locked");
+  }
+
+  @Test
+  void whatClientsAreServedWithStaysWithAnotherProtocol() {
+    String business =
+        """
+        name: loan
+        duration: 1s
+        system:
+          protocol: saga
+          config:
+            patience: 700ms
+            services: [bank]
+            steps: [{ do: reserve, undo: free, at: bank }, { do: pay-out, at: bank }]
+        operations: [{ at: 1ms, client: c1, order: { customer: a, item: b } }]
+        """;
+    Path scenario = shell.write("loan.yaml", business);
+    Answer answer =
+        shell.run(
+            "compare",
+            scenario.toString(),
+            "--with",
+            "system.protocol=saga-by-events",
+            "--out",
+            shell.file("out").toString());
+
+    assertThat(answer.err()).contains("runs without system.config.patience of").hasLineCount(1);
+    String other =
+        Shell.read(
+            shell.file("out/loan/comparison-seed-1/2-with-protocol-saga-by-events/scenario.yaml"));
+    assertThat(other)
+        .contains("protocol: saga-by-events", "do: pay-out", "services: [bank]")
+        .doesNotContain("patience: 700ms");
+  }
+
+  @Test
+  void jsonHasTheLevelsOfThoseThatReportThem() {
+    announceLocks();
+    Path scenario = shell.scenario(SOUND, ONE_WRITE);
+    Answer answer = compare(scenario, "--with", "system.protocol=locks", "--json", "--no-files");
+
+    JsonNode runs = JsonMapper.shared().readTree(answer.out()).get("runs");
+    assertThat(runs.get(0).has("levels")).isFalse();
+    assertThat(runs.get(1).get("levels"))
+        .hasToString("[{\"name\":\"held\",\"comparedAs\":\"locked\",\"millisPerOperation\":2}]");
+  }
+
+  private void announceLocks() {
+    shell.write(
+        "classpath/META-INF/services/dev.faultline.simulation.Protocol",
+        ProbeProtocol.class.getName() + "\n" + LocksProtocol.class.getName());
+  }
+
+  @Test
+  void faultsForOtherServersAreOneLine() {
+    Path five =
+        shell.write(
+            "five.yaml",
+            """
+            name: five
+            system: { protocol: probe, nodes: 5 }
+            workload: { service: register, clients: 1, rate: 1/s }
+            """);
+    Answer answer = compare(shell.scenario(SOUND, FAULT), five.toString(), "--no-files");
+
+    assertThat(answer.code()).isEqualTo(64);
+    assertThat(answer.out()).isEmpty();
+    assertThat(answer.err())
+        .isEqualTo("five: the faults of sound are for 1 server, and this has 5\n");
+  }
+
+  @Test
+  void aVariantOfTheCircumstancesIsOneLine() {
+    Answer answer = compare(shell.scenario(SOUND), "--with", "workload.clients=9", "--no-files");
+
+    assertThat(answer.code()).isEqualTo(64);
+    assertThat(answer.err())
+        .isEqualTo(
+            "--with workload.clients=9: expected settings of the system, network, disk, clocks or"
+                + " checks; seed, length, operations and faults are the same for all\n");
+  }
+
+  @Test
+  void oneAloneIsNoComparison() {
+    Answer answer = compare(shell.scenario(SOUND));
+
+    assertThat(answer.code()).isEqualTo(64);
+    assertThat(answer.err())
+        .startsWith("faultline: expected 2 to 6 scenarios and variants, got 1 ('./faultline compa");
+  }
+
+  @Test
+  void theSameTwiceIsOneLine() {
+    Path scenario = shell.scenario(SOUND);
+    assertThat(compare(scenario, scenario.toString()).err())
+        .isEqualTo("'" + scenario + "' is there twice; nothing to compare\n");
+  }
+}
