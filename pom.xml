@@ -48,6 +48,7 @@
     <git.commit.id.describe>unknown</git.commit.id.describe>
 
     <!-- Libraries. -->
+    <apiguardian.version>1.1.2</apiguardian.version>
     <asm.version>9.10.1</asm.version>
     <batik.version>1.19</batik.version>
     <fastcsv.version>4.1.0</fastcsv.version>
@@ -167,6 +168,11 @@
         <scope>import</scope>
       </dependency>
       <dependency>
+        <groupId>org.apiguardian</groupId>
+        <artifactId>apiguardian-api</artifactId>
+        <version>${apiguardian.version}</version>
+      </dependency>
+      <dependency>
         <groupId>org.jspecify</groupId>
         <artifactId>jspecify</artifactId>
         <version>${jspecify.version}</version>
@@ -267,8 +273,12 @@
     </dependencies>
   </dependencyManagement>
 
-  <!-- Every module: nullness annotations, and the same three test libraries. -->
+  <!-- Every module: annotations for API status and nullness, and the same three test libraries. -->
   <dependencies>
+    <dependency>
+      <groupId>org.apiguardian</groupId>
+      <artifactId>apiguardian-api</artifactId>
+    </dependency>
     <dependency>
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>

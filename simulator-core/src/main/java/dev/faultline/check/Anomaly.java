@@ -2,6 +2,7 @@ package dev.faultline.check;
 
 import dev.faultline.history.Operation;
 import java.util.List;
+import org.apiguardian.api.API;
 
 /**
  * How a history that is not linearizable looks to clients.
@@ -11,6 +12,7 @@ import java.util.List;
  * @param offender the operation whose result does not fit
  * @param operations those that show it, the offender among them
  */
+@API(status = API.Status.STABLE)
 public record Anomaly(String headline, Operation offender, List<Operation> operations) {
   public Anomaly {
     operations = List.copyOf(operations);

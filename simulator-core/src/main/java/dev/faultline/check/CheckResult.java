@@ -1,6 +1,7 @@
 package dev.faultline.check;
 
 import java.util.Optional;
+import org.apiguardian.api.API;
 
 /**
  * What became of one check in a run.
@@ -10,6 +11,7 @@ import java.util.Optional;
  * @param why one sentence for a verdict other than pass; also what a threshold measured
  * @param worst of a gate with {@code window} or {@code during}
  */
+@API(status = API.Status.STABLE)
 public record CheckResult(
     String name,
     Verdict verdict,

@@ -5,6 +5,7 @@ import dev.faultline.history.LevelCurve;
 import dev.faultline.history.Operation;
 import dev.faultline.history.Readings;
 import java.util.List;
+import org.apiguardian.api.API;
 
 /**
  * A run that is over, as validations see it.
@@ -20,6 +21,7 @@ import java.util.List;
  * @param readings what was measured on the way
  * @param faults what went wrong and when, in order
  */
+@API(status = API.Status.STABLE)
 public record Ending(
     List<Operation> history,
     long duration,

@@ -2,8 +2,10 @@ package dev.faultline.check;
 
 import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
+import org.apiguardian.api.API;
 
 /** Sees every fact of a run and judges none: coverage, search strategies, witnesses. */
+@API(status = API.Status.STABLE)
 public interface FactObserver {
   /**
    * A node reported a fact; its handler has returned.

@@ -5,11 +5,13 @@ import dev.faultline.values.NodeId;
 import dev.faultline.values.Semantics;
 import java.util.List;
 import java.util.Optional;
+import org.apiguardian.api.API;
 
 /**
  * A rule that holds at every step of a run, judged fact by fact, or when the system has come to
  * rest. One object judges one run.
  */
+@API(status = API.Status.STABLE)
 public interface Invariant {
   /** The name that verdicts and {@code expect} use: {@code raft/election-safety}. */
   String name();

@@ -3,8 +3,10 @@ package dev.faultline.check;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
 import java.util.List;
+import org.apiguardian.api.API;
 
 /** Counts the writes that a system acknowledged and then gave up. One object serves one run. */
+@API(status = API.Status.STABLE)
 public interface LostWrites {
   /** The facts that it has to see. */
   List<Class<? extends Fact>> observes();

@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import org.apiguardian.api.API;
 
 /**
  * What one copy of a service would do, one operation at a time.
@@ -18,6 +19,7 @@ import java.util.stream.IntStream;
  * @param <O> the operations
  * @param <R> the results
  */
+@API(status = API.Status.STABLE)
 public interface Model<S, O, R> {
   /** The state before any operation. */
   S initial();

@@ -3,11 +3,13 @@ package dev.faultline.check;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
 import java.util.List;
+import org.apiguardian.api.API;
 
 /**
  * Something that should happen in at least one run of a campaign: a sign that the campaign gets
  * into the situations in which bugs hide. It judges no single run. One object watches one run.
  */
+@API(status = API.Status.STABLE)
 public interface Sometimes {
   /** The name that campaigns tell: {@code raft/entries-removed}. */
   String name();

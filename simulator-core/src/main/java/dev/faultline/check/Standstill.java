@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apiguardian.api.API;
 
 /**
  * What goes on in a system that gets nothing done any more. It tells causes apart, whatever the
@@ -15,6 +16,7 @@ import java.util.stream.Stream;
  * @param leaders who does, if it is {@link Lead#STEADY}
  * @param messages the kinds of messages that servers send each other again and again
  */
+@API(status = API.Status.STABLE)
 public record Standstill(Lead lead, List<NodeId> leaders, List<String> messages) {
   /** Leaders change on and on, whatever gets done meanwhile. */
   public static final Standstill UNREST = new Standstill(Lead.CHANGING, List.of(), List.of());

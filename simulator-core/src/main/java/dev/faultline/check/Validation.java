@@ -1,8 +1,10 @@
 package dev.faultline.check;
 
 import java.util.Optional;
+import org.apiguardian.api.API;
 
 /** A rule that is judged once, when a run is over: a history check, a threshold. */
+@API(status = API.Status.STABLE)
 public interface Validation {
   /** The name that verdicts and {@code expect} use: {@code linearizable}, {@code latency.p99}. */
   String name();

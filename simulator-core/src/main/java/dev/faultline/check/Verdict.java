@@ -1,6 +1,9 @@
 package dev.faultline.check;
 
+import org.apiguardian.api.API;
+
 /** How a check, a run or a campaign ended. */
+@API(status = API.Status.STABLE)
 public enum Verdict {
   /** Everything that was to be judged was judged and held. */
   PASS,

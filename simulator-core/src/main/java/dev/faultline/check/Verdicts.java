@@ -1,8 +1,10 @@
 package dev.faultline.check;
 
 import java.util.List;
+import org.apiguardian.api.API;
 
 /** Where a check says what it found. */
+@API(status = API.Status.STABLE)
 public interface Verdicts {
   /**
    * The fact being judged, with its node, time and event: keep it to cite it later.

@@ -3,6 +3,7 @@ package dev.faultline.check;
 import dev.faultline.history.Operation;
 import java.util.List;
 import java.util.Optional;
+import org.apiguardian.api.API;
 
 /**
  * A broken rule.
@@ -20,6 +21,7 @@ import java.util.Optional;
  * @param standstill what goes on where nothing gets done any more; the message may end with it
  * @param anomaly of a history that is not linearizable, how it looks to clients
  */
+@API(status = API.Status.STABLE)
 public record Violation(
     String check,
     String message,

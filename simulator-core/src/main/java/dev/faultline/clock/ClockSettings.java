@@ -6,6 +6,7 @@ import dev.faultline.random.Decision;
 import dev.faultline.values.Drift;
 import dev.faultline.values.NodeId;
 import java.time.Duration;
+import org.apiguardian.api.API;
 
 /**
  * How true the clocks of a run are. Each node draws its own values.
@@ -13,6 +14,7 @@ import java.time.Duration;
  * @param drift the greatest drift, either way; at most 90%
  * @param offset the greatest error of a wall clock at the start, either way
  */
+@API(status = API.Status.STABLE)
 public record ClockSettings(Drift drift, Duration offset) {
   public static final ClockSettings TRUE = new ClockSettings(Drift.NONE, Duration.ZERO);
 

@@ -1,5 +1,7 @@
 package dev.faultline.disk;
 
+import org.apiguardian.api.API;
+
 /**
  * A node's durable state. A write is visible to its node at once and durable only when a sync that
  * was issued after it completes.
@@ -8,6 +10,7 @@ package dev.faultline.disk;
  * failed sync the writes that it covered stay unspecified even when a later sync succeeds (the
  * PostgreSQL "fsyncgate" thread, 2018).
  */
+@API(status = API.Status.STABLE)
 public interface Disk {
   /**
    * The small value of this name, replaced as a whole: a term and vote, say. The same name always

@@ -3,6 +3,7 @@ package dev.faultline.disk;
 import dev.faultline.random.Distribution;
 import dev.faultline.values.Share;
 import java.time.Duration;
+import org.apiguardian.api.API;
 
 /**
  * The disks of a run.
@@ -12,6 +13,7 @@ import java.time.Duration;
  * @param holes may a crash keep a later unsynced record and lose an earlier one?
  * @param checksums is damage noticed when it is read? Without, it reads as another value
  */
+@API(status = API.Status.STABLE)
 public record DiskSettings(Distribution sync, Share damage, boolean holes, boolean checksums) {
   /** Syncs of half a millisecond; a tenth of what a crash finds unsynced is damaged. */
   public static final DiskSettings DEFAULT =

@@ -1,11 +1,14 @@
 package dev.faultline.disk;
 
+import org.apiguardian.api.API;
+
 /**
  * A durable list of records that grows at its end and may give up its beginning. A record keeps its
  * position: those before {@link #first} are gone, the next one goes to {@link #size}.
  *
  * @param <R> an immutable type
  */
+@API(status = API.Status.STABLE)
 public interface Journal<R> {
   /** The lowest position that can be read; 0 until {@link #dropBefore}. */
   long first();

@@ -1,8 +1,11 @@
 package dev.faultline.disk;
 
+import org.apiguardian.api.API;
+
 /**
  * A part of a disk: its cells and journals have names of their own. Syncs cover all of the disk.
  */
+@API(status = API.Status.STABLE)
 public record NamedDisk(String name, Disk disk) implements Disk {
   @Override
   public <T> Cell<T> cell(String cell) {

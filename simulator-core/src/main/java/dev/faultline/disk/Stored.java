@@ -1,12 +1,14 @@
 package dev.faultline.disk;
 
 import java.util.Optional;
+import org.apiguardian.api.API;
 
 /**
  * What a read of the disk finds.
  *
  * @param <T> the type written
  */
+@API(status = API.Status.STABLE)
 public sealed interface Stored<T> {
   /** Nothing was ever written, or nothing that was written survived. */
   record Empty<T>() implements Stored<T> {}

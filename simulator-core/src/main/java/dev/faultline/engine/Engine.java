@@ -1,5 +1,6 @@
 package dev.faultline.engine;
 
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -10,6 +11,7 @@ import org.jspecify.annotations.Nullable;
  * in which it was scheduled; so a run from a recorded list has the same order as the run that
  * generated the list.
  */
+@API(status = API.Status.STABLE)
 public final class Engine {
   private static final long FIRST_FAULT = 1L << 24;
   private static final long FIRST_OPERATION = 1L << 25;

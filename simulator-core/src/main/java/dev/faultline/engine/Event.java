@@ -1,11 +1,13 @@
 package dev.faultline.engine;
 
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
  * An entry of the queue: something that will happen. Entries are recycled; nobody may hold on to
  * one after it fired, unless it was kept.
  */
+@API(status = API.Status.STABLE)
 public final class Event {
   final int slot;
   boolean kept;

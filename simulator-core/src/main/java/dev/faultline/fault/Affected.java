@@ -3,6 +3,7 @@ package dev.faultline.fault;
 import dev.faultline.values.NodeId;
 import java.util.List;
 import java.util.stream.Stream;
+import org.apiguardian.api.API;
 
 /**
  * The nodes that a fault may make others suspect: those that it hits, or the ends of its links.
@@ -10,6 +11,7 @@ import java.util.stream.Stream;
  * @param nodes empty where it may be any
  * @param isolated whether their links to all other nodes are hit, so that they may suspect anybody
  */
+@API(status = API.Status.STABLE)
 public record Affected(List<NodeId> nodes, boolean isolated) {
   public Affected {
     nodes = List.copyOf(nodes);

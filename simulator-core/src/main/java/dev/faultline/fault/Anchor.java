@@ -4,8 +4,10 @@ import dev.faultline.values.NodeId;
 import dev.faultline.values.Require;
 import java.time.Duration;
 import java.util.Optional;
+import org.apiguardian.api.API;
 
 /** When a fault begins. */
+@API(status = API.Status.STABLE)
 public sealed interface Anchor {
   /** At a moment of virtual time. */
   record At(Duration time) implements Anchor {

@@ -6,8 +6,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import org.apiguardian.api.API;
 
 /** What an effect asks of the administrator, but for the servers that it is aimed at. */
+@API(status = API.Status.STABLE)
 public sealed interface Ask {
   /** The servers become members, with a vote or, as learners, without. */
   record Add(boolean learner) implements Ask {}

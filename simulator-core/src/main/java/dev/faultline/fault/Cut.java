@@ -4,11 +4,13 @@ import dev.faultline.values.NodeId;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import org.apiguardian.api.API;
 
 /**
  * The shape of a partition. Nodes that a shape does not name stay connected to everyone, clients
  * included.
  */
+@API(status = API.Status.STABLE)
 public sealed interface Cut {
   /** Nodes of different groups do not hear each other. */
   record Groups(List<List<NodeId>> groups) implements Cut {

@@ -16,11 +16,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import org.apiguardian.api.API;
 
 /**
  * What a fault does while it lasts. The end of the action undoes it. Each effect says all that the
  * simulator has to know of it: what it is called, and how it is carried out.
  */
+@API(status = API.Status.STABLE)
 public sealed interface Effect {
   /** Is this whom it hits? An effect that names links, or nobody, is aimed at no target. */
   default boolean isAimedAt(Target target) {

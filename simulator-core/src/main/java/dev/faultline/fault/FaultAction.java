@@ -3,6 +3,7 @@ package dev.faultline.fault;
 import dev.faultline.values.Require;
 import java.time.Duration;
 import java.util.Optional;
+import org.apiguardian.api.API;
 
 /**
  * One fault: when, what, and for how long. The beginning and the end are one unit.
@@ -12,6 +13,7 @@ import java.util.Optional;
  * @param lasts how long; empty for the rest of the fault phase
  * @param effect what it does
  */
+@API(status = API.Status.STABLE)
 public record FaultAction(String id, Anchor anchor, Optional<Duration> lasts, Effect effect) {
   public FaultAction {
     lasts.ifPresent(duration -> Require.notNegative("for", duration));

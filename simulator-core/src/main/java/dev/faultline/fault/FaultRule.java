@@ -8,6 +8,7 @@ import dev.faultline.values.Share;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import org.apiguardian.api.API;
 
 /**
  * A fault that comes again and again. As the run goes, a rule expands into explicit {@link
@@ -19,6 +20,7 @@ import java.util.regex.Pattern;
  * @param lasts how long each action lasts, drawn each time; empty for the rest of the fault phase
  * @param effect what each does
  */
+@API(status = API.Status.STABLE)
 public record FaultRule(
     String id, Schedule schedule, Optional<DurationRange> lasts, Effect effect) {
   private static final Pattern NUMBERED = Pattern.compile(".+\\.[0-9]+");

@@ -2,6 +2,7 @@ package dev.faultline.fault;
 
 import dev.faultline.values.NodeId;
 import java.util.List;
+import org.apiguardian.api.API;
 
 /**
  * A fault as it happened, for people and charts.
@@ -16,6 +17,7 @@ import java.util.List;
  * @param spent when it could do no more: its end, or earlier for one that has had all its messages
  * @param affected whom it may make others suspect
  */
+@API(status = API.Status.STABLE)
 public record FaultSpan(
     String id,
     String kind,

@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.apiguardian.api.API;
 
 /**
  * The time for which the loops of a closed loop waited for operations that hung or were lost, and
@@ -12,6 +13,7 @@ import java.util.TreeMap;
  *
  * @param steps by the moment at which the number of such loops changes
  */
+@API(status = API.Status.STABLE)
 public record BlockedTime(NavigableMap<Long, Step> steps) {
 
   /** That of an open loop. */

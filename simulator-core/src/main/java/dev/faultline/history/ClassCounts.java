@@ -2,10 +2,12 @@ package dev.faultline.history;
 
 import java.util.Arrays;
 import java.util.Optional;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /** Counts ledger entries by class and by business outcome. */
 @SuppressWarnings("EnumOrdinal") // Every operation of a run passes here; an EnumMap would box.
+@API(status = API.Status.STABLE)
 public final class ClassCounts {
   private final long[] byClass = new long[OperationClass.values().length];
   private final long[] byOutcome = new long[BusinessOutcome.values().length];

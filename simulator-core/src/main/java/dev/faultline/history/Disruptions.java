@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.ToLongFunction;
+import org.apiguardian.api.API;
 
 /**
  * When operations were not served: the input of the figures of each fault. Times are virtual
@@ -23,6 +24,7 @@ import java.util.function.ToLongFunction;
  * @param blocked what a closed loop waited for instead of sending
  * @param onlyRefusals the first long time in which operations were refused and none succeeded
  */
+@API(status = API.Status.STABLE)
 public record Disruptions(
     long outageThreshold,
     boolean steadilySlow,

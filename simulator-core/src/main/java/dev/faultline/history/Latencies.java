@@ -3,12 +3,14 @@ package dev.faultline.history;
 import java.util.function.DoubleUnaryOperator;
 import org.HdrHistogram.Histogram;
 import org.HdrHistogram.HistogramIterationValue;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
  * How long some operations took, in virtual nanoseconds, in a space that does not grow with their
  * number. The mean and the longest are exact; quantiles are rounded up.
  */
+@API(status = API.Status.STABLE)
 public final class Latencies {
   private final Histogram histogram;
   private double sum;

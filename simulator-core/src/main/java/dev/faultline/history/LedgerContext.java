@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.apiguardian.api.API;
 
 /**
  * What the ledger of a run knows beyond its history.
@@ -15,6 +16,7 @@ import java.util.TreeMap;
  *     an open loop
  * @param saturation the busiest server, if it limited the load
  */
+@API(status = API.Status.STABLE)
 public record LedgerContext(
     SortedMap<Long, LedgerEntry> interrupted,
     Optional<Tally.Breakdown> totals,

@@ -2,6 +2,7 @@ package dev.faultline.history;
 
 import java.util.Optional;
 import java.util.OptionalLong;
+import org.apiguardian.api.API;
 
 /**
  * An operation with its class. Every figure about clients is computed from these entries.
@@ -10,6 +11,7 @@ import java.util.OptionalLong;
  * @param cutOffAfter for an operation that the end of the load, the fault phase or the run cut off:
  *     how long it, or the oldest one ahead of it at its client, had been due; nanoseconds
  */
+@API(status = API.Status.STABLE)
 public record LedgerEntry(
     Operation operation, OperationClass type, boolean counted, OptionalLong cutOffAfter) {
 

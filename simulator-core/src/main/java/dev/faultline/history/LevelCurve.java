@@ -2,6 +2,7 @@ package dev.faultline.history;
 
 import java.util.List;
 import java.util.Optional;
+import org.apiguardian.api.API;
 
 /**
  * How a number changed in the course of a run, summed over the nodes that were up.
@@ -10,6 +11,7 @@ import java.util.Optional;
  * @param changes in order; several of one moment are kept, and before the first there was nothing
  * @param comparedAs the heading of its column where systems are compared, if it has one
  */
+@API(status = API.Status.STABLE)
 public record LevelCurve(String name, List<Change> changes, Optional<String> comparedAs) {
   /**
    * From a moment on there were so many.

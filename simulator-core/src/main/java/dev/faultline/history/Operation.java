@@ -2,6 +2,7 @@ package dev.faultline.history;
 
 import dev.faultline.values.NodeId;
 import java.util.Optional;
+import org.apiguardian.api.API;
 
 /**
  * One operation of one client, as the client saw it. Times are virtual nanoseconds.
@@ -16,6 +17,7 @@ import java.util.Optional;
  * @param invoked when it started
  * @param completed when it ended or was given up; the end of the run for one still open
  */
+@API(status = API.Status.STABLE)
 public record Operation(
     long id,
     NodeId client,

@@ -1,6 +1,9 @@
 package dev.faultline.history;
 
+import org.apiguardian.api.API;
+
 /** How an operation is accounted for. Each operation that falls due is in exactly one class. */
+@API(status = API.Status.STABLE)
 public enum OperationClass {
   /** The system did what was asked. */
   SUCCEEDED("succeeded", "ok"),

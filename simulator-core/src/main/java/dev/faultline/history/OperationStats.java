@@ -1,11 +1,14 @@
 package dev.faultline.history;
 
+import org.apiguardian.api.API;
+
 /**
  * What a gate needs to know about a set of operations, in constant space.
  *
  * @param latencies of those that succeeded
  * @param unanswered how long those waited that timed out, never started or were still open
  */
+@API(status = API.Status.STABLE)
 public record OperationStats(ClassCounts counts, Latencies latencies, Latencies unanswered) {
   /** The statistics of no operations. */
   public static OperationStats empty() {

@@ -1,10 +1,13 @@
 package dev.faultline.history;
 
+import org.apiguardian.api.API;
+
 /**
  * How an operation ended for the client that asked for it.
  *
  * @param <R> the service's results
  */
+@API(status = API.Status.STABLE)
 public sealed interface Outcome<R> {
   /** It took effect, with this result. */
   record Ok<R>(R result) implements Outcome<R> {}

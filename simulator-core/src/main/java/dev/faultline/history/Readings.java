@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.apiguardian.api.API;
 
 /**
  * What a run measured as it went.
@@ -22,6 +23,7 @@ import java.util.TreeMap;
  * @param idleBandwidth has the network a bandwidth that no message was subject to?
  * @param ledger what is needed beside the history to classify its operations
  */
+@API(status = API.Status.STABLE)
 public record Readings(
     Period period,
     Optional<Tally> tally,

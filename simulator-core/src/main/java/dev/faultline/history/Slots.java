@@ -2,6 +2,7 @@ package dev.faultline.history;
 
 import dev.faultline.work.Period;
 import java.util.Arrays;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -9,6 +10,7 @@ import org.jspecify.annotations.Nullable;
  * does not grow with their number. Times are virtual nanoseconds, and 0 where there was no such
  * thing.
  */
+@API(status = API.Status.STABLE)
 public final class Slots {
   private static final int PER_WINDOW = 100;
 

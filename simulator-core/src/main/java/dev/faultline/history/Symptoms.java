@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.apiguardian.api.API;
 
 /**
  * What the facts of a run tell of the harm that faults did. Each part is empty where the system
@@ -14,6 +15,7 @@ import java.util.TreeMap;
  * @param writesUnsettled acknowledged writes that had not reached their servers at the end
  * @param escalations how often a business transaction was set aside
  */
+@API(status = API.Status.STABLE)
 public record Symptoms(
     Optional<List<Suspicion>> suspicions,
     Optional<Counts> executedTwice,

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.apiguardian.api.API;
 
 /**
  * What is left of the operations of a fault phase where no history is kept.
@@ -21,6 +22,7 @@ import java.util.TreeMap;
  * @param breakdown the same by the classes of the ledger
  * @param byClass those of {@code asked}, by the name of the class of the operation
  */
+@API(status = API.Status.STABLE)
 public record Tally(
     Outcomes outcomes,
     SortedMap<String, Long> answers,

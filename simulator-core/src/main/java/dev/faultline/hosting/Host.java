@@ -9,6 +9,7 @@ import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Consumer;
+import org.apiguardian.api.API;
 
 /**
  * The machine under a library: threads, clocks, chance, futures and a disk that blocks, as the JDK
@@ -17,6 +18,7 @@ import java.util.function.Consumer;
  *
  * @param <M> the messages of the node's protocol
  */
+@API(status = API.Status.STABLE)
 public final class Host<M> {
   private final Context<M> context;
   private final HandlerExecutor executor;

@@ -9,6 +9,7 @@ import dev.faultline.history.OperationClass;
 import dev.faultline.history.Tally;
 import java.util.Comparator;
 import java.util.List;
+import org.apiguardian.api.API;
 
 /**
  * How many of the operations that were due succeeded, over the whole run and over time. Times are
@@ -20,6 +21,7 @@ import java.util.List;
  * @param perWindow the same counts over time, one for each window
  * @param outages when nothing succeeded although something should have; see {@link Outage}
  */
+@API(status = API.Status.STABLE)
 public record Availability(
     long due, long succeeded, Windows windows, List<Counts> perWindow, List<Outage> outages) {
   public Availability {

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.apiguardian.api.API;
 
 /**
  * Whether the clients of a run had time for what was asked of them. What comes faster than they can
@@ -23,6 +24,7 @@ import java.util.Map;
  * @param rateCarried so many operations a second the clients of the run carry; infinite when that
  *     was enough
  */
+@API(status = API.Status.STABLE)
 public record ClientLoad(
     int clients, double rate, long neverStarted, int clientsNeeded, double rateCarried) {
   private static final double NANOS_PER_SECOND = 1e9;

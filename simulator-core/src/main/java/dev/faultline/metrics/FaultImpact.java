@@ -4,6 +4,7 @@ import dev.faultline.check.Ending;
 import dev.faultline.fault.FaultSpan;
 import java.util.List;
 import java.util.Optional;
+import org.apiguardian.api.API;
 
 /**
  * What one fault did; {@code docs/figures.md} defines each figure. Times are virtual nanoseconds.
@@ -16,6 +17,7 @@ import java.util.Optional;
  * @param executedTwice until the next fault; empty where the system does not tell
  * @param writesLost likewise
  */
+@API(status = API.Status.STABLE)
 public record FaultImpact(
     FaultSpan fault,
     long until,

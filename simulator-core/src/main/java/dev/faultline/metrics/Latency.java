@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import org.apiguardian.api.API;
 
 /**
  * How long successful operations took, from when the workload wanted them to start until they
@@ -16,6 +17,7 @@ import java.util.Optional;
  *
  * @param count how many operations succeeded, at least 1
  */
+@API(status = API.Status.STABLE)
 public record Latency(long count, long p50, long p90, long p95, long p99, long max) {
 
   /** The usual quantiles; empty of no operations. */

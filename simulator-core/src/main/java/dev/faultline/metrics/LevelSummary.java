@@ -2,6 +2,7 @@ package dev.faultline.metrics;
 
 import dev.faultline.history.LevelCurve;
 import dev.faultline.history.LevelCurve.Change;
+import org.apiguardian.api.API;
 
 /**
  * How high a level rose in the fault phase, and how long it stayed above zero. A stretch that
@@ -12,6 +13,7 @@ import dev.faultline.history.LevelCurve.Change;
  * @param from when the longest stretch above zero began, virtual nanoseconds
  * @param to when it ended; the same moment if there was none
  */
+@API(status = API.Status.STABLE)
 public record LevelSummary(long greatest, long from, long to) {
   /**
    * Measures a level.

@@ -5,12 +5,14 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.LongFunction;
 import java.util.stream.Stream;
+import org.apiguardian.api.API;
 
 /**
  * How long after the beginning of a fault it was detected, or service was back.
  *
  * @param nanos virtual; of what did not come, for how long it was awaited
  */
+@API(status = API.Status.STABLE)
 public record TimeTo(Kind kind, long nanos) {
   public static final TimeTo UNTOLD = new TimeTo(Kind.UNTOLD, 0);
   public static final TimeTo NO_DIP = new TimeTo(Kind.NO_DIP, 0);

@@ -15,11 +15,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
+import org.apiguardian.api.API;
 
 /**
  * What clients saw in the fault phase, whether a history was kept or operations were counted.
  * Latency and availability as a whole leave the warm-up out; counts and values over time do not.
  */
+@API(status = API.Status.STABLE)
 public sealed interface Traffic permits KeptTraffic, CountedTraffic {
   /**
    * @param until the end of the fault phase, as far as the run came; virtual nanoseconds

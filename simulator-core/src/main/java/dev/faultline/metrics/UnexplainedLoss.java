@@ -2,11 +2,13 @@ package dev.faultline.metrics;
 
 import dev.faultline.check.Ending;
 import java.util.List;
+import org.apiguardian.api.API;
 
 /**
  * A dip after the first fault that belongs to no fault, so that the figures of faults leave it out.
  * Times are virtual nanoseconds.
  */
+@API(status = API.Status.STABLE)
 public record UnexplainedLoss(long from, long to, long lost) {
 
   /** Fewer lost operations may be noise. */

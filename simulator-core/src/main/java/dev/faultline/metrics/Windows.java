@@ -1,5 +1,7 @@
 package dev.faultline.metrics;
 
+import org.apiguardian.api.API;
+
 /**
  * A run cut into stretches of equal, round length, for values over time: about 60 to 120 of them.
  * Times are virtual nanoseconds.
@@ -7,6 +9,7 @@ package dev.faultline.metrics;
  * @param length of each window, above 0
  * @param count how many; together they cover the run, and the last may reach beyond it
  */
+@API(status = API.Status.STABLE)
 public record Windows(long length, int count) {
   private static final int MAX_COUNT = 120;
   private static final int LEAST_OPERATIONS = 10;

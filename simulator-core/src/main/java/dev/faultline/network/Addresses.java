@@ -1,6 +1,7 @@
 package dev.faultline.network;
 
 import dev.faultline.values.NodeId;
+import org.apiguardian.api.API;
 
 /**
  * The ends of a message that comes from or goes to an additional {@linkplain NodeId#session
@@ -8,4 +9,5 @@ import dev.faultline.values.NodeId;
  *
  * @param machine the sender's machine
  */
+@API(status = API.Status.STABLE)
 public record Addresses(NodeId machine, NodeId sender, NodeId receiver) {}

@@ -3,6 +3,7 @@ package dev.faultline.network;
 import dev.faultline.values.NodeId;
 import java.util.List;
 import java.util.Locale;
+import org.apiguardian.api.API;
 
 /**
  * A failure domain: a region, a zone or a rack.
@@ -10,6 +11,7 @@ import java.util.Locale;
  * @param nodes those that are said to stand in it
  * @param parts the names of domains of the next level that are said to lie in it
  */
+@API(status = API.Status.STABLE)
 public record Domain(String name, List<NodeId> nodes, List<String> parts) {
   public Domain {
     nodes = List.copyOf(nodes);

@@ -10,12 +10,14 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The regions, zones and racks of a network; any level may be left out. A domain lies in the one of
  * the level above that names it or one of its nodes.
  */
+@API(status = API.Status.STABLE)
 public final class Domains {
   public static final Domains NONE = new Domains(List.of(), List.of(), List.of());
 

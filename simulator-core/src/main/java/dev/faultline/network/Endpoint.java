@@ -2,8 +2,10 @@ package dev.faultline.network;
 
 import dev.faultline.engine.Event;
 import dev.faultline.values.NodeId;
+import org.apiguardian.api.API;
 
 /** An end of a link: a machine that sends and receives. */
+@API(status = API.Status.STABLE)
 public interface Endpoint {
   /** Its name. */
   NodeId id();

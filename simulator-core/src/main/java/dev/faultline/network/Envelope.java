@@ -1,9 +1,12 @@
 package dev.faultline.network;
 
+import org.apiguardian.api.API;
+
 /**
  * A message that only carries one of a protocol inside its own. Traces name what is inside, and
  * faults that aim at a type of message find it there.
  */
+@API(status = API.Status.STABLE)
 public interface Envelope {
   /** The message of the inner protocol. */
   Object content();

@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.apiguardian.api.API;
 
 /**
  * The failure domains of a network, and what lies between them.
@@ -13,6 +14,7 @@ import java.util.stream.Stream;
  * @param zoneRoundTrip between zones of a region for which the matrix has none to itself
  * @param regionBandwidth shared by all that one region sends to another
  */
+@API(status = API.Status.STABLE)
 public record Geography(
     Domains domains,
     List<RoundTrip> matrix,

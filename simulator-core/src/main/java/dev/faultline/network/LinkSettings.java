@@ -4,6 +4,7 @@ import dev.faultline.random.Distribution;
 import dev.faultline.values.Share;
 import java.time.Duration;
 import java.util.Optional;
+import org.apiguardian.api.API;
 
 /**
  * How one direction of a link treats messages.
@@ -16,6 +17,7 @@ import java.util.Optional;
  * @param fifo a connection: order is kept, and a crash of either end drops what is in flight
  * @param bandwidth for messages that are {@link Sized}; empty for no limit
  */
+@API(status = API.Status.STABLE)
 public record LinkSettings(
     Distribution latency,
     Share loss,

@@ -1,8 +1,10 @@
 package dev.faultline.network;
 
 import java.util.Optional;
+import org.apiguardian.api.API;
 
 /** Decides the fate of single messages when they are sent. */
+@API(status = API.Status.STABLE)
 public interface MessageRule {
   /**
    * What becomes of a message; empty to leave it to the link. A rule may count, and remove itself

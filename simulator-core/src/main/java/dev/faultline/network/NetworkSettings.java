@@ -3,6 +3,7 @@ package dev.faultline.network;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.apiguardian.api.API;
 
 /**
  * The network of a run.
@@ -13,6 +14,7 @@ import java.util.stream.Stream;
  * @param geography regions, zones and racks
  * @param tcp makes every link a TCP connection
  */
+@API(status = API.Status.STABLE)
 public record NetworkSettings(
     LinkSettings link,
     List<LinkClass> classes,

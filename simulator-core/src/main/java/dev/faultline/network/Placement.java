@@ -11,12 +11,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apiguardian.api.API;
 
 /**
  * Where each node of a run stands. Level by level, one that nobody placed goes to the domain that
  * has the fewest of its kind, the first of equals; nodes are of a kind when their names begin with
  * the same letter. Clients stand in no rack unless one names them.
  */
+@API(status = API.Status.STABLE)
 public final class Placement {
   public static final Placement NONE = new Placement(Domains.NONE, List.of(), List.of());
 

@@ -1,8 +1,11 @@
 package dev.faultline.network;
 
+import org.apiguardian.api.API;
+
 /**
  * A message with a size. On a link with a bandwidth it takes time, and waits for those before it.
  */
+@API(status = API.Status.STABLE)
 public interface Sized {
   /** Its size on the wire; one of no bytes does not wait. */
   long bytes();

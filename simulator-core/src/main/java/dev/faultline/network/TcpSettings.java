@@ -4,8 +4,10 @@ import dev.faultline.values.About;
 import dev.faultline.values.Defaults;
 import dev.faultline.values.Require;
 import java.time.Duration;
+import org.apiguardian.api.API;
 
 /** Every link is a TCP connection: ordered and lossless, until it breaks. */
+@API(status = API.Status.STABLE)
 public record TcpSettings(
     @About("How long data may stay unacknowledged before the connection breaks.")
         Duration userTimeout) {

@@ -2,8 +2,10 @@ package dev.faultline.network;
 
 import dev.faultline.values.NodeId;
 import java.time.Duration;
+import org.apiguardian.api.API;
 
 /** What nodes are told of where they all stand. Faults do not change it. */
+@API(status = API.Status.STABLE)
 public interface Topology {
   /** A network without regions, zones and racks. */
   Topology FLAT =

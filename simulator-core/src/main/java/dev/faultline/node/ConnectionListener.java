@@ -1,6 +1,7 @@
 package dev.faultline.node;
 
 import dev.faultline.values.NodeId;
+import org.apiguardian.api.API;
 
 /**
  * Implemented by a {@link Node} that wants to know when a connection is refused or breaks. Each
@@ -8,6 +9,7 @@ import dev.faultline.values.NodeId;
  *
  * @param <M> the messages of its protocol
  */
+@API(status = API.Status.STABLE)
 public interface ConnectionListener<M> {
   /**
    * The peer's machine is up and its process is not, so this message was not delivered. The call

@@ -11,6 +11,7 @@ import dev.faultline.work.Workers;
 import java.time.InstantSource;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
+import org.apiguardian.api.API;
 
 /**
  * Everything a node may touch; handed to its constructor. A node has no clock, thread, randomness
@@ -18,6 +19,7 @@ import java.util.random.RandomGenerator;
  *
  * @param <M> the messages this node sends
  */
+@API(status = API.Status.STABLE)
 public interface Context<M> {
   /** This node. */
   NodeId self();

@@ -1,6 +1,7 @@
 package dev.faultline.node;
 
 import dev.faultline.values.NodeId;
+import org.apiguardian.api.API;
 
 /**
  * One life of a node's program. A crash throws the object away; a restart builds a new one over the
@@ -9,6 +10,7 @@ import dev.faultline.values.NodeId;
  *
  * @param <M> the messages of its protocol, a sealed interface of records
  */
+@API(status = API.Status.STABLE)
 public interface Node<M> {
   /** Recovers from the disk and arms timers. The first handler of a life. */
   void start();

@@ -1,6 +1,9 @@
 package dev.faultline.node;
 
+import org.apiguardian.api.API;
+
 /** How an incarnation of a node ends. */
+@API(status = API.Status.STABLE)
 public enum Termination {
   /** The machine lost power: unsynced writes may be lost, and its peers hear nothing. */
   CRASH,

@@ -1,8 +1,10 @@
 package dev.faultline.node;
 
 import java.time.Duration;
+import org.apiguardian.api.API;
 
 /** A timer of one life of a node. See {@link Context#timer}. */
+@API(status = API.Status.STABLE)
 public interface Timer {
   /**
    * (Re)starts the timer: it fires once, no earlier than this long from now on the node's own

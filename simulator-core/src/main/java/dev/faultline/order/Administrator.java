@@ -2,6 +2,7 @@ package dev.faultline.order;
 
 import dev.faultline.node.Node;
 import java.util.function.Consumer;
+import org.apiguardian.api.API;
 
 /**
  * A node that carries out the orders of an operator, one at a time. It asks the servers, and asks
@@ -9,6 +10,7 @@ import java.util.function.Consumer;
  *
  * @param <M> the protocol's messages
  */
+@API(status = API.Status.STABLE)
 public interface Administrator<M> extends Node<M> {
   /**
    * Starts to carry out an order. The last one has ended, or was given up.

@@ -2,8 +2,10 @@ package dev.faultline.order;
 
 import dev.faultline.values.NodeId;
 import java.util.List;
+import org.apiguardian.api.API;
 
 /** What an operator asks of a running system. */
+@API(status = API.Status.STABLE)
 public sealed interface Order {
   /**
    * A server that is no member becomes one.

@@ -1,6 +1,9 @@
 package dev.faultline.order;
 
+import org.apiguardian.api.API;
+
 /** How an order ended, for the administrator who had to see to it. */
+@API(status = API.Status.STABLE)
 public sealed interface OrderOutcome {
   /** It is carried out. */
   record Done() implements OrderOutcome {}

@@ -5,11 +5,13 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import org.apiguardian.api.API;
 
 /**
  * How the random decisions of a run are answered, other than by its seed alone. It is data: a
  * search strategy finds it, and a scenario file keeps it, so that the run can be had again.
  */
+@API(status = API.Status.STABLE)
 public record Chance(
     @About("Other futures of the same past.") List<Salt> salts,
     @About("Each link and each server has a speed of its own, within what is declared.")

@@ -1,9 +1,12 @@
 package dev.faultline.random;
 
+import org.apiguardian.api.API;
+
 /**
  * The only door to chance. Every random decision of a run is one call of {@link #bits}; by default
  * {@link KeyedChoices} answers from the seed, and a search strategy may answer instead.
  */
+@API(status = API.Status.STABLE)
 public interface Choices {
   /**
    * Decides.

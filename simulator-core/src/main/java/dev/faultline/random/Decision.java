@@ -1,11 +1,13 @@
 package dev.faultline.random;
 
 import dev.faultline.values.Hash;
+import org.apiguardian.api.API;
 
 /**
  * The kinds of random decision. The name of a kind enters the key of its decisions, so a new kind
  * moves none of the others.
  */
+@API(status = API.Status.STABLE)
 public enum Decision {
   /** Is a message lost? */
   LOSS,

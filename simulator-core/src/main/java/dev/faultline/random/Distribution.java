@@ -6,11 +6,13 @@ import dev.faultline.values.Require;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import org.apiguardian.api.API;
 
 /**
  * A distribution of durations. A sample is the quantile of one random number, so that a larger
  * number never gives a shorter duration: a search strategy can steer it.
  */
+@API(status = API.Status.STABLE)
 public sealed interface Distribution {
   /** The longest sample that any distribution gives: 1000 hours. */
   long MAX_NANOS = 1_000L * 3_600_000_000_000L;

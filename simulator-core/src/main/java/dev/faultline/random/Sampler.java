@@ -3,9 +3,11 @@ package dev.faultline.random;
 import dev.faultline.values.DurationRange;
 import java.time.Duration;
 import java.util.List;
+import org.apiguardian.api.API;
 
 /** A distribution made ready for many samples: its parameters as plain numbers. */
 @FunctionalInterface
+@API(status = API.Status.STABLE)
 public interface Sampler {
   /** The duration at a quantile, in nanoseconds, from 64 random bits. */
   long sample(long bits);

@@ -3,8 +3,10 @@ package dev.faultline.service;
 import dev.faultline.history.Operation;
 import java.time.Duration;
 import java.util.Optional;
+import org.apiguardian.api.API;
 
 /** Chooses what one operation of a generated workload is about. */
+@API(status = API.Status.STABLE)
 public interface Chooser {
   /** A key, by the popularity that the workload says; always the same for one operation. */
   String key();

@@ -1,8 +1,10 @@
 package dev.faultline.service;
 
 import java.util.Optional;
+import org.apiguardian.api.API;
 
 /** What a key-value store answers. */
+@API(status = API.Status.STABLE)
 public sealed interface KvResult {
   /** To a get: the value, or nothing for an absent key. */
   record Found(Optional<String> value) implements KvResult {}

@@ -1,8 +1,10 @@
 package dev.faultline.service;
 
 import dev.faultline.values.About;
+import org.apiguardian.api.API;
 
 /** What clients ask of a register. */
+@API(status = API.Status.STABLE)
 public sealed interface RegisterOperation {
   /** Reads the value. */
   @About("Reads the value.")

@@ -21,6 +21,7 @@ import java.util.SequencedMap;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
+import org.apiguardian.api.API;
 
 /**
  * What clients see, whichever protocol is underneath: which operations there are, how a workload
@@ -29,6 +30,7 @@ import java.util.function.Function;
  * <p>Found by name through {@link java.util.ServiceLoader}: list the class in {@code
  * META-INF/services/dev.faultline.service.Service}.
  */
+@API(status = API.Status.STABLE)
 public interface Service {
   /** The name in scenarios: {@code kv}. */
   String name();

@@ -1,8 +1,10 @@
 package dev.faultline.simulation;
 
 import dev.faultline.values.Drift;
+import org.apiguardian.api.API;
 
 /** What a system relies on to stay safe, as far as clocks are concerned. */
+@API(status = API.Status.STABLE)
 public sealed interface ClockAssumption {
   /** Clocks may do anything. */
   record None() implements ClockAssumption {}

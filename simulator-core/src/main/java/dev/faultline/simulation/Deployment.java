@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.function.Function;
+import org.apiguardian.api.API;
 
 /**
  * A protocol with its configuration and its servers: what one run is made of. It holds no state of
@@ -23,6 +24,7 @@ import java.util.function.Function;
  *
  * @param <M> the messages of the protocol
  */
+@API(status = API.Status.STABLE)
 public interface Deployment<M> {
   /** The program of a server's next life. */
   Node<M> node(Context<M> context);

@@ -1,5 +1,7 @@
 package dev.faultline.simulation;
 
+import org.apiguardian.api.API;
+
 /**
  * What a system tolerates without breaking a promise. Duplication and reordering of messages are
  * always within the budget; so is everything else that a network does, unless {@code timing} says
@@ -14,6 +16,7 @@ package dev.faultline.simulation;
  * @param timing what it relies on to stay safe of the network, of the pace of its servers, and of
  *     wall clocks
  */
+@API(status = API.Status.STABLE)
 public record FaultBudget(
     int stopped, int wiped, ClockAssumption clocks, boolean diskDamage, TimingAssumption timing) {
   /** For a system that is safe on any network, however long its servers stand still. */

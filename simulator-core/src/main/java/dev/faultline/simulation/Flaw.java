@@ -1,5 +1,7 @@
 package dev.faultline.simulation;
 
+import org.apiguardian.api.API;
+
 /**
  * A published bug, rebuilt over the correct protocol.
  *
@@ -7,4 +9,5 @@ package dev.faultline.simulation;
  * @param about what the bug does, in one sentence
  * @param source where it was published
  */
+@API(status = API.Status.STABLE)
 public record Flaw(String id, String about, String source) {}

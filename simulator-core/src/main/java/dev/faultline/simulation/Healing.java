@@ -1,6 +1,9 @@
 package dev.faultline.simulation;
 
+import org.apiguardian.api.API;
+
 /** What ends with the fault phase, before the system has to make progress. */
+@API(status = API.Status.STABLE)
 public enum Healing {
   /** Nothing: the run is over, and progress is not judged. */
   NONE,

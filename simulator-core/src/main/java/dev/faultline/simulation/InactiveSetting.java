@@ -1,6 +1,7 @@
 package dev.faultline.simulation;
 
 import java.util.stream.Stream;
+import org.apiguardian.api.API;
 
 /**
  * A setting or a flaw that has no effect under a configuration. Whoever states it gets a warning.
@@ -9,6 +10,7 @@ import java.util.stream.Stream;
  * @param needs what would give it an effect, in words that follow "it needs": {@code "mode:
  *     asynchronous"}
  */
+@API(status = API.Status.STABLE)
 public record InactiveSetting(String name, String needs) {
   /** These settings and flaws, unless what they need is the case. */
   public static Stream<InactiveSetting> unless(boolean met, String needs, String... names) {

@@ -1,5 +1,7 @@
 package dev.faultline.simulation;
 
+import org.apiguardian.api.API;
+
 /**
  * A setting that does not do what it seems to, on the network or with the faults of a run.
  *
@@ -7,6 +9,7 @@ package dev.faultline.simulation;
  * @param problem in words that follow a colon
  * @param refused is a scenario with it bad input? Otherwise it gets a warning
  */
+@API(status = API.Status.STABLE)
 public record Misfit(String setting, String problem, boolean refused) {
   /** The setting and its problem. */
   public String sentence() {

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.apiguardian.api.API;
 
 /**
  * How a run is watched; nothing here changes what happens in it, but for {@code choices}.
@@ -24,6 +25,7 @@ import java.util.stream.Stream;
  * @param observers see every fact, after the invariants
  * @param tape sees everything that happens, if given; what gives the trace its steps is one
  */
+@API(status = API.Status.STABLE)
 public record Options(
     Optional<List<Invariant>> invariants,
     List<Validation> validations,

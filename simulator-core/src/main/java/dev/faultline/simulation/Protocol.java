@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import org.apiguardian.api.API;
 
 /**
  * A system under test. Found by name through {@link java.util.ServiceLoader}: list the class in
@@ -14,6 +15,7 @@ import java.util.function.Consumer;
  * @param <C> its configuration: a record of value types with an {@code @About} on each component;
  *     the scenario language and the YAML schema are derived from it
  */
+@API(status = API.Status.STABLE)
 public interface Protocol<C extends Record> {
   /** The name in scenarios: {@code raft}. */
   String name();

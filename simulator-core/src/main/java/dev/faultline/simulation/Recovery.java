@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import org.apiguardian.api.API;
 
 /**
  * The calm after the faults, and how soon the system must make progress in it.
@@ -27,6 +28,7 @@ import java.util.Optional;
  *     judges the rest}
  * @param proof how the system shows that it works again
  */
+@API(status = API.Status.STABLE)
 public record Recovery(
     Distribution latency,
     Distribution sync,

@@ -21,6 +21,7 @@ import dev.faultline.metrics.UnexplainedLoss;
 import dev.faultline.workload.PlannedOperation;
 import java.util.List;
 import java.util.Optional;
+import org.apiguardian.api.API;
 
 /**
  * What came of a run. Everybody who tells of latency, availability or outages asks here, so that
@@ -48,6 +49,7 @@ import java.util.Optional;
  * @param levels the levels that nodes reported, by name
  * @param readings what was measured on the way
  */
+@API(status = API.Status.STABLE)
 public record RunResult(
     long seed,
     Verdict verdict,

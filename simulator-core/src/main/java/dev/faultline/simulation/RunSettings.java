@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.apiguardian.api.API;
 
 /**
  * Everything that decides a run, but for the system and its configuration.
@@ -46,6 +47,7 @@ import java.util.stream.Stream;
  * @param history what is kept of the operations
  * @param semantics the version of simulated behaviour
  */
+@API(status = API.Status.STABLE)
 public record RunSettings(
     long seed,
     Chance chance,

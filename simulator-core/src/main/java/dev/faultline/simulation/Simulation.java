@@ -41,6 +41,7 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongConsumer;
 import java.util.function.Predicate;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -50,6 +51,7 @@ import org.jspecify.annotations.Nullable;
  * {@link #runFor}, {@link #runUntil(Class, Duration)}, with {@link #apply} and {@link #deliver} in
  * between.
  */
+@API(status = API.Status.STABLE)
 public final class Simulation {
   /** The node that carries out orders, in a system that takes some. */
   public static final NodeId ADMINISTRATOR = NodeId.of("admin");

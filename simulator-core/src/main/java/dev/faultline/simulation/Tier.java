@@ -4,6 +4,7 @@ import dev.faultline.values.NodeId;
 import dev.faultline.values.Require;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param usual how many there are unless a scenario says
  * @param least how many there have to be
  */
+@API(status = API.Status.STABLE)
 public record Tier(String name, char letter, int usual, int least) {
   /** The only one of most systems: {@code n1} onwards. */
   public static final Tier SERVERS = new Tier("servers", 'n', 3, 1);

@@ -1,6 +1,7 @@
 package dev.faultline.simulation;
 
 import java.time.Duration;
+import org.apiguardian.api.API;
 
 /**
  * A time after which a node of a system no longer waits for answers. On a network where those take
@@ -13,6 +14,7 @@ import java.time.Duration;
  * @param otherwise what becomes of it when they do not, in words that follow a colon: {@code "no
  *     server can win an election"}
  */
+@API(status = API.Status.STABLE)
 public record Timeout(
     String setting, Duration longest, Waiting waiting, int answers, String otherwise) {
   /** Who waits for servers. */

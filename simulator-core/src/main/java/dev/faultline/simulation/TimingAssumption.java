@@ -4,6 +4,7 @@ import dev.faultline.values.Require;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.apiguardian.api.API;
 
 /**
  * What a system relies on to stay safe, as far as the network, the pace of nodes and the hands of
@@ -20,6 +21,7 @@ import java.util.stream.Stream;
  *     its disk. Empty for a system that bears pauses of any length
  * @param steadyClocks do wall clocks never jump? They may be wrong from the start all the same
  */
+@API(status = API.Status.STABLE)
 public record TimingAssumption(
     Optional<Duration> delay, boolean connected, Optional<Duration> pause, boolean steadyClocks) {
   /** Any delay, loss, partition, pause and jump is tolerated. */

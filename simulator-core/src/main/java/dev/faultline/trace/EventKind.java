@@ -1,8 +1,10 @@
 package dev.faultline.trace;
 
 import dev.faultline.values.Hash;
+import org.apiguardian.api.API;
 
 /** What kind of step an event is. */
+@API(status = API.Status.STABLE)
 public enum EventKind {
   /** A life of a node begins. */
   START,

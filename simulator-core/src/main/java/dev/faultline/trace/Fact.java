@@ -1,5 +1,7 @@
 package dev.faultline.trace;
 
+import org.apiguardian.api.API;
+
 /**
  * Something a node reports because its paper says that it happened: {@code BecameLeader(term)},
  * {@code Committed(index, term, value)}. Invariants, coverage, traces and diagrams read facts and
@@ -8,6 +10,7 @@ package dev.faultline.trace;
  * <p>Facts are records whose components are numbers, booleans, strings, enums, {@link
  * dev.faultline.values.NodeId}, optionals, lists and records of such.
  */
+@API(status = API.Status.STABLE)
 public interface Fact {
   /**
    * What happened, in words that go on after the name of the node: {@code "became leader of term

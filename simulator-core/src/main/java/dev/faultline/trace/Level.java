@@ -1,6 +1,7 @@
 package dev.faultline.trace;
 
 import java.util.Optional;
+import org.apiguardian.api.API;
 
 /**
  * The fact that a number of its node has changed: locks held, transactions in doubt, the length of
@@ -8,6 +9,7 @@ import java.util.Optional;
  * it. A node that stops has none any more until it reports again, unless the level {@linkplain
  * #outlivesCrashes outlives crashes}.
  */
+@API(status = API.Status.STABLE)
 public interface Level extends Fact {
   /** What is counted, in a word that scenarios can use: {@code inDoubt}. */
   String level();

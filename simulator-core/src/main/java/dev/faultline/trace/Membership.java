@@ -2,11 +2,13 @@ package dev.faultline.trace;
 
 import dev.faultline.values.NodeId;
 import java.util.List;
+import org.apiguardian.api.API;
 
 /**
  * The fact that its node learnt which servers are members with a vote from now on. Fault targets
  * such as {@code majority} and {@code follower} go by the newest of them.
  */
+@API(status = API.Status.STABLE)
 public interface Membership extends Fact {
   /** The place of the change in the order of all changes, such as its index in the log. */
   long position();

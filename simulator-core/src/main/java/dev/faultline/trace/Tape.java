@@ -3,12 +3,14 @@ package dev.faultline.trace;
 import dev.faultline.values.NodeId;
 import java.util.Optional;
 import java.util.function.Supplier;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Sees what happens in a run while it happens, as objects that nobody has turned into text yet.
  * Nothing it does changes the run.
  */
+@API(status = API.Status.STABLE)
 public interface Tape {
   /** Why a message was held that a fault made late. */
   String DELAYED = "a fault delayed it";

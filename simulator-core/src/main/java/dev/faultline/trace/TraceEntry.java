@@ -2,8 +2,10 @@ package dev.faultline.trace;
 
 import dev.faultline.values.NodeId;
 import java.util.Optional;
+import org.apiguardian.api.API;
 
 /** A line of a trace. Times are virtual nanoseconds. */
+@API(status = API.Status.STABLE)
 public sealed interface TraceEntry {
   /** When it happened. */
   long time();

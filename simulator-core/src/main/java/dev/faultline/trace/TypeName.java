@@ -1,11 +1,13 @@
 package dev.faultline.trace;
 
 import dev.faultline.values.Hash;
+import org.apiguardian.api.API;
 
 /**
  * The name of a kind of event, with its hash: the simple name of a message's class, the name of a
  * timer, the key of a fault.
  */
+@API(status = API.Status.STABLE)
 public record TypeName(String name, long key) {
   private static final ClassValue<TypeName> OF_CLASS =
       new ClassValue<>() {

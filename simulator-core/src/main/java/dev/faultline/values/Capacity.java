@@ -1,10 +1,13 @@
 package dev.faultline.values;
 
+import org.apiguardian.api.API;
+
 /**
  * How many there may be at once; written as a number, or {@code unlimited}.
  *
  * @param most at least 0
  */
+@API(status = API.Status.STABLE)
 public record Capacity(int most) {
   public static final Capacity ONE = new Capacity(1);
   public static final Capacity UNLIMITED = new Capacity(Integer.MAX_VALUE);

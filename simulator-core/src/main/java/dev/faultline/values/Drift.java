@@ -2,6 +2,7 @@ package dev.faultline.values;
 
 import java.math.BigDecimal;
 import java.math.RoundingMode;
+import org.apiguardian.api.API;
 
 /**
  * How much faster (positive) or slower (negative) a clock runs than true time; written {@code
@@ -10,6 +11,7 @@ import java.math.RoundingMode;
  * @param partsPerBillion above -900 000 000 (a tenth of true speed) and at most 8 000 000 000 (nine
  *     times)
  */
+@API(status = API.Status.STABLE)
 public record Drift(long partsPerBillion) {
   /** A clock that runs true. */
   public static final Drift NONE = new Drift(0);

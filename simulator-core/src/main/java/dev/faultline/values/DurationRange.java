@@ -1,6 +1,7 @@
 package dev.faultline.values;
 
 import java.time.Duration;
+import org.apiguardian.api.API;
 
 /**
  * A duration that is drawn uniformly at each use: {@code 150ms..300ms}; a single duration is a
@@ -9,6 +10,7 @@ import java.time.Duration;
  * @param min the shortest, at least 0
  * @param max the longest, at least {@code min}
  */
+@API(status = API.Status.STABLE)
 public record DurationRange(Duration min, Duration max) {
   public DurationRange {
     if (min.isNegative()) {

@@ -1,6 +1,7 @@
 package dev.faultline.values;
 
 import java.util.regex.Pattern;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -9,6 +10,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Two ids are equal when their names are. Ids order naturally, so {@code n2} comes before {@code
  * n10}.
  */
+@API(status = API.Status.STABLE)
 public final class NodeId implements Comparable<NodeId> {
   private static final Pattern NAME = Pattern.compile("[A-Za-z][A-Za-z0-9_-]{0,62}");
 

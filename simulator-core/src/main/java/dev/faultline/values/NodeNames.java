@@ -3,11 +3,13 @@ package dev.faultline.values;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.apiguardian.api.API;
 
 /**
  * What the user calls some nodes: {@code payment} for {@code n4}. For display only: keys of random
  * decisions, fingerprints and JSON keep the ids.
  */
+@API(status = API.Status.STABLE)
 public record NodeNames(Map<NodeId, String> byNode) {
   /** Every node is shown under its id. */
   public static final NodeNames NONE = new NodeNames(Map.of());

@@ -1,6 +1,7 @@
 package dev.faultline.values;
 
 import java.math.BigDecimal;
+import org.apiguardian.api.API;
 
 /**
  * How often something happens, in total over all its sources; written {@code 200/s}, {@code 3/m} or
@@ -8,6 +9,7 @@ import java.math.BigDecimal;
  *
  * @param perSecond above 0, finite
  */
+@API(status = API.Status.STABLE)
 public record Rate(double perSecond) {
   public Rate {
     if (!(perSecond > 0 && perSecond <= 1e9)) {

@@ -1,9 +1,12 @@
 package dev.faultline.values;
 
+import org.apiguardian.api.API;
+
 /**
  * The version of simulated behaviour. A correction that changes what happens in a run applies from
  * one version on, so that stored recordings and failures replay as they were written.
  */
+@API(status = API.Status.STABLE)
 public enum Semantics {
   /** The behaviour of the first release. */
   V1(1),

@@ -1,12 +1,14 @@
 package dev.faultline.values;
 
 import java.math.BigDecimal;
+import org.apiguardian.api.API;
 
 /**
  * A share or probability in [0, 1], dimensionless; written {@code 0.1%} or {@code 0.001}.
  *
  * @param value from 0 (never) to 1 (always)
  */
+@API(status = API.Status.STABLE)
 public record Share(double value) {
   public static final Share NONE = new Share(0);
   public static final Share ALL = new Share(1);

@@ -1,11 +1,14 @@
 package dev.faultline.work;
 
+import org.apiguardian.api.API;
+
 /**
  * What a node does with the jobs of its {@link Workers}. Each is either done or shed, unless the
  * node crashes before.
  *
  * @param <J> what the node calls a job
  */
+@API(status = API.Status.STABLE)
 public interface Jobs<J> {
   /** Why a job is never worked on. */
   enum Shed {

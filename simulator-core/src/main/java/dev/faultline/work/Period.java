@@ -1,5 +1,7 @@
 package dev.faultline.work;
 
+import org.apiguardian.api.API;
+
 /**
  * When a run is measured, in virtual nanoseconds.
  *
@@ -7,6 +9,7 @@ package dev.faultline.work;
  * @param until the end of the fault phase
  * @param window values over time, which begin at 0, are for stretches of this length; above 0
  */
+@API(status = API.Status.STABLE)
 public record Period(long from, long until, long window) {
   /** Nothing is measured. */
   public static final Period NEVER = new Period(0, 0, 1);

@@ -1,6 +1,9 @@
 package dev.faultline.work;
 
+import org.apiguardian.api.API;
+
 /** Which job a free worker takes, and which one is shed when the queue is full. */
+@API(status = API.Status.STABLE)
 public enum QueuePolicy {
   /** First in, first out; a full queue rejects the newcomer. What has expired is done in vain. */
   REJECT,

@@ -3,6 +3,7 @@ package dev.faultline.work;
 import java.util.List;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
+import org.apiguardian.api.API;
 
 /**
  * What the workers of a server, or of a group of servers, had to do between the warm-up and the end
@@ -16,6 +17,7 @@ import java.util.stream.IntStream;
  *     worked on; up to the most that there were, or to 64
  * @param overTime one for each window of the fault phase, the warm-up included
  */
+@API(status = API.Status.STABLE)
 public record ServerLoad(
     String name,
     long workers,

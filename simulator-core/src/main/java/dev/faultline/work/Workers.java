@@ -1,11 +1,14 @@
 package dev.faultline.work;
 
+import org.apiguardian.api.API;
+
 /**
  * The workers of one life of a node, with the queue in front of them. Work takes time and keeps no
  * handler from running. It is slowed and paused with its machine, and lost when that crashes.
  *
  * @param <J> what the node calls a job
  */
+@API(status = API.Status.STABLE)
 public interface Workers<J> {
   /**
    * Gives a job to a free worker, or lets it wait for one. Jobs may begin or be shed before this

@@ -7,8 +7,10 @@ import dev.faultline.values.Require;
 import dev.faultline.values.Spelled;
 import java.time.Duration;
 import java.util.List;
+import org.apiguardian.api.API;
 
 /** When the operations of an open loop are due. */
+@API(status = API.Status.STABLE)
 public sealed interface Arrivals {
   /**
    * Do they need the rate of the workload? The others say how many come, and a rate scales them.

@@ -3,6 +3,7 @@ package dev.faultline.workload;
 import dev.faultline.history.Outcome;
 import dev.faultline.node.Node;
 import java.util.function.Consumer;
+import org.apiguardian.api.API;
 
 /**
  * A node that performs operations of a service on behalf of one user.
@@ -19,6 +20,7 @@ import java.util.function.Consumer;
  * @param <O> the service's operations
  * @param <R> the service's results
  */
+@API(status = API.Status.STABLE)
 public interface Client<M, O, R> extends Node<M> {
   /**
    * Starts an operation.

@@ -10,6 +10,7 @@ import java.util.Collections;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.apiguardian.api.API;
 
 /**
  * What clients do.
@@ -30,6 +31,7 @@ import java.util.TreeMap;
  * @param think how long a client of a closed loop waits before each operation
  * @param work how much work an operation is for a server; empty for what is usual in the service
  */
+@API(status = API.Status.STABLE)
 public record WorkloadSettings(
     String service,
     int clients,

@@ -19,13 +19,15 @@ record ImportOrder(String root, List<Rank> ranks) {
   record Rank(List<String> packages, List<String> libraries) {}
 
   private static final List<String> CORE_LIBRARIES =
-      List.of("java.", "org.jspecify.", "org.HdrHistogram.");
-  private static final List<String> PROTOCOL_LIBRARIES = List.of("java.", "org.jspecify.");
+      List.of("java.", "org.apiguardian.", "org.jspecify.", "org.HdrHistogram.");
+  private static final List<String> PROTOCOL_LIBRARIES =
+      List.of("java.", "org.apiguardian.", "org.jspecify.");
   private static final List<String> REPORT_LIBRARIES =
       List.of(
           "java.",
           "javax.",
           "org.w3c.dom.",
+          "org.apiguardian.",
           "org.jspecify.",
           "org.HdrHistogram.",
           "org.jfree.",

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.apiguardian.api.API;
 
 /**
  * What the seeds of a campaign reached: for each thing in how many seeds it happened.
@@ -13,6 +14,7 @@ import java.util.TreeMap;
  * @param signs what should happen sometimes, by name
  * @param checks the checks, by name: in how many seeds they judged something
  */
+@API(status = API.Status.STABLE)
 public record Coverage(
     SortedMap<String, Long> facts, SortedMap<String, Sign> signs, SortedMap<String, Long> checks) {
   /**

@@ -1,8 +1,10 @@
 package dev.faultline.campaign;
 
 import dev.faultline.campaign.run.SeedOutcome;
+import org.apiguardian.api.API;
 
 /** How many seeds ended how. */
+@API(status = API.Status.STABLE)
 public record SeedCounts(long passed, long failed, long undecided, long idle) {
   /** No seed yet. */
   public static final SeedCounts NONE = new SeedCounts(0, 0, 0, 0);

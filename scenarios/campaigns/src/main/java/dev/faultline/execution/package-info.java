@@ -1,5 +1,7 @@
 /** Runs of a scenario: watched, traced around a violation, and repeated in a second JVM. */
+@API(status = API.Status.INTERNAL)
 @NullMarked
 package dev.faultline.execution;
 
+import org.apiguardian.api.API;
 import org.jspecify.annotations.NullMarked;

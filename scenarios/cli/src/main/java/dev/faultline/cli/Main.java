@@ -1,6 +1,9 @@
 package dev.faultline.cli;
 
+import org.apiguardian.api.API;
+
 /** The front door of the program. */
+@API(status = API.Status.STABLE)
 public final class Main {
   private Main() {}
 

@@ -15,6 +15,7 @@ import java.util.Optional;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
+import org.apiguardian.api.API;
 
 /**
  * Scenarios, fault schedules and workloads for properties with jqwik. A failing example shrinks
@@ -34,6 +35,7 @@ import net.jqwik.api.Combinators;
  * }
  * }</pre>
  */
+@API(status = API.Status.STABLE)
 public final class FaultlineArbitraries {
   private static final int MOST_FAULTS = 8;
   private static final int MOST_CLIENTS = 5;

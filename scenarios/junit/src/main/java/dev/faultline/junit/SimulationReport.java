@@ -3,6 +3,7 @@ package dev.faultline.junit;
 import dev.faultline.campaign.Coverage;
 import dev.faultline.campaign.SeedCounts;
 import java.util.List;
+import org.apiguardian.api.API;
 
 /**
  * What the seeds of a test did together.
@@ -11,6 +12,7 @@ import java.util.List;
  * @param failed the seeds that did not end as the scenario expects
  * @param coverage what happened in how many of them
  */
+@API(status = API.Status.STABLE)
 public record SimulationReport(SeedCounts counts, List<Long> failed, Coverage coverage) {
   public SimulationReport {
     failed = List.copyOf(failed);

@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.function.LongFunction;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
+import org.apiguardian.api.API;
 import org.junit.jupiter.api.DynamicTest;
 import org.opentest4j.AssertionFailedError;
 
@@ -31,6 +32,7 @@ import org.opentest4j.AssertionFailedError;
  *
  * <p>The system properties are those of {@link SimulationTest}.
  */
+@API(status = API.Status.STABLE)
 public final class Simulations {
   private static final long FIRST_SEED = 1;
 

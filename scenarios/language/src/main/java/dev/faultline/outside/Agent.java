@@ -11,12 +11,14 @@ import java.util.Map;
 import java.util.Set;
 import java.util.jar.JarFile;
 import java.util.jar.Manifest;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Does for programs on the ordinary class path, such as those of tests, what {@link WatchingLoader}
  * does for others. The JVM starts it: {@code java -javaagent:scenarios.jar}.
  */
+@API(status = API.Status.STABLE)
 public final class Agent implements ClassFileTransformer {
   private static final ClassLoader OURS = Agent.class.getClassLoader();
 

@@ -1,8 +1,10 @@
 package dev.faultline.scenario;
 
 import dev.faultline.check.Validation;
+import org.apiguardian.api.API;
 
 /** Something that a scenario wants judged. */
+@API(status = API.Status.STABLE)
 public sealed interface Check {
   /** The history is explained by one copy of the service: {@code linearizable}. */
   record Linearizable() implements Check {}

@@ -5,8 +5,10 @@ import dev.faultline.check.Verdict;
 import dev.faultline.check.Violation;
 import dev.faultline.simulation.RunResult;
 import java.util.Optional;
+import org.apiguardian.api.API;
 
 /** How a run is expected to end. */
+@API(status = API.Status.STABLE)
 public sealed interface Expectation {
   /** Did the run end this way? */
   boolean metBy(RunResult result);

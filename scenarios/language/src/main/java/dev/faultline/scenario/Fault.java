@@ -3,8 +3,10 @@ package dev.faultline.scenario;
 import dev.faultline.fault.Effect;
 import dev.faultline.fault.FaultAction;
 import dev.faultline.fault.FaultRule;
+import org.apiguardian.api.API;
 
 /** One entry of a scenario's faults. */
+@API(status = API.Status.STABLE)
 public sealed interface Fault {
   /** Unique in the scenario. */
   String id();

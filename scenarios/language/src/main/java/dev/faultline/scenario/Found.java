@@ -4,6 +4,7 @@ import dev.faultline.check.Verdict;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.values.About;
 import java.util.List;
+import org.apiguardian.api.API;
 
 /**
  * The mark of a scenario that shows a bug which a search found. It is run as a test: as long as a
@@ -11,6 +12,7 @@ import java.util.List;
  *
  * @param witness the last of them is the one that must not happen
  */
+@API(status = API.Status.STABLE)
 public record Found(
     @About("The check that was broken.") String check,
     @About("The program in which it was broken.") String version,

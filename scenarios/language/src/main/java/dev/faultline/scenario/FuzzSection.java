@@ -8,11 +8,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import org.apiguardian.api.API;
 
 /**
  * What a swarm may draw for each seed. What is left out is drawn from what is usual for the
  * protocol.
  */
+@API(status = API.Status.STABLE)
 public record FuzzSection(
     @About("How many servers there are.") Optional<Possible<Integer>> nodes,
     @About("Length of the fault phase, virtual time.") Optional<Possible<Duration>> duration,

@@ -22,8 +22,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import org.apiguardian.api.API;
 
 /** The network between all nodes, clients included. */
+@API(status = API.Status.STABLE)
 public record NetworkSection(
     @About("One-way travel time of a message.") Distribution latency,
     @About("Share of messages lost.") Share loss,

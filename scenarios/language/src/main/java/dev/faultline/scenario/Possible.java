@@ -1,8 +1,10 @@
 package dev.faultline.scenario;
 
 import java.util.List;
+import org.apiguardian.api.API;
 
 /** The values that may be drawn for something; a single value is what it always is. */
+@API(status = API.Status.STABLE)
 public sealed interface Possible<T> {
   /** Exactly this. */
   static <T> Possible<T> only(T value) {

@@ -8,6 +8,7 @@ import dev.faultline.simulation.Options;
 import dev.faultline.simulation.RunSettings;
 import java.util.List;
 import java.util.Optional;
+import org.apiguardian.api.API;
 
 /**
  * All that one run needs. Invariants and validations judge a single run; prepare again for the
@@ -20,6 +21,7 @@ import java.util.Optional;
  * @param observers who else sees every fact
  * @param expectation how it should end
  */
+@API(status = API.Status.STABLE)
 public record PreparedRun(
     Deployment<?> deployment,
     RunSettings settings,

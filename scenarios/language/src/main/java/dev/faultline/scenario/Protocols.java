@@ -19,9 +19,11 @@ import java.util.ServiceLoader;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /** The protocols that scenarios can name. */
+@API(status = API.Status.STABLE)
 public final class Protocols {
   private final SortedMap<String, Protocol<?>> byName;
   private final SequencedMap<String, Service> services;

@@ -19,11 +19,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.apiguardian.api.API;
 
 /**
  * A scenario, valid and complete: every default is filled in. Two scenarios with equal parts run
  * alike.
  */
+@API(status = API.Status.STABLE)
 public record Scenario(
     @About("For people, and for the folder of the results; the file's name when left out.")
         String name,

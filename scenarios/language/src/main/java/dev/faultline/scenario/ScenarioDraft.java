@@ -12,8 +12,10 @@ import dev.faultline.workload.WorkloadSettings;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import org.apiguardian.api.API;
 
 /** A scenario while parts of it are being replaced; the parts are those of {@link Scenario}. */
+@API(status = API.Status.STABLE)
 public final class ScenarioDraft {
   public String name;
   public String about;

@@ -6,6 +6,7 @@ import dev.faultline.values.NodeId;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param stated the paths of the settings that the author of the scenario wrote; empty for a
  *     configuration that the program made. They decide warnings only, and do not count in equality
  */
+@API(status = API.Status.STABLE)
 public record SystemSection(
     String protocol,
     List<NodeId> nodes,

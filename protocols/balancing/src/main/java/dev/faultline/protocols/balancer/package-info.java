@@ -4,7 +4,9 @@
  * Dispatcher} sends each, and a {@code Picker} offers the policy the hosts that health and routing
  * allow.
  */
+@API(status = API.Status.INTERNAL)
 @NullMarked
 package dev.faultline.protocols.balancer;
 
+import org.apiguardian.api.API;
 import org.jspecify.annotations.NullMarked;

@@ -8,7 +8,9 @@
  * <p>Read {@link dev.faultline.protocols.consensus.ConsensusNode} first: it explains how a vote
  * travels, and why nothing can go wrong on the way.
  */
+@API(status = API.Status.INTERNAL)
 @NullMarked
 package dev.faultline.protocols.consensus;
 
+import org.apiguardian.api.API;
 import org.jspecify.annotations.NullMarked;

@@ -1,6 +1,7 @@
 package dev.faultline.protocols.multipaxos;
 
 import dev.faultline.protocols.replicated.Command;
+import org.apiguardian.api.API;
 
 /**
  * What an acceptor accepted last in a slot.
@@ -8,4 +9,5 @@ import dev.faultline.protocols.replicated.Command;
  * @param ballot {@link Ballot#NONE} when the server did not accept the value but learned that it
  *     was chosen
  */
+@API(status = API.Status.STABLE)
 public record Acceptance(Ballot ballot, Command value) {}

@@ -2,6 +2,7 @@ package dev.faultline.protocols.multipaxos;
 
 import dev.faultline.values.NodeId;
 import java.util.Comparator;
+import org.apiguardian.api.API;
 
 /**
  * The number of a proposal (Simple, section 2.2). Servers draw theirs from disjoint sets, because
@@ -10,6 +11,7 @@ import java.util.Comparator;
  * @param round from 1; 0 before the first
  * @param server who leads under it
  */
+@API(status = API.Status.STABLE)
 public record Ballot(long round, NodeId server) implements Comparable<Ballot> {
   /** Below every ballot that is ever used. */
   public static final Ballot NONE = new Ballot(0, NodeId.of("nobody"));

@@ -8,12 +8,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import org.apiguardian.api.API;
 
 /**
  * Which members decide on which slots. What is chosen in a slot governs from {@code window} slots
  * later on, so that a server which knows everything chosen before a slot knows who decides on the
  * window that starts there (Simple, section 3; Reconfiguring a State Machine, section 3).
  */
+@API(status = API.Status.STABLE)
 public final class Configurations {
   private final Quorum shape;
   private final int window;

@@ -5,12 +5,14 @@ import dev.faultline.protocols.quorum.QuorumSystem;
 import dev.faultline.protocols.quorum.Votes;
 import dev.faultline.protocols.replicated.Configuration;
 import dev.faultline.protocols.replicated.Member;
+import org.apiguardian.api.API;
 
 /**
  * A configuration and which of its members decide.
  *
  * @param quorums over the servers of the voters
  */
+@API(status = API.Status.STABLE)
 public record Electorate(Configuration configuration, QuorumSystem quorums) {
   /** A vote in which nobody has taken part yet. */
   public Tally tally(Phase phase) {

@@ -10,6 +10,7 @@ import dev.faultline.values.Drift;
 import dev.faultline.values.DurationRange;
 import dev.faultline.values.Require;
 import java.time.Duration;
+import org.apiguardian.api.API;
 
 /**
  * How a Multi-Paxos system is set up. What means the same in Raft has the same name.
@@ -36,6 +37,7 @@ import java.time.Duration;
  * @param followerReads do clients read from any server, which asks the leader how far it has to be
  *     (dissertation, section 6.4)?
  */
+@API(status = API.Status.STABLE)
 public record MultiPaxosConfig(
     @About(
             "How long a server hears no leader before it stands for election; drawn anew each"

@@ -5,6 +5,7 @@ import dev.faultline.protocols.replicated.Item;
 import dev.faultline.trace.StructuralHash;
 import dev.faultline.values.Hash;
 import java.util.List;
+import org.apiguardian.api.API;
 
 /**
  * What the slots up to one came to, in their place (Live, section 5.5).
@@ -13,6 +14,7 @@ import java.util.List;
  * @param governing who decides on the slots after it, as far as those up to it say
  * @param items the state of the machine after it
  */
+@API(status = API.Status.STABLE)
 public record Snapshot(long slot, List<Governing> governing, List<Item> items) {
   /** Stands for no slot. */
   static final Snapshot NONE = new Snapshot(0, List.of(), List.of());

@@ -11,7 +11,9 @@
  * <p>Read {@link dev.faultline.protocols.multipaxos.MultiPaxosRules} next to sections 2 and 3 of
  * Simple, then {@link dev.faultline.protocols.multipaxos.MultiPaxosNode}.
  */
+@API(status = API.Status.INTERNAL)
 @NullMarked
 package dev.faultline.protocols.multipaxos;
 
+import org.apiguardian.api.API;
 import org.jspecify.annotations.NullMarked;

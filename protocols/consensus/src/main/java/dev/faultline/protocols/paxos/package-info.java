@@ -9,7 +9,9 @@
  * <p>Read {@link dev.faultline.protocols.paxos.PaxosRules} next to section 2 of the paper, then
  * {@link dev.faultline.protocols.paxos.PaxosNode}.
  */
+@API(status = API.Status.INTERNAL)
 @NullMarked
 package dev.faultline.protocols.paxos;
 
+import org.apiguardian.api.API;
 import org.jspecify.annotations.NullMarked;

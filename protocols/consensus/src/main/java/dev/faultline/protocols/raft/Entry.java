@@ -1,10 +1,12 @@
 package dev.faultline.protocols.raft;
 
 import dev.faultline.protocols.replicated.Command;
+import org.apiguardian.api.API;
 
 /**
  * A log entry. Its index is its place in the log, from 1.
  *
  * @param term when the leader that created it led
  */
+@API(status = API.Status.STABLE)
 public record Entry(long term, Command command) {}

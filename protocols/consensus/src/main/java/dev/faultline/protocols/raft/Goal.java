@@ -3,11 +3,13 @@ package dev.faultline.protocols.raft;
 import dev.faultline.protocols.replicated.Member;
 import dev.faultline.values.NodeId;
 import java.util.List;
+import org.apiguardian.api.API;
 
 /**
  * What an operator wants of the members. It states how they shall be, not what to do, so that to
  * ask again does no harm, as long as nobody has changed them since.
  */
+@API(status = API.Status.STABLE)
 public sealed interface Goal {
   /** The member has a vote, and no other disk of its server has one. */
   record Voting(Member member) implements Goal {}

@@ -10,6 +10,7 @@ import dev.faultline.values.DurationRange;
 import dev.faultline.values.Require;
 import java.time.Duration;
 import java.util.function.Consumer;
+import org.apiguardian.api.API;
 
 /**
  * How a Raft system is set up.
@@ -37,6 +38,7 @@ import java.util.function.Consumer;
  * @param followerReads do clients read from any server, which asks the leader how far it has to be
  *     (dissertation, section 6.4)?
  */
+@API(status = API.Status.STABLE)
 public record RaftConfig(
     @About(
             "How long a follower hears no leader, or a candidate wins no election, before it starts"

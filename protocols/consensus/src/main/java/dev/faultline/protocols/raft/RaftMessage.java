@@ -6,8 +6,10 @@ import dev.faultline.protocols.replicated.Session;
 import dev.faultline.values.NodeId;
 import java.util.List;
 import java.util.Optional;
+import org.apiguardian.api.API;
 
 /** Everything that travels between servers, and between servers and clients. */
+@API(status = API.Status.STABLE)
 public sealed interface RaftMessage {
   /**
    * The round of an answer to a request of an older term. It confirms nothing: the leader of that

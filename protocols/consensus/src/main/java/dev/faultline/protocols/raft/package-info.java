@@ -8,7 +8,9 @@
  * <p>Read {@link dev.faultline.protocols.raft.RaftRules} next to figure 2 of the paper, then {@link
  * dev.faultline.protocols.raft.RaftNode}.
  */
+@API(status = API.Status.INTERNAL)
 @NullMarked
 package dev.faultline.protocols.raft;
 
+import org.apiguardian.api.API;
 import org.jspecify.annotations.NullMarked;

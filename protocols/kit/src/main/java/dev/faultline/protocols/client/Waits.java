@@ -9,8 +9,10 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
+import org.apiguardian.api.API;
 
 /** How long nodes wait for answers: on a slow network, and at most. */
+@API(status = API.Status.STABLE)
 public final class Waits {
   private Waits() {}
 

@@ -1,6 +1,9 @@
 package dev.faultline.protocols.durable;
 
+import org.apiguardian.api.API;
+
 /** The disk lost a record that a sync had covered. */
+@API(status = API.Status.STABLE)
 public final class LostWriteException extends Exception {
   private final long position;
 

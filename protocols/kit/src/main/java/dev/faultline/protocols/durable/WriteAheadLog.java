@@ -6,6 +6,7 @@ import dev.faultline.disk.Stored;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import org.apiguardian.api.API;
 
 /**
  * Every change of a server's persistent state, in order. Nothing is ever changed in place: a torn
@@ -25,6 +26,7 @@ import java.util.function.Consumer;
  *
  * @param <C> a change: an immutable record
  */
+@API(status = API.Status.STABLE)
 public final class WriteAheadLog<C> implements StableLog<C> {
   private final Disk disk;
   private final Journal<Frame<C>> journal;

@@ -6,12 +6,14 @@ import java.util.Deque;
 import java.util.List;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
+import org.apiguardian.api.API;
 
 /**
  * The lookup table of Maglev (NSDI 2016). Members take turns to claim the next free slot of a
  * permutation of their own, each until it has its share. Shares are exact to one slot; the price is
  * that a few keys move between members that stay.
  */
+@API(status = API.Status.STABLE)
 public final class Maglev implements Placement {
   public static final int USUAL_SIZE = 65_537;
 

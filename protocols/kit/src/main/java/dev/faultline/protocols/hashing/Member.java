@@ -4,12 +4,14 @@ import dev.faultline.values.Hash;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.Require;
 import java.util.List;
+import org.apiguardian.api.API;
 
 /**
  * A node that owns keys. Which ones depends on its name.
  *
  * @param weight at least 1; its share of the keys is in proportion
  */
+@API(status = API.Status.STABLE)
 public record Member(NodeId id, int weight) {
   /** Tables keep the place of a member in 16 bits. */
   static final int MOST = 1 << Character.SIZE;

@@ -2,11 +2,13 @@ package dev.faultline.protocols.hashing;
 
 import dev.faultline.values.Require;
 import java.util.function.IntPredicate;
+import org.apiguardian.api.API;
 
 /**
  * The key modulo the number of members: even, blind to weights, and nearly every key moves when
  * that number changes.
  */
+@API(status = API.Status.STABLE)
 public record Modulo(int members) implements Placement {
   public Modulo {
     Require.atLeast(1, "members", members);

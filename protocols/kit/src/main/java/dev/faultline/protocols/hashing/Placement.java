@@ -2,12 +2,14 @@ package dev.faultline.protocols.hashing;
 
 import java.util.BitSet;
 import java.util.function.IntPredicate;
+import org.apiguardian.api.API;
 
 /**
  * Gives each key an order of preference among some members; the first is its owner. Keys are
  * well-mixed hashes, and members are told by their places in the list that it was made of. It never
  * changes.
  */
+@API(status = API.Status.STABLE)
 public interface Placement {
   /** In the place of a member, where none is eligible. */
   int NONE = -1;

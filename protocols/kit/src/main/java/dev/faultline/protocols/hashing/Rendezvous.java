@@ -2,12 +2,14 @@ package dev.faultline.protocols.hashing;
 
 import java.util.List;
 import java.util.function.IntPredicate;
+import org.apiguardian.api.API;
 
 /**
  * Highest random weight: each member has a score for each key, and the highest wins. Weights count
  * by the logarithmic method, −weight / ln(hash). There is no table, and a look-up asks every
  * member.
  */
+@API(status = API.Status.STABLE)
 public final class Rendezvous implements Placement {
   private final List<Member> members;
   private final boolean weightsDiffer;

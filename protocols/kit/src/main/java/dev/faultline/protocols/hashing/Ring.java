@@ -5,12 +5,14 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.function.IntPredicate;
 import java.util.stream.LongStream;
+import org.apiguardian.api.API;
 
 /**
  * Consistent hashing in the manner of Ketama: each member has many points on a circle, and a key
  * belongs to the next point. As in nginx, the points of a member depend on its own weight alone, so
  * no key moves between members that stay.
  */
+@API(status = API.Status.STABLE)
 public final class Ring implements Placement {
   public static final int KETAMA_POINTS = 160;
 

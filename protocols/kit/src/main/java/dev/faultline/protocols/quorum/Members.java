@@ -5,8 +5,10 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.apiguardian.api.API;
 
 /** The members of a quorum system, each at its position. */
+@API(status = API.Status.STABLE)
 public final class Members {
   /** As many as a {@code long} has bits. */
   public static final int MOST = Long.SIZE;

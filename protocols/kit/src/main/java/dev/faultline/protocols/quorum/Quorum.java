@@ -9,8 +9,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.apiguardian.api.API;
 
 /** The shape of a quorum system, as a configuration states it. */
+@API(status = API.Status.STABLE)
 public sealed interface Quorum extends Varied {
   /**
    * The system of this shape over some members.

@@ -4,6 +4,7 @@ import dev.faultline.values.NodeId;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import org.apiguardian.api.API;
 
 /**
  * Which sets of members decide. Every quorum of one phase has a member in common with every quorum
@@ -12,6 +13,7 @@ import java.util.List;
  * <p>A set of members is a {@code long}: bit <i>i</i> stands for the member at position <i>i</i>.
  * {@link Votes} collects such a set.
  */
+@API(status = API.Status.STABLE)
 public interface QuorumSystem {
   /** Who has a vote. */
   Members members();

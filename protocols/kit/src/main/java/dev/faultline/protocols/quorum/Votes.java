@@ -1,8 +1,10 @@
 package dev.faultline.protocols.quorum;
 
 import dev.faultline.values.NodeId;
+import org.apiguardian.api.API;
 
 /** Those who have voted, each counted once. */
+@API(status = API.Status.STABLE)
 public final class Votes {
   private final QuorumSystem system;
   private final Phase phase;

@@ -8,7 +8,9 @@
  * "Flexible Paxos: Quorum Intersection Revisited" (OPODIS 2016), for counts and grids that differ
  * between the phases.
  */
+@API(status = API.Status.INTERNAL)
 @NullMarked
 package dev.faultline.protocols.quorum;
 
+import org.apiguardian.api.API;
 import org.jspecify.annotations.NullMarked;

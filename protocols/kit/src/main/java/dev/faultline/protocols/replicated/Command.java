@@ -3,8 +3,10 @@ package dev.faultline.protocols.replicated;
 import dev.faultline.service.KvModel;
 import dev.faultline.service.KvOperation;
 import java.util.Optional;
+import org.apiguardian.api.API;
 
 /** What a log entry asks the state machine to do. */
+@API(status = API.Status.STABLE)
 public sealed interface Command
     permits Command.NoOp, Command.OpenSession, Command.Write, Command.Own, Configuration {
   /** What it asks for, in words. */

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import org.apiguardian.api.API;
 
 /**
  * The members of a replicated system, as a log entry sets them.
@@ -14,6 +15,7 @@ import java.util.stream.Collectors;
  *     them to the voters (paper on Raft, section 6, "joint consensus"); else empty
  * @param learners those who get the log and decide nothing
  */
+@API(status = API.Status.STABLE)
 public record Configuration(List<Member> voters, List<Member> outgoing, List<Member> learners)
     implements Command {
   /** Of a server that belongs to nothing yet. */

@@ -3,6 +3,7 @@ package dev.faultline.protocols.replicated;
 import dev.faultline.values.DurationRange;
 import dev.faultline.values.Durations;
 import java.time.Duration;
+import org.apiguardian.api.API;
 
 /**
  * What the configuration of a system with elected leaders says of elections.
@@ -12,6 +13,7 @@ import java.time.Duration;
  * @param preVote does a server ask whether it could win before it stands?
  * @param checkQuorum does a leader step down when it hears from no quorum?
  */
+@API(status = API.Status.STABLE)
 public record ElectionSettings(
     Lease.Settings leases, Duration heartbeat, boolean preVote, boolean checkQuorum) {
   /** How long a server hears no leader before it stands for election. */

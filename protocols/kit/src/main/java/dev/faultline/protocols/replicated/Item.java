@@ -1,11 +1,13 @@
 package dev.faultline.protocols.replicated;
 
 import dev.faultline.protocols.replicated.Sessions.Executed;
+import org.apiguardian.api.API;
 
 /**
  * A piece of the state of a {@link StateMachine} and its {@link Sessions}. Snapshots consist of
  * them, in an order that is the same on every server.
  */
+@API(status = API.Status.STABLE)
 public sealed interface Item {
   /** A key and its value. */
   record Pair(String key, String value) implements Item {}

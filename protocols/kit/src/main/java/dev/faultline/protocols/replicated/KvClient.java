@@ -10,6 +10,7 @@ import dev.faultline.workload.Client;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param <M> the protocol's messages
  */
+@API(status = API.Status.STABLE)
 public final class KvClient<M> implements Client<M, KvOperation, KvResult> {
   private final LogClient<M, KvOperation, KvResult> client;
 

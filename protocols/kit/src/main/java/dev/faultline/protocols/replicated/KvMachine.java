@@ -5,12 +5,14 @@ import dev.faultline.protocols.replicated.Command.Write;
 import dev.faultline.service.KvOperation;
 import dev.faultline.service.KvResult;
 import java.util.List;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A key-value store with its clients' {@link Sessions}, for a program that brings a log of its own:
  * a library under test.
  */
+@API(status = API.Status.STABLE)
 public final class KvMachine {
   private final KvStore store = new KvStore();
   private final Sessions sessions;

@@ -1,6 +1,9 @@
 package dev.faultline.protocols.replicated;
 
+import org.apiguardian.api.API;
+
 /** What a program that stands on a replicated log does at the server that leads. */
+@API(status = API.Status.STABLE)
 public interface LeaderProgram {
   /** For a log that only its clients use. */
   LeaderProgram NONE =

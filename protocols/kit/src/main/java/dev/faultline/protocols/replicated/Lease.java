@@ -6,6 +6,7 @@ import dev.faultline.values.Drift;
 import dev.faultline.values.DurationRange;
 import dev.faultline.values.Durations;
 import java.time.Duration;
+import org.apiguardian.api.API;
 
 /**
  * How long a leader may answer reads on its own: Ongaro's dissertation, section 6.4.1.
@@ -18,6 +19,7 @@ import java.time.Duration;
  * <p>Nothing happens while nobody reads, but for one reading of the clock with each round: whether
  * a quorum has answered is asked when a read comes, of the members in force then.
  */
+@API(status = API.Status.STABLE)
 public final class Lease {
   private static final long BILLION = 1_000_000_000;
 

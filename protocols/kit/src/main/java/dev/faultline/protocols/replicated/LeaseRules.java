@@ -2,8 +2,10 @@ package dev.faultline.protocols.replicated;
 
 import dev.faultline.values.Drift;
 import java.time.Duration;
+import org.apiguardian.api.API;
 
 /** The rules by which a leader answers reads on its own: Ongaro's dissertation, section 6.4.1. */
+@API(status = API.Status.STABLE)
 public class LeaseRules {
   /**
    * How long nobody else can lead once a quorum has heard this leader: the shortest election

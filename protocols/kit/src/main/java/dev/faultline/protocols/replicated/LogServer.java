@@ -1,6 +1,7 @@
 package dev.faultline.protocols.replicated;
 
 import dev.faultline.node.Node;
+import org.apiguardian.api.API;
 
 /**
  * A server of a replicated log, for a program on the same machine that stands on the log: the
@@ -8,6 +9,7 @@ import dev.faultline.node.Node;
  *
  * @param <M> the messages of the log's protocol
  */
+@API(status = API.Status.STABLE)
 public interface LogServer<M> extends Node<M> {
   /**
    * Adds an operation of the program's own to the log. The state machine executes it once it is

@@ -6,6 +6,7 @@ import dev.faultline.disk.NamedDisk;
 import dev.faultline.node.Context;
 import dev.faultline.simulation.Deployment;
 import java.util.List;
+import org.apiguardian.api.API;
 
 /**
  * A system whose servers keep a log together, for others to stand on: coordinators, locks, names.
@@ -13,6 +14,7 @@ import java.util.List;
  *
  * @param <M> its messages
  */
+@API(status = API.Status.STABLE)
 public interface ReplicatedLog<M> extends Deployment<M> {
   /**
    * The program of a server's next life.

@@ -3,8 +3,10 @@ package dev.faultline.protocols.replicated;
 import dev.faultline.service.KvResult;
 import dev.faultline.values.NodeId;
 import java.util.Optional;
+import org.apiguardian.api.API;
 
 /** What a server tells a client about one of its operations. */
+@API(status = API.Status.STABLE)
 public sealed interface Reply {
   /** Whose operation it is about: an earlier life of a client numbered its own from 1, too. */
   Session session();

@@ -1,6 +1,7 @@
 package dev.faultline.protocols.replicated;
 
 import dev.faultline.values.NodeId;
+import org.apiguardian.api.API;
 
 /**
  * One life of one client, or a part of it. Within a session, commands are numbered upwards, and
@@ -13,4 +14,5 @@ import dev.faultline.values.NodeId;
  * @param client who to answer
  * @param life tells the lives of a client apart; of a session that the log opened, its place there
  */
+@API(status = API.Status.STABLE)
 public record Session(NodeId client, long life) {}

@@ -1,6 +1,9 @@
 package dev.faultline.protocols.replicated;
 
+import org.apiguardian.api.API;
+
 /** The rules by which a state machine tells repeated commands from new ones. */
+@API(status = API.Status.STABLE)
 public class SessionRules {
   /**
    * A command that its session has executed, or overtaken by a later one, is not executed (Ongaro's

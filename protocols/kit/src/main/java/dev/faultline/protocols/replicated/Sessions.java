@@ -7,6 +7,7 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.SequencedMap;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * log opens one. From then on only a session that the log opened and that is still kept can execute
  * commands. No number is given out twice, so that what has expired never comes back.
  */
+@API(status = API.Status.STABLE)
 public final class Sessions {
   private final SessionRules rules;
   private final StateMachine<Object, ?> machine;

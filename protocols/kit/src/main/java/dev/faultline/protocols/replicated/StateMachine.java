@@ -1,6 +1,7 @@
 package dev.faultline.protocols.replicated;
 
 import java.util.List;
+import org.apiguardian.api.API;
 
 /**
  * What a replicated log drives. Every server executes the same operations in the same order and so
@@ -10,6 +11,7 @@ import java.util.List;
  * @param <O> operations: immutable records
  * @param <R> results: immutable records
  */
+@API(status = API.Status.STABLE)
 public interface StateMachine<O, R> {
   /** Does an operation change nothing? Then it needs no place in the log. */
   boolean isRead(O operation);

@@ -1,6 +1,7 @@
 package dev.faultline.protocols.replicated;
 
 import dev.faultline.service.KvOperation;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -8,6 +9,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param <M> those messages
  */
+@API(status = API.Status.STABLE)
 public interface Wire<M> {
   /**
    * A request for a server.

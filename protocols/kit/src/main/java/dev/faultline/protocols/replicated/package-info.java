@@ -4,7 +4,9 @@
  * command from taking effect twice, the leases and questions by which servers answer reads without
  * the log, and a client.
  */
+@API(status = API.Status.INTERNAL)
 @NullMarked
 package dev.faultline.protocols.replicated;
 
+import org.apiguardian.api.API;
 import org.jspecify.annotations.NullMarked;

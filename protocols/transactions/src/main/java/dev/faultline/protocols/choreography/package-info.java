@@ -4,7 +4,9 @@
  * tells is in an outbox that is a part of its own records (section 3.3.7), and a broker delivers it
  * at least once (section 3.3.6).
  */
+@API(status = API.Status.INTERNAL)
 @NullMarked
 package dev.faultline.protocols.choreography;
 
+import org.apiguardian.api.API;
 import org.jspecify.annotations.NullMarked;

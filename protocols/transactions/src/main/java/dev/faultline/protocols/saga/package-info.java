@@ -3,7 +3,9 @@
  * has those before it undone (Garcia-Molina and Salem, "Sagas", SIGMOD 1987; Richardson,
  * "Microservices Patterns", 2018, section 4.2.2).
  */
+@API(status = API.Status.INTERNAL)
 @NullMarked
 package dev.faultline.protocols.saga;
 
+import org.apiguardian.api.API;
 import org.jspecify.annotations.NullMarked;

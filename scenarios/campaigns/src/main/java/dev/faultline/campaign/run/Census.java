@@ -10,8 +10,10 @@ import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.apiguardian.api.API;
 
 /** Counts the facts of a run by kind, and notes what sometimes happens. */
+@API(status = API.Status.STABLE)
 public final class Census implements FactObserver {
   private final List<Kind> kinds = new ArrayList<>();
   private final ClassTable<Kind> byClass = new ClassTable<>(this::newKind);

@@ -1,6 +1,9 @@
 package dev.faultline.campaign.run;
 
+import org.apiguardian.api.API;
+
 /** How a seed ended, as a campaign counts it. */
+@API(status = API.Status.STABLE)
 public enum SeedOutcome {
   /** Something was done, and every rule that could be judged held. */
   PASSED,

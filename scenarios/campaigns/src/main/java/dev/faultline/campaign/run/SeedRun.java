@@ -6,6 +6,7 @@ import dev.faultline.check.Violation;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.simulation.RunResult;
 import java.util.Optional;
+import org.apiguardian.api.API;
 
 /**
  * A scenario of a campaign, and what came of it.
@@ -13,6 +14,7 @@ import java.util.Optional;
  * @param scenario as it was run: concrete, with its seed
  * @param census which facts were seen, and how often
  */
+@API(status = API.Status.STABLE)
 public record SeedRun(Scenario scenario, RunResult result, Census census) {
   /** The seed of the run. */
   public long seed() {

@@ -1,5 +1,7 @@
 /** One run of a campaign. */
+@API(status = API.Status.INTERNAL)
 @NullMarked
 package dev.faultline.campaign.run;
 
+import org.apiguardian.api.API;
 import org.jspecify.annotations.NullMarked;

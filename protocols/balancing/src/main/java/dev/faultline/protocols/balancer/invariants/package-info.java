@@ -1,5 +1,7 @@
 /** What a balanced system promises, whatever its faults. */
+@API(status = API.Status.INTERNAL)
 @NullMarked
 package dev.faultline.protocols.balancer.invariants;
 
+import org.apiguardian.api.API;
 import org.jspecify.annotations.NullMarked;

@@ -1,6 +1,9 @@
 package dev.faultline.protocols.balancer.policy;
 
+import org.apiguardian.api.API;
+
 /** What servers tell a policy beside their answers. Any of it may be lost or late. */
+@API(status = API.Status.STABLE)
 public enum Feedback {
   NONE,
   /** Each server tells every balancer its load, once a period. */

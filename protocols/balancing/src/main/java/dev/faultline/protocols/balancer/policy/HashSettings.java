@@ -5,8 +5,10 @@ import dev.faultline.protocols.hashing.Ring;
 import dev.faultline.values.About;
 import dev.faultline.values.Defaults;
 import dev.faultline.values.Require;
+import org.apiguardian.api.API;
 
 /** The settings of the policies that go by keys. */
+@API(status = API.Status.STABLE)
 public record HashSettings(
     @About(
             "How many points a server has for each unit of its weight, under ring and bounded-loads; 1 to 10000.")

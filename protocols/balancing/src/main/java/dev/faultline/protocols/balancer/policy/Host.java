@@ -1,8 +1,10 @@
 package dev.faultline.protocols.balancer.policy;
 
 import dev.faultline.values.NodeId;
+import org.apiguardian.api.API;
 
 /** A server as one balancer sees it. */
+@API(status = API.Status.STABLE)
 public interface Host {
   NodeId id();
 

@@ -3,8 +3,10 @@ package dev.faultline.protocols.balancer.policy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
+import org.apiguardian.api.API;
 
 /** What a policy remembers of each host. */
+@API(status = API.Status.STABLE)
 public final class PerHost<T> {
   private final List<T> values = new ArrayList<>();
   private final Supplier<T> fresh;

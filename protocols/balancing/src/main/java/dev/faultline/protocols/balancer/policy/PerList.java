@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.SequencedMap;
 import java.util.function.Function;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * There is a list for each priority level or locality, and a new one when its members change. Those
  * unused for longest are forgotten.
  */
+@API(status = API.Status.STABLE)
 public final class PerList<T> {
   /**
    * Bounds memory, however many localities there are. During slow start a host is in dozens of

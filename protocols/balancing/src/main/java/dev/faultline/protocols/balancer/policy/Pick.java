@@ -3,8 +3,10 @@ package dev.faultline.protocols.balancer.policy;
 import java.util.List;
 import java.util.function.ToDoubleFunction;
 import java.util.random.RandomGenerator;
+import org.apiguardian.api.API;
 
 /** What a policy has at hand for one request. It holds for that request alone. */
+@API(status = API.Status.STABLE)
 public interface Pick {
   /**
    * The servers that may get it; one at least. The list never changes, but the next request may

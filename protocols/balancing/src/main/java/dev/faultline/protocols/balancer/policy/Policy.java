@@ -1,9 +1,12 @@
 package dev.faultline.protocols.balancer.policy;
 
+import org.apiguardian.api.API;
+
 /**
  * Picks a server for each request. One object serves one life of one balancer, or of one client
  * that balances by itself. Times are nanoseconds on that node's monotonic clock.
  */
+@API(status = API.Status.STABLE)
 public interface Policy {
   /** One of {@link Pick#hosts}. */
   Host pick(Pick pick);

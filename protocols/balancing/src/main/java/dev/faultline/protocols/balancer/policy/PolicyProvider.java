@@ -1,10 +1,13 @@
 package dev.faultline.protocols.balancer.policy;
 
+import org.apiguardian.api.API;
+
 /**
  * A policy by its name. Found through {@link java.util.ServiceLoader}: list the class in {@code
  * META-INF/services/dev.faultline.protocols.balancer.policy.PolicyProvider}. It holds nothing that
  * could change a run.
  */
+@API(status = API.Status.STABLE)
 public interface PolicyProvider {
   /** What scenarios write after {@code policy}: lower-case letters, digits and hyphens. */
   String word();

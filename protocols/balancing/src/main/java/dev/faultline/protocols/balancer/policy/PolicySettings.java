@@ -3,8 +3,10 @@ package dev.faultline.protocols.balancer.policy;
 import dev.faultline.values.Capacity;
 import java.time.Duration;
 import java.util.Optional;
+import org.apiguardian.api.API;
 
 /** The part of the configuration that is for policies. */
+@API(status = API.Status.STABLE)
 public interface PolicySettings {
   /** How many servers to draw and compare. */
   int choices();

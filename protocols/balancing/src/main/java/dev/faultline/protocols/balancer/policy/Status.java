@@ -1,6 +1,9 @@
 package dev.faultline.protocols.balancer.policy;
 
+import org.apiguardian.api.API;
+
 /** How a request ended. */
+@API(status = API.Status.STABLE)
 public enum Status {
   /** It was executed. */
   OK,

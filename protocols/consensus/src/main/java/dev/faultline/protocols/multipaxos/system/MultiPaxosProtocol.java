@@ -21,8 +21,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.apiguardian.api.API;
 
 /** Multi-Paxos under its name. */
+@API(status = API.Status.STABLE)
 public final class MultiPaxosProtocol implements Protocol<MultiPaxosConfig> {
   @Override
   public String name() {

@@ -21,8 +21,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.apiguardian.api.API;
 
 /** Raft under its name. */
+@API(status = API.Status.STABLE)
 public final class RaftProtocol implements Protocol<RaftConfig> {
   @Override
   public String name() {

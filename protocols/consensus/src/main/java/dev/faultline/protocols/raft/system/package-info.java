@@ -1,5 +1,7 @@
 /** Raft as a system under test: its name, services, rules, fault budget and recovery. */
+@API(status = API.Status.INTERNAL)
 @NullMarked
 package dev.faultline.protocols.raft.system;
 
+import org.apiguardian.api.API;
 import org.jspecify.annotations.NullMarked;

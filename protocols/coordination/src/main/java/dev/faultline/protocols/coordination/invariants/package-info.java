@@ -1,5 +1,7 @@
 /** What a coordination service and its recipes promise. */
+@API(status = API.Status.INTERNAL)
 @NullMarked
 package dev.faultline.protocols.coordination.invariants;
 
+import org.apiguardian.api.API;
 import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,7 @@
 /** Counters under their name: budget and recovery bound of each kind. */
+@API(status = API.Status.INTERNAL)
 @NullMarked
 package dev.faultline.protocols.counter.system;
 
+import org.apiguardian.api.API;
 import org.jspecify.annotations.NullMarked;

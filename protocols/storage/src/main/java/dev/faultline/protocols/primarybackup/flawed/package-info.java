@@ -1,5 +1,7 @@
 /** Known ways to get failover wrong. */
+@API(status = API.Status.INTERNAL)
 @NullMarked
 package dev.faultline.protocols.primarybackup.flawed;
 
+import org.apiguardian.api.API;
 import org.jspecify.annotations.NullMarked;

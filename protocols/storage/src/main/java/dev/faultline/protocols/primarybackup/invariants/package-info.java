@@ -1,5 +1,7 @@
 /** What primaries and backups promise. */
+@API(status = API.Status.INTERNAL)
 @NullMarked
 package dev.faultline.protocols.primarybackup.invariants;
 
+import org.apiguardian.api.API;
 import org.jspecify.annotations.NullMarked;

@@ -2,7 +2,9 @@
  * What long transactions promise, whoever sees to them (Garcia-Molina and Salem, "Sagas", SIGMOD
  * 1987; Richardson, "Microservices Patterns", 2018, chapter 4).
  */
+@API(status = API.Status.INTERNAL)
 @NullMarked
 package dev.faultline.protocols.business.invariants;
 
+import org.apiguardian.api.API;
 import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,7 @@
 /** Published bugs of choreographed sagas, each a rule that is broken. */
+@API(status = API.Status.INTERNAL)
 @NullMarked
 package dev.faultline.protocols.choreography.flawed;
 
+import org.apiguardian.api.API;
 import org.jspecify.annotations.NullMarked;

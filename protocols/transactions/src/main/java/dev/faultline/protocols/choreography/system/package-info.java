@@ -1,5 +1,7 @@
 /** Choreographed sagas under their name: their services, budget and recovery bound. */
+@API(status = API.Status.INTERNAL)
 @NullMarked
 package dev.faultline.protocols.choreography.system;
 
+import org.apiguardian.api.API;
 import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,7 @@
 /** Sagas under their name: their services, budget and recovery bound. */
+@API(status = API.Status.INTERNAL)
 @NullMarked
 package dev.faultline.protocols.saga.system;
 
+import org.apiguardian.api.API;
 import org.jspecify.annotations.NullMarked;

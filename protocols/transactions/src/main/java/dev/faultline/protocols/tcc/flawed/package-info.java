@@ -1,5 +1,7 @@
 /** Published bugs of try-confirm-cancel, each a rule that is broken. */
+@API(status = API.Status.INTERNAL)
 @NullMarked
 package dev.faultline.protocols.tcc.flawed;
 
+import org.apiguardian.api.API;
 import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,7 @@
 /** Try-confirm-cancel under its name: its services, budget and recovery bound. */
+@API(status = API.Status.INTERNAL)
 @NullMarked
 package dev.faultline.protocols.tcc.system;
 
+import org.apiguardian.api.API;
 import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,7 @@
 /** Published and well-known bugs of three-phase commit, to see them caught. */
+@API(status = API.Status.INTERNAL)
 @NullMarked
 package dev.faultline.protocols.threephase.flawed;
 
+import org.apiguardian.api.API;
 import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,7 @@
 /** Three-phase commit under its name: its services, budget and recovery bound. */
+@API(status = API.Status.INTERNAL)
 @NullMarked
 package dev.faultline.protocols.threephase.system;
 
+import org.apiguardian.api.API;
 import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,7 @@
 /** Two-phase commit under its name: its services, budget and recovery bound. */
+@API(status = API.Status.INTERNAL)
 @NullMarked
 package dev.faultline.protocols.twophase.system;
 
+import org.apiguardian.api.API;
 import org.jspecify.annotations.NullMarked;
