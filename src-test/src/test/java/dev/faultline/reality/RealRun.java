@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -21,7 +22,7 @@ final class RealRun {
       throws IOException, InterruptedException, ExecutionException {
     List<MockServer> servers = new ArrayList<>();
     for (int i = 0; i < story.servers(); i++) {
-      servers.add(new MockServer(i == 0 ? story.slowdown() : 1));
+      servers.add(new MockServer(story.slow().equals(OptionalInt.of(i)) ? 2 : 1));
     }
     List<Integer> ports = servers.stream().map(MockServer::port).toList();
     try (Nginx nginx = new Nginx(folder, method, ports, story.passive());

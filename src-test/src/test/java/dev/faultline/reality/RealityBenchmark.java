@@ -27,16 +27,16 @@ public final class RealityBenchmark {
       in each of five servers. The slow server takes twice as long. A killed one is down for 12 s, and each of the rolling restart is killed for 2 s.
       Three of ten servers are killed for 16 s, with `max_fails=3 fail_timeout=2s`; the other stories have no passive checks.
 
-      Each cell is nginx, measured once, and then the simulator, the mean of three seeds. The target is the failed share within 2 points, and
-      p50 and p99 of the successes within 15 %%.
-
-      Under round robin the p99 with a slow server depends on which fifth of the requests that server gets: the five possible shares give
-      141 to 209 ms by Lindley's recursion. Methods whose p99 are a few milliseconds apart can come in either order.
+      Each cell is nginx, measured once on an otherwise idle machine, and then the simulator, the mean of five seeds. The row of the slow
+      server is the mean of five such runs, each with another slow server, because under round robin the p99 depends on which fifth of the
+      requests it gets (141 to 209 ms by Lindley's recursion). The target is the failed share within 2 points, and p50 and p99 of the
+      successes within 15 %%.
 
       | story | method | failed | p50, ms | p99, ms | target |
       |---|---|--:|--:|--:|---|
       %s
-      The order of the methods, the best first; by the failed share where nginx's differ by more than a point, otherwise by p99:
+      The order of the methods, the best first; by the failed share where nginx's differ by more than a point, otherwise by p99.
+      Methods whose p99 are a millisecond or two apart can come in either order.
 
       | story | nginx | simulator |
       |---|---|---|
@@ -57,7 +57,7 @@ public final class RealityBenchmark {
     StringBuilder figures = new StringBuilder();
     StringBuilder rankings = new StringBuilder();
     for (Story story : Story.all()) {
-      List<Row> rows = measure(story, folder);
+      List<Row> rows = meanOfRounds(story, folder);
       rows.forEach(row -> figures.append(line(story, row)));
       rankings.append(
           "| %s | %s | %s |\n"
@@ -77,6 +77,24 @@ public final class RealityBenchmark {
   public static String sectionOf(String page) {
     int from = page.indexOf(HEADING);
     return page.substring(from, page.indexOf("\n## ", from) + 1);
+  }
+
+  private static List<Row> meanOfRounds(Story story, Path folder)
+      throws InterruptedException, ExecutionException {
+    List<Row> all = new ArrayList<>();
+    for (Story round : story.rounds()) {
+      all.addAll(measure(round, folder));
+    }
+    List<Row> means = new ArrayList<>();
+    for (Method method : Method.values()) {
+      List<Row> rounds = all.stream().filter(row -> row.method() == method).toList();
+      means.add(
+          new Row(
+              method,
+              Figures.mean(rounds.stream().map(Row::real).toList()),
+              Figures.mean(rounds.stream().map(Row::simulated).toList())));
+    }
+    return means;
   }
 
   /** The methods run side by side, so that a disturbance of the machine meets them all. */

@@ -13,7 +13,7 @@ import java.util.stream.IntStream;
 /** Plays a story on the simulator. */
 final class SimulatedRun {
   private static final Protocols PROTOCOLS = Protocols.installed();
-  private static final int SEEDS = 3;
+  private static final int SEEDS = 5;
 
   private SimulatedRun() {}
 
