@@ -4,7 +4,7 @@ package dev.faultline.reality;
 enum Method {
   ROUND_ROBIN("round robin", "", "weighted-round-robin"),
   LEAST_CONN("`least_conn`", "least_conn;", "least-requests"),
-  RANDOM_TWO("`random two`", "random two least_conn;", "p2c");
+  RANDOM_TWO("`random two`", "random two least_conn;", "random-two");
 
   final String title;
   final String directive;

@@ -24,8 +24,9 @@ import java.util.TreeMap;
 public record BalancerConfig(
     @About(
             "Who gets a request: random, round-robin, weighted-random, weighted-round-robin,"
-                + " least-requests, p2c, join-idle-queue, least-loaded, peak-ewma, ring, maglev,"
-                + " rendezvous, bounded-loads, modulo, sticky, or a policy of the class path.")
+                + " least-requests, p2c, random-two, join-idle-queue, least-loaded, peak-ewma,"
+                + " ring, maglev, rendezvous, bounded-loads, modulo, sticky, or a policy of the"
+                + " class path.")
         PolicyName policy,
     @About(
             "The weights of servers, 0 to 1000000; 1 for those left out. A server of weight 0 gets"

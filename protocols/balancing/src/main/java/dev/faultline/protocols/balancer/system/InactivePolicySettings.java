@@ -5,6 +5,7 @@ import static dev.faultline.simulation.InactiveSetting.unless;
 import dev.faultline.protocols.balancer.Route;
 import dev.faultline.protocols.balancer.policy.Feedback;
 import dev.faultline.protocols.balancer.policy.HashingPolicy;
+import dev.faultline.protocols.balancer.policy.RandomTwo;
 import dev.faultline.protocols.balancer.policy.StandardPolicy;
 import dev.faultline.simulation.InactiveSetting;
 import java.util.List;
@@ -34,6 +35,7 @@ final class InactivePolicySettings {
     // A policy of the user's may read any of the other settings.
     boolean isBuiltIn =
         route.policy() instanceof StandardPolicy
+            || route.policy().equals(RandomTwo.PROVIDER)
             || Stream.of(HashingPolicy.values()).anyMatch(each -> each.word().equals(policy));
     return isBuiltIn ? Stream.concat(ofServers, ofBuiltInPolicies()) : ofServers;
   }

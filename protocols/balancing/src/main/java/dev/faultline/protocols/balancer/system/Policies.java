@@ -3,6 +3,7 @@ package dev.faultline.protocols.balancer.system;
 import dev.faultline.protocols.balancer.policy.HashingPolicy;
 import dev.faultline.protocols.balancer.policy.PolicyName;
 import dev.faultline.protocols.balancer.policy.PolicyProvider;
+import dev.faultline.protocols.balancer.policy.RandomTwo;
 import dev.faultline.protocols.balancer.policy.StandardPolicy;
 import dev.faultline.values.UnknownWordException;
 import java.util.LinkedHashMap;
@@ -19,6 +20,8 @@ final class Policies {
     List.of(StandardPolicy.values()).forEach(this::add);
     List.of(HashingPolicy.values()).forEach(policy -> byWord.put(policy.word(), policy::provider));
     own.forEach(this::add);
+    // Added after the first release, so a policy of the user's may have that name.
+    byWord.putIfAbsent(RandomTwo.PROVIDER.word(), () -> RandomTwo.PROVIDER);
   }
 
   private void add(PolicyProvider policy) {

@@ -97,6 +97,26 @@ class PoliciesTest {
   }
 
   @Test
+  void randomTwoNeverPicksTheBusiestServer() {
+    new Pool(1, 1, 1).active(0, 1, 2).assertShares(randomTwo(), 2.0 / 3, 1.0 / 3, 0);
+  }
+
+  @Test
+  void randomTwoComparesRequestsPerWeight() {
+    assertThat(new Pool(3, 2).active(4, 3).picks(randomTwo(), 20)).isEqualTo("a".repeat(20));
+  }
+
+  @Test
+  void randomTwoFallsBackWhereNoSecondServerIsDrawn() {
+    assertThat(new Pool(1_000_000, 1).active(9, 0).picks(randomTwo(), 3)).isEqualTo("aaa");
+    assertThat(new Pool(1).picks(randomTwo(), 2)).isEqualTo("aa");
+  }
+
+  private static Policy randomTwo() {
+    return RandomTwo.PROVIDER.create(BalancerConfig.DEFAULT);
+  }
+
+  @Test
   void smoothWeightingGivesTheSequenceOfNginxInEveryCycle() {
     assertThat(new Pool(5, 1, 1).picks(usual(StandardPolicy.WEIGHTED_ROUND_ROBIN), 700))
         .isEqualTo("aabacaa".repeat(100));
