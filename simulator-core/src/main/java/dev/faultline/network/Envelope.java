@@ -30,12 +30,14 @@ public interface Envelope {
 
   /** The kind of what is inside a message, or of the message itself when it carries none. */
   static Class<?> typeOf(Object message) {
-    Object content = message;
-    Class<?> type = message.getClass();
-    while (content instanceof Envelope envelope) {
-      type = envelope.contentType();
-      content = envelope.content();
+    if (!(message instanceof Envelope outermost)) {
+      return message.getClass();
     }
-    return type;
+    // This runs for every message, and only the innermost envelope decides.
+    Envelope innermost = outermost;
+    while (innermost.content() instanceof Envelope inner) {
+      innermost = inner;
+    }
+    return innermost.contentType();
   }
 }
