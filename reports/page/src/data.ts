@@ -277,7 +277,7 @@ export interface FaultData {
   impact?: ImpactData[];
 }
 
-/** `docs/running.md` defines each figure. */
+/** `docs/reference/running.md` defines each figure. */
 export interface ImpactData {
   served: number;
   lost: number;

@@ -7,7 +7,8 @@ import java.util.Optional;
 import org.apiguardian.api.API;
 
 /**
- * What one fault did; {@code docs/figures.md} defines each figure. Times are virtual nanoseconds.
+ * What one fault did; {@code docs/reference/figures.md} defines each figure. Times are virtual
+ * nanoseconds.
  *
  * @param until the end of its stretch: the fault is over, and service is back or no longer awaited
  * @param overlaps did another fault go on with it? What happened then counts for both

@@ -10,7 +10,9 @@ import org.apiguardian.api.API;
 public enum Semantics {
   /** The behaviour of the first release. */
   V1(1),
-  /** Seeded timer phases, and the other corrections that {@code docs/scenarios.md} lists. */
+  /**
+   * Seeded timer phases, and the other corrections that {@code docs/reference/scenarios.md} lists.
+   */
   V2(2),
   /** The operations of a client end when it crashes; corrections of the recovery. */
   V3(3),

@@ -24,7 +24,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What {@code docs/balancing.md} and {@code docs/hashing.md} say of the stories. */
+/**
+ * What {@code docs/systems/balancing.md} and {@code docs/systems/hashing.md} say of the stories.
+ */
 @Tag("system")
 class StoriesTest {
   private static final Pattern ROW =

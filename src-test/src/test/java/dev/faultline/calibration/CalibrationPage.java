@@ -13,7 +13,7 @@ import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Writes {@code docs/calibration.md}. */
+/** Writes {@code docs/reference/calibration.md}. */
 public final class CalibrationPage {
   private static final String PAGE =
       """
@@ -21,13 +21,13 @@ public final class CalibrationPage {
 
       Where theory has a formula, a run gives its number. `src-test/benchmark calibrate` writes this page.
 
-      Each row about queues is the protocol [`balancer`](balancing.md) with all its checks: Poisson arrivals from ten clients, exponential
+      Each row about queues is the protocol [`balancer`](../systems/balancing.md) with all its checks: Poisson arrivals from ten clients, exponential
       work (constant in M/D/1), one balancer, a network that takes no time. ρ is the load, N the number of servers, and times are
       multiples of the mean work. *Measured* is the mean of the seeds 1 to 10 with its 95 %% confidence interval (Student's t), so
       about one interval in twenty misses by chance. After a warm-up each seed has 50 000 requests, 100 000 with several workers,
       and 400 000 at ρ = 0.9. No figure but nginx's depends on the machine.
 
-      `CalibrationTest` holds each row to its tolerance; those at ρ = 0.9 run [every night](../CONTRIBUTING.md#the-checks).
+      `CalibrationTest` holds each row to its tolerance; those at ρ = 0.9 run [every night](../../CONTRIBUTING.md#the-checks).
 
       %s## One server
 
@@ -55,7 +55,7 @@ public final class CalibrationPage {
       ## Hashing
 
       %s
-      These rows measure the tables behind the [hashing policies](hashing.md) directly: ten groups of differently named members,
+      These rows measure the tables behind the [hashing policies](../systems/hashing.md) directly: ten groups of differently named members,
       20 000 keys each. A ring has v = 160 points for each member unless the row says otherwise, and Maglev has M = 65 537 slots.
       *Variation* is the standard deviation over the mean. Maglev has no formula for the keys that move: 1/N is the least
       possible, and Envoy's documentation reports about twice as many as on a ring.
@@ -69,7 +69,7 @@ public final class CalibrationPage {
       ## Gossip
 
       %s
-      Members run the [gossip of counters](coordination.md#gossip) in step, on a network that loses nothing: 400 rumours among 64 and 40
+      Members run the [gossip of counters](../systems/coordination.md#gossip) in step, on a network that loses nothing: 400 rumours among 64 and 40
       among 1024, and 2000 deaths for each row of SWIM.
       """;
 

@@ -81,7 +81,7 @@ class CalibrationTest {
   @Tag("nightly")
   @Test
   void thePageIsCurrent() throws IOException {
-    Path page = Path.of(System.getProperty("faultline.root"), "docs", "calibration.md");
+    Path page = Path.of(System.getProperty("faultline.root"), "docs/reference/calibration.md");
     String text = Files.readString(page);
     assertThat(text)
         .as("src-test/benchmark calibrate writes it anew")

@@ -13,11 +13,11 @@ import org.junit.jupiter.api.Test;
 /** A page that explains a program of this checkout shows it as it is. */
 class ExcerptsTest {
   @Test
-  @DisplayName("docs/your-own-service.md shows code of the adapter that it explains")
+  @DisplayName("docs/guides/your-own-service.md shows code of the adapter that it explains")
   void adapter() throws IOException {
     String sources = words(sources(Page.ROOT.resolve("src-test/guests/microraft/src/main")));
     List<Page.Block> excerpts =
-        Page.read(Page.ROOT.resolve("docs/your-own-service.md")).blocks().stream()
+        Page.read(Page.ROOT.resolve("docs/guides/your-own-service.md")).blocks().stream()
             .filter(block -> block.language().equals("java"))
             .toList();
     assertThat(excerpts)

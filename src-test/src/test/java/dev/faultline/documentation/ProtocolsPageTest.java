@@ -15,16 +15,16 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 /**
- * {@code docs/protocols.md} says what the protocols say of themselves. {@code
+ * {@code docs/reference/protocols.md} says what the protocols say of themselves. {@code
  * -Dfaultline.docs.update=true} writes that part anew.
  */
 class ProtocolsPageTest {
   private static final String MARK = "<!-- Generated from the protocols by ProtocolsPageTest. -->";
 
   @Test
-  @DisplayName("docs/protocols.md has every setting, rule and published bug as it is")
+  @DisplayName("docs/reference/protocols.md has every setting, rule and published bug as it is")
   void isUpToDate() throws IOException {
-    Path file = Page.ROOT.resolve("docs/protocols.md");
+    Path file = Page.ROOT.resolve("docs/reference/protocols.md");
     String text = Files.readString(file);
     assertThat(text).containsOnlyOnce(MARK);
     String page = text.substring(0, text.indexOf(MARK)) + generated();

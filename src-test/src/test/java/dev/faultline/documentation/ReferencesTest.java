@@ -69,11 +69,11 @@ class ReferencesTest {
     Set<String> keys = new TreeSet<>();
     collectKeys(schema, keys);
     assertThat(keys).contains("electionTimeout", "oneWay", "messagesPerOperation");
-    keys.retainAll(missing(keys, "docs/scenarios.md"));
-    keys.retainAll(missing(keys, "docs/sagas.md"));
-    String settings = Page.read(Page.ROOT.resolve("docs/protocols.md")).text();
+    keys.retainAll(missing(keys, "docs/reference/scenarios.md"));
+    keys.retainAll(missing(keys, "docs/systems/sagas.md"));
+    String settings = Page.read(Page.ROOT.resolve("docs/reference/protocols.md")).text();
     keys.removeIf(nested -> settings.contains("." + nested + "` |"));
-    assertThat(missing(keys, "docs/protocols.md")).isEmpty();
+    assertThat(missing(keys, "docs/reference/protocols.md")).isEmpty();
   }
 
   private static void collectKeys(JsonNode node, Set<String> keys) {

@@ -22,8 +22,8 @@ import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 
 /**
- * The figures of {@code docs/figures.md} that come from facts, computed from a whole trace in the
- * plainest way: {@code detect}, {@code twice} and {@code writes lost}.
+ * The figures of {@code docs/reference/figures.md} that come from facts, computed from a whole
+ * trace in the plainest way: {@code detect}, {@code twice} and {@code writes lost}.
  */
 final class FactReference {
   private record Suspicion(long time, NodeId by, NodeId of) {}
@@ -127,8 +127,8 @@ final class FactReference {
   }
 
   /**
-   * Returns when writes turned out to be lost. In {@code docs/failover.md} a write is lost if it
-   * was acknowledged and a later primary begins without it.
+   * Returns when writes turned out to be lost. In {@code docs/systems/failover.md} a write is lost
+   * if it was acknowledged and a later primary begins without it.
    */
   List<Long> lostWrites() {
     List<Reported> promotions = all(Promoted.class);

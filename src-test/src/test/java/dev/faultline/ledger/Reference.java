@@ -8,9 +8,9 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
- * The classes, availability and latency of {@code docs/figures.md}, computed from the whole
- * history. Like the other references it shares no code with the product, which counts as operations
- * end and in bounded memory.
+ * The classes, availability and latency of {@code docs/reference/figures.md}, computed from the
+ * whole history. Like the other references it shares no code with the product, which counts as
+ * operations end and in bounded memory.
  */
 final class Reference {
   static final long MILLI = 1_000_000;

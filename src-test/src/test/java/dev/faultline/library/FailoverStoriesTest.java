@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What docs/failover.md says of the library's scenarios. */
+/** What docs/systems/failover.md says of the library's scenarios. */
 class FailoverStoriesTest {
   private static final Protocols PROTOCOLS = Protocols.installed();
 

@@ -60,7 +60,7 @@ import picocli.CommandLine.Spec;
       "  faultline score raft --short",
       "  faultline score raft --default-only",
       "  faultline score raft --flaws R01,R04 --strategies random,pct --clean-seeds 0",
-      "  faultline score raft --out docs/score"
+      "  faultline score raft --out docs/reference/score"
     })
 final class ScoreCommand implements Callable<Integer> {
   private static final int MOST_SEEDS = 2000;
