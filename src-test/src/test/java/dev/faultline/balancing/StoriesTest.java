@@ -44,7 +44,7 @@ class StoriesTest {
   }
 
   static List<Duel> duels() throws IOException {
-    Path docs = Runs.ROOT.resolve("docs");
+    Path docs = Runs.ROOT.resolve("docs/systems");
     return ROW.matcher(
             Files.readString(docs.resolve("balancing.md"))
                 + Files.readString(docs.resolve("hashing.md")))
