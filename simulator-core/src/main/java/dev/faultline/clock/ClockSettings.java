@@ -9,10 +9,10 @@ import java.time.Duration;
 import org.apiguardian.api.API;
 
 /**
- * How true the clocks of a run are. Each node draws its own values.
+ * The accuracy of the clocks in a run. Each node draws its own drift and offset.
  *
- * @param drift the greatest drift, either way; at most 90%
- * @param offset the greatest error of a wall clock at the start, either way
+ * @param drift the maximum drift in either direction; at most 90%
+ * @param offset the maximum initial error of a wall clock in either direction
  */
 @API(status = API.Status.STABLE)
 public record ClockSettings(Drift drift, Duration offset) {
@@ -27,7 +27,7 @@ public record ClockSettings(Drift drift, Duration offset) {
     }
   }
 
-  /** The clock of a node: as true as chance makes it. */
+  /** Creates the clock of a node, with a random drift and offset within these bounds. */
   public NodeClock clock(NodeId node, Engine engine, Choices choices) {
     NodeClock clock = new NodeClock(engine);
     if (!drift.equals(Drift.NONE)) {

@@ -28,25 +28,22 @@ public final class NodeClock implements InstantSource {
     this.engine = engine;
   }
 
-  /** Sets where the monotonic clock of a new life starts, in nanoseconds. */
+  /** Sets the origin of the monotonic clock for a new incarnation, in nanoseconds. */
   public void startLife(long newOrigin) {
     origin = newOrigin - elapsed();
   }
 
-  /** What {@code Context.nanoTime} answers. */
+  /** Returns the monotonic time, as {@code Context.nanoTime} reports it. */
   public long nanoTime() {
     return origin + elapsed();
   }
 
-  /** Nanoseconds that passed on this clock since the run began; goes on over crashes. */
+  /** Returns the nanoseconds elapsed on this clock since the run began, across crashes. */
   public long elapsed() {
     return baseElapsed + scaled(engine.now() - baseTrue);
   }
 
-  /**
-   * When this clock will have passed a point, at its present speed: the earliest virtual time at
-   * which {@link #elapsed} is at least that much.
-   */
+  /** Returns the virtual time at which {@link #elapsed} reaches a value, at the current speed. */
   public long whenElapsed(long elapsed) {
     long ahead = elapsed - baseElapsed;
     if (rate == BILLION) {
@@ -64,7 +61,7 @@ public final class NodeClock implements InstantSource {
     rate = BILLION + drift.partsPerBillion();
   }
 
-  /** The present speed. */
+  /** Returns the current drift. */
   public Drift drift() {
     return new Drift(rate - BILLION);
   }
@@ -74,7 +71,7 @@ public final class NodeClock implements InstantSource {
     wallOffset += nanos;
   }
 
-  /** The wall clock. */
+  /** Returns the wall-clock time. */
   @Override
   public Instant instant() {
     return EPOCH.plusNanos(elapsed() + wallOffset);

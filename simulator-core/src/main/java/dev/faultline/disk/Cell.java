@@ -9,9 +9,9 @@ import org.apiguardian.api.API;
  */
 @API(status = API.Status.STABLE)
 public interface Cell<T> {
-  /** What the cell holds: nothing, a value, or damage. */
+  /** Returns the cell's content: empty, a value, or damaged. */
   Stored<T> read();
 
-  /** Replaces the value; durable after the next sync. */
+  /** Replaces the value. The write is durable once a later sync completes. */
   void write(T value);
 }

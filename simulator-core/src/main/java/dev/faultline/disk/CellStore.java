@@ -2,7 +2,7 @@ package dev.faultline.disk;
 
 import org.jspecify.annotations.Nullable;
 
-/** A cell: what its node sees, and what the platter holds. */
+/** The implementation of {@link Cell}: the value that the node sees, and the durable value. */
 final class CellStore<T> extends Store implements Cell<T> {
   private final SimulatedDisk disk;
   private Stored<T> visible = new Stored.Empty<>();
@@ -38,8 +38,8 @@ final class CellStore<T> extends Store implements Cell<T> {
   }
 
   @Override
-  void rot(Rot rot) {
-    if (durable instanceof Stored.Value<T>(T value) && rot.strikes(this, 0)) {
+  void rot(BitRot rot) {
+    if (durable instanceof Stored.Value<T>(T value) && rot.damages(this, 0)) {
       Object garbage = rot.garbage(this, 0, value);
       @SuppressWarnings("unchecked")
       Stored<T> found = garbage == null ? new Stored.Damaged<>() : new Stored.Value<>((T) garbage);

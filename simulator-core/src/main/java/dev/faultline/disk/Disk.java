@@ -13,12 +13,12 @@ import org.apiguardian.api.API;
 @API(status = API.Status.STABLE)
 public interface Disk {
   /**
-   * The small value of this name, replaced as a whole: a term and vote, say. The same name always
-   * gives the same cell, in this life and the next.
+   * Returns the cell with this name, for a small value such as a term and vote. The same name
+   * always gives the same cell, also after a restart.
    */
   <T> Cell<T> cell(String name);
 
-  /** The list of records of this name. The same name always gives the same journal. */
+  /** Returns the journal with this name. The same name always gives the same journal. */
   <R> Journal<R> journal(String name);
 
   /**

@@ -2,26 +2,26 @@ package dev.faultline.disk;
 
 import dev.faultline.values.NodeId;
 
-/** The machine that a disk is built into. */
+/** The machine that a {@link SimulatedDisk} belongs to. */
 public interface DiskHost {
-  /** Whose disk it is. */
+  /** Returns the node that owns the disk. */
   NodeId id();
 
-  /** The number of the running event. */
+  /** Returns the number of the running event. */
   long currentEvent();
 
-  /** By what the machine as a whole multiplies the time of syncs; at least 1. */
+  /** Returns the machine's slowdown factor, which multiplies sync times; at least 1. */
   double slowness();
 
-  /** A sync is about to complete, or just did: a fault may strike here. */
+  /** Called just before and just after a sync completes, so that a fault can be injected there. */
   void atSyncPoint(boolean complete);
 
   /** Runs the callback of a sync as a handler. */
   void runCallback(Runnable callback, boolean durable, long cause);
 
   /**
-   * A sync failed and the node is not prepared for it: it goes down until the disk works again,
-   * which may be at once.
+   * Called when a sync without a failure callback fails. The node crashes, and restarts as soon as
+   * the disk works again, which may be immediately.
    */
   void crashOfFailedSync();
 }

@@ -6,16 +6,17 @@ import java.time.Duration;
 import org.apiguardian.api.API;
 
 /**
- * The disks of a run.
+ * The disk settings of a run.
  *
- * @param sync how long a sync takes
- * @param damage share of unsynced writes that a crash damages rather than keeps or loses
- * @param holes may a crash keep a later unsynced record and lose an earlier one?
- * @param checksums is damage noticed when it is read? Without, it reads as another value
+ * @param sync the duration of a sync
+ * @param damage the probability that a crash tears an unsynced write instead of keeping or losing
+ *     it
+ * @param holes whether a crash can keep a later unsynced record and lose an earlier one
+ * @param checksums whether reads detect damage; if not, they return a corrupted value
  */
 @API(status = API.Status.STABLE)
 public record DiskSettings(Distribution sync, Share damage, boolean holes, boolean checksums) {
-  /** Syncs of half a millisecond; a tenth of what a crash finds unsynced is damaged. */
+  /** Syncs take 0.5 ms, and a crash tears an unsynced write with a probability of 10%. */
   public static final DiskSettings DEFAULT =
       new DiskSettings(
           new Distribution.Constant(Duration.ofNanos(500_000)), new Share(0.1), false, true);

@@ -3,17 +3,17 @@ package dev.faultline.disk;
 import org.apiguardian.api.API;
 
 /**
- * A durable list of records that grows at its end and may give up its beginning. A record keeps its
- * position: those before {@link #first} are gone, the next one goes to {@link #size}.
+ * A durable append-only log that can be truncated at either end. Records keep their positions:
+ * those before {@link #first} have been dropped, and the next one is appended at {@link #size}.
  *
  * @param <R> an immutable type
  */
 @API(status = API.Status.STABLE)
 public interface Journal<R> {
-  /** The lowest position that can be read; 0 until {@link #dropBefore}. */
+  /** Returns the lowest position that can be read; 0 until {@link #dropBefore}. */
   long first();
 
-  /** The position of the next record: the number of records, damaged and given up ones included. */
+  /** Returns the next position: the number of records, including damaged and dropped ones. */
   long size();
 
   /**
@@ -35,7 +35,7 @@ public interface Journal<R> {
   void truncate(long size);
 
   /**
-   * Gives up every record before a position; durable after the next sync.
+   * Drops every record before a position (compaction); durable after the next sync.
    *
    * @param position the lowest that can be read from now on, from {@code first()} to {@code size()}
    */

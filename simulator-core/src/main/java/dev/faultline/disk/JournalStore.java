@@ -2,13 +2,13 @@ package dev.faultline.disk;
 
 import org.jspecify.annotations.Nullable;
 
-/** A journal: the records its node sees, and those the platter holds. */
+/** The implementation of {@link Journal}: the records that the node sees, and the durable ones. */
 final class JournalStore<R> extends Store implements Journal<R> {
   private final SimulatedDisk disk;
-  private final Records<R> visible = new Records<>();
+  private final RecordRange<R> visible = new RecordRange<>();
 
-  /** Empty places are those of records that never arrived. */
-  private final Records<R> durable = new Records<>();
+  /** An empty slot is a hole: a record that never reached the disk. */
+  private final RecordRange<R> durable = new RecordRange<>();
 
   JournalStore(String name, SimulatedDisk disk) {
     super(name);
@@ -85,13 +85,13 @@ final class JournalStore<R> extends Store implements Journal<R> {
   }
 
   @Override
-  void rot(Rot rot) {
+  void rot(BitRot rot) {
     for (long i = durable.first(); i < durable.end(); i++) {
-      Stored<R> whole = durable.get(i);
-      if (whole instanceof Stored.Value<R>(R record) && rot.strikes(this, i)) {
+      Stored<R> original = durable.get(i);
+      if (original instanceof Stored.Value<R>(R record) && rot.damages(this, i)) {
         Stored<R> found = damaged(rot.garbage(this, i, record));
         durable.set(i, found);
-        if (visible.holds(i) && visible.get(i).equals(whole)) {
+        if (visible.holds(i) && visible.get(i).equals(original)) {
           visible.set(i, found);
         }
       }
@@ -109,7 +109,7 @@ final class JournalStore<R> extends Store implements Journal<R> {
         durable.set(i, damaged(null));
       }
     }
-    visible.become(durable);
+    visible.copyFrom(durable);
   }
 
   @Override
@@ -118,12 +118,12 @@ final class JournalStore<R> extends Store implements Journal<R> {
     durable.clear();
   }
 
-  @SuppressWarnings("unchecked") // what was written here, or a garbled copy of it
+  @SuppressWarnings("unchecked") // The record is an R, or a corrupted copy of one.
   private Stored<R> stored(@Nullable Object record) {
     return record == null ? new Stored.Empty<>() : new Stored.Value<>((R) record);
   }
 
-  /** Without checksums damage goes unnoticed, and is garbage. */
+  /** Returns what a damaged record reads as: garbage if checksums are off, otherwise Damaged. */
   private Stored<R> damaged(@Nullable Object garbage) {
     return garbage == null ? new Stored.Damaged<>() : stored(garbage);
   }

@@ -2,22 +2,20 @@ package dev.faultline.disk;
 
 import org.apiguardian.api.API;
 
-/**
- * A part of a disk: its cells and journals have names of their own. Syncs cover all of the disk.
- */
+/** A view of a disk that prefixes the names of cells and journals. Syncs cover the whole disk. */
 @API(status = API.Status.STABLE)
 public record NamedDisk(String name, Disk disk) implements Disk {
   @Override
   public <T> Cell<T> cell(String cell) {
-    return disk.cell(inside(cell));
+    return disk.cell(prefixed(cell));
   }
 
   @Override
   public <R> Journal<R> journal(String journal) {
-    return disk.journal(inside(journal));
+    return disk.journal(prefixed(journal));
   }
 
-  private String inside(String store) {
+  private String prefixed(String store) {
     return name + "/" + store;
   }
 

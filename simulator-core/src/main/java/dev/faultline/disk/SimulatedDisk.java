@@ -20,20 +20,20 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A disk that takes time, fails, fills up, rots and tears, as its settings and faults say.
+ * A disk that simulates sync latency, failed syncs, lack of space, bit rot and torn writes.
  *
  * <p>The device works on one sync at a time. Syncs issued meanwhile wait and then share the next
  * one (group commit), which covers everything written before the last of them was issued.
  */
 public final class SimulatedDisk implements Disk, Receiver {
-  /** Codes of this receiver's entries in the queue. */
+  /** The values of {@link Event#code} in this disk's queue entries. */
   private static final byte SYNC_ENDS = 0;
 
-  private static final byte TELL_NEXT = 1;
+  private static final byte NOTIFY_NEXT = 1;
 
   private record Waiter(Runnable durable, @Nullable Runnable failed, long cause) {}
 
-  private record News(Waiter waiter, boolean success) {}
+  private record SyncResult(Waiter waiter, boolean success) {}
 
   private final DiskHost host;
   private final Engine engine;
@@ -42,28 +42,28 @@ public final class SimulatedDisk implements Disk, Receiver {
   private final DiskSettings settings;
   private Sampler syncTime;
   private final Map<String, Store> stores = new TreeMap<>();
-  private final Deque<Write> uncovered = new ArrayDeque<>();
+  private final Deque<Write> unsyncedWrites = new ArrayDeque<>();
 
   private List<Waiter> waiting = new ArrayList<>();
-  private List<Waiter> served = new ArrayList<>();
+  private List<Waiter> currentWaiters = new ArrayList<>();
 
-  /** What waiters are to be told next, each in a step of its own. */
-  private final Deque<News> news = new ArrayDeque<>();
+  /** The sync results that are still to be delivered, each in an event of its own. */
+  private final Deque<SyncResult> results = new ArrayDeque<>();
 
   private boolean busy;
 
-  /** The entry that ends the sync at work, and when it does. */
+  /** The queue entry that ends the sync in progress. */
   private @Nullable Event running;
 
-  private long ends;
+  private long syncEndTime;
 
-  /** How many of {@link #uncovered} the sync at work covers. */
+  /** How many writes in {@link #unsyncedWrites} the sync in progress covers. */
   private int covered;
 
-  /** How many of {@link #uncovered} were written before the last sync was issued. */
-  private int asked;
+  /** How many writes in {@link #unsyncedWrites} were made before the last sync was issued. */
+  private int requested;
 
-  private int life;
+  private int incarnation;
   private long writes;
   private long syncsBegun;
   private long syncs;
@@ -113,7 +113,7 @@ public final class SimulatedDisk implements Disk, Receiver {
 
   private void waitFor(Waiter waiter) {
     waiting.add(waiter);
-    asked = uncovered.size();
+    requested = unsyncedWrites.size();
     if (!busy) {
       startSync();
     }
@@ -122,10 +122,10 @@ public final class SimulatedDisk implements Disk, Receiver {
   private void startSync() {
     busy = true;
     syncsBegun++;
-    covered = asked;
+    covered = requested;
     List<Waiter> next = waiting;
-    waiting = served;
-    served = next;
+    waiting = currentWaiters;
+    currentWaiters = next;
     scheduleEnd(engine.now() + drawSyncTime());
   }
 
@@ -138,65 +138,65 @@ public final class SimulatedDisk implements Disk, Receiver {
   }
 
   private void scheduleEnd(long time) {
-    ends = time;
+    syncEndTime = time;
     running = engine.schedule(time, this);
-    running.life = life;
+    running.life = incarnation;
     running.code = SYNC_ENDS;
   }
 
   @Override
   public void fire(Event event) {
-    if (event.life != life) {
+    if (event.life != incarnation) {
       return;
     }
-    if (event.code == TELL_NEXT) {
-      tellNext();
+    if (event.code == NOTIFY_NEXT) {
+      notifyNext();
     } else {
       endSync();
     }
   }
 
-  /** The device has finished a sync. */
+  /** Completes the sync in progress, and starts the next one if any is waiting. */
   private void endSync() {
-    int lifeOfSync = life;
+    int syncIncarnation = incarnation;
     running = null;
     host.atSyncPoint(false);
-    if (lifeOfSync != life) {
+    if (syncIncarnation != incarnation) {
       return;
     }
     List<Write> writes = takeCovered();
     boolean succeeds = failing == 0 && allFit(writes);
-    settle(writes, succeeds);
+    persistCovered(writes, succeeds);
     syncs++;
     if (succeeds) {
       host.atSyncPoint(true);
-      if (lifeOfSync != life) {
+      if (syncIncarnation != incarnation) {
         return;
       }
     }
-    spread(succeeds);
+    queueResults(succeeds);
     busy = false;
     if (!waiting.isEmpty()) {
       startSync();
     }
-    tellNext();
+    notifyNext();
   }
 
-  /** Whoever shared the sync is told: the first at once, the others in steps right after it. */
-  private void spread(boolean success) {
-    for (int i = 0; i < served.size(); i++) {
-      news.add(new News(served.get(i), success));
+  /** Queues the result for all waiters of the sync; each after the first gets its own event. */
+  private void queueResults(boolean success) {
+    for (int i = 0; i < currentWaiters.size(); i++) {
+      results.add(new SyncResult(currentWaiters.get(i), success));
       if (i > 0) {
         Event event = engine.schedule(engine.now(), this);
-        event.life = life;
-        event.code = TELL_NEXT;
+        event.life = incarnation;
+        event.code = NOTIFY_NEXT;
       }
     }
-    served.clear();
+    currentWaiters.clear();
   }
 
-  private void tellNext() {
-    News next = news.remove();
+  private void notifyNext() {
+    SyncResult next = results.remove();
     Waiter waiter = next.waiter();
     if (next.success()) {
       host.runCallback(waiter.durable(), true, waiter.cause());
@@ -210,9 +210,9 @@ public final class SimulatedDisk implements Disk, Receiver {
   private List<Write> takeCovered() {
     List<Write> writes = new ArrayList<>(covered);
     for (int i = 0; i < covered; i++) {
-      writes.add(uncovered.removeFirst());
+      writes.add(unsyncedWrites.removeFirst());
     }
-    asked -= covered;
+    requested -= covered;
     return writes;
   }
 
@@ -225,74 +225,75 @@ public final class SimulatedDisk implements Disk, Receiver {
     return true;
   }
 
-  /** The covered writes become durable or, after a failure, whatever chance makes of them. */
-  private void settle(List<Write> writes, boolean succeeds) {
+  /** Makes the covered writes durable or, if the sync failed, a random subset of them. */
+  private void persistCovered(List<Write> writes, boolean succeeds) {
     if (succeeds) {
       writes.forEach(write -> write.store().persist(write));
     } else {
-      scatter(writes, true);
+      persistRandomly(writes, true);
     }
   }
 
-  /** Does what is written now fit on the disk? */
+  /** Returns whether a write made now fits on the disk. */
   boolean hasRoom() {
     return full == 0;
   }
 
   void written(Write write) {
     writes++;
-    uncovered.addLast(write);
+    unsyncedWrites.addLast(write);
   }
 
   /**
-   * The node's life ends: what no sync covered is old, new or damaged.
+   * Simulates a power loss: each unsynced write is kept, lost or torn.
    *
-   * @return how many writes did not survive as they were
+   * @return the number of writes that were lost or torn
    */
   public int crash() {
-    life++;
+    incarnation++;
     busy = false;
     running = null;
     waiting.clear();
-    served.clear();
-    news.clear();
-    List<Write> lost = new ArrayList<>(uncovered);
-    uncovered.clear();
-    asked = 0;
-    int survivors = scatter(lost, settings.holes());
+    currentWaiters.clear();
+    results.clear();
+    List<Write> lost = new ArrayList<>(unsyncedWrites);
+    unsyncedWrites.clear();
+    requested = 0;
+    int survivors = persistRandomly(lost, settings.holes());
     stores.values().forEach(Store::reopen);
     return lost.size() - survivors;
   }
 
   /**
-   * The node's process ends, and the kernel writes back what it has, if the disk works.
+   * Simulates the end of the process: the kernel writes back its cache if the disk works.
    *
-   * @return how many writes did not survive as they were
+   * @return the number of writes that were lost or torn
    */
   public int writeBack() {
-    if (failing == 0 && allFit(List.copyOf(uncovered))) {
+    if (failing == 0 && allFit(List.copyOf(unsyncedWrites))) {
       settle();
     }
     return crash();
   }
 
-  /** Everything written so far is durable; only outside of a life. */
+  /** Makes all writes durable immediately; the node must not be running. */
   public void settle() {
-    uncovered.forEach(write -> write.store().persist(write));
-    uncovered.clear();
+    unsyncedWrites.forEach(write -> write.store().persist(write));
+    unsyncedWrites.clear();
   }
 
-  /** Everything on the disk is gone; only between two lives. */
+  /** Erases the disk; the node must be down. */
   public void wipe() {
     stores.values().forEach(Store::wipe);
   }
 
   /**
-   * Of each store's writes a prefix survives, or any of them; the next one may be torn.
+   * Persists a random prefix of each store's writes, and may tear the next one. With {@code holes},
+   * it persists a random subset of a journal's writes instead.
    *
-   * @return how many survive
+   * @return the number of writes that survive
    */
-  private int scatter(List<Write> writes, boolean holes) {
+  private int persistRandomly(List<Write> writes, boolean holes) {
     int survivors = 0;
     for (Store store : stores.values()) {
       List<Write> own = writes.stream().filter(write -> write.store() == store).toList();
@@ -300,15 +301,15 @@ public final class SimulatedDisk implements Disk, Receiver {
         continue;
       }
       if (holes && store instanceof JournalStore<?>) {
-        survivors += scatterEach(store, own);
+        survivors += persistRandomSubset(store, own);
       } else {
-        survivors += scatterPrefix(store, own);
+        survivors += persistRandomPrefix(store, own);
       }
     }
     return survivors;
   }
 
-  private int scatterPrefix(Store store, List<Write> writes) {
+  private int persistRandomPrefix(Store store, List<Write> writes) {
     int survivors = Draws.below(draw(Decision.CRASHED_WRITE, store.key()), writes.size() + 1);
     for (Write write : writes.subList(0, survivors)) {
       store.persist(write);
@@ -319,7 +320,7 @@ public final class SimulatedDisk implements Disk, Receiver {
     return survivors;
   }
 
-  private int scatterEach(Store store, List<Write> writes) {
+  private int persistRandomSubset(Store store, List<Write> writes) {
     int survivors = 0;
     for (Write write : writes) {
       if (tears(store)) {
@@ -356,31 +357,31 @@ public final class SimulatedDisk implements Disk, Receiver {
   }
 
   /**
-   * Damages a share of the durable values, drawn one by one.
+   * Simulates bit rot: damages each durable value with the given probability.
    *
-   * @return was any damaged?
+   * @return whether any value was damaged
    */
   public boolean rot(Share share) {
-    DrawnRot rot = new DrawnRot(share);
+    RandomBitRot rot = new RandomBitRot(share);
     stores.values().forEach(store -> store.rot(rot));
-    return rot.struck;
+    return rot.damagedAny;
   }
 
-  private final class DrawnRot implements Store.Rot {
+  private final class RandomBitRot implements Store.BitRot {
     private final Share share;
-    private boolean struck;
+    private boolean damagedAny;
 
-    DrawnRot(Share share) {
+    RandomBitRot(Share share) {
       this.share = share;
     }
 
     @Override
-    public boolean strikes(Store store, long position) {
+    public boolean damages(Store store, long position) {
       long who = host.id().key() ^ store.key();
       long bits = choices.bits(Decision.DISK_CORRUPTION, who, engine.now(), position + 1_000_000);
-      boolean strikes = Draws.chance(bits, share.value());
-      struck |= strikes;
-      return strikes;
+      boolean damages = Draws.chance(bits, share.value());
+      damagedAny |= damages;
+      return damages;
     }
 
     @Override
@@ -389,12 +390,12 @@ public final class SimulatedDisk implements Disk, Receiver {
     }
   }
 
-  /** Multiplies the time of syncs that start while it lasts. */
+  /** Returns the slowdown that multiplies the duration of new syncs. */
   public Slowdown slowdown() {
     return slowdown;
   }
 
-  /** Syncs that complete from now on fail, until as many {@link #endFailing} as calls of this. */
+  /** Makes syncs fail until the matching {@link #endFailing}; calls nest. */
   public void startFailing() {
     failing++;
   }
@@ -403,7 +404,7 @@ public final class SimulatedDisk implements Disk, Receiver {
     failing--;
   }
 
-  /** What is written from now on does not fit, until as many {@link #endFull} as calls of this. */
+  /** Makes the disk full for new writes until the matching {@link #endFull}; calls nest. */
   public void startFull() {
     full++;
   }
@@ -412,40 +413,40 @@ public final class SimulatedDisk implements Disk, Receiver {
     full--;
   }
 
-  /** Gives syncs another duration; the one at work takes no longer than one that starts now. */
+  /** Changes the duration of syncs. The sync in progress ends no later than a new one would. */
   public void syncsTake(Sampler time) {
     syncTime = time;
     if (busy && running != null) {
       long soonest = engine.now() + drawSyncTime();
-      if (soonest < ends) {
+      if (soonest < syncEndTime) {
         Engine.defuse(running);
         scheduleEnd(soonest);
       }
     }
   }
 
-  /** Does a fault make syncs fail at present? */
+  /** Returns whether a fault currently makes syncs fail. */
   public boolean isBroken() {
     return failing > 0 || full > 0;
   }
 
-  /** How many syncs the device has completed or failed. */
+  /** Returns how many syncs the device has completed or failed. */
   public long syncs() {
     return syncs;
   }
 
-  /** How many syncs began, those included that a crash cut short. */
+  /** Returns the number of syncs started, including those that a crash interrupted. */
   public long syncsBegun() {
     return syncsBegun;
   }
 
   /** The names of the cells and journals that hold values which no sync has covered. */
   public List<String> unsynced() {
-    if (uncovered.isEmpty()) {
+    if (unsyncedWrites.isEmpty()) {
       return List.of();
     }
     List<String> names = new ArrayList<>(2);
-    for (Write write : uncovered) {
+    for (Write write : unsyncedWrites) {
       if (write.value() != null && !names.contains(write.store().name())) {
         names.add(write.store().name());
       }
@@ -453,7 +454,7 @@ public final class SimulatedDisk implements Disk, Receiver {
     return names;
   }
 
-  /** How often something was written, synced or not. */
+  /** Returns the number of writes, synced or not. */
   public long writes() {
     return writes;
   }

@@ -3,7 +3,7 @@ package dev.faultline.disk;
 import dev.faultline.values.Hash;
 import org.jspecify.annotations.Nullable;
 
-/** A named part of a disk. */
+/** The base class of cells and journals: a named part of a disk. */
 abstract sealed class Store permits CellStore, JournalStore {
   private final long key;
 
@@ -18,33 +18,33 @@ abstract sealed class Store permits CellStore, JournalStore {
     return name;
   }
 
-  /** A hash of the name, for the keys of what happens to it. */
+  /** Returns a hash of the name, for the keys of random draws. */
   final long key() {
     return key;
   }
 
-  /** A write reaches the platter. */
+  /** Makes a write durable. */
   abstract void persist(Write write);
 
   /**
-   * A write reaches the platter torn.
+   * Persists a torn write.
    *
-   * @param garbage what it reads as; null when the damage is noticed
+   * @param garbage the corrupted value that reads return; null if checksums detect the damage
    */
   abstract void persistDamaged(Write write, @Nullable Object garbage);
 
-  /** Durable values rot. */
-  abstract void rot(Rot rot);
+  /** Damages the durable values that {@code rot} selects. */
+  abstract void rot(BitRot rot);
 
-  /** A new life reads what the platter holds. */
+  /** Resets the visible state to the durable state, after a crash. */
   abstract void reopen();
 
-  /** Everything is gone. */
+  /** Erases all content. */
   abstract void wipe();
 
-  /** Decides which durable values rot, and what they become. */
-  interface Rot {
-    boolean strikes(Store store, long position);
+  /** Selects the durable values that bit rot damages, and what they turn into. */
+  interface BitRot {
+    boolean damages(Store store, long position);
 
     @Nullable Object garbage(Store store, long position, Object value);
   }

@@ -5,10 +5,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * A write that no completed sync covers yet.
  *
- * @param position where a record goes, from where on a truncation cuts, or the first that a drop
- *     leaves
+ * @param position the position of an append, or the boundary of a truncation or a drop
  * @param value the value; null for a truncation or a drop
- * @param fits was there room for it? A sync that covers one without fails
+ * @param fits whether the disk had room; if not, the sync that covers the write fails
  */
 record Write(Store store, Kind kind, long position, @Nullable Object value, boolean fits) {
   enum Kind {

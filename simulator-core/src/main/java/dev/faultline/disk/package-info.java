@@ -1,4 +1,4 @@
-/** Durable state: cells and journals, syncs that take time and can fail, what a crash leaves. */
+/** Simulated storage: cells and journals, syncs that take time and can fail, and crash damage. */
 @API(status = API.Status.INTERNAL)
 @NullMarked
 package dev.faultline.disk;

@@ -1,14 +1,14 @@
 package dev.faultline.engine;
 
 /**
- * A {@link Heap} behind a short sorted buffer of its earliest pairs. Most of what is scheduled is a
- * message that is due before the timers that wait: in the heap it would climb to the top and leave
- * from there, here it passes a few neighbours.
+ * A {@link Heap} with a short sorted buffer for its earliest pairs. Most new entries are messages
+ * that precede all pending timers. In a heap they would sift up to the root; in the buffer they
+ * only pass a few neighbours.
  */
 final class BufferedHeap {
   private static final int CAPACITY = 32;
 
-  /** The earliest pair is the last. All precede those of the heap, and none means none there. */
+  /** Sorted with the earliest pair last. It precedes the heap, and is empty only if the heap is. */
   private final long[] buffer = new long[2 * CAPACITY];
 
   private final Heap heap = new Heap();
@@ -18,7 +18,7 @@ final class BufferedHeap {
     return buffered == 0;
   }
 
-  /** Only while it is not empty, like {@link #firstRank} and {@link #removeFirst}. */
+  /** Requires a non-empty queue, as do {@link #firstRank} and {@link #removeFirst}. */
   long firstTime() {
     return buffer[2 * buffered - 2];
   }
@@ -28,16 +28,17 @@ final class BufferedHeap {
   }
 
   void add(long time, long rank) {
-    if (heap.size() > 0 && Pairs.precedes(heap.firstTime(), heap.firstRank(), time, rank)) {
+    if (heap.size() > 0 && TimeRankPairs.precedes(heap.firstTime(), heap.firstRank(), time, rank)) {
       heap.add(time, rank);
       return;
     }
-    int place = buffered++;
-    while (place > 0 && Pairs.precedes(buffer[2 * place - 2], buffer[2 * place - 1], time, rank)) {
-      Pairs.set(buffer, place, buffer[2 * place - 2], buffer[2 * place - 1]);
-      place--;
+    int index = buffered++;
+    while (index > 0
+        && TimeRankPairs.precedes(buffer[2 * index - 2], buffer[2 * index - 1], time, rank)) {
+      TimeRankPairs.set(buffer, index, buffer[2 * index - 2], buffer[2 * index - 1]);
+      index--;
     }
-    Pairs.set(buffer, place, time, rank);
+    TimeRankPairs.set(buffer, index, time, rank);
     if (buffered == CAPACITY) {
       spill();
     }
@@ -49,23 +50,22 @@ final class BufferedHeap {
     }
   }
 
-  /** Shows every pair, in no particular order. */
-  void forEach(Pairs.Visitor visitor) {
-    Pairs.visit(buffer, 0, buffered, visitor);
+  /** Visits every pair, in no particular order. */
+  void forEach(TimeRankPairs.Visitor visitor) {
+    TimeRankPairs.visit(buffer, 0, buffered, visitor);
     heap.forEach(visitor);
   }
 
-  /** Moves the later half to the heap. */
   private void spill() {
     buffered = CAPACITY / 2;
-    Pairs.visit(buffer, 0, buffered, heap::add);
+    TimeRankPairs.visit(buffer, 0, buffered, heap::add);
     System.arraycopy(buffer, 2 * buffered, buffer, 0, 2 * buffered);
   }
 
   private void refill() {
     buffered = Math.min(heap.size(), CAPACITY / 4);
-    for (int place = buffered - 1; place >= 0; place--) {
-      Pairs.set(buffer, place, heap.firstTime(), heap.firstRank());
+    for (int index = buffered - 1; index >= 0; index--) {
+      TimeRankPairs.set(buffer, index, heap.firstTime(), heap.firstRank());
       heap.removeFirst();
     }
   }

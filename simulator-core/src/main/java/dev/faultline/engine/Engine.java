@@ -23,32 +23,32 @@ public final class Engine {
   private long nextFault = FIRST_FAULT;
   private long nextSequence = FIRST_REGULAR;
 
-  /** Virtual time in nanoseconds. */
+  /** Returns virtual time in nanoseconds. */
   public long now() {
     return now;
   }
 
-  /** A sequence number for an entry that is to come after everything scheduled so far. */
+  /** Returns a sequence number that sorts after everything scheduled so far. */
   public long nextSequence() {
     return nextSequence++;
   }
 
-  /** A sequence number for an entry that is to come before the faults of its instant. */
+  /** Returns a sequence number that sorts before the faults that begin at the same instant. */
   public long nextSequenceBeforeFaults() {
     return nextFaultEnd++;
   }
 
   /**
-   * Schedules something.
+   * Schedules an entry.
    *
-   * @param time when, virtual nanoseconds, not before now
-   * @return the entry, for its other fields to be filled at once
+   * @param time the virtual time in nanoseconds, not before {@link #now}
+   * @return the entry, whose other fields the caller fills in immediately
    */
   public Event schedule(long time, Receiver receiver) {
     return schedule(time, nextSequence++, receiver);
   }
 
-  /** Schedules something at a place in the order that was reserved earlier. */
+  /** Schedules an entry with a sequence number that was reserved earlier. */
   public Event schedule(long time, long sequence, Receiver receiver) {
     if (time < now) {
       throw new IllegalArgumentException("scheduled for " + time + ", but it is " + now);
@@ -74,13 +74,13 @@ public final class Engine {
     return schedule(time, FIRST_OPERATION + client, receiver);
   }
 
-  /** Puts the entry that is just firing back, for later. */
+  /** Puts the entry that is firing back into the queue. */
   public void reschedule(Event event, long time, long sequence) {
     event.kept = true;
     queue.add(event, time, sequence);
   }
 
-  /** An entry that is not in the queue, as if it had fired now. */
+  /** Returns an entry that is not in the queue, for {@link #fireNow} or direct handling. */
   public Event detached(Receiver receiver) {
     Event event = queue.acquire();
     event.receiver = receiver;
@@ -88,39 +88,39 @@ public final class Engine {
     return event;
   }
 
-  /** Takes back an entry that was kept and is not in the queue. */
+  /** Recycles an entry that was kept and is not in the queue. */
   public void release(Event event) {
     queue.release(event);
   }
 
-  /** Is anything left to happen? */
+  /** Returns whether the queue is empty. */
   public boolean isIdle() {
     return queue.isEmpty();
   }
 
-  /** When the next entry is due; {@link Long#MAX_VALUE} when there is none. */
+  /** Returns the time of the next entry, or {@link Long#MAX_VALUE} if there is none. */
   public long nextTime() {
     return queue.firstTime();
   }
 
-  /** The next entry; null when there is none. Nobody may hold on to it. */
+  /** Returns the next entry, or null if there is none. The caller must not retain it. */
   public @Nullable Event next() {
     return queue.isEmpty() ? null : queue.first();
   }
 
-  /** How many entries are waiting. */
+  /** Returns how many entries are waiting. */
   public int pending() {
     return queue.size();
   }
 
-  /** Shows every waiting entry, in no particular order. */
+  /** Visits every pending entry, in no particular order. */
   public void forEachPending(PendingVisitor visitor) {
     queue.forEach(visitor);
   }
 
-  /** Looks at entries of the queue. */
+  /** A visitor of pending entries. */
   public interface PendingVisitor {
-    /** One entry, with its place in the order. */
+    /** Called for each entry, with its time and sequence number. */
     void visit(Event event, long time, long sequence);
   }
 
@@ -155,12 +155,12 @@ public final class Engine {
     }
   }
 
-  /** Makes a waiting entry do nothing when its time comes. */
+  /** Cancels a pending entry: it stays in the queue, but does nothing when it fires. */
   public static void defuse(Event event) {
     event.receiver = null;
   }
 
-  /** Who a waiting entry is for; null when it was defused. */
+  /** Returns the receiver of a pending entry, or null if it was cancelled. */
   public static @Nullable Receiver receiverOf(Event event) {
     return event.receiver;
   }

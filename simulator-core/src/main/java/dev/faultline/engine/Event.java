@@ -4,41 +4,41 @@ import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An entry of the queue: something that will happen. Entries are recycled; nobody may hold on to
- * one after it fired, unless it was kept.
+ * An entry of the event queue. Entries are pooled, so a receiver must not retain one after it has
+ * fired unless it calls {@link #keep}.
  */
 @API(status = API.Status.STABLE)
 public final class Event {
   final int slot;
   boolean kept;
 
-  /** How often this object was recycled: tells a new use from the old one. */
+  /** Counts how often this object was recycled, to distinguish a new use from the previous one. */
   short uses;
 
   @Nullable Receiver receiver;
 
-  /** What it is about: a message, a timer, a callback. */
+  /** The payload: a message, a timer or a callback. */
   public @Nullable Object subject;
 
-  /** Who it comes from, if anyone: the name of a node. */
+  /** The id of the sending node, if any. */
   public @Nullable Object origin;
 
-  /** A hash of the origin's name, to be at hand without looking at the name. */
+  /** The hash of the sender's name, cached to avoid dereferencing {@link #origin}. */
   public long originKey;
 
-  /** Who it is meant for, if that is not the receiver itself. */
+  /** The final destination, if it is not the receiver itself. */
   public @Nullable Object destination;
 
-  /** Which lives of nodes it belongs to; how, is the receiver's business. */
+  /** Identifies the incarnations that the entry belongs to; the receiver defines how. */
   public int life;
 
   /** The number of the event that caused it; 0 for what the scenario itself caused. */
   public long cause;
 
-  /** Which one of its kind it is, as the receiver counts them. */
+  /** A sequence number that the receiver assigns, such as the number of a message. */
   public long number;
 
-  /** A small number that the receiver chose. */
+  /** A tag whose meaning the receiver defines. */
   public byte code;
 
   Event(int slot) {
@@ -50,7 +50,7 @@ public final class Event {
     kept = true;
   }
 
-  /** Reads both of its ends, which may lie in two lines of the cache, and what it refers to. */
+  /** Loads both ends of this object, which may span two cache lines, and its references. */
   int prefetch() {
     return slot
         + Prefetchable.touch(subject)

@@ -4,31 +4,31 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A priority queue of entries by (time, sequence).
+ * A priority queue of entries ordered by (time, sequence).
  *
- * <p>It orders pairs of longs: the time, and a rank, which is the sequence number packed with the
- * slot of the entry, whose object stays where it is. A long queue offers each pair to a {@link
- * Wheel} that is fitted to the load; the {@link BufferedHeap} takes the rest. The first entry is
- * the earlier of their first ones, so where a pair waits changes the speed and never the order.
+ * <p>It sorts pairs of longs instead of objects: the time, and a rank that packs the sequence
+ * number with the entry's slot. A long queue offers each pair to a {@link TimingWheel} sized for
+ * the load, and the {@link BufferedHeap} takes the rest. The first entry is the earlier of their
+ * two heads, so where a pair is stored affects only speed, never order.
  */
 final class EventQueue {
   private static final int SLOT_BITS = 24;
   private static final int SLOT_MASK = (1 << SLOT_BITS) - 1;
 
   /** For shorter queues the heap alone is faster. */
-  private static final int WHEEL_FROM = 64;
+  private static final int WHEEL_THRESHOLD = 64;
 
   /** Shorter queues stay in the cache by themselves. */
-  private static final int PREFETCH_FROM = 2048;
+  private static final int PREFETCH_THRESHOLD = 2048;
 
-  /** From here on it pays to fetch what lies behind a destination, too. */
-  private static final int DEEP_PREFETCH_FROM = 8192;
+  /** From this queue size on, it also pays to prefetch what each destination refers to. */
+  private static final int DEEP_PREFETCH_THRESHOLD = 8192;
 
-  /** The load is measured over so many entries, or over as many as wait if those are more. */
+  /** The load is measured over this many entries, or over the queue size if that is larger. */
   private static final int SAMPLE = 4096;
 
   private final BufferedHeap heap = new BufferedHeap();
-  private @Nullable Wheel wheel;
+  private @Nullable TimingWheel wheel;
   private int size;
   private long firstTime = Long.MAX_VALUE;
   private long firstRank = Long.MAX_VALUE;
@@ -52,17 +52,17 @@ final class EventQueue {
     return size == 0;
   }
 
-  /** When the next entry is due; {@link Long#MAX_VALUE} when there is none. */
+  /** Returns the time of the next entry, or {@link Long#MAX_VALUE} if there is none. */
   long firstTime() {
     return firstTime;
   }
 
-  /** The next entry; only for a queue that is not empty. */
+  /** Returns the next entry; the queue must not be empty. */
   Event first() {
     return entry(firstRank);
   }
 
-  /** A blank entry, to be filled and added. */
+  /** Returns a blank entry from the pool, for the caller to fill in and add. */
   Event acquire() {
     return freeCount > 0 ? slab[free[--freeCount]] : allocate();
   }
@@ -80,7 +80,7 @@ final class EventQueue {
     return event;
   }
 
-  /** Takes an entry back that is not in the queue. */
+  /** Returns an entry that is not in the queue to the pool. */
   void release(Event event) {
     event.clear();
     free[freeCount++] = event.slot;
@@ -92,29 +92,30 @@ final class EventQueue {
     if (wheel == null || !wheel.offer(time, rank, lastPolled)) {
       heap.add(time, rank);
     }
-    takeIfFirst(time, rank);
+    updateFirst(time, rank);
   }
 
-  /** Removes the first entry; only for a queue that is not empty. */
+  /** Removes and returns the first entry; the queue must not be empty. */
   Event poll() {
     Event first = first();
     lastPolled = firstTime;
     size--;
     if (wheel == null || (!heap.isEmpty() && heap.firstRank() == firstRank)) {
       heap.removeFirst();
-    } else if (wheel.removeFirst() && size >= PREFETCH_FROM) {
+    } else if (wheel.removeFirst() && size >= PREFETCH_THRESHOLD) {
       prefetch(wheel);
     }
     findFirst();
     if (++sampled >= SAMPLE && sampled >= size) {
-      fitWheel();
+      resizeWheel();
     }
     return first;
   }
 
-  /** Shows every pending entry, in no particular order. */
+  /** Visits every pending entry, in no particular order. */
   void forEach(Engine.PendingVisitor visitor) {
-    Pairs.Visitor each = (time, rank) -> visitor.visit(entry(rank), time, rank >>> SLOT_BITS);
+    TimeRankPairs.Visitor each =
+        (time, rank) -> visitor.visit(entry(rank), time, rank >>> SLOT_BITS);
     heap.forEach(each);
     if (wheel != null) {
       wheel.forEach(each);
@@ -129,43 +130,43 @@ final class EventQueue {
     firstTime = heap.isEmpty() ? Long.MAX_VALUE : heap.firstTime();
     firstRank = heap.isEmpty() ? Long.MAX_VALUE : heap.firstRank();
     if (wheel != null && !wheel.isEmpty()) {
-      takeIfFirst(wheel.firstTime(), wheel.rank(0));
+      updateFirst(wheel.firstTime(), wheel.rank(0));
     }
   }
 
-  private void takeIfFirst(long time, long rank) {
-    if (Pairs.precedes(time, rank, firstTime, firstRank)) {
+  private void updateFirst(long time, long rank) {
+    if (TimeRankPairs.precedes(time, rank, firstTime, firstRank)) {
       firstTime = time;
       firstRank = rank;
     }
   }
 
-  private void fitWheel() {
+  private void resizeWheel() {
     long gapNanos = Math.max(0, lastPolled - sampleBegan) / sampled;
     sampleBegan = lastPolled;
     sampled = 0;
-    if (wheel != null && (size < WHEEL_FROM / 2 || !wheel.suits(gapNanos, size))) {
+    if (wheel != null && (size < WHEEL_THRESHOLD / 2 || !wheel.suits(gapNanos, size))) {
       wheel.forEach(heap::add);
       wheel = null;
     }
-    if (wheel == null && size >= WHEEL_FROM) {
-      wheel = new Wheel(gapNanos, size);
+    if (wheel == null && size >= WHEEL_THRESHOLD) {
+      wheel = new TimingWheel(gapNanos, size);
     }
   }
 
   /**
-   * With thousands of nodes nearly every entry misses the cache, and so does its node. Read in
-   * tight loops, those of a whole bucket are waited for together.
+   * Prefetches a whole bucket. With thousands of nodes nearly every entry and its node miss the
+   * cache; reading them in a tight loop lets the misses overlap.
    */
-  private void prefetch(Wheel from) {
+  private void prefetch(TimingWheel from) {
     int seen = 0;
     for (int i = 0; i < from.sorted(); i++) {
       seen += entry(from.rank(i)).prefetch();
     }
-    prefetched = size < DEEP_PREFETCH_FROM ? seen : seen + prefetchDestinations(from);
+    prefetched = size < DEEP_PREFETCH_THRESHOLD ? seen : seen + prefetchDestinations(from);
   }
 
-  private int prefetchDestinations(Wheel from) {
+  private int prefetchDestinations(TimingWheel from) {
     int seen = 0;
     for (int i = 0; i < from.sorted(); i++) {
       if (entry(from.rank(i)).destination instanceof Prefetchable destination) {

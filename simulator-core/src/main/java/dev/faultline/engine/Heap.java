@@ -16,7 +16,7 @@ final class Heap {
     return size;
   }
 
-  /** Only for a heap that is not empty, like {@link #firstRank} and {@link #removeFirst}. */
+  /** Requires a non-empty heap, as do {@link #firstRank} and {@link #removeFirst}. */
   long firstTime() {
     return pairs[0];
   }
@@ -50,22 +50,22 @@ final class Heap {
     siftUp(hole, h[2 * last], h[2 * last + 1]);
   }
 
-  /** Shows every pair, in no particular order. */
-  void forEach(Pairs.Visitor visitor) {
-    Pairs.visit(pairs, 0, size, visitor);
+  /** Visits every pair, in no particular order. */
+  void forEach(TimeRankPairs.Visitor visitor) {
+    TimeRankPairs.visit(pairs, 0, size, visitor);
   }
 
   private void siftUp(int start, long time, long rank) {
     long[] h = pairs;
-    int place = start;
-    while (place > 0) {
-      int parent = (place - 1) >>> 1;
-      if (Pairs.precedes(h[2 * parent], h[2 * parent + 1], time, rank)) {
+    int index = start;
+    while (index > 0) {
+      int parent = (index - 1) >>> 1;
+      if (TimeRankPairs.precedes(h[2 * parent], h[2 * parent + 1], time, rank)) {
         break;
       }
-      Pairs.set(h, place, h[2 * parent], h[2 * parent + 1]);
-      place = parent;
+      TimeRankPairs.set(h, index, h[2 * parent], h[2 * parent + 1]);
+      index = parent;
     }
-    Pairs.set(h, place, time, rank);
+    TimeRankPairs.set(h, index, time, rank);
   }
 }

@@ -3,8 +3,8 @@ package dev.faultline.engine;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The destination of an entry that can be fetched into the processor's cache before its time. Java
- * has no instruction for that: memory is read, and the result kept so that the read is not dropped.
+ * An event destination that can be loaded into the CPU cache ahead of time. Java has no prefetch
+ * instruction, so the memory is read and the result stored to keep the JIT from removing the read.
  */
 public interface Prefetchable {
   /** Reads what firing an entry will read, and changes nothing. The result has no meaning. */

@@ -1,6 +1,6 @@
 package dev.faultline.engine;
 
-/** Too much is pending: a bound of the run, not a fault of the handler that scheduled one more. */
+/** Thrown when too many events are pending. It is a limit of the run, not a bug in the handler. */
 public final class QueueFull extends Error {
   private static final long serialVersionUID = 1;
 

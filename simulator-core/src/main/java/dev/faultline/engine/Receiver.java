@@ -2,9 +2,9 @@ package dev.faultline.engine;
 
 import org.apiguardian.api.API;
 
-/** Whoever an entry of the queue is for. */
+/** The callback of an entry in the event queue. */
 @API(status = API.Status.STABLE)
 public interface Receiver {
-  /** The entry's time has come. It is recycled on return unless {@link Event#keep} was called. */
+  /** Handles an entry when it fires. It is then recycled unless {@link Event#keep} was called. */
   void fire(Event event);
 }

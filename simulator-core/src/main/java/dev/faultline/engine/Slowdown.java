@@ -4,32 +4,28 @@ import dev.faultline.random.Distribution;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Factors that multiply a time while they last; with none, exactly 1. */
+/** The product of all active slowdown factors; exactly 1 when there are none. */
 public final class Slowdown {
   private final List<Double> factors = new ArrayList<>();
   private double product = 1;
 
-  /** Begins to multiply. */
+  /** Activates a factor. */
   public void begin(double factor) {
     factors.add(factor);
     multiply();
   }
 
-  /** Ends what one {@link #begin} with the same factor began. */
+  /** Deactivates a factor that {@link #begin} activated. */
   public void end(double factor) {
     factors.remove((Object) factor);
     multiply();
   }
 
-  /**
-   * So many times as long, but no longer than any distribution's sample: factors that nest can grow
-   * beyond every number.
-   */
+  /** Multiplies a duration, capped at {@link Distribution#MAX_NANOS} to prevent overflow. */
   public static long stretched(long nanos, double factor) {
     return (long) Math.min(Distribution.MAX_NANOS, nanos * factor);
   }
 
-  /** The product of all factors. */
   public double factor() {
     return product;
   }

@@ -6,10 +6,10 @@ import java.util.stream.Stream;
 import org.apiguardian.api.API;
 
 /**
- * The nodes that a fault may make others suspect: those that it hits, or the ends of its links.
+ * The nodes that a fault may cause others to suspect: its targets, or the ends of its links.
  *
- * @param nodes empty where it may be any
- * @param isolated whether their links to all other nodes are hit, so that they may suspect anybody
+ * @param nodes empty if any node may be suspected
+ * @param isolated whether all their links are affected, so that they may suspect any other node
  */
 @API(status = API.Status.STABLE)
 public record Affected(List<NodeId> nodes, boolean isolated) {
@@ -37,7 +37,7 @@ public record Affected(List<NodeId> nodes, boolean isolated) {
         from.isEmpty() || to.isEmpty());
   }
 
-  /** Whether the fault may be why one node suspects another. */
+  /** Returns whether the fault may be why one node suspects another. */
   public boolean explains(NodeId observer, NodeId suspect) {
     return nodes.isEmpty() || nodes.contains(suspect) || (isolated && nodes.contains(observer));
   }

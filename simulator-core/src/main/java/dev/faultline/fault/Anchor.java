@@ -6,10 +6,10 @@ import java.time.Duration;
 import java.util.Optional;
 import org.apiguardian.api.API;
 
-/** When a fault begins. */
+/** A trigger: the condition on which a fault begins. */
 @API(status = API.Status.STABLE)
 public sealed interface Anchor {
-  /** At a moment of virtual time. */
+  /** Triggers at a fixed virtual time. */
   record At(Duration time) implements Anchor {
     public At {
       Require.notNegative("at", time);
@@ -17,12 +17,12 @@ public sealed interface Anchor {
   }
 
   /**
-   * When a fact is reported.
+   * Triggers when a fact is reported.
    *
    * @param fact the simple name of the fact's class: {@code BecameLeader}
-   * @param node only when this node reports it
-   * @param nth the first, second, … time; from 1
-   * @param offset so long afterwards
+   * @param node if present, only reports by this node count
+   * @param nth the occurrence that triggers the fault, from 1
+   * @param offset the delay between the report and the fault
    */
   record OnFact(String fact, Optional<NodeId> node, int nth, Duration offset) implements Anchor {
     public OnFact {
@@ -32,11 +32,11 @@ public sealed interface Anchor {
   }
 
   /**
-   * At a point of a disk's work.
+   * Triggers during a disk sync.
    *
-   * @param point before a sync completes, or before its callbacks run
-   * @param node only on this node
-   * @param nth the first, second, … time; from 1
+   * @param point before the sync completes, or before its callbacks run
+   * @param node if present, only syncs on this node count
+   * @param nth the occurrence that triggers the fault, from 1
    */
   record OnDisk(DiskPoint point, Optional<NodeId> node, int nth) implements Anchor {
     public OnDisk {
@@ -44,7 +44,7 @@ public sealed interface Anchor {
     }
   }
 
-  /** Points of a disk's work at which a fault can strike. */
+  /** The points of a disk sync at which a fault can be injected. */
   enum DiskPoint {
     /** The sync is about to complete: nothing that it covers is durable yet. */
     BEFORE_SYNC,

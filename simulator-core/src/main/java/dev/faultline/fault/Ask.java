@@ -8,29 +8,29 @@ import java.util.Set;
 import java.util.function.Function;
 import org.apiguardian.api.API;
 
-/** What an effect asks of the administrator, but for the servers that it is aimed at. */
+/** An admin request: the kind of admin command that an effect issues, without its targets. */
 @API(status = API.Status.STABLE)
 public sealed interface Ask {
-  /** The servers become members, with a vote or, as learners, without. */
+  /** Adds the servers as voting members, or as non-voting learners. */
   record Add(boolean learner) implements Ask {}
 
-  /** The servers are members no more. */
+  /** Removes the servers from the membership. */
   record Remove() implements Ask {}
 
   /**
-   * Other servers take the place of these.
+   * Replaces a server with another.
    *
-   * @param by one server in the place of one; empty for a spare that is drawn when the time comes
+   * @param by the replacement; empty to pick a random spare when the command is issued
    */
   record Replace(Optional<NodeId> by) implements Ask {}
 
-  /** The servers, and no others, have a vote. */
+  /** Makes exactly these servers the voting members. */
   record Members() implements Ask {}
 
-  /** The server takes the lead. */
+  /** Transfers leadership to the server. */
   record Transfer() implements Ask {}
 
-  /** Its key in the scenario language: {@code add}. */
+  /** Returns the key in the scenario language: {@code add}. */
   default String kind() {
     return switch (this) {
       case Add add -> "add";
@@ -41,7 +41,7 @@ public sealed interface Ask {
     };
   }
 
-  /** A few words for what is asked of servers of these names. */
+  /** Returns a short label for this request on the named servers. */
   default String label(String names) {
     return switch (this) {
       case Add(boolean learner) -> "add " + names + (learner ? " as learner" : "");
@@ -53,12 +53,12 @@ public sealed interface Ask {
     };
   }
 
-  /** Is it asked of one server at a time? */
+  /** Returns whether this request takes exactly one server. */
   default boolean isForOne() {
     return this instanceof Replace || this instanceof Transfer;
   }
 
-  /** The orders for these servers, one after the other. */
+  /** Returns the commands that apply this request to the servers, in execution order. */
   default List<Order> orders(List<NodeId> servers) {
     return switch (this) {
       case Add(boolean learner) -> each(servers, server -> new Order.Add(server, learner));
@@ -71,10 +71,10 @@ public sealed interface Ask {
   }
 
   /**
-   * Changes who has a vote, as a system does that carries it out.
+   * Applies this request to a set of voters, as a successful execution would.
    *
-   * @param servers whom it is about
-   * @param voters those that have a vote before, and then those that have one after
+   * @param servers the targets of the request
+   * @param voters the voting members, which are updated in place
    */
   default void carryOut(List<NodeId> servers, Set<NodeId> voters) {
     switch (this) {

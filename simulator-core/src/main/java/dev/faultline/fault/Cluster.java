@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 public final class Cluster {
   private final Map<NodeId, Machine<?>> machines = new TreeMap<>();
 
-  /** The same without comparing names; looked up, never iterated. */
+  /** Holds the same machines as {@link #machines}, for faster lookup; never iterated. */
   private final Map<NodeId, Machine<?>> byName = new HashMap<>();
 
   private final List<Machine<?>> servers = new ArrayList<>();
@@ -30,35 +30,35 @@ public final class Cluster {
   private long membersSince = Long.MIN_VALUE;
   private int newCore;
 
-  /** Servers that lost their disk and were not ordered in again. */
-  private final Set<NodeId> blank = new TreeSet<>();
+  /** The servers that lost their disk and have not been added back by an admin command. */
+  private final Set<NodeId> wipedServers = new TreeSet<>();
 
-  /** Orders for other members that were given and not reported as carried out. */
-  private int uncertainOrders;
+  /** The number of membership changes that were started and not reported as successful. */
+  private int unconfirmedChanges;
 
-  /** What the deployment says of its servers, by name. */
+  /** The server groups that the deployment declares, by name. */
   private final Map<String, Group> groups = new TreeMap<>();
 
   private final List<NodeId> clients = new ArrayList<>();
 
   private @Nullable Machine<?> administrator;
 
-  /** Nodes by when they last came to lead, the newest last. */
+  /** The nodes that have been leader, the most recently elected last. */
   private final List<NodeId> leaders = new ArrayList<>();
 
   private long leaderships;
 
   /**
-   * Some nodes that do the same.
+   * Nodes with the same role.
    *
-   * @param core so many of them are to be up for the system to make progress
+   * @param core how many of them must be up for the system to make progress
    */
   record Group(List<NodeId> nodes, int core) {}
 
   /**
    * Adds a server.
    *
-   * @param member is it a member of the system from the start?
+   * @param member whether it is an initial member, as opposed to a spare
    */
   public void addServer(Machine<?> machine, boolean member) {
     add(machine);
@@ -69,7 +69,7 @@ public final class Cluster {
     }
   }
 
-  /** Adds the node that carries out orders. */
+  /** Adds the node that executes admin commands. */
   public void addAdministrator(Machine<?> machine) {
     add(machine);
     administrator = machine;
@@ -80,7 +80,6 @@ public final class Cluster {
     byName.put(machine.id(), machine);
   }
 
-  /** Adds a client. */
   public void addClient(Machine<?> machine) {
     add(machine);
     clients.add(machine.id());
@@ -89,19 +88,19 @@ public final class Cluster {
   /**
    * Adds a group of servers.
    *
-   * @param core so many of them are to be up for the system to make progress
+   * @param core how many of them must be up for the system to make progress
    */
   public void addGroup(String name, List<NodeId> servers, int core) {
     groups.put(name, new Group(servers, core));
   }
 
-  /** What the deployment says of its servers, by name. */
+  /** Returns the server groups that the deployment declares, sorted by name. */
   Collection<Group> groups() {
     return groups.values();
   }
 
   /**
-   * The nodes of a group, in order.
+   * Returns the nodes of a group, in order.
    *
    * @throws IllegalArgumentException when there is no such group
    */
@@ -113,23 +112,23 @@ public final class Cluster {
     return group == null ? clients : group.nodes();
   }
 
-  /** Does a group of one of these nodes lack some that it cannot do without? */
-  boolean isShortOf(Collection<NodeId> nodes) {
+  /** Returns whether any of these nodes is in a group with too few nodes up to make progress. */
+  boolean isAnyGroupBelowCore(Collection<NodeId> nodes) {
     Set<NodeId> concerned = new HashSet<>(nodes);
     return Stream.concat(groups.values().stream(), Stream.of(new Group(clients, 1)))
         .filter(group -> group.nodes().stream().anyMatch(concerned::contains))
         .anyMatch(group -> countUp(group.nodes()) < group.core());
   }
 
-  /** All servers, members or not, in order. */
+  /** Returns all servers, members or not, in order. */
   public List<Machine<?>> servers() {
     return servers;
   }
 
   /**
-   * The machine of the node that carries out orders.
+   * Returns the machine of the node that executes admin commands.
    *
-   * @throws IllegalArgumentException when the system takes no orders
+   * @throws IllegalArgumentException if the system does not support admin commands
    */
   Machine<?> administrator() {
     if (administrator == null) {
@@ -138,15 +137,12 @@ public final class Cluster {
     return administrator;
   }
 
-  /** The servers that have a vote at present, in order. */
+  /** Returns the current voting members, in order. */
   public List<NodeId> members() {
     return members;
   }
 
-  /**
-   * How many members are up that can take part? One that lost its disk cannot, in a system where an
-   * order has to name it first.
-   */
+  /** Returns the number of members that are up, excluding those that {@link #needsRejoin}. */
   long membersUp() {
     return countUp(members);
   }
@@ -154,60 +150,60 @@ public final class Cluster {
   private long countUp(List<NodeId> some) {
     return some.stream()
         .filter(server -> get(server).isUp())
-        .filter(server -> !isOut(server))
+        .filter(server -> !needsRejoin(server))
         .count();
   }
 
-  /** Did it lose its disk, so that it takes no part until an order names it? */
-  boolean isOut(NodeId server) {
-    return administrator != null && blank.contains(server);
+  /** Returns whether a server lost its disk and cannot participate until a command adds it back. */
+  boolean needsRejoin(NodeId server) {
+    return administrator != null && wipedServers.contains(server);
   }
 
-  /** A server lost its disk. */
+  /** Records that a server lost its disk. */
   void wiped(NodeId server) {
-    blank.add(server);
+    wipedServers.add(server);
   }
 
-  /** The administrator gets to work on an order. */
-  void ordered(Order order) {
+  /** Records that the administrator has started a command. */
+  void commandStarted(Order order) {
     if (!(order instanceof Order.Transfer)) {
-      uncertainOrders++;
+      unconfirmedChanges++;
     }
   }
 
   /**
-   * Is it sure who decides? After an order that was given up or refused halfway, and while one is
-   * open, nobody can tell from outside whose majority is needed: that of the members that are
-   * known, of those that some log already goes by, or of both.
+   * Returns whether the voting members are known. While a membership change is in progress, or
+   * after one was abandoned or rejected halfway, an observer cannot know whether a majority of the
+   * old members, of the new members or of both is needed.
    */
-  boolean knowsWhoDecides() {
-    return uncertainOrders == 0;
+  boolean isMembershipKnown() {
+    return unconfirmedChanges == 0;
   }
 
-  /** An order was carried out. */
-  void carriedOut(Order order) {
+  /** Records that a command has succeeded. */
+  void commandSucceeded(Order order) {
     if (!(order instanceof Order.Transfer)) {
-      uncertainOrders--;
+      unconfirmedChanges--;
     }
     switch (order) {
-      case Order.Add add -> blank.remove(add.server());
-      case Order.Replace replace -> blank.remove(replace.by());
-      case Order.Members(List<NodeId> all) -> blank.removeAll(all);
+      case Order.Add add -> wipedServers.remove(add.server());
+      case Order.Replace replace -> wipedServers.remove(replace.by());
+      case Order.Members(List<NodeId> all) -> wipedServers.removeAll(all);
       case Order.Remove remove -> {}
       case Order.Transfer transfer -> {}
     }
   }
 
   /**
-   * So many members hold a quorum.
+   * Returns how many members are needed for a quorum.
    *
-   * @param initial of those that the system started with
+   * @param initial the result if the membership has never changed
    */
   int core(int initial) {
     return membersSince == Long.MIN_VALUE ? initial : newCore;
   }
 
-  /** The servers that are up and no members, in order. */
+  /** Returns the servers that are up and are not members, in order. */
   List<NodeId> sparesUp() {
     Set<NodeId> voting = new HashSet<>(members);
     return serversUp().stream()
@@ -216,8 +212,8 @@ public final class Cluster {
         .toList();
   }
 
-  /** A node reported who the members are. */
-  void joined(Membership membership) {
+  /** Records a reported membership, unless a newer one is known. */
+  void membershipReported(Membership membership) {
     if (membership.position() > membersSince) {
       membersSince = membership.position();
       newCore = membership.core();
@@ -225,28 +221,27 @@ public final class Cluster {
     }
   }
 
-  /** Does the system name groups of its servers? */
+  /** Returns whether the deployment declares server groups. */
   boolean hasGroups() {
     return !groups.isEmpty();
   }
 
-  /** Is it a server? */
   boolean isServer(NodeId node) {
     return serverNames.contains(node);
   }
 
-  /** The servers that are up, members or not, in order. */
+  /** Returns the servers that are up, members or not, in order. */
   public List<Machine<?>> serversUp() {
     return servers.stream().filter(Machine::isUp).toList();
   }
 
-  /** All machines, by name. */
+  /** Returns all machines, by name. */
   public Iterable<Machine<?>> all() {
     return machines.values();
   }
 
   /**
-   * The machine of this name.
+   * Returns the machine of this name.
    *
    * @throws IllegalArgumentException when there is none
    */
@@ -258,19 +253,19 @@ public final class Cluster {
     return machine;
   }
 
-  /** A node reported that it leads. */
-  void leads(NodeId node) {
+  /** Records that a node became the leader. */
+  void becameLeader(NodeId node) {
     leaders.remove(node);
     leaders.add(node);
     leaderships++;
   }
 
-  /** How often a node came to lead. */
+  /** Returns how often any node became the leader. */
   long leaderships() {
     return leaderships;
   }
 
-  /** The machine of the newest leadership that is up; null when there is none. */
+  /** Returns the most recently elected leader that is up, or null if there is none. */
   public @Nullable Machine<?> leader() {
     for (int i = leaders.size() - 1; i >= 0; i--) {
       Machine<?> machine = byName.get(leaders.get(i));

@@ -12,7 +12,7 @@ import org.apiguardian.api.API;
  */
 @API(status = API.Status.STABLE)
 public sealed interface Cut {
-  /** Nodes of different groups do not hear each other. */
+  /** Nodes in different groups cannot communicate. */
   record Groups(List<List<NodeId>> groups) implements Cut {
     public Groups {
       groups = groups.stream().map(List::copyOf).toList();
@@ -46,15 +46,15 @@ public sealed interface Cut {
   /** A link between two nodes. */
   record Link(NodeId a, NodeId b) {}
 
-  /** One drawn or named server is connected to all; the others are split in halves around it. */
+  /** One server stays connected to all; the others are split into two disconnected halves. */
   record Bridge(Target over) implements Cut {}
 
-  /** Each server hears its two neighbours only, in the order of their names. */
+  /** Each server is connected only to its two neighbours, in the order of their names. */
   record Ring() implements Cut {}
 
-  /** Each node of the target hears no other server. */
+  /** Each target node is cut off from all other servers. */
   record Isolate(Target target) implements Cut {}
 
-  /** The nodes of the target on one side, all other servers on the other. */
+  /** The target nodes are on one side, and all other servers on the other. */
   record Split(Target target) implements Cut {}
 }

@@ -18,62 +18,59 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.apiguardian.api.API;
 
-/**
- * What a fault does while it lasts. The end of the action undoes it. Each effect says all that the
- * simulator has to know of it: what it is called, and how it is carried out.
- */
+/** What a fault does until it ends. Each effect defines its own name and how it is applied. */
 @API(status = API.Status.STABLE)
 public sealed interface Effect {
-  /** Is this whom it hits? An effect that names links, or nobody, is aimed at no target. */
+  /** Returns whether this effect has the given target. Effects on named links have no target. */
   default boolean isAimedAt(Target target) {
     return aim().filter(target::equals).isPresent();
   }
 
-  /** Whom it hits; empty for one that names links, or needs nobody. */
+  /** Returns the target, or empty if the effect names its links directly or needs no nodes. */
   default Optional<Target> aim() {
-    return Aim.target(this);
+    return TargetBinder.target(this);
   }
 
-  /** The same effect with another target, if it has one. */
+  /** Returns a copy with another target, or this effect if it has no target. */
   default Effect aimedAt(Target other) {
-    return Aim.at(this, other);
+    return TargetBinder.at(this, other);
   }
 
-  /** Every node that it names, in its target or anywhere else. */
+  /** Returns every node that this effect names, in its target or elsewhere. */
   default List<NodeId> named() {
-    return Mentions.of(this);
+    return NodeReferences.of(this);
   }
 
-  /** Its key in the scenario language: {@code crash}. */
+  /** Returns the key in the scenario language: {@code crash}. */
   String kind();
 
   /**
-   * A few words for it, for charts and summaries.
+   * Returns a short label for charts and summaries.
    *
-   * @param names of the nodes that it hits
+   * @param names the names of the target nodes
    */
   default String label(String names) {
     return kind() + " " + names;
   }
 
-  /** Does it go on until something ends it? What happens at once can be repeated without an end. */
+  /** Returns whether the effect lasts until it is ended. Instant ones can repeat without an end. */
   default boolean isLasting() {
     return true;
   }
 
-  /** Does it keep whom it hits down while it lasts, so for good if it has no end? */
+  /** Returns whether the targets stay down while the effect lasts; permanently if it has no end. */
   default boolean keepsDown() {
     return this instanceof Crash || this instanceof Kill || this instanceof Stop;
   }
 
   /**
-   * Carries it out; only a simulation can.
+   * Applies the effect; only the simulator can call this.
    *
-   * @param world what can be done to it
-   * @param nodes that it hits
-   * @param whenOver called from a handler when the effect has ended by itself, with what is to be
-   *     told of it; only orders do
-   * @return what ends it
+   * @param world the operations available on the simulated world
+   * @param nodes the resolved targets
+   * @param whenOver called from a handler with a note on the outcome if the effect ends by itself,
+   *     which only admin commands do
+   * @return the action that ends the effect
    */
   Undo begin(Effects world, List<NodeId> nodes, Consumer<String> whenOver);
 
@@ -119,9 +116,9 @@ public sealed interface Effect {
   }
 
   /**
-   * Stops nodes; at the end they start again.
+   * Crashes nodes; they restart when the fault ends.
    *
-   * @param wipe do they lose their disks too?
+   * @param wipe whether they also lose their disks
    */
   record Crash(Target target, boolean wipe) implements Effect {
     @Override
@@ -152,12 +149,12 @@ public sealed interface Effect {
   }
 
   /**
-   * Asks nodes to stop; at the end they start again.
+   * Shuts nodes down gracefully; they restart when the fault ends.
    *
-   * @param grace one that is still running after so long, or at the end, is killed
+   * @param grace a node that still runs after this time, or when the fault ends, is killed
    */
   record Stop(Target target, Duration grace) implements Effect {
-    /** That of Kubernetes. */
+    /** The default grace period, the same as in Kubernetes. */
     public static final Duration USUAL_GRACE = Duration.ofSeconds(30);
 
     public Stop {
@@ -177,13 +174,13 @@ public sealed interface Effect {
   }
 
   /**
-   * Restarts nodes in turn. Each turn is carried out and recorded as a fault of its own; the end of
-   * the action only keeps further turns from beginning.
+   * Restarts nodes in batches. Each turn is injected and recorded as a separate fault; the end of
+   * the action only prevents further turns from starting.
    *
-   * @param each a crash, kill or stop of all the nodes, of which a turn takes its batch
-   * @param down from the beginning of a turn until its nodes start again
-   * @param every from the beginning of a turn to that of the next, at least {@code down}
-   * @param batch how many nodes a turn has
+   * @param each a crash, kill or stop that targets all the nodes; each turn applies it to one batch
+   * @param down the time from the start of a turn until its nodes restart
+   * @param every the time between the starts of two turns, at least {@code down}
+   * @param batch the number of nodes per turn
    */
   record RollingRestart(Effect each, Duration down, Duration every, int batch) implements Effect {
     public RollingRestart {
@@ -212,10 +209,31 @@ public sealed interface Effect {
       return "rolling restart " + names;
     }
 
-    /** The nodes of each turn. */
     public List<List<NodeId>> batches(List<NodeId> nodes) {
       return IntStream.range(0, Math.ceilDiv(nodes.size(), batch))
           .mapToObj(turn -> nodes.stream().skip((long) turn * batch).limit(batch).toList())
+          .toList();
+    }
+
+    /** One turn of a rolling restart; its times are offsets from the start of the first turn. */
+    public record Turn(Duration start, Duration end, List<NodeId> nodes) {
+      public Turn {
+        nodes = List.copyOf(nodes);
+      }
+    }
+
+    /**
+     * Returns the schedule of turns, which is empty only if there are no nodes.
+     *
+     * @param lasts turns after the first are left out unless they start within this time
+     */
+    public List<Turn> turns(List<NodeId> nodes, Optional<Duration> lasts) {
+      List<List<NodeId>> batches = batches(nodes);
+      return IntStream.range(0, batches.size())
+          .mapToObj(i ->
+              new Turn(every.multipliedBy(i), every.multipliedBy(i).plus(down), batches.get(i)))
+          .takeWhile(turn ->
+              turn.start().isZero() || lasts.isEmpty() || turn.start().compareTo(lasts.get()) < 0)
           .toList();
     }
 
@@ -225,7 +243,7 @@ public sealed interface Effect {
     }
   }
 
-  /** Freezes nodes: nothing runs, their monotonic time goes on; at the end everything due runs. */
+  /** Pauses nodes: no handlers run, but clocks advance. Queued work runs when the pause ends. */
   record Pause(Target target) implements Effect {
     @Override
     public String kind() {
@@ -319,7 +337,7 @@ public sealed interface Effect {
           world.each(
               nodes,
               machine -> machine.disk().startFailing(),
-              (machine, cause) -> world.mended(machine, machine.disk()::endFailing, cause)));
+              (machine, cause) -> world.endDiskFault(machine, machine.disk()::endFailing, cause)));
     }
   }
 
@@ -344,11 +362,11 @@ public sealed interface Effect {
           world.each(
               nodes,
               machine -> machine.disk().startFull(),
-              (machine, cause) -> world.mended(machine, machine.disk()::endFull, cause)));
+              (machine, cause) -> world.endDiskFault(machine, machine.disk()::endFull, cause)));
     }
   }
 
-  /** Durable records rot: some of them, drawn, are damaged. */
+  /** Simulates bit rot: damages a random fraction of the durable records. */
   record CorruptDisk(Target target, Share share) implements Effect {
     @Override
     public String kind() {
@@ -417,8 +435,8 @@ public sealed interface Effect {
   }
 
   /**
-   * Asks something of the administrator; ends when the orders have. The end of the action gives up
-   * what has not ended.
+   * Issues admin commands, and ends when they have completed. If the action ends first, the
+   * unfinished commands are abandoned.
    */
   record Order(Ask ask, Target target) implements Effect {
     public Order {
@@ -456,7 +474,7 @@ public sealed interface Effect {
     }
   }
 
-  /** Makes links worse: what is given replaces the links' own settings. */
+  /** Degrades links: each value that is present overrides the links' own setting. */
   record Noise(
       List<NodeId> from,
       List<NodeId> to,
@@ -488,13 +506,13 @@ public sealed interface Effect {
   }
 
   /**
-   * Decides the fate of single messages when they are sent.
+   * Drops, delays, duplicates or corrupts individual messages when they are sent.
    *
-   * @param fate what happens to them
-   * @param from only messages of these senders; empty for all
-   * @param to only messages to these receivers; empty for all
-   * @param message only messages of this type, by the simple name of its class; empty for all
-   * @param count so many messages, then no more; at least 1
+   * @param fate what happens to the messages
+   * @param from the senders to match; empty for all
+   * @param to the receivers to match; empty for all
+   * @param message the simple name of the message class to match; empty for all
+   * @param count the maximum number of messages affected; at least 1
    */
   record MessageFault(
       Fate fate, List<NodeId> from, List<NodeId> to, Optional<String> message, int count)
@@ -528,13 +546,13 @@ public sealed interface Effect {
 
   /** What a message fault does to a message. */
   sealed interface Fate {
-    /** The key of such a fault in the scenario language: {@code drop}. */
+    /** Returns the key of such a fault in the scenario language: {@code drop}. */
     String kind();
 
-    /** What the network is told to do. */
+    /** Returns the equivalent instruction for the network. */
     Interference interference();
 
-    /** It is lost. */
+    /** The message is dropped. */
     record Drop() implements Fate {
       @Override
       public String kind() {
@@ -547,7 +565,7 @@ public sealed interface Effect {
       }
     }
 
-    /** It travels so much longer. */
+    /** The message is delayed. */
     record Delay(Duration by) implements Fate {
       public Delay {
         Require.notNegative("delay", by);
@@ -564,7 +582,7 @@ public sealed interface Effect {
       }
     }
 
-    /** It is delivered twice; the copy so much later. */
+    /** The message is delivered twice, the copy after the given delay. */
     record Duplicate(Duration after) implements Fate {
       public Duplicate {
         Require.notNegative("after", after);
@@ -581,7 +599,7 @@ public sealed interface Effect {
       }
     }
 
-    /** One of its components is altered. */
+    /** One of the message's components is altered. */
     record Corrupt() implements Fate {
       @Override
       public String kind() {
@@ -595,7 +613,7 @@ public sealed interface Effect {
     }
   }
 
-  /** How many times as long something takes. */
+  /** Validates a slowdown factor. */
   private static void requireSlowdown(double factor) {
     if (!(factor >= 1 && factor <= 1e6)) {
       throw new IllegalArgumentException("factor is at least 1, got " + factor);

@@ -21,73 +21,73 @@ import java.util.function.ObjLongConsumer;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 
-/** What effects can do to the world, and how each thing is undone. */
+/** The operations that effects apply to the simulated world. Each returns a way to undo it. */
 final class Effects {
   private final Cluster cluster;
   private final Network network;
   private final Engine engine;
-  private final CutShapes shapes;
-  private final Administration administration;
+  private final PartitionFilters shapes;
+  private final AdminCommandQueue administration;
 
-  /** How many actions hold each node down; it starts again when the last one ends. */
+  /** The number of faults that hold each node down; it restarts when the last one ends. */
   private final Map<NodeId, Integer> heldDown = new TreeMap<>();
 
-  /** What speeds each node's clock was given, the newest last; the first is its own. */
-  private final Map<NodeId, List<Speed>> speeds = new TreeMap<>();
+  /** The stack of drifts of each node's clock: its own first, and the newest fault's last. */
+  private final Map<NodeId, List<DriftEntry>> drifts = new TreeMap<>();
 
-  /** What ends the stops that were kept outside of a core. */
+  /** The actions that end the crashes and pauses that {@link #keepOutside} preserved. */
   private final List<Runnable> kept = new ArrayList<>();
 
-  /** A speed of a clock; two actions that give the same one are still two. */
-  private static final class Speed {
+  /** Wraps a drift to give it an identity, because two faults may set the same value. */
+  private static final class DriftEntry {
     private final Drift drift;
 
-    Speed(Drift drift) {
+    DriftEntry(Drift drift) {
       this.drift = drift;
     }
   }
 
   Effects(Cluster cluster, Network network, Engine engine) {
     this.engine = engine;
-    this.administration = new Administration(engine, cluster);
+    this.administration = new AdminCommandQueue(engine, cluster);
     this.cluster = cluster;
     this.network = network;
-    this.shapes = new CutShapes(cluster);
+    this.shapes = new PartitionFilters(cluster);
   }
 
   /** Ends an effect. */
   interface Undo {
-    /** Puts things back; {@code cause} is the number of the event that does so. */
+    /** Reverts the effect; {@code cause} is the number of the event that ends it. */
     void run(long cause);
 
-    /** Why the effect has done nothing so far; empty when it has, as most do at once. */
+    /** Returns why the effect has had no impact so far, or an empty string if it has had one. */
     default String idle() {
       return "";
     }
 
-    /** From when on it does nothing, though nobody ended it; virtual nanoseconds. */
+    /** Returns the virtual time from which the effect has no impact, even if it has not ended. */
     default long spent() {
       return Long.MAX_VALUE;
     }
   }
 
-  /** Does something to machines, and something else at the end. */
+  /** Applies {@code begin} to each machine now, and {@code end} when the fault ends. */
   Undo each(List<NodeId> nodes, Consumer<Machine<?>> begin, ObjLongConsumer<Machine<?>> end) {
     nodes.forEach(node -> begin.accept(cluster.get(node)));
     return cause -> nodes.forEach(node -> end.accept(cluster.get(node), cause));
   }
 
   /**
-   * Also tells whether a fault of disks met anything.
+   * Wraps the undo of a disk fault so that it reports whether the fault had any impact.
    *
-   * @param disturbed counts what the fault disturbs
-   * @param idle what to say when there was nothing of that
+   * @param disturbed counts the disk operations that the fault affects
+   * @param idle the reason to report if there were none
    * @param undo ends the fault
    */
   Undo onDisks(
       List<NodeId> nodes, ToLongFunction<SimulatedDisk> disturbed, String idle, Undo undo) {
     List<SimulatedDisk> all = nodes.stream().map(node -> cluster.get(node).disk()).toList();
-    TouchedDisks disks = new TouchedDisks(all, disturbed);
+    DiskActivityTracker disks = new DiskActivityTracker(all, disturbed);
     return undo(
         cause -> {
           disks.over();
@@ -96,30 +96,29 @@ final class Effects {
         () -> disks.isTouched() ? "" : idle);
   }
 
-  /** Damages a share of what disks hold. */
+  /** Damages a random fraction of the durable records on the nodes' disks. */
   Undo rot(List<NodeId> nodes, Share share) {
-    boolean struck = false;
+    boolean damaged = false;
     for (NodeId node : nodes) {
-      struck |= cluster.get(node).disk().rot(share);
+      damaged |= cluster.get(node).disk().rot(share);
     }
-    String idle = struck ? "" : "nothing was damaged";
+    String idle = damaged ? "" : "nothing was damaged";
     return undo(cause -> {}, () -> idle);
   }
 
   /**
    * Cuts links.
    *
-   * @param nodes the nodes that the shape's target means; empty for a shape without one
+   * @param nodes the resolved target of the cut; empty if it has no target
    */
   Undo cut(Cut cut, List<NodeId> nodes) {
-    TouchedLinks links = new TouchedLinks(shapes.links(cut, nodes));
+    TrackedLinkFilter links = new TrackedLinkFilter(shapes.links(cut, nodes));
     network.cut(links);
     return undo(cause -> network.mend(links), links::idle);
   }
 
-  /** Holds messages back. */
   Undo clog(List<NodeId> from, List<NodeId> to) {
-    TouchedLinks links = new TouchedLinks(shapes.oneWay(from, to));
+    TrackedLinkFilter links = new TrackedLinkFilter(shapes.oneWay(from, to));
     network.clog(links);
     return undo(cause -> network.unclog(links), links::idle);
   }
@@ -138,28 +137,28 @@ final class Effects {
     };
   }
 
-  /** Asks the administrator. */
+  /** Submits admin commands; the undo abandons those that have not completed. */
   Undo order(List<Order> orders, Consumer<String> whenOver) {
-    Administration.Errand errand =
-        administration.ask(
+    AdminCommandQueue.Batch batch =
+        administration.submit(
             orders,
             refusals ->
                 whenOver.accept(
                     refusals.isEmpty() ? "" : "refused: " + String.join("; ", refusals)));
     return cause -> {
-      if (administration.giveUp(errand)) {
+      if (administration.giveUp(batch)) {
         whenOver.accept("given up");
       }
     };
   }
 
-  /** Takes the disk of a machine that is down. */
+  /** Erases the disk of a machine that is down. */
   void wipe(Machine<?> machine) {
     machine.wipe();
     cluster.wiped(machine.id());
   }
 
-  /** Stops machines and does something to each while it is down. */
+  /** Crashes machines, and applies an action to each while it is down. */
   Undo stop(List<NodeId> nodes, Consumer<Machine<?>> whileDown) {
     return holdDown(
         nodes,
@@ -169,7 +168,7 @@ final class Effects {
         });
   }
 
-  /** Ends the incarnations of nodes in some way, and keeps new ones from starting. */
+  /** Stops nodes with the given action, and keeps them down until the undo. */
   Undo holdDown(List<NodeId> nodes, Consumer<Machine<?>> end) {
     for (NodeId node : nodes) {
       end.accept(cluster.get(node));
@@ -186,15 +185,15 @@ final class Effects {
     }
   }
 
-  /** Does an action hold this node down? */
+  /** Returns whether any fault holds this node down. */
   boolean isHeldDown(NodeId node) {
     return heldDown.getOrDefault(node, 0) > 0;
   }
 
   /**
-   * Lets cuts, clogs, crashes and pauses last, whatever ends, where they do not touch a core: among
-   * the other servers, and between them and the core. Clients and the core hear everybody that they
-   * can hear when this is over.
+   * Preserves cuts, clogs, crashes and pauses outside a core, even after their faults end: among
+   * the other servers, and between them and the core. Links within the core and those of clients
+   * heal as usual.
    */
   void keepOutside(List<NodeId> core) {
     BitSet inside = shapes.indexes(core);
@@ -221,45 +220,44 @@ final class Effects {
     }
   }
 
-  /** Ends what {@link #keepOutside} let last. */
+  /** Ends everything that {@link #keepOutside} preserved. */
   void healOutside() {
     network.keep((a, b) -> false);
     kept.forEach(Runnable::run);
     kept.clear();
   }
 
-  /** A disk works again: a node that its disk brought down starts again. */
-  void mended(Machine<?> machine, Runnable end, long cause) {
+  /** Ends a disk fault, and restarts the node if the fault had crashed it. */
+  void endDiskFault(Machine<?> machine, Runnable end, long cause) {
     end.run();
     if (!machine.isUp() && !isHeldDown(machine.id())) {
       machine.start(cause);
     }
   }
 
-  /**
-   * The newest drift of a node counts; under all of them lies the one it was given at the start.
-   */
+  /** Sets the drift of clocks. The newest fault wins; when all have ended, the original returns. */
   Undo drift(List<NodeId> nodes, Drift drift) {
-    Speed speed = new Speed(drift);
+    DriftEntry entry = new DriftEntry(drift);
     for (NodeId node : nodes) {
       Machine<?> machine = cluster.get(node);
-      speeds
-          .computeIfAbsent(node, n -> new ArrayList<>(List.of(new Speed(machine.clock().drift()))))
-          .add(speed);
+      drifts
+          .computeIfAbsent(
+              node, n -> new ArrayList<>(List.of(new DriftEntry(machine.clock().drift()))))
+          .add(entry);
       machine.drift(drift);
     }
-    return cause -> nodes.forEach(node -> endDrift(node, speed));
+    return cause -> nodes.forEach(node -> endDrift(node, entry));
   }
 
-  private void endDrift(NodeId node, Speed speed) {
-    List<Speed> given = Objects.requireNonNull(speeds.get(node));
-    given.remove(speed);
+  private void endDrift(NodeId node, DriftEntry entry) {
+    List<DriftEntry> given = Objects.requireNonNull(drifts.get(node));
+    given.remove(entry);
     cluster.get(node).drift(given.get(given.size() - 1).drift);
   }
 
-  /** Makes links worse. */
+  /** Degrades links. */
   Undo noise(Effect.Noise effect) {
-    TouchedLinks links = new TouchedLinks(shapes.oneWay(effect.from(), effect.to()));
+    TrackedLinkFilter links = new TrackedLinkFilter(shapes.oneWay(effect.from(), effect.to()));
     Noise noise =
         new Noise(
             links,
@@ -273,10 +271,10 @@ final class Effects {
     return undo(cause -> network.removeNoise(noise), links::idle);
   }
 
-  /** Decides the fate of single messages. */
+  /** Installs a rule that interferes with individual messages. */
   Undo messages(Effect.MessageFault fault) {
-    MatchedMessages rule =
-        new MatchedMessages(
+    MessageFaultRule rule =
+        new MessageFaultRule(
             engine,
             network,
             shapes.oneWay(fault.from(), fault.to()),

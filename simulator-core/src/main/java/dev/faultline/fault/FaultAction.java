@@ -6,11 +6,11 @@ import java.util.Optional;
 import org.apiguardian.api.API;
 
 /**
- * One fault: when, what, and for how long. The beginning and the end are one unit.
+ * One fault: its trigger, its duration and its effect.
  *
- * @param id unique in the run; it enters the keys of what is drawn for the action
+ * @param id unique in the run; part of the keys of the action's random draws
  * @param anchor when it begins
- * @param lasts how long; empty for the rest of the fault phase
+ * @param lasts its duration; empty for the rest of the fault phase
  * @param effect what it does
  */
 @API(status = API.Status.STABLE)

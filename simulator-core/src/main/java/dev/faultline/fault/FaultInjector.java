@@ -21,11 +21,11 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Carries the faults of a run out, and writes down what it did: the list of actions with concrete
- * times and targets that a replay runs instead.
+ * Injects the faults of a run, and records them with concrete times and targets so that a replay
+ * can run the recorded list instead.
  */
 public final class FaultInjector {
-  /** The node that fault events belong to. */
+  /** The pseudo-node to which fault events are attributed. */
   private static final NodeId FAULTS = NodeId.of("faults");
 
   private final Cluster cluster;
@@ -34,23 +34,23 @@ public final class FaultInjector {
   private final Network network;
   private final Effects effects;
   private final TargetResolver targets;
-  private final Anchors anchors;
+  private final TriggerRegistry triggers;
   private final long end;
-  private final List<Active> active = new ArrayList<>();
-  private final List<Waiting> waitingForLeader = new ArrayList<>();
-  private final List<Done> done = new ArrayList<>();
-  private final Expected expected = new Expected();
-  private final Leaders leaders = new Leaders();
+  private final List<ActiveFault> active = new ArrayList<>();
+  private final List<AwaitingLeader> waitingForLeader = new ArrayList<>();
+  private final List<FaultRecord> done = new ArrayList<>();
+  private final UnusedFaultTracker unusedFaults = new UnusedFaultTracker();
+  private final LeaderTracker leaders = new LeaderTracker();
   private final FaultTimes times = new FaultTimes();
 
-  /** An action that is going on. */
-  private static final class Active {
-    private final Done done;
+  /** A fault that is in progress. */
+  private static final class ActiveFault {
+    private final FaultRecord done;
     private final FaultAction action;
     private final long event;
     private final Runnable whenOver;
 
-    Active(Done done, FaultAction action, long event, Runnable whenOver) {
+    ActiveFault(FaultRecord done, FaultAction action, long event, Runnable whenOver) {
       this.done = done;
       this.action = action;
       this.event = event;
@@ -58,26 +58,26 @@ public final class FaultInjector {
     }
   }
 
-  /** An action whose leader does not exist yet. */
-  private record Waiting(FaultAction action, long until, Runnable whenOver) {}
+  /** An action that targets the leader, and waits until there is one. */
+  private record AwaitingLeader(FaultAction action, long until, Runnable whenOver) {}
 
-  /** What was done, to be told when the run is over. */
-  private static final class Done {
+  /** The record of a fault that was injected or skipped, for the report at the end of the run. */
+  private static final class FaultRecord {
     private final FaultAction recorded;
     private final FaultSpan span;
     private long to;
     private Effects.Undo undo = cause -> {};
 
-    /** How it ended, if that is worth telling. */
+    /** A note on how the fault ended, or an empty string. */
     private String end = "";
 
-    Done(FaultAction recorded, FaultSpan span) {
+    FaultRecord(FaultAction recorded, FaultSpan span) {
       this.recorded = recorded;
       this.span = span;
       this.to = span.to();
     }
 
-    FaultSpan told() {
+    FaultSpan toSpan() {
       String label = end.isEmpty() ? span.label() : span.label() + ": " + end;
       String skipped = span.skipped().isEmpty() ? undo.idle() : span.skipped();
       return new FaultSpan(
@@ -109,7 +109,7 @@ public final class FaultInjector {
     this.network = network;
     this.effects = new Effects(cluster, network, engine);
     this.targets = new TargetResolver(cluster, choices);
-    this.anchors = new Anchors();
+    this.triggers = new TriggerRegistry();
     this.end = end;
   }
 
@@ -126,38 +126,38 @@ public final class FaultInjector {
     requireKnown(action.effect());
     switch (action.anchor()) {
       case Anchor.At(Duration time) -> {
-        expected.at(action, time.toNanos());
+        unusedFaults.at(action, time.toNanos());
         if (time.toNanos() < end) {
-          at(time.toNanos(), () -> begin(action, patience(action), null));
+          at(time.toNanos(), () -> begin(action, durationNanos(action), null));
         }
       }
       case Anchor.OnFact onFact ->
-          expected.onFact(
+          unusedFaults.onFact(
               action,
               onFact,
-              anchors.await(
+              triggers.await(
                   onFact,
                   (node, now) ->
                       at(
                           now + Math.max(1, onFact.offset().toNanos()),
-                          () -> begin(aimed(action, node), patience(action), null))));
+                          () -> begin(bindReporter(action, node), durationNanos(action), null))));
       case Anchor.OnDisk onDisk ->
-          expected.onDisk(
+          unusedFaults.onDisk(
               action,
               onDisk,
-              anchors.await(onDisk, (node, now) -> begin(aimed(action, node), 0, null)));
+              triggers.await(onDisk, (node, now) -> begin(bindReporter(action, node), 0, null)));
     }
   }
 
-  /** A rule is about to be expanded. */
+  /** Registers a rule, so that it is reported if it never has an effect. */
   void expect(FaultRule rule) {
-    expected.rule(rule);
+    unusedFaults.rule(rule);
   }
 
-  /** Every node and group that the effect names exists, and somebody can carry it out. */
+  /** Checks that the effect's nodes and groups exist, and that the system supports the effect. */
   void requireKnown(Effect effect) {
     effect.named().forEach(cluster::get);
-    Mentions.group(effect).ifPresent(cluster::group);
+    NodeReferences.group(effect).ifPresent(cluster::group);
     if (effect instanceof Effect.Order) {
       cluster.administrator();
     }
@@ -167,10 +167,10 @@ public final class FaultInjector {
   }
 
   /**
-   * The action at something that happened on this node. Servers can be hit; in a system whose nodes
-   * do different things clients too, by a crash or a pause.
+   * Binds a {@link Target.Reporter} target to the node that triggered the action. This applies to
+   * servers; in a system with groups, clients can also be stopped or paused.
    */
-  FaultAction aimed(FaultAction action, NodeId reporter) {
+  FaultAction bindReporter(FaultAction action, NodeId reporter) {
     boolean stops =
         action.effect() instanceof Effect.Pause
             || (action.effect().keepsDown() && !action.effect().kind().equals("wipe"));
@@ -179,16 +179,19 @@ public final class FaultInjector {
                 && cluster.hasGroups()
                 && cluster.group(Target.Group.CLIENTS).contains(reporter))
         ? new FaultAction(
-            action.id(), action.anchor(), action.lasts(), Aim.atReporter(action.effect(), reporter))
+            action.id(),
+            action.anchor(),
+            action.lasts(),
+            TargetBinder.atReporter(action.effect(), reporter))
         : action;
   }
 
-  /** Tells each time until the faults end. */
-  void watch(FaultRule.Trigger trigger, Anchors.Watcher watcher) {
-    anchors.watch(trigger, watcher);
+  /** Notifies a listener on every occurrence of a trigger until the fault phase ends. */
+  void subscribe(FaultRule.Trigger trigger, TriggerRegistry.Listener listener) {
+    triggers.subscribe(trigger, listener);
   }
 
-  private long patience(FaultAction action) {
+  private long durationNanos(FaultAction action) {
     return action.lasts().map(Duration::toNanos).orElse(end);
   }
 
@@ -204,70 +207,68 @@ public final class FaultInjector {
   }
 
   /**
-   * Begins an action if its target can be found.
+   * Begins an action if its target can be resolved.
    *
-   * @param patience how long to wait for a leader when there is none
-   * @param whenOver called when the action has ended, or did nothing
+   * @param leaderTimeout how long to wait for a leader if there is none, in nanoseconds
+   * @param whenOver called when the action has ended or was skipped
    */
-  void begin(FaultAction action, long patience, @Nullable Runnable whenOver) {
+  void begin(FaultAction action, long leaderTimeout, @Nullable Runnable whenOver) {
     Runnable over = whenOver == null ? () -> {} : whenOver;
     long now = engine.now();
     Optional<Target> target = action.effect().aim();
     List<NodeId> nodes =
         target.map(found -> targets.resolve(found, action.id(), now)).orElse(List.of());
-    boolean nobody = target.isPresent() && nodes.isEmpty();
-    if (nobody && target.get() instanceof Target.Leader && patience > 0) {
-      wait(new Waiting(action, Math.min(end - 1, now + patience), over));
-    } else if (nobody) {
+    boolean noTarget = target.isPresent() && nodes.isEmpty();
+    if (noTarget && target.get() instanceof Target.Leader && leaderTimeout > 0) {
+      awaitLeader(new AwaitingLeader(action, Math.min(end - 1, now + leaderTimeout), over));
+    } else if (noTarget) {
       skip(action, "nobody to hit");
       over.run();
     } else if (action.effect() instanceof Effect.RollingRestart rolling) {
-      roll(action, rolling, nodes, over);
+      scheduleRollingRestart(action, rolling, nodes, over);
     } else {
-      strike(action, nodes, over);
+      inject(action, nodes, over);
     }
   }
 
-  /** The action is over with the last turn that begins while it lasts. */
-  private void roll(
+  /** Schedules the turns of a rolling restart. The action is over when its last turn is. */
+  private void scheduleRollingRestart(
       FaultAction action, Effect.RollingRestart rolling, List<NodeId> nodes, Runnable over) {
-    // A replay has a fault of the same instant before the sync, and not after it.
+    // Start 1 ns after a sync trigger: a replay would run a fault of that instant before the sync.
     long start = engine.now() + (action.anchor() instanceof Anchor.OnDisk ? 1 : 0);
-    long every = rolling.every().toNanos();
-    List<List<NodeId>> batches = rolling.batches(nodes);
-    long turns = Math.clamp(Math.ceilDiv(patience(action), every), 1, batches.size());
-    for (int i = 0; i < turns; i++) {
-      long time = start + i * every;
+    var turns = rolling.turns(nodes, Optional.of(Duration.ofNanos(durationNanos(action))));
+    for (int i = 0; i < turns.size(); i++) {
+      long time = start + turns.get(i).start().toNanos();
       FaultAction turn =
           new FaultAction(
               turnId(action.id(), i + 1),
               new Anchor.At(Duration.ofNanos(time)),
               Optional.of(rolling.down()),
-              Aim.at(rolling.each(), batches.get(i)));
-      Runnable whenOver = i + 1 == turns ? over : null;
+              TargetBinder.at(rolling.each(), turns.get(i).nodes()));
+      Runnable whenOver = i + 1 == turns.size() ? over : null;
       at(time, () -> begin(turn, 0, whenOver));
     }
   }
 
-  /** Like those of a rule's actions, so that all turns count as one fault of the scenario. */
+  /** Numbers turns like the actions of a rule, so that they count as one fault of the scenario. */
   private static String turnId(String id, int turn) {
     return FaultRule.idOf(id).equals(id) ? id + "." + turn : id + (1_000_000 + turn);
   }
 
-  private void strike(FaultAction action, List<NodeId> nodes, Runnable over) {
-    Effect aimed = Aim.at(action.effect(), nodes);
-    Optional<Effect> settled = targets.settled(aimed, action.id(), engine.now());
-    if (settled.isPresent()) {
-      strike(action, settled.get(), nodes, over);
+  private void inject(FaultAction action, List<NodeId> nodes, Runnable over) {
+    Effect bound = TargetBinder.at(action.effect(), nodes);
+    Optional<Effect> resolved = targets.withSpare(bound, action.id(), engine.now());
+    if (resolved.isPresent()) {
+      inject(action, resolved.get(), nodes, over);
     } else {
       skip(action, "no spare is up");
       over.run();
     }
   }
 
-  private void strike(FaultAction action, Effect effect, List<NodeId> nodes, Runnable over) {
+  private void inject(FaultAction action, Effect effect, List<NodeId> nodes, Runnable over) {
     long now = engine.now();
-    long until = Math.min(end, now + action.lasts().map(Duration::toNanos).orElse(end));
+    long until = Math.min(end, now + durationNanos(action));
     long event = begin(EventKind.FAULT, nodes.isEmpty() ? null : nodes.get(0), effect, 0);
     FaultSpan span =
         new FaultSpan(
@@ -280,29 +281,30 @@ public final class FaultInjector {
             "",
             until,
             Affected.by(effect, nodes));
-    Done told = new Done(recorded(action, effect, now), span);
-    Active begun = new Active(told, action, event, action.lasts().isEmpty() ? () -> {} : over);
-    told.undo = effect.begin(effects, nodes, how -> ended(begun, how));
+    FaultRecord record = new FaultRecord(recorded(action, effect, now), span);
+    ActiveFault begun =
+        new ActiveFault(record, action, event, action.lasts().isEmpty() ? () -> {} : over);
+    record.undo = effect.begin(effects, nodes, how -> ended(begun, how));
     recorder.end();
-    done.add(told);
+    done.add(record);
     times.began(now);
     active.add(begun);
     if (action.lasts().isEmpty()) {
       over.run();
     } else if (until < end) {
-      engine.scheduleFaultEnd(until, due -> finishAndGoOn(begun));
+      engine.scheduleFaultEnd(until, due -> finishAndNotify(begun));
     }
   }
 
-  /** An effect has ended by itself, or was given up at its end. */
-  private void ended(Active which, String how) {
+  /** Handles an effect that has ended by itself, or was abandoned when its action ended. */
+  private void ended(ActiveFault which, String how) {
     which.done.end = how;
     if (active.contains(which)) {
-      engine.scheduleFaultEnd(engine.now(), due -> finishAndGoOn(which));
+      engine.scheduleFaultEnd(engine.now(), due -> finishAndNotify(which));
     }
   }
 
-  private void finishAndGoOn(Active begun) {
+  private void finishAndNotify(ActiveFault begun) {
     if (active.remove(begun)) {
       end(begun);
       begun.whenOver.run();
@@ -325,7 +327,7 @@ public final class FaultInjector {
         : List.of();
   }
 
-  /** The action as a replay carries it out: a time instead of a fact, nodes instead of roles. */
+  /** Returns the action to record for replays, with a concrete time and concrete targets. */
   private static FaultAction recorded(FaultAction action, Effect effect, long now) {
     Anchor anchor =
         action.anchor() instanceof Anchor.OnDisk
@@ -334,13 +336,13 @@ public final class FaultInjector {
     return new FaultAction(action.id(), anchor, action.lasts(), effect);
   }
 
-  private void finish(Active begun) {
+  private void finish(ActiveFault begun) {
     if (active.remove(begun)) {
       end(begun);
     }
   }
 
-  private void end(Active begun) {
+  private void end(ActiveFault begun) {
     begun.done.to = Math.min(engine.now(), end);
     times.ended(begun.done.to);
     long event = begin(EventKind.FAULT_END, null, begun.action.effect(), begun.event);
@@ -354,11 +356,11 @@ public final class FaultInjector {
     FaultSpan span =
         new FaultSpan(
             action.id(), effect.kind(), effect.kind() + " skipped", List.of(), now, now, why);
-    done.add(new Done(recorded(action, effect, now), span));
+    done.add(new FaultRecord(recorded(action, effect, now), span));
     times.began(now);
   }
 
-  private void wait(Waiting waiting) {
+  private void awaitLeader(AwaitingLeader waiting) {
     waitingForLeader.add(waiting);
     at(
         waiting.until(),
@@ -370,46 +372,46 @@ public final class FaultInjector {
         });
   }
 
-  /** A node reported a fact. */
+  /** Tracks membership and leadership from a fact, and fires the triggers that wait for it. */
   public void on(Fact fact, NodeId node, long now) {
     if (fact instanceof Membership membership) {
-      cluster.joined(membership);
+      cluster.membershipReported(membership);
     }
     if (fact instanceof Leadership leadership) {
-      leads(node, leadership.term(), now);
+      becameLeader(node, leadership.term(), now);
     }
-    if (fact instanceof Following && leaders.isOneOf(node)) {
+    if (fact instanceof Following && leaders.isLeader(node)) {
       leaders.stepsDown(node, now);
     }
-    anchors.on(fact, node, now);
+    triggers.on(fact, node, now);
   }
 
-  private void leads(NodeId node, long term, long now) {
-    cluster.leads(node);
-    leaders.leads(node, term, now);
-    List<Waiting> waiting = List.copyOf(waitingForLeader);
+  private void becameLeader(NodeId node, long term, long now) {
+    cluster.becameLeader(node);
+    leaders.becameLeader(node, term, now);
+    List<AwaitingLeader> waiting = List.copyOf(waitingForLeader);
     waitingForLeader.clear();
-    for (Waiting each : waiting) {
+    for (AwaitingLeader each : waiting) {
       at(now + 1, () -> begin(each.action(), each.until() - now - 1, each.whenOver()));
     }
   }
 
-  /** A node's disk is about to complete a sync, or just did. */
+  /** Fires the triggers that wait for the point just before or just after a sync completes. */
   public void atSyncPoint(NodeId node, boolean complete) {
-    anchors.atSyncPoint(node, complete, engine.now());
+    triggers.atSyncPoint(node, complete, engine.now());
   }
 
   /**
-   * Ends every fault, and starts members again until enough are up: those that a fault without an
-   * end holds down stay down beyond that. Where it is not sure who the members are, all start. One
-   * client has to be up, to show that the system works.
+   * Ends all faults, and restarts members until enough are up; other permanently stopped nodes stay
+   * down. If the membership is uncertain, all restart. At least one client is kept up, to show that
+   * the system works.
    *
-   * @param core how many are to be up at least, unless the members have changed
+   * @param core the minimum number of members up, unless the membership has changed
    */
   public void heal(int core) {
     endPending();
-    List<Active> held = new ArrayList<>();
-    for (Active each : List.copyOf(active)) {
+    List<ActiveFault> held = new ArrayList<>();
+    for (ActiveFault each : List.copyOf(active)) {
       boolean endless = each.action.effect().keepsDown() && each.action.lasts().isEmpty();
       if (endless) {
         held.add(each);
@@ -417,45 +419,47 @@ public final class FaultInjector {
         finish(each);
       }
     }
-    cluster.servers().stream()
-        .filter(machine -> !machine.isUp() && !effects.isHeldDown(machine.id()))
-        .forEach(machine -> machine.start(0));
+    restartServers();
     int enough = cluster.core(core);
-    for (Active each : held) {
+    for (ActiveFault each : held) {
       List<NodeId> nodes = each.done.span.nodes();
       boolean ofMembers = nodes.stream().anyMatch(cluster.members()::contains);
-      if (!cluster.knowsWhoDecides()
+      if (!cluster.isMembershipKnown()
           || (ofMembers && cluster.membersUp() < enough)
-          || cluster.isShortOf(nodes)) {
+          || cluster.isAnyGroupBelowCore(nodes)) {
         finish(each);
       }
     }
   }
 
   /**
-   * Ends every fault, but for cuts, clogs, crashes and pauses that have nothing to do with a core
-   * of members: those stay. The core is made of members for which little has to end.
+   * Heals only a core of members, chosen so that little has to be healed. Cuts, clogs, crashes and
+   * pauses outside the core remain; all other faults end.
    *
-   * @param size of the core, unless the members have changed
+   * @param size the size of the core, unless the membership has changed
    * @return the core, sorted
    */
   public List<NodeId> healCore(int size) {
     endPending();
-    List<NodeId> core = new CoreChoice(cluster, network).of(cluster.core(size));
+    List<NodeId> core = new CoreSelector(cluster, network).of(cluster.core(size));
     effects.keepOutside(core);
     List.copyOf(active).forEach(this::finish);
-    cluster.servers().stream()
-        .filter(machine -> !machine.isUp() && !effects.isHeldDown(machine.id()))
-        .forEach(machine -> machine.start(0));
+    restartServers();
     return core;
   }
 
+  private void restartServers() {
+    cluster.servers().stream()
+        .filter(machine -> !machine.isUp() && !effects.isHeldDown(machine.id()))
+        .forEach(machine -> machine.start(0));
+  }
+
   /**
-   * Ends what {@link #heal} and {@link #healCore} leave to the servers: each is up and hears all
-   * others. A client that was stopped for good stays so.
+   * Ends the server faults that {@link #heal} and {@link #healCore} left, so that all servers are
+   * up and connected. Permanently stopped clients stay down.
    */
   public void healServers() {
-    for (Active each : List.copyOf(active)) {
+    for (ActiveFault each : List.copyOf(active)) {
       if (each.done.span.nodes().stream().anyMatch(cluster::isServer)) {
         finish(each);
       }
@@ -465,24 +469,24 @@ public final class FaultInjector {
   }
 
   /**
-   * Nothing that a fault has begun acts later: a recovery has to know who is down, and its bound
-   * does not allow for a back-off that grew during a partition.
+   * Cancels or completes the delayed consequences of faults. The recovery phase must know which
+   * nodes are down, and its bound does not allow for a TCP back-off that grew during a partition.
    */
   private void endPending() {
     waitingForLeader.clear();
-    anchors.clear();
+    triggers.clear();
     cluster.all().forEach(Machine::endGrace);
     network.retransmitNow();
   }
 
-  /** How often a node came to lead so far. */
+  /** Returns how often any node has become the leader so far. */
   public long leaderships() {
     return cluster.leaderships();
   }
 
   /**
-   * The actions as they were carried out, in order: a replay's list. One that did nothing is left
-   * out: in a replay its target might be found after all.
+   * Returns the injected actions in order, for a replay. Skipped ones are left out, because a
+   * replay might be able to resolve their targets.
    */
   public List<FaultAction> recording() {
     return done.stream()
@@ -491,23 +495,23 @@ public final class FaultInjector {
         .toList();
   }
 
-  /** When faults began and ended; it is kept up to date. */
+  /** Returns a live view of the times at which faults began and ended. */
   public FaultTimes times() {
     return times;
   }
 
-  /** The faults as they happened, in order. */
+  /** Returns the faults as they happened, in order. */
   public List<FaultSpan> spans() {
-    return done.stream().map(Done::told).toList();
+    return done.stream().map(FaultRecord::toSpan).toList();
   }
 
-  /** The faults of the scenario that did nothing, in its order. */
+  /** Returns the scenario's faults that had no effect, in scenario order. */
   public List<IdleFault> idle() {
-    return expected.idle(spans());
+    return unusedFaults.idle(spans());
   }
 
   /**
-   * Who led when, in order of time.
+   * Returns the periods of leadership in chronological order.
    *
    * @param until when the run ended, virtual nanoseconds
    */
@@ -515,7 +519,7 @@ public final class FaultInjector {
     return leaders.spans(spans(), until);
   }
 
-  /** When the fault phase ends, virtual nanoseconds. */
+  /** Returns when the fault phase ends, virtual nanoseconds. */
   long end() {
     return end;
   }

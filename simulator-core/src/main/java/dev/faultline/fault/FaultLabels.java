@@ -12,25 +12,25 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Words for faults: short ones for charts and summaries. */
+/** Builds short labels of faults for charts and summaries. */
 final class FaultLabels {
-  private static final int LONGEST_IN_FULL = 5;
+  private static final int MAX_UNABBREVIATED = 5;
   private static final Pattern NUMBERED = Pattern.compile("([a-z]+)([1-9][0-9]{0,8})");
 
   private FaultLabels() {}
 
-  /** The name of the events of an effect. */
+  /** Returns the type name of an effect's events in the trace. */
   static TypeName type(Effect effect) {
     return TypeName.of(effect.kind());
   }
 
-  /** A few words for a fault that has hit nobody yet, with its kind. */
+  /** Returns a label, including the kind, for a fault whose target is not yet resolved. */
   static String label(Effect effect) {
-    String label = effect.label(effect.aim().map(FaultLabels::words).orElse(""));
+    String label = effect.label(effect.aim().map(FaultLabels::describe).orElse(""));
     return effect instanceof Effect.Partition ? effect.kind() + " " + label : label;
   }
 
-  private static String words(Target target) {
+  private static String describe(Target target) {
     return switch (target) {
       case Target.Named(List<NodeId> nodes) -> names(nodes);
       case Target.RandomNodes(int count) -> count + " at random";
@@ -49,15 +49,15 @@ final class FaultLabels {
   }
 
   /**
-   * A few words for a fault on these nodes; several that make up whole regions, zones or racks go
-   * by those names.
+   * Returns a label for a fault on these nodes. Nodes that make up whole regions, zones or racks
+   * are shown by the names of those domains.
    */
   static String label(Effect effect, List<NodeId> nodes, List<Site> sites) {
     Function<List<NodeId>, String> side = some -> bySite(some, sites, Site::nodes);
     return switch (effect) {
       case Effect.Partition(Cut.Groups(List<List<NodeId>> groups)) ->
           groups.stream().map(side).collect(Collectors.joining(" | "));
-      // "isolate eu" would say that its servers still hear each other.
+      // "isolate eu" would wrongly suggest that its servers still reach each other.
       case Effect.Partition(Cut.Isolate each) -> effect.label(names(nodes));
       default -> effect.label(bySite(nodes, sites, Site::servers));
     };
@@ -80,7 +80,7 @@ final class FaultLabels {
     return left.isEmpty() && whole.size() < nodes.size() ? String.join(" ", whole) : names(nodes);
   }
 
-  /** A few words for a cut with nodes of these names. */
+  /** Returns a label for a cut whose target has the given names. */
   static String label(Cut cut, String names) {
     return switch (cut) {
       case Cut.Groups(List<List<NodeId>> groups) ->
@@ -97,28 +97,28 @@ final class FaultLabels {
     };
   }
 
-  /** From whom to whom; no names means all nodes. */
+  /** Formats senders and receivers as {@code n1 → n2}; an empty list means all nodes. */
   static String arrow(List<NodeId> from, List<NodeId> to) {
     return (from.isEmpty() ? "all" : names(from)) + " → " + (to.isEmpty() ? "all" : names(to));
   }
 
-  /** Names; a long run of them as scenarios write it, {@code c1..c30}. */
+  /** Joins node names, abbreviating long consecutive runs as in scenarios: {@code c1..c30}. */
   private static String names(List<NodeId> nodes) {
-    List<String> words = new ArrayList<>();
+    List<String> parts = new ArrayList<>();
     int from = 0;
     while (from < nodes.size()) {
       int to = from + 1;
       while (to < nodes.size() && follows(nodes.get(to - 1).name(), nodes.get(to).name())) {
         to++;
       }
-      if (to - from > LONGEST_IN_FULL) {
-        words.add(nodes.get(from) + ".." + nodes.get(to - 1));
+      if (to - from > MAX_UNABBREVIATED) {
+        parts.add(nodes.get(from) + ".." + nodes.get(to - 1));
       } else {
-        nodes.subList(from, to).forEach(node -> words.add(node.name()));
+        nodes.subList(from, to).forEach(node -> parts.add(node.name()));
       }
       from = to;
     }
-    return String.join(" ", words);
+    return String.join(" ", parts);
   }
 
   private static boolean follows(String name, String next) {

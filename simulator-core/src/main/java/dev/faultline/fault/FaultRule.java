@@ -11,42 +11,39 @@ import java.util.regex.Pattern;
 import org.apiguardian.api.API;
 
 /**
- * A fault that comes again and again. As the run goes, a rule expands into explicit {@link
- * FaultAction}s named {@code id.1}, {@code id.2}, …; they are recorded and replace the rule in a
- * replay.
+ * A recurring fault. During the run, a rule expands into explicit {@link FaultAction}s named {@code
+ * id.1}, {@code id.2}, …; they are recorded and replace the rule in a replay.
  *
  * @param id unique in the run
- * @param schedule when it acts
- * @param lasts how long each action lasts, drawn each time; empty for the rest of the fault phase
- * @param effect what each does
+ * @param schedule when the rule fires
+ * @param lasts the duration of each action, drawn each time; empty for the rest of the fault phase
+ * @param effect the effect of each action
  */
 @API(status = API.Status.STABLE)
 public record FaultRule(
     String id, Schedule schedule, Optional<DurationRange> lasts, Effect effect) {
   private static final Pattern NUMBERED = Pattern.compile(".+\\.[0-9]+");
 
-  /** The id of its action of this number. */
+  /** Returns the id of this rule's n-th action. */
   String idOf(long number) {
     return id + "." + number;
   }
 
-  /** The id of the rule of an action; that of the action itself when it has none. */
+  /** Returns the id of the rule that produced an action, or else the action's own id. */
   static String idOf(String action) {
     return NUMBERED.matcher(action).matches()
         ? action.substring(0, action.lastIndexOf('.'))
         : action;
   }
 
-  /**
-   * When a rule acts. Both bounds are virtual time; an empty {@code until} is the end of faults.
-   */
+  /** When a rule fires, in virtual time. An empty {@code until} is the end of the fault phase. */
   public sealed interface Schedule {
     Duration from();
 
     Optional<Duration> until();
   }
 
-  /** Regularly: at {@code from}, and then every period. */
+  /** Fires at {@code from}, and then once per period. */
   public record Every(Duration period, Duration from, Optional<Duration> until)
       implements Schedule {
     public Every {
@@ -58,10 +55,10 @@ public record FaultRule(
   }
 
   /**
-   * At random, with exponential waits.
+   * Fires at random, after exponentially distributed waits.
    *
-   * @param rate how often on average
-   * @param stability least time between the end of one action and the beginning of the next
+   * @param rate the inverse of the mean wait
+   * @param stability the minimum time between the end of one action and the start of the next
    */
   public record AtRandom(Rate rate, Duration stability, Duration from, Optional<Duration> until)
       implements Schedule {
@@ -72,11 +69,11 @@ public record FaultRule(
   }
 
   /**
-   * Whenever something happens, with a chance; one action at a time.
+   * Fires with some probability whenever a trigger occurs, with at most one action at a time.
    *
-   * @param trigger what happens
-   * @param chance that it leads to an action
-   * @param stability least time between the end of one action and the next that can follow
+   * @param trigger the event that the rule reacts to
+   * @param chance the probability that an occurrence leads to an action
+   * @param stability the minimum time between the end of one action and the next trigger
    */
   public record Each(
       Trigger trigger, Share chance, Duration stability, Duration from, Optional<Duration> until)
@@ -87,21 +84,21 @@ public record FaultRule(
     }
   }
 
-  /** What a rule acts on. */
+  /** The event that a rule reacts to. */
   public sealed interface Trigger {
-    /** Only when it happens on this node. */
+    /** Returns the only node whose events count, or empty for any node. */
     Optional<NodeId> node();
   }
 
   /**
-   * A fact is reported.
+   * Triggers when a fact is reported.
    *
    * @param fact the simple name of the fact's class: {@code BecameLeader}
-   * @param after so long afterwards, drawn each time
+   * @param after the delay until the fault, drawn each time
    */
   public record FactReported(String fact, Optional<NodeId> node, DurationRange after)
       implements Trigger {}
 
-  /** A disk's work reaches a point. */
+  /** Triggers when a disk sync reaches the given point. */
   public record DiskReached(Anchor.DiskPoint point, Optional<NodeId> node) implements Trigger {}
 }

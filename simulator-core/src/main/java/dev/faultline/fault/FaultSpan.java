@@ -5,17 +5,17 @@ import java.util.List;
 import org.apiguardian.api.API;
 
 /**
- * A fault as it happened, for people and charts.
+ * The record of an injected or skipped fault, for summaries and charts.
  *
- * @param id of its action
+ * @param id the id of its action
  * @param kind the key of its effect in the scenario language: {@code partition}, {@code crash}
- * @param label a few words: {@code "n1 n2 | n3 n4 n5"}, {@code "crash n4"}
- * @param nodes whom it hit
- * @param from virtual nanoseconds
- * @param to when it ended; the end of the fault phase for one that nothing ended earlier
- * @param skipped why it did nothing; empty when it did something
- * @param spent when it could do no more: its end, or earlier for one that has had all its messages
- * @param affected whom it may make others suspect
+ * @param label a short description: {@code "n1 n2 | n3 n4 n5"}, {@code "crash n4"}
+ * @param nodes the nodes that it hit
+ * @param from when it began, in virtual nanoseconds
+ * @param to when it ended; at the latest, the end of the fault phase
+ * @param skipped why it had no effect; empty if it had one
+ * @param spent when its impact ended; before {@code to} if a message fault reached its count
+ * @param affected the nodes that it may cause others to suspect
  */
 @API(status = API.Status.STABLE)
 public record FaultSpan(
@@ -32,7 +32,7 @@ public record FaultSpan(
     nodes = List.copyOf(nodes);
   }
 
-  /** One that affects the nodes that it hit. */
+  /** Creates a span whose affected nodes are those that it hit. */
   public FaultSpan(
       String id,
       String kind,
@@ -54,7 +54,7 @@ public record FaultSpan(
         new Affected(nodes, kind.equals("partition")));
   }
 
-  /** One that acts to its end. */
+  /** Creates a span whose impact lasts until its end. */
   public FaultSpan(
       String id,
       String kind,
@@ -74,7 +74,7 @@ public record FaultSpan(
     };
   }
 
-  /** Did operators ask for it? */
+  /** Returns whether this is an admin command rather than a failure. */
   public boolean isOrder() {
     return switch (kind) {
       case "add", "remove", "replace", "members", "transfer" -> true;

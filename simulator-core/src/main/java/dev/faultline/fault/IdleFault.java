@@ -3,16 +3,15 @@ package dev.faultline.fault;
 import org.apiguardian.api.API;
 
 /**
- * A fault that a scenario asks for and that did nothing in the whole run: what it was to test has
- * not been tested.
+ * A fault in a scenario that had no effect in the whole run, so its case was not tested.
  *
- * @param id of the action or rule
- * @param label a few words: {@code "crash n1"}
- * @param why it did nothing: {@code "Truncated came once, not 4 times"}
+ * @param id the id of the action or rule
+ * @param label a short description: {@code "crash n1"}
+ * @param why the reason: {@code "Truncated came once, not 4 times"}
  */
 @API(status = API.Status.STABLE)
 public record IdleFault(String id, String label, String why) {
-  /** Is this one of the times when it did nothing? Those of a rule are numbered. */
+  /** Returns whether a span is a skipped occurrence of this fault or rule. */
   public boolean covers(FaultSpan span) {
     return !span.skipped().isEmpty()
         && (span.id().equals(id) || FaultRule.idOf(span.id()).equals(id));

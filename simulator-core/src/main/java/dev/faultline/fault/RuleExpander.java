@@ -32,7 +32,8 @@ public final class RuleExpander {
       injector.expect(rule);
       switch (rule.schedule()) {
         case FaultRule.Every every -> regularly(rule, every, 1, every.from().toNanos());
-        case FaultRule.Each each -> new Strikes(rule, each, injector, engine, choices).watch();
+        case FaultRule.Each each ->
+            new TriggeredRuleExpander(rule, each, injector, engine, choices).subscribe();
         case FaultRule.AtRandom random -> randomly(rule, random, 1, random.from().toNanos());
       }
     }
@@ -51,7 +52,7 @@ public final class RuleExpander {
         });
   }
 
-  /** The next action waits for the last one to end, then at least the stability, then a while. */
+  /** Schedules the next action: after the previous one, the stability period and a random wait. */
   private void randomly(FaultRule rule, FaultRule.AtRandom random, long number, long after) {
     Distribution waits =
         new Distribution.Exponential(Duration.ofNanos((long) random.rate().meanNanos()));

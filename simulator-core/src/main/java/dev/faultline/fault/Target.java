@@ -9,7 +9,7 @@ import org.apiguardian.api.API;
 /** Which nodes a fault hits, resolved when it begins. */
 @API(status = API.Status.STABLE)
 public sealed interface Target {
-  /** Does it mean one server at most? */
+  /** Returns whether this target resolves to at most one server. */
   default boolean isOne() {
     return switch (this) {
       case Named(List<NodeId> nodes) -> nodes.size() == 1;
@@ -28,7 +28,7 @@ public sealed interface Target {
     };
   }
 
-  /** These. */
+  /** An explicit list of nodes. */
   record Named(List<NodeId> nodes) implements Target {
     public Named {
       nodes = List.copyOf(nodes);
@@ -38,30 +38,28 @@ public sealed interface Target {
     }
   }
 
-  /** The node of the newest leadership fact that is up. */
+  /** The most recently elected leader that is up. */
   record Leader() implements Target {}
 
-  /**
-   * The server that reported the fact, or whose disk reached the point, that the fault waited for.
-   */
+  /** The server whose fact or disk sync triggered the fault. */
   record Reporter() implements Target {}
 
-  /** One member that is up and is not the leader, drawn. */
+  /** A random member that is up and is not the leader. */
   record Follower() implements Target {}
 
-  /** More than half of the members, drawn. */
+  /** A random smallest majority of the members. */
   record Majority() implements Target {}
 
-  /** The most members that are less than half, drawn. */
+  /** A random largest minority of the members. */
   record Minority() implements Target {}
 
-  /** One server that is up and no member, drawn. */
+  /** A random server that is up and is not a member. */
   record Spare() implements Target {}
 
   /** Every member. */
   record All() implements Target {}
 
-  /** So many members that are up, drawn. */
+  /** A given number of random members that are up. */
   record RandomNodes(int count) implements Target {
     public RandomNodes {
       Require.atLeast(1, "random", count);
@@ -69,18 +67,18 @@ public sealed interface Target {
   }
 
   /**
-   * All of a group, members or not.
+   * All nodes of a group, whether or not they are members.
    *
-   * @param name one that the deployment gives, or {@link Group#CLIENTS}
+   * @param name a group that the deployment declares, or {@link Group#CLIENTS}
    */
   record Group(String name) implements Target {
     /** The group of all clients, which every system has. */
     public static final String CLIENTS = "clients";
 
-    /** What a name looks like, as a regular expression; no node is called so. */
+    /** A regular expression for group names; it excludes the names of nodes. */
     public static final String NAME = "(?![nc][0-9]+$)[a-z][a-z0-9-]*";
 
-    /** What targets are called already. */
+    /** The reserved names of built-in targets. */
     private static final Set<String> TAKEN =
         Set.of(
             "leader",
@@ -93,26 +91,26 @@ public sealed interface Target {
             "random",
             CLIENTS);
 
-    /** Can a deployment call a group of its servers so? */
+    /** Returns whether a deployment may use this name for a group. */
     public static boolean isFree(String name) {
       return name.matches(NAME) && !TAKEN.contains(name);
     }
   }
 
-  /** All nodes of so many sets, such as zones, drawn from the sets in which somebody is up. */
+  /** All nodes of {@code count} random sets, such as zones, among the sets that have a node up. */
   record RandomSets(int count, List<List<NodeId>> sets) implements Target {
     public RandomSets {
       Require.atLeast(1, "random", count);
       sets = sets.stream().map(List::copyOf).toList();
     }
 
-    /** All that it can hit. */
+    /** Returns all nodes that this target can hit. */
     public List<NodeId> nodes() {
       return sets.stream().flatMap(List::stream).toList();
     }
   }
 
-  /** So many of a group that are up, drawn. */
+  /** A given number of random nodes of a group that are up. */
   record RandomOf(int count, String group) implements Target {
     public RandomOf {
       Require.atLeast(1, "random", count);

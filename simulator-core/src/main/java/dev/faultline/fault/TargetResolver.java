@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Finds the nodes that a target means at this moment. */
+/** Resolves a target to concrete nodes, based on the current state of the cluster. */
 final class TargetResolver {
   private final Cluster cluster;
   private final Choices choices;
@@ -21,10 +21,10 @@ final class TargetResolver {
   }
 
   /**
-   * The nodes of a target.
+   * Returns the nodes of a target.
    *
-   * @param action the id of the action, part of the key of what is drawn
-   * @return in the order of their names; empty when nobody fits now
+   * @param action the id of the action, which is part of the key of random draws
+   * @return the nodes sorted by name; empty if none qualifies now
    */
   List<NodeId> resolve(Target target, String action, long now) {
     List<NodeId> all = cluster.members();
@@ -32,7 +32,7 @@ final class TargetResolver {
     return switch (target) {
       case Target.Named(List<NodeId> nodes) -> nodes;
       case Target.Leader() -> leader();
-      // Known when the fault is struck by something, and named then.
+      // A trigger would already have replaced this target with the reporting node.
       case Target.Reporter() -> List.of();
       case Target.Follower() -> {
         List<NodeId> leader = leader();
@@ -55,11 +55,12 @@ final class TargetResolver {
   }
 
   /**
-   * The effect with everything drawn that its target does not say: the spare that takes a place.
+   * Picks a random spare for a replace command that names no replacement; other effects pass
+   * through.
    *
-   * @return empty when there is none to draw
+   * @return empty if a spare is needed and none is up
    */
-  Optional<Effect> settled(Effect effect, String action, long now) {
+  Optional<Effect> withSpare(Effect effect, String action, long now) {
     if (effect instanceof Effect.Order(Ask ask, Target target)
         && ask.equals(new Ask.Replace(Optional.empty()))) {
       return draw(cluster.sparesUp(), 1, action, now).stream()
@@ -69,7 +70,7 @@ final class TargetResolver {
     return Optional.of(effect);
   }
 
-  /** The first node of each set stands for it. */
+  /** Draws whole sets, using the first node of each as its key. */
   private List<NodeId> drawSets(Target.RandomSets target, String action, long now) {
     List<List<NodeId>> alive =
         target.sets().stream()

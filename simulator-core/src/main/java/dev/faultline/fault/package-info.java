@@ -1,4 +1,4 @@
-/** Faults as data: actions, rules that draw them, and the injector that carries them out. */
+/** Faults as data: actions, the rules that generate them, and the injector that applies them. */
 @API(status = API.Status.INTERNAL)
 @NullMarked
 package dev.faultline.fault;

@@ -19,35 +19,34 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An executor whose only thread is that of the run: tasks are parts of handlers of one node. After
- * a shutdown it does as a {@link java.util.concurrent.ScheduledThreadPoolExecutor}: tasks that wait
- * for their time still run, and those that repeat no longer do.
+ * An executor that runs tasks inside the handlers of one node, on the simulation thread. After a
+ * shutdown it behaves like {@link java.util.concurrent.ScheduledThreadPoolExecutor}: delayed tasks
+ * still run, but periodic ones do not.
  */
 final class HandlerExecutor extends AbstractExecutorService implements ScheduledExecutorService {
   private final Context<?> context;
-  private final Alarms alarms;
+  private final TimerPool timers;
 
   /** The tasks that run after the present one, in order. */
   private final Deque<Runnable> next = new ArrayDeque<>();
 
-  /** The task that is running. */
-  private @Nullable Runnable present;
+  private @Nullable Runnable currentTask;
 
   /** The scheduled tasks that are not done, in the order in which they were scheduled. */
-  private final SequencedMap<HandlerTask<?>, Alarms.Alarm> waiting = new LinkedHashMap<>();
+  private final SequencedMap<HandlerTask<?>, TimerPool.PooledTimer> waiting = new LinkedHashMap<>();
 
   private boolean shutDown;
 
   HandlerExecutor(Context<?> context) {
     this.context = context;
-    this.alarms = new Alarms(context);
+    this.timers = new TimerPool(context);
   }
 
   long now() {
     return context.nanoTime();
   }
 
-  // What is to run now.
+  // Immediate tasks.
 
   @Override
   public void execute(Runnable task) {
@@ -56,7 +55,7 @@ final class HandlerExecutor extends AbstractExecutorService implements Scheduled
     context.defer(this::runNext);
   }
 
-  /** There is none after {@link #shutdownNow}. */
+  /** Runs the next task, unless {@link #shutdownNow} has removed it. */
   private void runNext() {
     Runnable task = next.poll();
     if (task != null) {
@@ -65,9 +64,9 @@ final class HandlerExecutor extends AbstractExecutorService implements Scheduled
   }
 
   private void run(Runnable task) {
-    present = task;
+    currentTask = task;
     task.run();
-    present = null;
+    currentTask = null;
   }
 
   @Override
@@ -80,19 +79,19 @@ final class HandlerExecutor extends AbstractExecutorService implements Scheduled
     return new HandlerTask<>(this, task, now(), 0);
   }
 
-  /** The first result of several is nothing but waited for. */
+  /** Always throws, because this method can only block. */
   @Override
   public <T extends @Nullable Object> T invokeAny(Collection<? extends Callable<T>> tasks) {
-    throw Waiting.refusal();
+    throw BlockingGuard.blockingError();
   }
 
   @Override
   public <T extends @Nullable Object> T invokeAny(
       Collection<? extends Callable<T>> tasks, long timeout, TimeUnit unit) {
-    throw Waiting.refusal();
+    throw BlockingGuard.blockingError();
   }
 
-  // What is to run later.
+  // Scheduled tasks.
 
   @Override
   public ScheduledFuture<?> schedule(Runnable task, long delay, TimeUnit unit) {
@@ -108,16 +107,16 @@ final class HandlerExecutor extends AbstractExecutorService implements Scheduled
   @Override
   public ScheduledFuture<?> scheduleAtFixedRate(
       Runnable task, long delay, long period, TimeUnit unit) {
-    return schedule(task, Executors.callable(task), unit.toNanos(delay), repeated(period, unit));
+    return schedule(task, Executors.callable(task), unit.toNanos(delay), periodNanos(period, unit));
   }
 
   @Override
   public ScheduledFuture<?> scheduleWithFixedDelay(
       Runnable task, long delay, long pause, TimeUnit unit) {
-    return schedule(task, Executors.callable(task), unit.toNanos(delay), -repeated(pause, unit));
+    return schedule(task, Executors.callable(task), unit.toNanos(delay), -periodNanos(pause, unit));
   }
 
-  private static long repeated(long period, TimeUnit unit) {
+  private static long periodNanos(long period, TimeUnit unit) {
     if (period <= 0) {
       throw new IllegalArgumentException("a task repeats after more than no time, got " + period);
     }
@@ -125,34 +124,34 @@ final class HandlerExecutor extends AbstractExecutorService implements Scheduled
   }
 
   /**
-   * @param origin the task as the library knows it: the timer is called after its class
+   * @param origin the task as the library submitted it; the timer is named after its class
    */
   private <T extends @Nullable Object> ScheduledFuture<T> schedule(
       Object origin, Callable<T> task, long delay, long period) {
     requireRunning();
     long wait = Math.max(0, delay);
     HandlerTask<T> scheduled = new HandlerTask<>(this, task, now() + wait, period);
-    waiting.put(scheduled, alarms.set(Alarms.name(origin), wait, () -> run(scheduled)));
+    waiting.put(scheduled, timers.set(TimerPool.name(origin), wait, () -> run(scheduled)));
     return scheduled;
   }
 
-  /** A task that repeats has run. */
+  /** Schedules the next run of a periodic task. */
   void repeat(HandlerTask<?> task) {
-    Alarms.Alarm alarm = waiting.get(task);
-    if (alarm != null) {
-      alarm.restart(Math.max(0, task.getDelay(TimeUnit.NANOSECONDS)));
+    TimerPool.PooledTimer timer = waiting.get(task);
+    if (timer != null) {
+      timer.restart(Math.max(0, task.getDelay(TimeUnit.NANOSECONDS)));
     }
   }
 
-  /** A task is done, or given up. */
-  void forget(HandlerTask<?> task) {
-    Alarms.Alarm alarm = waiting.remove(task);
-    if (alarm != null) {
-      alarm.release();
+  /** Releases the timer of a task that has completed or was cancelled. */
+  void releaseTimer(HandlerTask<?> task) {
+    TimerPool.PooledTimer timer = waiting.remove(task);
+    if (timer != null) {
+      timer.release();
     }
   }
 
-  // The end.
+  // Shutdown.
 
   @Override
   public void shutdown() {
@@ -165,12 +164,12 @@ final class HandlerExecutor extends AbstractExecutorService implements Scheduled
   @Override
   public List<Runnable> shutdownNow() {
     shutDown = true;
-    List<Runnable> given = new ArrayList<>(next);
-    waiting.keySet().stream().filter(task -> task != present).forEach(given::add);
+    List<Runnable> unstarted = new ArrayList<>(next);
+    waiting.keySet().stream().filter(task -> task != currentTask).forEach(unstarted::add);
     next.clear();
-    waiting.values().forEach(Alarms.Alarm::release);
+    waiting.values().forEach(TimerPool.PooledTimer::release);
     waiting.clear();
-    return given;
+    return unstarted;
   }
 
   @Override
@@ -180,16 +179,16 @@ final class HandlerExecutor extends AbstractExecutorService implements Scheduled
 
   @Override
   public boolean isTerminated() {
-    return shutDown && present == null && next.isEmpty() && waiting.isEmpty();
+    return shutDown && currentTask == null && next.isEmpty() && waiting.isEmpty();
   }
 
-  /** There is nothing to wait for: while a handler waits, no task runs. */
+  /** Returns immediately, because no task could run while a handler blocks. */
   @Override
   public boolean awaitTermination(long timeout, TimeUnit unit) {
     return isTerminated();
   }
 
-  /** Does not wait either. */
+  /** Shuts down without waiting for termination. */
   @Override
   public void close() {
     shutdown();

@@ -8,7 +8,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
-/** A future that completes in a handler and needs no thread of the JDK for anything. */
+/** A future that completes inside a handler and never uses a JDK thread. */
 final class HandlerFuture<T extends @Nullable Object> extends CompletableFuture<T> {
   private final ScheduledExecutorService executor;
 
@@ -46,20 +46,20 @@ final class HandlerFuture<T extends @Nullable Object> extends CompletableFuture<
 
   @Override
   public T get() throws InterruptedException, ExecutionException {
-    Waiting.requireDone(this);
+    BlockingGuard.requireDone(this);
     return super.get();
   }
 
   @Override
   public T get(long timeout, TimeUnit unit)
       throws InterruptedException, ExecutionException, TimeoutException {
-    Waiting.requireDone(this);
+    BlockingGuard.requireDone(this);
     return super.get(timeout, unit);
   }
 
   @Override
   public T join() {
-    Waiting.requireDone(this);
+    BlockingGuard.requireDone(this);
     return super.join();
   }
 }

@@ -14,17 +14,15 @@ final class HandlerTask<T extends @Nullable Object> extends FutureTask<T>
     implements RunnableScheduledFuture<T> {
   private final HandlerExecutor executor;
 
-  /**
-   * When it runs next, and after how long again: from due to due, or, if negative, from its end.
-   */
-  private long due;
+  /** The time of the next run. A positive period is a fixed rate, a negative one a fixed delay. */
+  private long scheduledTime;
 
   private final long period;
 
-  HandlerTask(HandlerExecutor executor, Callable<T> task, long due, long period) {
+  HandlerTask(HandlerExecutor executor, Callable<T> task, long scheduledTime, long period) {
     super(task);
     this.executor = executor;
-    this.due = due;
+    this.scheduledTime = scheduledTime;
     this.period = period;
   }
 
@@ -33,7 +31,7 @@ final class HandlerTask<T extends @Nullable Object> extends FutureTask<T>
     if (!isPeriodic()) {
       super.run();
     } else if (runAndReset()) {
-      due = period > 0 ? due + period : executor.now() - period;
+      scheduledTime = period > 0 ? scheduledTime + period : executor.now() - period;
       executor.repeat(this);
     }
   }
@@ -45,7 +43,7 @@ final class HandlerTask<T extends @Nullable Object> extends FutureTask<T>
 
   @Override
   public long getDelay(TimeUnit unit) {
-    return unit.convert(due - executor.now(), TimeUnit.NANOSECONDS);
+    return unit.convert(scheduledTime - executor.now(), TimeUnit.NANOSECONDS);
   }
 
   @Override
@@ -61,19 +59,19 @@ final class HandlerTask<T extends @Nullable Object> extends FutureTask<T>
 
   @Override
   protected void done() {
-    executor.forget(this);
+    executor.releaseTimer(this);
   }
 
   @Override
   public T get() throws InterruptedException, ExecutionException {
-    Waiting.requireDone(this);
+    BlockingGuard.requireDone(this);
     return super.get();
   }
 
   @Override
   public T get(long timeout, TimeUnit unit)
       throws InterruptedException, ExecutionException, TimeoutException {
-    Waiting.requireDone(this);
+    BlockingGuard.requireDone(this);
     return super.get(timeout, unit);
   }
 }

@@ -12,9 +12,9 @@ import java.util.function.Consumer;
 import org.apiguardian.api.API;
 
 /**
- * The machine under a library: threads, clocks, chance, futures and a disk that blocks, as the JDK
- * knows them, made of a node's {@link Context}. One for each life of a node; nothing of it outlives
- * a crash.
+ * An adapter that runs an ordinary library inside the simulation. It offers an executor, a clock,
+ * randomness, futures and blocking disk flushes, all backed by a node's {@link Context}. Create one
+ * per incarnation; nothing in it survives a crash.
  *
  * @param <M> the messages of the node's protocol
  */
@@ -23,49 +23,49 @@ public final class Host<M> {
   private final Context<M> context;
   private final HandlerExecutor executor;
 
-  /** What futures use, as those of the JDK use a pool that nobody shuts down. */
+  /** The executor of futures. Like the JDK's common pool, it is never shut down. */
   private final HandlerExecutor common;
 
-  private final Flushes flushes;
+  private final FlushBarrier flushes;
 
   public Host(Context<M> context) {
     this.context = context;
     this.executor = new HandlerExecutor(context);
     this.common = new HandlerExecutor(context);
-    this.flushes = new Flushes();
+    this.flushes = new FlushBarrier();
   }
 
   /**
-   * Runs tasks in handlers of the node, one at a time: what is to run now, after the code of the
-   * present handler; what is to run later, when a timer of the node fires. The timer is called
-   * after the task's class. As in the JDK, what a scheduled task throws ends in its future.
+   * Returns an executor that runs tasks one at a time in the node's handlers: immediate tasks at
+   * the end of the current handler, and delayed ones on a timer named after the task's class. As in
+   * the JDK, an exception from a scheduled task is stored in its future.
    */
   public ScheduledExecutorService executor() {
     return executor;
   }
 
-  /** The node's wall clock. It drifts and jumps. */
+  /** Returns the node's wall clock. It drifts and jumps. */
   public Clock clock() {
     return context.clock().withZone(ZoneOffset.UTC);
   }
 
-  /** Chance that comes from the seed of the run; unlike {@link Context#random} it can be kept. */
+  /** Returns a generator seeded by the run. Unlike {@link Context#random}, it may be stored. */
   public Random random() {
     return Random.from(() -> context.random().nextLong());
   }
 
   /**
-   * A future, as are all that follow from it, whose time limits and asynchronous stages run in
-   * handlers of the node, whatever becomes of {@link #executor}. Waiting for one that is not done
-   * throws: while a handler waits, nothing else happens.
+   * Returns a new future. Its timeouts and asynchronous stages, and those of its dependents, run in
+   * the node's handlers even after {@link #executor} is shut down. Blocking on an incomplete one
+   * throws, because nothing else can happen while a handler waits.
    */
   public <T> CompletableFuture<T> future() {
     return new HandlerFuture<>(common);
   }
 
   /**
-   * Expects a future to succeed: when it fails, that is a violation of the node, as if its handler
-   * had thrown. Libraries report in futures that nobody looks at why they do not work.
+   * Asserts that a future succeeds: its failure is a violation, as if the node's handler had
+   * thrown. Libraries often report fatal errors only through futures that the caller ignores.
    */
   public void expect(CompletableFuture<?> future) {
     var unused =
@@ -79,30 +79,29 @@ public final class Host<M> {
   }
 
   /**
-   * Makes durable what was written to the node's disk, for a program that expects to wait for that.
-   * A handler cannot wait; so whatever the node sends and reports from now on leaves it when the
-   * disk is done.
+   * Syncs the node's disk, for a program that expects a blocking sync. A handler cannot block, so
+   * everything sent or reported through this host afterwards is held until the sync completes.
    */
   public void flush() {
     flush(context.disk()::sync);
   }
 
   /**
-   * The same for a store that syncs the disk itself.
+   * Like {@link #flush()}, for a store that syncs the disk itself.
    *
-   * @param sync runs what it is given once everything written so far is durable
+   * @param sync runs the callback that it is given once all earlier writes are durable
    */
   public void flush(Consumer<Runnable> sync) {
     flushes.flush(sync);
   }
 
-  /** Sends a message as soon as every {@link #flush} before is complete. */
+  /** Sends a message once every earlier {@link #flush} has completed. */
   public void send(NodeId to, M message) {
-    flushes.afterwards(() -> context.send(to, message));
+    flushes.afterFlushes(() -> context.send(to, message));
   }
 
-  /** Reports a fact as soon as every {@link #flush} before is complete. */
+  /** Reports a fact once every earlier {@link #flush} has completed. */
   public void report(Fact fact) {
-    flushes.afterwards(() -> context.report(fact));
+    flushes.afterFlushes(() -> context.report(fact));
   }
 }

@@ -1,4 +1,4 @@
-/** What a library that was written for real machines asks of the one that it runs on. */
+/** Adapters that run a library written for real threads, clocks and disks on a simulated node. */
 @API(status = API.Status.INTERNAL)
 @NullMarked
 package dev.faultline.hosting;

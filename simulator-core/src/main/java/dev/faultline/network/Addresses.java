@@ -4,8 +4,8 @@ import dev.faultline.values.NodeId;
 import org.apiguardian.api.API;
 
 /**
- * The ends of a message that comes from or goes to an additional {@linkplain NodeId#session
- * session} of a client. Only programs see them; links, faults and traces go by machines.
+ * The addresses of a message from or to an additional {@linkplain NodeId#session session} of a
+ * client. Only programs see them; links, faults and traces use the ids of machines.
  *
  * @param machine the sender's machine
  */

@@ -7,7 +7,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apiguardian.api.API;
 
-/** How much a link carries, from 1bit/s to 1000Tbit/s. */
+/** The bandwidth of a link, from 1bit/s to 1000Tbit/s. */
 @AsText(what = Bandwidth.WHAT, pattern = Bandwidth.PATTERN)
 @API(status = API.Status.STABLE)
 public record Bandwidth(long bitsPerSecond) {
@@ -16,10 +16,10 @@ public record Bandwidth(long bitsPerSecond) {
 
   private static final Pattern TEXT = Pattern.compile(PATTERN);
   private static final List<String> PREFIXES = List.of("", "k", "M", "G", "T");
-  private static final long MOST = 1_000_000_000_000_000L;
+  private static final long MAX_BITS_PER_SECOND = 1_000_000_000_000_000L;
 
   public Bandwidth {
-    if (bitsPerSecond < 1 || bitsPerSecond > MOST) {
+    if (bitsPerSecond < 1 || bitsPerSecond > MAX_BITS_PER_SECOND) {
       throw new IllegalArgumentException("expected a bandwidth from 1bit/s to 1000Tbit/s");
     }
   }
@@ -36,7 +36,7 @@ public record Bandwidth(long bitsPerSecond) {
     return new Bandwidth(Math.round(Double.parseDouble(parts.group(1)) * unit * bits));
   }
 
-  /** How long it takes to send so many bytes. */
+  /** Returns the time to transmit this many bytes. */
   long nanos(long bytes) {
     return Math.min(
         Distribution.MAX_NANOS, (long) Math.ceil(8e9 * (double) bytes / (double) bitsPerSecond));

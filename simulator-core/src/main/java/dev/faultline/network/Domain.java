@@ -8,8 +8,8 @@ import org.apiguardian.api.API;
 /**
  * A failure domain: a region, a zone or a rack.
  *
- * @param nodes those that are said to stand in it
- * @param parts the names of domains of the next level that are said to lie in it
+ * @param nodes the nodes declared to be in it
+ * @param parts the names of the next-level domains declared to be in it
  */
 @API(status = API.Status.STABLE)
 public record Domain(String name, List<NodeId> nodes, List<String> parts) {
@@ -24,12 +24,12 @@ public record Domain(String name, List<NodeId> nodes, List<String> parts) {
     ZONE,
     RACK;
 
-    /** {@code zone}. */
+    /** Returns the singular, such as {@code zone}. */
     public String word() {
       return name().toLowerCase(Locale.ROOT);
     }
 
-    /** {@code zones}. */
+    /** Returns the plural, such as {@code zones}. */
     public String plural() {
       return word() + "s";
     }

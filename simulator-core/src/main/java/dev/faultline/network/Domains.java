@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
 public final class Domains {
   public static final Domains NONE = new Domains(List.of(), List.of(), List.of());
 
-  /** What the domains of the widest level lie in. */
-  static final String WORLD = "";
+  /** The name of the root, which contains the domains of the widest level. */
+  static final String ROOT = "";
 
   private final List<Domain> regions;
   private final List<Domain> zones;
@@ -31,11 +31,11 @@ public final class Domains {
   private final Map<String, String> parents = new HashMap<>();
   private final Map<String, List<String>> parts = new HashMap<>();
 
-  /** The narrowest domain that names a node. */
-  private final Map<NodeId, String> homes = new HashMap<>();
+  /** Maps each node to the narrowest domain that lists it. */
+  private final Map<NodeId, String> declaredDomains = new HashMap<>();
 
   /**
-   * @throws IllegalArgumentException when something is in two places, or a domain is in none
+   * @throws IllegalArgumentException if a node or domain has two parents, or a domain has none
    */
   public Domains(List<Domain> regions, List<Domain> zones, List<Domain> racks) {
     this.regions = List.copyOf(regions);
@@ -50,36 +50,36 @@ public final class Domains {
       nest(below, level);
       below = level;
     }
-    nest(below, List.of(WORLD));
+    nest(below, List.of(ROOT));
   }
 
   private void add(Domain domain, Extent extent, List<String> below) {
     String name = domain.name();
     Extent taken = extents.put(name, extent);
     if (taken != null) {
-      throw refusal(name, "a " + taken.word() + " has this name already");
+      throw invalid(name, "a " + taken.word() + " has this name already");
     }
     for (String part : domain.parts()) {
       if (!below.contains(part)) {
-        throw refusal(name, "the next level has no '" + part + "'");
+        throw invalid(name, "the next level has no '" + part + "'");
       }
       claim(name, part, part);
     }
     for (NodeId node : domain.nodes()) {
-      claim(name, homes.computeIfAbsent(node, homeless -> name), node.name());
+      claim(name, declaredDomains.computeIfAbsent(node, absent -> name), node.name());
     }
   }
 
-  /** A domain takes in the widest one that is known so far around something that it names. */
-  private void claim(String name, String home, String named) {
-    List<String> around = path(home);
+  /** Makes {@code name} the parent of the widest known ancestor of something that it lists. */
+  private void claim(String name, String declaredDomain, String named) {
+    List<String> around = path(declaredDomain);
     String widest = around.getFirst();
     if (extent(widest) != extent(name)) {
       parents.put(widest, name);
     } else if (!widest.equals(name)) {
       String with =
           around.size() == 1 || around.get(1).equals(named) ? "" : ", with all of " + around.get(1);
-      throw refusal(
+      throw invalid(
           name, named + " is in the " + extent(name).word() + " " + widest + " already" + with);
     }
   }
@@ -87,7 +87,7 @@ public final class Domains {
   private void nest(List<String> inner, List<String> outer) {
     for (String name : inner) {
       if (outer.size() > 1 && !parents.containsKey(name)) {
-        throw refusal(
+        throw invalid(
             name,
             "it is in no "
                 + extent(outer.getFirst()).word()
@@ -102,11 +102,11 @@ public final class Domains {
     }
   }
 
-  private IllegalArgumentException refusal(String name, String why) {
+  private IllegalArgumentException invalid(String name, String why) {
     return new IllegalArgumentException(extent(name).plural() + "." + name + ": " + why);
   }
 
-  /** The levels that have domains, the widest first. */
+  /** Returns the levels that have domains, the widest first. */
   public List<Extent> extents() {
     return Stream.of(Extent.values()).filter(extent -> !of(extent).isEmpty()).toList();
   }
@@ -115,7 +115,7 @@ public final class Domains {
     return extents.isEmpty();
   }
 
-  /** Those of a level, as they were declared. */
+  /** Returns the domains of one level, as declared. */
   public List<Domain> of(Extent extent) {
     return switch (extent) {
       case REGION -> regions;
@@ -124,9 +124,10 @@ public final class Domains {
     };
   }
 
-  /** The same domains, nested alike, whose nodes have other names or are gone. */
+  /** Returns a copy in which nodes are renamed, or removed if they map to empty. */
   public Domains renamed(Function<NodeId, Optional<NodeId>> names) {
-    if (homes.keySet().stream().allMatch(node -> names.apply(node).equals(Optional.of(node)))) {
+    if (declaredDomains.keySet().stream()
+        .allMatch(node -> names.apply(node).equals(Optional.of(node)))) {
       return this;
     }
     return new Domains(renamed(regions, names), renamed(zones, names), renamed(racks, names));
@@ -145,20 +146,20 @@ public final class Domains {
     return Objects.requireNonNull(extents.get(name));
   }
 
-  /** The narrowest domain that names a node; {@link #WORLD} when none does. */
-  String home(NodeId node) {
-    return homes.getOrDefault(node, WORLD);
+  /** The narrowest domain that names a node; {@link #ROOT} when none does. */
+  String declaredDomain(NodeId node) {
+    return declaredDomains.getOrDefault(node, ROOT);
   }
 
-  /** The domains right inside one, in order. */
+  /** Returns the direct children of a domain, in order. */
   List<String> parts(String name) {
     return parts.getOrDefault(name, List.of());
   }
 
-  /** A domain and those around it, the widest first. */
+  /** Returns a domain and its ancestors, the widest first. */
   List<String> path(String name) {
     List<String> path = new ArrayList<>();
-    for (String at = name; !at.equals(WORLD); at = parents.getOrDefault(at, WORLD)) {
+    for (String at = name; !at.equals(ROOT); at = parents.getOrDefault(at, ROOT)) {
       path.addFirst(at);
     }
     return path;

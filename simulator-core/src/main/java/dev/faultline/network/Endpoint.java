@@ -7,37 +7,37 @@ import org.apiguardian.api.API;
 /** An end of a link: a machine that sends and receives. */
 @API(status = API.Status.STABLE)
 public interface Endpoint {
-  /** Its name. */
+  /** Returns the id of the node. */
   NodeId id();
 
-  /** A hash of its name, at hand. */
+  /** Returns the cached hash of the node's name. */
   long key();
 
-  /** Its place among the endpoints of the network, from 0; it enters no key. */
+  /** Returns its position among the network's endpoints, from 0; not part of any random key. */
   int index();
 
-  /** Which life it is in; grows with each crash. */
+  /** Returns a number that identifies the incarnation; it increases with each crash. */
   int life();
 
-  /** Is it running or paused, rather than down? */
+  /** Returns whether the node is running or paused, as opposed to down. */
   boolean isUp();
 
-  /** A message has arrived: {@code event.subject} from the node {@code event.origin}. */
+  /** Delivers the message {@code event.subject} from the node {@code event.origin}. */
   void arrive(Event event);
 
-  /** Is its machine up while its process is not? */
+  /** Returns whether the machine is up but its process is not, so that connections are refused. */
   default boolean isRefusing() {
     return false;
   }
 
-  /** Does its running program want to know of refused and broken connections? */
+  /** Returns whether the running program listens for refused and broken connections. */
   default boolean listens() {
     return false;
   }
 
-  /** A message of its own has come back, in this entry of the queue. */
+  /** Notifies the endpoint, in the given event, that a message it sent was refused. */
   default void refused(Event event, Addresses ends, Object message) {}
 
-  /** Its connection with a peer has broken, in this entry of the queue. */
+  /** Notifies the endpoint, in the given event, that its connection to a peer broke. */
   default void disconnected(Event event, NodeId peer) {}
 }

@@ -3,8 +3,8 @@ package dev.faultline.network;
 import org.apiguardian.api.API;
 
 /**
- * A message that only carries one of a protocol inside its own. Traces name what is inside, and
- * faults that aim at a type of message find it there.
+ * A message that wraps a message of an embedded protocol. Traces show the type of the content, and
+ * faults that target a message type match against it.
  */
 @API(status = API.Status.STABLE)
 public interface Envelope {
@@ -12,14 +12,14 @@ public interface Envelope {
   Object content();
 
   /**
-   * What kind of message that is, for traces and for faults: a class or an interface with a name
-   * that says so. Libraries call theirs what they like.
+   * Returns the type by which traces and faults name the content. Override it with a descriptive
+   * class or interface if a library's own class names are unhelpful.
    */
   default Class<?> contentType() {
     return content().getClass();
   }
 
-  /** What is inside a message, or the message itself when it carries none. */
+  /** Returns the innermost content of a message, or the message itself if it is not an envelope. */
   static Object open(Object message) {
     Object content = message;
     while (content instanceof Envelope envelope) {
@@ -28,7 +28,7 @@ public interface Envelope {
     return content;
   }
 
-  /** The kind of what is inside a message, or of the message itself when it carries none. */
+  /** Returns the type of the innermost content, or of the message itself if it is no envelope. */
   static Class<?> typeOf(Object message) {
     if (!(message instanceof Envelope outermost)) {
       return message.getClass();

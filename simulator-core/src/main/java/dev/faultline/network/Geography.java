@@ -8,11 +8,11 @@ import java.util.stream.Stream;
 import org.apiguardian.api.API;
 
 /**
- * The failure domains of a network, and what lies between them.
+ * The failure domains of a network, and the latency and bandwidth between them.
  *
- * @param matrix round trips between regions; each holds the other way too, unless that has its own
- * @param zoneRoundTrip between zones of a region for which the matrix has none to itself
- * @param regionBandwidth shared by all that one region sends to another
+ * @param matrix round-trip times between regions; symmetric unless both directions are listed
+ * @param zoneRoundTrip the round-trip time between zones of a region without a diagonal entry
+ * @param regionBandwidth the bandwidth shared by all traffic from one region to another
  */
 @API(status = API.Status.STABLE)
 public record Geography(
@@ -26,17 +26,17 @@ public record Geography(
     matrix = List.copyOf(matrix);
   }
 
-  /** Domains with no distance between them. */
+  /** Returns domains with no distance between them. */
   public static Geography of(Domains domains) {
     return new Geography(domains, List.of(), Duration.ZERO, Optional.empty());
   }
 
-  /** The same distances between other domains. */
+  /** Returns a copy with other domains and the same distances. */
   public Geography with(Domains others) {
     return new Geography(others, matrix, zoneRoundTrip, regionBandwidth);
   }
 
-  /** The most that distance adds to the travel time of a message. */
+  /** Returns the maximum one-way latency that distance adds to a message. */
   public Duration farthest() {
     return Stream.concat(Stream.of(zoneRoundTrip), matrix.stream().map(RoundTrip::time))
         .max(Duration::compareTo)

@@ -4,7 +4,7 @@ import dev.faultline.random.Sampler;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Link settings made ready for many messages, and what they become under noise. */
+/** Link settings with precomputed values for the hot path. */
 final class Link {
   final Sampler latency;
   final double loss;
@@ -14,12 +14,12 @@ final class Link {
   final boolean fifo;
   final @Nullable Bandwidth bandwidth;
 
-  /** Does it do nothing but delay and lose messages, each by itself? */
+  /** Whether the link only delays and loses messages, each independently of the others. */
   final boolean isPlain;
 
   private final LinkSettings settings;
   private @Nullable Noise lastNoise;
-  private @Nullable Link lastUnderNoise;
+  private @Nullable Link lastWithNoise;
 
   Link(LinkSettings settings) {
     this.settings = settings;
@@ -34,13 +34,13 @@ final class Link {
     this.isPlain = !fifo && burst == null && duplicate == 0 && corrupt == 0;
   }
 
-  /** This link under noise; the last answer is kept, because noise lasts for many messages. */
-  Link under(Noise noise) {
-    Link known = lastUnderNoise;
+  /** Returns this link with noise applied. The last result is cached, as noise rarely changes. */
+  Link withNoise(Noise noise) {
+    Link known = lastWithNoise;
     if (known == null || lastNoise != noise) {
-      known = new Link(noise.over(settings));
+      known = new Link(noise.applyTo(settings));
       lastNoise = noise;
-      lastUnderNoise = known;
+      lastWithNoise = known;
     }
     return known;
   }

@@ -5,7 +5,7 @@ import java.util.List;
 import org.apiguardian.api.API;
 
 /**
- * Links that differ from the others: those from any of some nodes to any of some others, one way.
+ * Overrides the settings of the one-way links from one set of nodes to another.
  *
  * @param from the senders; empty for all
  * @param to the receivers; empty for all

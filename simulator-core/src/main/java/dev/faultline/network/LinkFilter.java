@@ -1,7 +1,7 @@
 package dev.faultline.network;
 
-/** Says which links something applies to. */
+/** A predicate that selects one-way links. */
 public interface LinkFilter {
-  /** Does it apply to what {@code from} sends to {@code to}? */
+  /** Returns whether the link from {@code from} to {@code to} is selected. */
   boolean covers(Endpoint from, Endpoint to);
 }

@@ -7,15 +7,15 @@ import java.util.Optional;
 import org.apiguardian.api.API;
 
 /**
- * How one direction of a link treats messages.
+ * The behaviour of one direction of a link.
  *
- * @param latency one-way travel time
- * @param loss share of messages lost
- * @param duplicate share of messages delivered twice, the second copy with a travel time of its own
- * @param corrupt share of messages altered on the way
- * @param burst loss in bursts, on top
- * @param fifo a connection: order is kept, and a crash of either end drops what is in flight
- * @param bandwidth for messages that are {@link Sized}; empty for no limit
+ * @param latency the one-way latency
+ * @param loss the fraction of messages lost
+ * @param duplicate the fraction of messages delivered twice; the copy has its own latency
+ * @param corrupt the fraction of messages corrupted in transit
+ * @param burst additional loss in bursts
+ * @param fifo whether order is kept and a crash of either end drops the messages in flight
+ * @param bandwidth the limit for {@link Sized} messages; empty for none
  */
 @API(status = API.Status.STABLE)
 public record LinkSettings(
@@ -26,10 +26,10 @@ public record LinkSettings(
     Optional<BurstLoss> burst,
     boolean fifo,
     Optional<Bandwidth> bandwidth) {
-  /** One millisecond, nothing lost, nothing twice. */
+  /** A fault-free link with a latency of 1 ms. */
   public static final LinkSettings CALM = calm(new Distribution.Constant(Duration.ofMillis(1)));
 
-  /** A link of unlimited bandwidth. */
+  /** Creates a link of unlimited bandwidth. */
   public LinkSettings(
       Distribution latency,
       Share loss,
@@ -40,7 +40,7 @@ public record LinkSettings(
     this(latency, loss, duplicate, corrupt, burst, fifo, Optional.empty());
   }
 
-  /** A faultless link with this latency. */
+  /** Returns a faultless link with this latency. */
   public static LinkSettings calm(Distribution latency) {
     return new LinkSettings(latency, Share.NONE, Share.NONE, Share.NONE, Optional.empty(), false);
   }

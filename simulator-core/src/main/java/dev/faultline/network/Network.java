@@ -25,14 +25,14 @@ import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Carries messages. Loss, duplication, corruption and delay are decided when a message is sent;
- * cuts, clogs, crashes and pauses are judged when it arrives.
+ * Delivers messages. Loss, duplication, corruption and delay are decided when a message is sent;
+ * cuts, clogs, crashes and pauses are checked when it arrives.
  */
 public final class Network implements Receiver {
   static final byte INTACT = 0;
   private static final byte CORRUPT = 1;
 
-  /** Intact, but never reported as refused: it has a copy, or its sender has ended. */
+  /** An intact message that is never refused, because it has a duplicate or its sender exited. */
   private static final byte UNRETURNABLE = 2;
 
   private final Engine engine;
@@ -41,39 +41,29 @@ public final class Network implements Receiver {
   private final Ordinals ordinals;
   private final NetworkSettings settings;
   private final NodeTable<Endpoint> directory = new NodeTable<>();
-  private final Bursts bursts;
-  private final List<LinkFilter> cuts = new ArrayList<>();
-  private final List<Clog> clogs = new ArrayList<>();
+  private final BurstLossState bursts;
+  private final BlockedLinks blocked;
   private final List<Noise> noises = new ArrayList<>();
   private final List<MessageRule> rules = new ArrayList<>();
   private final Map<Long, Long> lastArrivals = new HashMap<>();
   private final SendQueues queues = new SendQueues();
-  private final Routes routes;
+  private final RoutingTable routes;
   private final List<Placement.Site> sites;
   private final @Nullable Route uniform;
   private final boolean anyFifo;
-  private final Resets resets;
+  private final ConnectionResets resets;
   private final @Nullable TcpConnections tcp;
-  private boolean isCalm;
+  private boolean isUnobstructed;
   private long sent;
   private long lastQueuedArrival;
 
-  /** Of the message that is being sent, where they are not those of the machines. */
+  /** The session addresses of the message being sent; null if it goes from machine to machine. */
   private @Nullable Addresses addresses;
 
-  /** What {@link Routes} knows each endpoint as, by its index. */
+  /** The {@link RoutingTable#kindOf kind} of each endpoint, by endpoint index. */
   private int[] kinds = {};
 
-  private static final class Clog {
-    private final LinkFilter links;
-    private final List<Event> held = new ArrayList<>();
-
-    Clog(LinkFilter links) {
-      this.links = links;
-    }
-  }
-
-  /** A network without regions, zones and racks. */
+  /** Creates a network without regions, zones and racks. */
   public Network(
       Engine engine,
       Recorder recorder,
@@ -95,19 +85,19 @@ public final class Network implements Receiver {
     this.choices = choices;
     this.ordinals = ordinals;
     this.settings = settings;
-    this.bursts = new Bursts(choices);
-    this.routes = new Routes(settings, placement);
+    this.bursts = new BurstLossState(choices);
+    this.blocked = new BlockedLinks(engine);
+    this.routes = new RoutingTable(settings, placement);
     this.sites = placement.sites();
     this.uniform = routes.uniform();
     this.anyFifo =
         settings.link().fifo()
             || settings.classes().stream().anyMatch(each -> each.settings().fifo());
-    this.resets = new Resets(this, engine);
+    this.resets = new ConnectionResets(this, engine);
     this.tcp = settings.tcp().map(given -> new TcpConnections(this, engine, given)).orElse(null);
-    noticeCalm();
+    updateIsUnobstructed();
   }
 
-  /** Connects an endpoint. */
   public void connect(Endpoint endpoint) {
     directory.add(endpoint.id(), endpoint);
     resets.add(endpoint);
@@ -119,45 +109,44 @@ public final class Network implements Receiver {
     }
   }
 
-  /** The regions, zones and racks, the widest first. */
+  /** Returns the regions, zones and racks, the widest first. */
   public List<Placement.Site> sites() {
     return sites;
   }
 
-  /** Is there a bandwidth, and no message has been subject to one so far? */
+  /** Returns whether a bandwidth is configured but has not applied to any message so far. */
   public boolean hasIdleBandwidth() {
     return lastQueuedArrival == 0 && settings.hasBandwidth();
   }
 
-  /** Where the nodes stand. */
+  /** Returns the locations of the nodes. */
   public Topology topology() {
     return routes.topology();
   }
 
-  /** A node went down. What it had waiting for bandwidth is lost if its machine did too. */
+  /** Handles a node going down. On a power loss, its messages queued for bandwidth are lost. */
   public void stopped(NodeId node) {
     Endpoint endpoint = directory.get(node);
     if (endpoint == null || !endpoint.isRefusing()) {
       queues.stopped(node, engine.now());
     }
-    noticeCalm();
+    updateIsUnobstructed();
   }
 
-  /** The process of a node is about to end, and its machine stays up. */
+  /** Closes the connections of a process that is about to end while its machine stays up. */
   public void closing(Endpoint node) {
     if (tcp != null) {
       tcp.close(node, recorder.current());
     } else {
       resets.broadcast(node, recorder.current());
-      clogs.stream()
-          .flatMap(clog -> clog.held.stream())
+      blocked.heldMessages().stream()
           .filter(message -> origin(message).equals(node.id()))
-          .forEach(message -> outliveSender(message, node, engine.now()));
+          .forEach(message -> deliverAfterSenderExit(message, node, engine.now()));
     }
   }
 
   /** Lets a message on a {@code fifo} link arrive although its sender's process is about to end. */
-  void outliveSender(Event message, Endpoint from, long arrival) {
+  void deliverAfterSenderExit(Event message, Endpoint from, long arrival) {
     Endpoint to = destination(message);
     if (anyFifo && route(from, to).link().fifo) {
       message.life++;
@@ -167,14 +156,14 @@ public final class Network implements Receiver {
     }
   }
 
-  /** Makes every stalled TCP connection try again at once. */
+  /** Makes every stalled TCP connection retransmit immediately. */
   public void retransmitNow() {
     if (tcp != null) {
       tcp.retransmitNow();
     }
   }
 
-  /** How many messages TCP connections have in transit, by their receiver. */
+  /** Returns how many messages TCP connections have in transit, by their receiver. */
   public Map<NodeId, Long> inTransit() {
     Map<NodeId, Long> counts = new TreeMap<>();
     sockets()
@@ -187,12 +176,12 @@ public final class Network implements Receiver {
     return tcp == null ? List.of() : tcp.sockets();
   }
 
-  /** Over TCP a refusal always arrives: without it the sender would not know of a gap. */
+  /** Returns whether a reset gets through. Over TCP it must, or the sender would miss a gap. */
   boolean carriesReset(Endpoint from, Endpoint to) {
-    return tcp != null || isFree(from, to);
+    return tcp != null || blocked.isOpen(from, to);
   }
 
-  Resets resets() {
+  ConnectionResets resets() {
     return resets;
   }
 
@@ -217,7 +206,7 @@ public final class Network implements Receiver {
     }
   }
 
-  /** The same where the sender or the receiver is an additional session of a client. */
+  /** Sends a message whose sender or receiver is an additional session of a client. */
   public void sendAs(Endpoint from, NodeId sender, NodeId to, Object message) {
     addresses = new Addresses(from.id(), sender, to);
     try {
@@ -235,9 +224,9 @@ public final class Network implements Receiver {
     int ordinal = ordinals.next(who, now);
     if (tcp != null) {
       tcp.socket(from, to).send(segment(from, to, message, route, who, ordinal));
-    } else if (!link.isPlain || route.isNarrow() || !rules.isEmpty()) {
+    } else if (!link.isPlain || route.isBandwidthLimited() || !rules.isEmpty()) {
       transmitWithFaults(from, to, message, route, who, ordinal);
-    } else if (happens(link.loss, Decision.LOSS, who, now, ordinal)) {
+    } else if (drawChance(link.loss, Decision.LOSS, who, now, ordinal)) {
       lost(from.id(), to.id(), message, "lost", sent);
     } else {
       dispatch(
@@ -250,18 +239,18 @@ public final class Network implements Receiver {
     }
   }
 
-  /** Over TCP whatever would lose a message delays it, and copies are discarded. */
+  /** Builds a TCP segment. Loss becomes a retransmission delay, and duplicates are discarded. */
   private TcpSocket.Segment segment(
       Endpoint from, Endpoint to, Object message, Route route, long who, int ordinal) {
     Link link = route.link();
     long now = engine.now();
     Optional<MessageRule.Interference> forced = interference(from, to, message);
-    long bytes = route.isNarrow() ? Sized.of(message) : 0;
+    long bytes = route.isBandwidthLimited() ? Sized.of(message) : 0;
     long departure =
         bytes > 0 ? queues.departure(from.id(), to.id(), route, sent, bytes, now) : now;
     boolean corrupt =
         forced.filter(MessageRule.Interference::corrupt).isPresent()
-            || happens(link.corrupt, Decision.CORRUPTION, who, now, ordinal);
+            || drawChance(link.corrupt, Decision.CORRUPTION, who, now, ordinal);
     boolean overflows = departure == SendQueues.OVERFLOW;
     boolean isLost =
         overflows
@@ -287,7 +276,7 @@ public final class Network implements Receiver {
         corrupt && !isLost ? CORRUPT : INTACT);
   }
 
-  /** Draws how long a packet without a message takes that is sent now. */
+  /** Draws the latency of a control packet that is sent now. */
   long travelNanos(Endpoint from, Endpoint to) {
     Route route = route(from, to);
     long who = Hash.combine(from.key(), to.key());
@@ -302,14 +291,15 @@ public final class Network implements Receiver {
     long now = engine.now();
     int ordinal = ordinals.next(who, now);
     return isLost(link, who, now, ordinal)
-        || (settings.checksums() && happens(link.corrupt, Decision.CORRUPTION, who, now, ordinal));
+        || (settings.checksums()
+            && drawChance(link.corrupt, Decision.CORRUPTION, who, now, ordinal));
   }
 
   private long delay(Link link, long who, long now, int ordinal) {
     return link.latency.sample(choices.bits(Decision.DELAY, who, now, ordinal));
   }
 
-  /** All that can befall a message; most need none of it but loss and delay. */
+  /** The slow path, for message rules, bursts, bandwidth, corruption, duplicates and ordering. */
   private void transmitWithFaults(
       Endpoint from, Endpoint to, Object message, Route route, long who, int ordinal) {
     Link link = route.link();
@@ -324,7 +314,7 @@ public final class Network implements Receiver {
       lost(from.id(), to.id(), message, "lost", sent);
       return;
     }
-    long bytes = route.isNarrow() ? Sized.of(message) : 0;
+    long bytes = route.isBandwidthLimited() ? Sized.of(message) : 0;
     long departure =
         bytes > 0 ? queues.departure(from.id(), to.id(), route, sent, bytes, now) : now;
     if (departure == SendQueues.OVERFLOW) {
@@ -334,28 +324,34 @@ public final class Network implements Receiver {
     long earliest = departure + route.distanceNanos();
     boolean corrupt =
         (forced.isPresent() && forced.get().corrupt())
-            || happens(link.corrupt, Decision.CORRUPTION, who, now, ordinal);
+            || drawChance(link.corrupt, Decision.CORRUPTION, who, now, ordinal);
     boolean isForcedCopy = forced.isPresent() && forced.get().copyAfterNanos() >= 0;
-    boolean isCopied = happens(link.duplicate, Decision.DUPLICATE, who, now, ordinal);
+    boolean isCopied = drawChance(link.duplicate, Decision.DUPLICATE, who, now, ordinal);
     byte state = corrupt ? CORRUPT : isForcedCopy || isCopied ? UNRETURNABLE : INTACT;
-    int lives = link.fifo ? lives(from, to) : from.life();
+    int incarnations = link.fifo ? incarnationSum(from, to) : from.life();
     long delay = delay(link, who, now, ordinal);
     long extra = forced.isPresent() ? forced.get().delayNanos() : 0;
     if (extra > 0) {
       held(sent, Tape.DELAYED);
     }
-    long arrival = arrival(link, who, lives, earliest + delay + extra);
+    long arrival = arrival(link, who, incarnations, earliest + delay + extra);
     if (bytes > 0) {
       lastQueuedArrival = Math.max(lastQueuedArrival, arrival);
     }
-    dispatch(from, to, message, arrival, state, lives);
+    dispatch(from, to, message, arrival, state, incarnations);
     if (isForcedCopy) {
-      long again = arrival(link, who, lives, arrival + forced.get().copyAfterNanos());
-      dispatch(from, to, message, again, state, lives);
+      long again = arrival(link, who, incarnations, arrival + forced.get().copyAfterNanos());
+      dispatch(from, to, message, again, state, incarnations);
     }
     if (isCopied) {
       long again = link.latency.sample(choices.bits(Decision.DUPLICATE_DELAY, who, now, ordinal));
-      dispatch(from, to, message, arrival(link, who, lives, earliest + again), state, lives);
+      dispatch(
+          from,
+          to,
+          message,
+          arrival(link, who, incarnations, earliest + again),
+          state,
+          incarnations);
     }
   }
 
@@ -365,7 +361,7 @@ public final class Network implements Receiver {
     for (int i = 0; i < noises.size(); i++) {
       Noise noise = noises.get(i);
       if (noise.links().covers(from, to)) {
-        route = route.under(noise);
+        route = route.withNoise(noise);
       }
     }
     return route;
@@ -374,39 +370,39 @@ public final class Network implements Receiver {
   private Optional<MessageRule.Interference> interference(
       Endpoint from, Endpoint to, Object message) {
     for (int i = 0; i < rules.size(); i++) {
-      Optional<MessageRule.Interference> judged = rules.get(i).judge(from, to, message);
-      if (judged.isPresent()) {
-        return judged;
+      Optional<MessageRule.Interference> matched = rules.get(i).judge(from, to, message);
+      if (matched.isPresent()) {
+        return matched;
       }
     }
     return Optional.empty();
   }
 
   private boolean isLost(Link link, long who, long now, int ordinal) {
-    if (happens(link.loss, Decision.LOSS, who, now, ordinal)) {
+    if (drawChance(link.loss, Decision.LOSS, who, now, ordinal)) {
       return true;
     }
     BurstLoss burst = link.burst;
     return burst != null
         && bursts.isBad(who, burst, now)
-        && happens(burst.loss().value(), Decision.BURST_LOSS, who, now, ordinal);
+        && drawChance(burst.loss().value(), Decision.BURST_LOSS, who, now, ordinal);
   }
 
-  private boolean happens(double share, Decision decision, long who, long now, int ordinal) {
+  private boolean drawChance(double share, Decision decision, long who, long now, int ordinal) {
     return share > 0 && Draws.chance(choices.bits(decision, who, now, ordinal), share);
   }
 
-  /** On a connection nothing overtakes; a crash of either end makes a new connection. */
-  private long arrival(Link link, long who, int lives, long time) {
+  /** Delays an arrival to keep a FIFO link in order. A crash of either end resets the order. */
+  private long arrival(Link link, long who, int incarnations, long time) {
     if (!link.fifo) {
       return time;
     }
-    return lastArrivals.merge(Hash.combine(who, lives), time, Math::max);
+    return lastArrivals.merge(Hash.combine(who, incarnations), time, Math::max);
   }
 
   /**
-   * When the last message that is on its way over a connection or through a queue arrives, virtual
-   * nanoseconds; what is sent now comes after it.
+   * Returns the virtual time at which the last in-flight message on a connection or in a bandwidth
+   * queue arrives. Messages sent now on the same link arrive after it.
    */
   public long lastArrivalInOrder() {
     return LongStream.concat(
@@ -415,29 +411,29 @@ public final class Network implements Receiver {
         .reduce(lastQueuedArrival, Math::max);
   }
 
-  /** Lives only grow, so their sum tells whether either end has crashed meanwhile. */
-  private static int lives(Endpoint from, Endpoint to) {
+  /** Incarnation numbers only grow, so their sum changes whenever either end crashes. */
+  private static int incarnationSum(Endpoint from, Endpoint to) {
     return from.life() + to.life();
   }
 
   private void dispatch(
-      Endpoint from, Endpoint to, Object message, long time, byte state, int lives) {
+      Endpoint from, Endpoint to, Object message, long time, byte state, int incarnations) {
     Event event = engine.schedule(time, this);
     event.subject = message;
     event.origin = addresses == null ? from.id() : addresses;
     event.originKey = from.key();
     event.destination = to;
-    event.life = lives;
+    event.life = incarnations;
     event.cause = recorder.current();
     event.number = sent;
     event.code = state;
   }
 
-  /** A message arrives. */
+  /** Handles the arrival of a message. */
   @Override
   public void fire(Event event) {
     Endpoint to = destination(event);
-    if (!isCalm && isStopped(event, to)) {
+    if (!isUnobstructed && intercept(event, to)) {
       return;
     }
     if (to.isUp()) {
@@ -450,7 +446,7 @@ public final class Network implements Receiver {
   }
 
   void deliver(Event event, Endpoint to) {
-    if (event.code != CORRUPT || takeAltered(event, to)) {
+    if (event.code != CORRUPT || corruptOrDrop(event, to)) {
       to.arrive(event);
     }
   }
@@ -463,7 +459,7 @@ public final class Network implements Receiver {
     if (from == null || origin == null || message == null || event.code == CORRUPT) {
       return;
     }
-    // On a fifo link a message of an earlier incarnation is dropped before, or unreturnable.
+    // On a FIFO link, messages of earlier incarnations were already dropped or are unreturnable.
     if (event.life == from.life() || route(from, to).link().fifo) {
       if (event.code == UNRETURNABLE) {
         resets.reset(from, to, event.cause);
@@ -473,8 +469,8 @@ public final class Network implements Receiver {
     }
   }
 
-  /** Does something on the way keep the message from arriving? */
-  private boolean isStopped(Event event, Endpoint to) {
+  /** Drops or holds a message that cannot be delivered, and returns whether it did. */
+  private boolean intercept(Event event, Endpoint to) {
     Endpoint from = directory.get(origin(event));
     if (from == null || from == to) {
       return false;
@@ -483,43 +479,23 @@ public final class Network implements Receiver {
       undelivered(event, "unsent");
       return true;
     }
-    if (isCut(from, to)) {
+    if (blocked.isCut(from, to)) {
       undelivered(event, "cut");
       return true;
     }
-    if (isHeld(event, from, to)) {
-      event.keep();
+    if (blocked.hold(event, from, to)) {
+      held(event.number, Tape.CLOGGED);
       return true;
     }
-    if (anyFifo && event.life != lives(from, to) && route(from, to).link().fifo) {
+    if (anyFifo && event.life != incarnationSum(from, to) && route(from, to).link().fifo) {
       undelivered(event, "disconnected");
       return true;
     }
     return false;
   }
 
-  private boolean isCut(Endpoint from, Endpoint to) {
-    for (int i = 0; i < cuts.size(); i++) {
-      if (cuts.get(i).covers(from, to)) {
-        return true;
-      }
-    }
-    return false;
-  }
-
-  private boolean isHeld(Event event, Endpoint from, Endpoint to) {
-    for (int i = 0; i < clogs.size(); i++) {
-      if (clogs.get(i).links.covers(from, to)) {
-        clogs.get(i).held.add(event);
-        held(event.number, Tape.CLOGGED);
-        return true;
-      }
-    }
-    return false;
-  }
-
-  /** With checksums an altered message is dropped; without, it arrives as another message. */
-  private boolean takeAltered(Event event, Endpoint to) {
+  /** Corrupts a message, or drops it if checksums are on. Returns whether to deliver it. */
+  private boolean corruptOrDrop(Event event, Endpoint to) {
     Object message = event.subject;
     Optional<Object> altered = Optional.empty();
     if (!settings.checksums() && message != null) {
@@ -561,76 +537,51 @@ public final class Network implements Receiver {
     }
   }
 
-  /**
-   * Cuts links until {@link #mend} with the same filter. A link is cut while any filter covers it.
-   */
+  /** Cuts links until {@link #mend} is called with the same filter. Cuts may overlap. */
   public void cut(LinkFilter links) {
-    cuts.add(links);
-    noticeCalm();
+    blocked.cut(links);
+    updateIsUnobstructed();
   }
 
   public void mend(LinkFilter links) {
-    cuts.remove(links);
-    noticeCalm();
+    blocked.heal(links);
+    updateIsUnobstructed();
   }
 
-  /** Holds back what arrives over links until {@link #unclog} with the same filter. */
+  /** Holds back messages on these links until {@link #unclog} is called with the same filter. */
   public void clog(LinkFilter links) {
-    clogs.add(new Clog(links));
-    noticeCalm();
+    blocked.clog(links);
+    updateIsUnobstructed();
   }
 
-  /**
-   * Lets go what a clog holds, in the order in which it arrived and before what arrives just now.
-   */
+  /** Ends a clog. Its messages are delivered in order, before any others that arrive now. */
   public void unclog(LinkFilter links) {
-    for (int i = 0; i < clogs.size(); i++) {
-      Clog clog = clogs.get(i);
-      if (clog.links == links) {
-        clogs.remove(i);
-        noticeCalm();
-        release(clog);
-        retransmitNow();
-        return;
-      }
+    if (blocked.unclog(links)) {
+      updateIsUnobstructed();
+      retransmitNow();
     }
   }
 
   /**
-   * From now on cuts and clogs last, and only on links that a filter covers: ending them one by one
-   * ends nothing more. What is held back elsewhere goes on.
+   * Narrows all current cuts and clogs to the given links, and makes them permanent: {@link #mend}
+   * and {@link #unclog} no longer end them. Messages held on other links are released.
    */
   public void keep(LinkFilter links) {
-    cuts.replaceAll(cut -> (a, b) -> cut.covers(a, b) && links.covers(a, b));
-    List<Clog> before = List.copyOf(clogs);
-    clogs.replaceAll(clog -> new Clog((a, b) -> clog.links.covers(a, b) && links.covers(a, b)));
-    noticeCalm();
-    before.forEach(this::release);
+    blocked.narrowTo(links);
+    updateIsUnobstructed();
   }
 
-  /** Does nothing cut or clog the link between two nodes, either way? */
+  /** Returns whether the link between two nodes is neither cut nor clogged in either direction. */
   public boolean areConnected(Endpoint one, Endpoint other) {
-    return isFree(one, other) && isFree(other, one);
+    return blocked.isOpen(one, other) && blocked.isOpen(other, one);
   }
 
-  private boolean isFree(Endpoint from, Endpoint to) {
-    return !isCut(from, to)
-        && (clogs.isEmpty() || clogs.stream().noneMatch(clog -> clog.links.covers(from, to)));
+  /** Recomputes the flag that lets arrivals skip all checks, as they usually can. */
+  private void updateIsUnobstructed() {
+    isUnobstructed = blocked.isEmpty() && !anyFifo && !queues.hasUnsent();
   }
 
-  /** What it still covers is held back again when it arrives. */
-  private void release(Clog clog) {
-    for (Event event : clog.held) {
-      engine.reschedule(event, engine.now(), engine.nextSequenceBeforeFaults());
-    }
-  }
-
-  /** Most of the time nothing is in the way, and one look tells. */
-  private void noticeCalm() {
-    isCalm = cuts.isEmpty() && clogs.isEmpty() && !anyFifo && !queues.hasUnsent();
-  }
-
-  /** Adds noise; the newest on a link counts, setting by setting. */
+  /** Adds noise. Where several overlap, the newest takes precedence for each of its settings. */
   public void addNoise(Noise noise) {
     noises.add(noise);
   }
@@ -639,7 +590,7 @@ public final class Network implements Receiver {
     noises.remove(noise);
   }
 
-  /** Adds a rule for single messages; the first that has an opinion decides. */
+  /** Adds a message rule. The first rule that matches a message applies. */
   public void addRule(MessageRule rule) {
     rules.add(rule);
   }
@@ -663,17 +614,15 @@ public final class Network implements Receiver {
     engine.fireNow(event);
   }
 
-  /** How many endpoints are connected. */
   public int size() {
     return directory.size();
   }
 
-  /** How many messages were sent. */
   public long sent() {
     return sent;
   }
 
-  /** Who sent the message of an entry. */
+  /** Returns the sender of the message in a queue entry. */
   public static NodeId origin(Event event) {
     if (event.origin instanceof NodeId node) {
       return node;
@@ -684,7 +633,7 @@ public final class Network implements Receiver {
     throw new IllegalStateException("not a message");
   }
 
-  /** Whom the message of an entry is meant for. */
+  /** Returns the receiver of the message in a queue entry. */
   public static Endpoint destination(Event event) {
     if (event.destination instanceof Endpoint endpoint) {
       return endpoint;

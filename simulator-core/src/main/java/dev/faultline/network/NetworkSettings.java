@@ -6,13 +6,13 @@ import java.util.stream.Stream;
 import org.apiguardian.api.API;
 
 /**
- * The network of a run.
+ * The network settings of a run.
  *
- * @param link every link that no class covers
- * @param classes links that differ; the first that covers a link decides
- * @param checksums are altered messages noticed and dropped? Without, they are delivered
- * @param geography regions, zones and racks
- * @param tcp makes every link a TCP connection
+ * @param link the default for links that no class covers
+ * @param classes overrides for some links; the first that covers a link applies
+ * @param checksums whether corrupted messages are detected and dropped instead of delivered
+ * @param geography the regions, zones and racks
+ * @param tcp if present, every link is a TCP connection
  */
 @API(status = API.Status.STABLE)
 public record NetworkSettings(
@@ -27,31 +27,31 @@ public record NetworkSettings(
     classes = List.copyOf(classes);
   }
 
-  /** A network without TCP. */
+  /** Creates a network without TCP. */
   public NetworkSettings(
       LinkSettings link, List<LinkClass> classes, boolean checksums, Geography geography) {
     this(link, classes, checksums, geography, Optional.empty());
   }
 
-  /** A network without regions, zones and racks. */
+  /** Creates a network without regions, zones and racks. */
   public NetworkSettings(LinkSettings link, List<LinkClass> classes, boolean checksums) {
     this(link, classes, checksums, Geography.NONE);
   }
 
-  /** Whether any link loses or corrupts messages without a fault. */
+  /** Returns whether any link loses or corrupts messages without a fault. */
   public boolean isLossy() {
     return Stream.concat(Stream.of(link), classes.stream().map(LinkClass::settings))
         .anyMatch(each ->
             each.loss().value() > 0 || each.corrupt().value() > 0 || each.burst().isPresent());
   }
 
-  /** Whether any link limits messages that have a size. */
+  /** Returns whether any link limits messages that have a size. */
   public boolean hasBandwidth() {
     return link.bandwidth().or(geography::regionBandwidth).isPresent()
         || classes.stream().anyMatch(each -> each.settings().bandwidth().isPresent());
   }
 
-  /** The same link between all nodes, with checksums. */
+  /** Returns the same link between all nodes, with checksums. */
   public static NetworkSettings of(LinkSettings link) {
     return new NetworkSettings(link, List.of(), true);
   }

@@ -5,9 +5,9 @@ import dev.faultline.values.Share;
 import java.util.Optional;
 
 /**
- * Worse conditions on some links for a while: what is given replaces the links' own settings.
+ * A temporary degradation of some links. Each value that is present overrides the links' own.
  *
- * @param keepsRoute do distance and bandwidth still count, on top of the latency?
+ * @param keepsRoute whether distance and bandwidth still apply on top of the latency
  */
 public record Noise(
     LinkFilter links,
@@ -17,7 +17,7 @@ public record Noise(
     Optional<Share> corrupt,
     Optional<BurstLoss> burst,
     boolean keepsRoute) {
-  /** Conditions that are all there is to the links, as in the calm of a recovery. */
+  /** Creates noise that also removes distance and bandwidth, as the recovery phase does. */
   public Noise(
       LinkFilter links,
       Optional<Distribution> latency,
@@ -28,7 +28,7 @@ public record Noise(
     this(links, latency, loss, duplicate, corrupt, burst, false);
   }
 
-  LinkSettings over(LinkSettings settings) {
+  LinkSettings applyTo(LinkSettings settings) {
     return new LinkSettings(
         latency.orElse(settings.latency()),
         loss.orElse(settings.loss()),

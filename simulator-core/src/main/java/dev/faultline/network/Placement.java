@@ -14,9 +14,9 @@ import java.util.stream.Stream;
 import org.apiguardian.api.API;
 
 /**
- * Where each node of a run stands. Level by level, one that nobody placed goes to the domain that
- * has the fewest of its kind, the first of equals; nodes are of a kind when their names begin with
- * the same letter. Clients stand in no rack unless one names them.
+ * Assigns nodes to failure domains. At each level, a node without a declared location goes to the
+ * first domain with the fewest nodes of its kind, where the kind is the first letter of the name.
+ * Clients are in no rack unless a rack lists them.
  */
 @API(status = API.Status.STABLE)
 public final class Placement {
@@ -28,14 +28,14 @@ public final class Placement {
   private final Map<String, List<NodeId>> clients = new HashMap<>();
   private final Locality ofFirstServer;
 
-  /** A domain and all who stand in it. */
+  /** A failure domain and all the nodes in it. */
   public record Site(String name, Extent extent, List<NodeId> servers, List<NodeId> clients) {
     public Site {
       servers = List.copyOf(servers);
       clients = List.copyOf(clients);
     }
 
-    /** Servers and clients. */
+    /** Returns servers and clients. */
     public List<NodeId> nodes() {
       return Stream.concat(servers.stream(), clients.stream()).toList();
     }
@@ -58,10 +58,12 @@ public final class Placement {
   private void spread(List<NodeId> kind, Extent narrowest, Map<String, List<NodeId>> members) {
     Map<String, Integer> counts = new HashMap<>();
     for (NodeId node : kind) {
-      domains.path(domains.home(node)).forEach(name -> counts.merge(name, 1, Integer::sum));
+      domains
+          .path(domains.declaredDomain(node))
+          .forEach(name -> counts.merge(name, 1, Integer::sum));
     }
     for (NodeId node : kind) {
-      List<String> path = domains.path(descend(domains.home(node), narrowest, counts));
+      List<String> path = domains.path(descend(domains.declaredDomain(node), narrowest, counts));
       path.forEach(name -> members.computeIfAbsent(name, first -> new ArrayList<>()).add(node));
       localities.put(
           node,
@@ -70,7 +72,7 @@ public final class Placement {
     }
   }
 
-  /** Takes one more node from a domain down into its emptiest parts. */
+  /** Assigns one node by descending from a domain into its least populated child at each level. */
   private String descend(String from, Extent narrowest, Map<String, Integer> counts) {
     List<String> parts = domains.parts(from);
     if (parts.isEmpty() || domains.extent(parts.getFirst()).compareTo(narrowest) > 0) {
@@ -86,13 +88,15 @@ public final class Placement {
     return path.stream().filter(name -> domains.extent(name) == extent).findFirst().orElse("");
   }
 
-  /** Where a node stands: a session with its client, the administrator beside the first server. */
+  /**
+   * Returns a node's location. Sessions use their client's, the administrator the first server's.
+   */
   public Locality locality(NodeId node) {
     Locality own = localities.get(node);
     return own != null ? own : localities.getOrDefault(node.machine(), ofFirstServer);
   }
 
-  /** All regions, then zones, then racks. */
+  /** Returns all regions, then zones, then racks. */
   public List<Site> sites() {
     return domains.extents().stream()
         .flatMap(extent -> domains.of(extent).stream())

@@ -8,55 +8,56 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * How long it takes nodes to hear from servers, by what a network declares. Each way counts as long
- * as nine messages of ten take at least: what cannot come in such a time does so by luck.
+ * Estimates round-trip times from nodes to servers from the network settings. Each direction uses
+ * the 10th percentile of its latency, since anything faster cannot be relied on.
  */
 public final class RoundTrips {
-  /** A tenth of all 64-bit numbers, which are the quantiles of a distribution. */
-  private static final long LUCK = Long.divideUnsigned(-1, 10);
+  /** The 10th percentile, as a fraction of the unsigned 64-bit range. */
+  private static final long TENTH_PERCENTILE = Long.divideUnsigned(-1, 10);
 
-  private final Routes routes;
+  private final RoutingTable routes;
   private final long quantile;
 
-  /** For a network without regions and zones. */
+  /** Creates the estimates for a network without regions and zones. */
   public RoundTrips(NetworkSettings network) {
     this(network, Placement.NONE);
   }
 
   public RoundTrips(NetworkSettings network, Placement placement) {
-    this(new Routes(network, placement), LUCK);
+    this(new RoutingTable(network, placement), TENTH_PERCENTILE);
   }
 
-  private RoundTrips(Routes routes, long quantile) {
+  private RoundTrips(RoutingTable routes, long quantile) {
     this.routes = routes;
     this.quantile = quantile;
   }
 
-  /** The same with the greatest luck: no message is faster. */
+  /** Returns a copy that uses the minimum latency of each link. */
   public RoundTrips atBest() {
     return new RoundTrips(routes, 0);
   }
 
   /**
-   * How long it takes each node until enough servers have answered it, the shortest time first.
+   * Returns the time until enough servers have responded, for each group of nodes with identical
+   * links, in ascending order.
    *
-   * @param nodes who asks, at least one; a server among them has its own answer at once
-   * @param answers how many servers have to answer, at most as many as there are
+   * @param nodes the requesters, at least one; a server responds to itself immediately
+   * @param answers the number of responses needed, at most the number of servers
    */
   public List<Duration> until(int answers, List<NodeId> nodes, List<NodeId> servers) {
-    Map<Integer, List<NodeId>> places = places(servers);
-    return places(nodes).values().stream()
-        .map(place -> until(answers, place.getFirst(), places))
+    Map<Integer, List<NodeId>> byKind = byKind(servers);
+    return byKind(nodes).values().stream()
+        .map(group -> until(answers, group.getFirst(), byKind))
         .sorted()
         .toList();
   }
 
-  private Duration until(int answers, NodeId node, Map<Integer, List<NodeId>> places) {
+  private Duration until(int answers, NodeId node, Map<Integer, List<NodeId>> byKind) {
     List<Long> times = new ArrayList<>();
     int own = routes.kindOf(node);
-    places.forEach((kind, place) -> {
+    byKind.forEach((kind, group) -> {
       long time = oneWay(own, kind) + oneWay(kind, own);
-      place.forEach(server -> times.add(server.equals(node) ? 0 : time));
+      group.forEach(server -> times.add(server.equals(node) ? 0 : time));
     });
     times.sort(null);
     return Duration.ofNanos(times.get(answers - 1));
@@ -67,12 +68,12 @@ public final class RoundTrips {
     return route.distanceNanos() + route.link().latency.sample(quantile);
   }
 
-  /** Nodes with the same links stand together, since there may be thousands. */
-  private Map<Integer, List<NodeId>> places(List<NodeId> nodes) {
-    Map<Integer, List<NodeId>> places = new LinkedHashMap<>();
+  /** Groups nodes with identical links, since there may be thousands of nodes. */
+  private Map<Integer, List<NodeId>> byKind(List<NodeId> nodes) {
+    Map<Integer, List<NodeId>> byKind = new LinkedHashMap<>();
     for (NodeId node : nodes) {
-      places.computeIfAbsent(routes.kindOf(node), none -> new ArrayList<>()).add(node);
+      byKind.computeIfAbsent(routes.kindOf(node), none -> new ArrayList<>()).add(node);
     }
-    return places;
+    return byKind;
   }
 }

@@ -3,21 +3,22 @@ package dev.faultline.network;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The way from some nodes to some others.
+ * The path between two kinds of nodes.
  *
- * @param distanceNanos added to the latency of the link
- * @param bandwidth that each pair of nodes has to itself
- * @param trunk shared with all others between the same two regions
+ * @param distanceNanos the latency added to that of the link
+ * @param bandwidth the bandwidth of each pair of nodes
+ * @param trunk the queue shared by all traffic between the same two regions
  */
-record Route(Link link, long distanceNanos, @Nullable Bandwidth bandwidth, @Nullable Pipe trunk) {
-  /** Do messages that have a size queue? */
-  boolean isNarrow() {
+record Route(
+    Link link, long distanceNanos, @Nullable Bandwidth bandwidth, @Nullable BandwidthQueue trunk) {
+  /** Returns whether messages with a size have to queue for bandwidth. */
+  boolean isBandwidthLimited() {
     return bandwidth != null || trunk != null;
   }
 
-  Route under(Noise noise) {
+  Route withNoise(Noise noise) {
     return noise.keepsRoute()
-        ? new Route(link.under(noise), distanceNanos, bandwidth, trunk)
-        : new Route(link.under(noise), 0, null, null);
+        ? new Route(link.withNoise(noise), distanceNanos, bandwidth, trunk)
+        : new Route(link.withNoise(noise), 0, null, null);
   }
 }

@@ -7,9 +7,9 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 
-/** The messages that wait for bandwidth. They do so at their senders, and are lost with them. */
+/** The messages that wait for bandwidth. They queue at their sender, and are lost if it crashes. */
 final class SendQueues {
-  /** In place of a time, for a message that finds no room. */
+  /** Returned instead of a departure time when the queue is full. */
   static final long OVERFLOW = -1;
 
   private final Map<NodeId, Sender> senders = new HashMap<>();
@@ -18,7 +18,7 @@ final class SendQueues {
   private record Queued(long number, long departure) {}
 
   private static final class Sender {
-    private final Map<NodeId, Pipe> pipes = new HashMap<>();
+    private final Map<NodeId, BandwidthQueue> pipes = new HashMap<>();
     private final ArrayDeque<Queued> queued = new ArrayDeque<>();
   }
 
@@ -30,15 +30,18 @@ final class SendQueues {
   long departure(NodeId from, NodeId to, Route route, long number, long bytes, long now) {
     Sender sender = senders.computeIfAbsent(from, first -> new Sender());
     Bandwidth bandwidth = route.bandwidth();
-    Pipe own =
-        bandwidth == null ? null : sender.pipes.computeIfAbsent(to, first -> new Pipe(bandwidth));
-    Pipe trunk = route.trunk();
+    BandwidthQueue own =
+        bandwidth == null
+            ? null
+            : sender.pipes.computeIfAbsent(to, first -> new BandwidthQueue(bandwidth));
+    BandwidthQueue trunk = route.trunk();
     if ((own != null && own.isFull(now)) || (trunk != null && trunk.isFull(now))) {
       return OVERFLOW;
     }
     long departure =
         Math.max(
-            own == null ? now : own.take(bytes, now), trunk == null ? now : trunk.take(bytes, now));
+            own == null ? now : own.enqueue(bytes, now),
+            trunk == null ? now : trunk.enqueue(bytes, now));
     while (!sender.queued.isEmpty() && sender.queued.getFirst().departure() <= now) {
       sender.queued.removeFirst();
     }
@@ -46,7 +49,7 @@ final class SendQueues {
     return departure;
   }
 
-  /** A node went down. Its own links are free again; its turns on a trunk pass unused. */
+  /** Drops a crashed node's queued messages. The time they reserved on a trunk stays unused. */
   void stopped(NodeId node, long now) {
     Sender sender = senders.remove(node);
     if (sender != null) {
@@ -60,7 +63,7 @@ final class SendQueues {
     return !unsent.isEmpty();
   }
 
-  /** Did the sender of a message go down before it had left? */
+  /** Returns whether the sender of a message went down before the message had left. */
   boolean isUnsent(long number) {
     return hasUnsent() && unsent.contains(number);
   }

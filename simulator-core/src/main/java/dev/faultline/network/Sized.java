@@ -2,12 +2,10 @@ package dev.faultline.network;
 
 import org.apiguardian.api.API;
 
-/**
- * A message with a size. On a link with a bandwidth it takes time, and waits for those before it.
- */
+/** A message with a size. On a link with limited bandwidth it queues and takes time to transmit. */
 @API(status = API.Status.STABLE)
 public interface Sized {
-  /** Its size on the wire; one of no bytes does not wait. */
+  /** Returns the size on the wire; a message of size 0 does not queue. */
   long bytes();
 
   /** The size of a message, or else of the outermost one inside it that has one; 0 for none. */

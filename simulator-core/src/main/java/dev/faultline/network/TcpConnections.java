@@ -25,7 +25,7 @@ final class TcpConnections {
     return (long) local << Integer.SIZE | remote;
   }
 
-  /** The socket that a node sends through now. */
+  /** Returns the socket for sending from one node to another, opening a connection if needed. */
   TcpSocket socket(Endpoint from, Endpoint to) {
     TcpSocket socket = sockets.get(key(from.index(), to.index()));
     if (socket == null || !socket.isInUse()) {
@@ -43,9 +43,10 @@ final class TcpConnections {
   }
 
   /**
-   * Gives the passive end of a new connection to its node.
+   * Accepts the passive end of a new connection.
    *
-   * @return false if the node first has to learn, at this instant, that its old connection is dead
+   * @return false if the node must first be notified, at this instant, that its old connection
+   *     broke
    */
   boolean accept(TcpSocket socket, long cause) {
     Optional<TcpSocket> old = inUse(socket);
@@ -57,14 +58,14 @@ final class TcpConnections {
     return true;
   }
 
-  /** The socket that the node of this one uses for the same peer. */
+  /** Returns the open socket that this socket's node has for the same peer, if any. */
   Optional<TcpSocket> inUse(TcpSocket socket) {
     return Optional.ofNullable(
             sockets.get(key(socket.local().index(), socket.peer().local().index())))
         .filter(TcpSocket::isInUse);
   }
 
-  /** The process of a node is about to end, while its machine stays up. */
+  /** Closes the sockets of a process that is about to end while its machine stays up. */
   void close(Endpoint node, long cause) {
     for (TcpSocket socket :
         sockets.subMap(key(node.index(), 0), key(node.index() + 1, 0)).values()) {

@@ -11,7 +11,7 @@ import org.apiguardian.api.API;
 public record TcpSettings(
     @About("How long data may stay unacknowledged before the connection breaks.")
         Duration userTimeout) {
-  /** Linux gives up after about so long with its default {@code tcp_retries2} of 15. */
+  /** The default is about Linux's timeout with its default {@code tcp_retries2} of 15. */
   @Defaults public static final TcpSettings DEFAULT = new TcpSettings(Duration.ofSeconds(925));
 
   public TcpSettings {

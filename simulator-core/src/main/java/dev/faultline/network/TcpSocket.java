@@ -14,17 +14,17 @@ import org.jspecify.annotations.Nullable;
  */
 final class TcpSocket implements Receiver {
   /** Linux's {@code TCP_RTO_MIN}, which it adds to the round trip, and {@code TCP_RTO_MAX}. */
-  private static final long LEAST_RTO = 200_000_000;
+  private static final long MIN_RTO = 200_000_000;
 
-  private static final long GREATEST_RTO = 120_000_000_000L;
+  private static final long MAX_RTO = 120_000_000_000L;
 
   private static final int UNBOUND = -1;
 
   /**
-   * A message in transit; without content it is the FIN that closes the connection.
+   * A message in transit; a null message is the FIN that closes the connection.
    *
-   * @param arrival if nothing is in its way, virtual nanoseconds
-   * @param isLost whether its first transmission is
+   * @param arrival the arrival time if nothing delays it, in virtual nanoseconds
+   * @param isLost whether its first transmission is lost
    */
   record Segment(
       @Nullable Object message,
@@ -43,25 +43,25 @@ final class TcpSocket implements Receiver {
   private final TcpSocket peer;
   private final Deque<Segment> unreceived = new ArrayDeque<>();
 
-  /** Which incarnation has this end; the passive end has none until a message reaches it. */
-  private int life = UNBOUND;
+  /** The incarnation that owns this end; the passive end is unbound until a message reaches it. */
+  private int incarnation = UNBOUND;
 
-  /** Its process has ended, and its kernel still sends the rest. */
+  /** Whether the process has ended, and the kernel is only sending the remaining segments. */
   private boolean isClosing;
 
   /** The connection is dead, though this end may not know it yet. */
   private boolean isBroken;
 
-  private boolean isTold;
+  private boolean isNotified;
   private @Nullable Event next;
 
-  /** 0 unless the first segment waits for a retransmission. */
+  /** The retransmission timeout; 0 unless the first segment is waiting for a retransmission. */
   private long rto;
 
   /** A successful retransmission also repairs the losses of what was sent before it. */
   private long repairedUpTo = -1;
 
-  /** The active end of a new connection. */
+  /** Creates the active end of a new connection. */
   TcpSocket(TcpConnections connections, Endpoint local, Endpoint remote) {
     this.connections = connections;
     this.network = connections.network();
@@ -87,17 +87,17 @@ final class TcpSocket implements Receiver {
   }
 
   void bind() {
-    life = local.life();
+    incarnation = local.life();
   }
 
-  /** Does the running incarnation take this connection for open? */
+  /** Returns whether the current incarnation considers this connection open. */
   boolean isInUse() {
-    return life == local.life() && !isTold;
+    return incarnation == local.life() && !isNotified;
   }
 
-  /** Can the other node adopt this connection instead of opening its own (simultaneous open)? */
+  /** Returns whether the peer can adopt this new connection (TCP simultaneous open). */
   boolean isConnecting() {
-    return isInUse() && !isBroken && peer.life == UNBOUND;
+    return isInUse() && !isBroken && peer.incarnation == UNBOUND;
   }
 
   void send(Segment segment) {
@@ -111,20 +111,20 @@ final class TcpSocket implements Receiver {
     }
   }
 
-  /** The process has ended: the other end gets what was sent, and then a FIN. */
+  /** Closes this end because its process ended. The peer gets the remaining data, then a FIN. */
   void close(long cause) {
     isClosing = true;
     long arrival = engine.now() + network.travelNanos(local, peer.local);
     send(new Segment(null, local.id(), 0, cause, engine.now(), arrival, false, Network.INTACT));
   }
 
-  /** The first segment is due, for the first time or again. */
+  /** Attempts to deliver the first segment, on its first transmission or a retransmission. */
   @Override
   public void fire(Event event) {
     next = null;
     Segment first = unreceived.element();
     boolean hasPower = local.isUp() || local.isRefusing();
-    if (life != local.life() && !(isClosing && hasPower)) {
+    if (incarnation != local.life() && !(isClosing && hasPower)) {
       discard();
     } else if (!getsThrough(first)) {
       backOff(first);
@@ -137,7 +137,7 @@ final class TcpSocket implements Receiver {
     }
   }
 
-  /** Acknowledgements need the way back, and a machine that has power. */
+  /** Returns whether a segment is acknowledged, which needs both directions and a powered peer. */
   private boolean getsThrough(Segment first) {
     boolean isLost =
         rto > 0
@@ -157,18 +157,18 @@ final class TcpSocket implements Receiver {
     }
     if (rto == 0) {
       unreceived.forEach(segment -> network.held(segment.number(), Tape.RETRANSMITTED));
-      rto = LEAST_RTO + 2 * network.travelNanos(local, peer.local);
+      rto = MIN_RTO + 2 * network.travelNanos(local, peer.local);
     } else {
-      rto = Math.min(2 * rto, GREATEST_RTO);
+      rto = Math.min(2 * rto, MAX_RTO);
     }
     schedule(Math.min(deadline, engine.now() + rto));
   }
 
-  /** Does not wait for the back-off, which may have grown to minutes. */
+  /** Retransmits without waiting for the back-off, which may have grown to minutes. */
   void retransmitNow() {
     if (next != null && rto > 0) {
       Engine.defuse(next);
-      rto = LEAST_RTO / 2;
+      rto = MIN_RTO / 2;
       schedule(engine.now());
     }
   }
@@ -178,8 +178,8 @@ final class TcpSocket implements Receiver {
     if (message == null) {
       unreceived.remove();
       peer.abort(engine.now(), first.cause());
-    } else if (peer.life != UNBOUND && !peer.isInUse()) {
-      // A FIN that is under way tells the same, after the last answers.
+    } else if (peer.incarnation != UNBOUND && !peer.isInUse()) {
+      // If a FIN is in flight, it reports the disconnect after the peer's last messages.
       unreceived.remove();
       network.lost(local.id(), peer.local.id(), message, "disconnected", first.number());
       if (!peer.isClosing || peer.unreceived.isEmpty()) {
@@ -191,9 +191,9 @@ final class TcpSocket implements Receiver {
       if (isInUse()) {
         network.resets().refuse(local, peer.local, first.origin(), message, first.cause());
       }
-    } else if (peer.life == UNBOUND && isClosing && connections.inUse(peer).isPresent()) {
+    } else if (peer.incarnation == UNBOUND && isClosing && connections.inUse(peer).isPresent()) {
       discard(); // A dead process must not break a connection that may be newer.
-    } else if (peer.life != UNBOUND || connections.accept(peer, first.cause())) {
+    } else if (peer.incarnation != UNBOUND || connections.accept(peer, first.cause())) {
       unreceived.remove();
       scheduleFirst();
       deliver(first, event);
@@ -213,16 +213,16 @@ final class TcpSocket implements Receiver {
     network.deliver(event, peer.local);
   }
 
-  /** Breaks this end now, and tells its node at a moment. */
+  /** Breaks this end now, and notifies its node at the given time. */
   void abort(long time, long cause) {
     isBroken = true;
     discard();
-    engine.schedule(time, this::tell).cause = cause;
+    engine.schedule(time, this::notifyDisconnected).cause = cause;
   }
 
-  private void tell(Event event) {
+  private void notifyDisconnected(Event event) {
     if (isInUse()) {
-      isTold = true;
+      isNotified = true;
       if (local.listens()) {
         local.disconnected(event, peer.local.id());
       }
@@ -254,12 +254,11 @@ final class TcpSocket implements Receiver {
     next = engine.schedule(Math.max(engine.now(), time), this);
   }
 
-  /** How many messages it has in transit. */
   int inTransit() {
     return unreceived.size();
   }
 
-  /** When the last of them arrives if nothing is in its way; 0 without any. */
+  /** Returns the latest scheduled arrival of a segment in transit, or 0 if there is none. */
   long lastArrival() {
     return unreceived.stream().mapToLong(Segment::arrival).max().orElse(0);
   }

@@ -4,10 +4,10 @@ import dev.faultline.values.NodeId;
 import java.time.Duration;
 import org.apiguardian.api.API;
 
-/** What nodes are told of where they all stand. Faults do not change it. */
+/** The locations of all nodes, as programs see them. Faults do not change it. */
 @API(status = API.Status.STABLE)
 public interface Topology {
-  /** A network without regions, zones and racks. */
+  /** Creates a network without regions, zones and racks. */
   Topology FLAT =
       new Topology() {
         @Override
@@ -23,6 +23,6 @@ public interface Topology {
 
   Locality locality(NodeId node);
 
-  /** The usual round trip between two regions; zero where nobody has said. */
+  /** Returns the nominal round-trip time between two regions, or zero if none is configured. */
   Duration roundTrip(String from, String to);
 }

@@ -1,4 +1,4 @@
-/** Links between nodes: loss, delay, duplication, corruption, cuts and clogs. */
+/** The simulated network: latency, loss, duplication, corruption, partitions, bandwidth and TCP. */
 @API(status = API.Status.INTERNAL)
 @NullMarked
 package dev.faultline.network;

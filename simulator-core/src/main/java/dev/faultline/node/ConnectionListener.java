@@ -12,15 +12,15 @@ import org.apiguardian.api.API;
 @API(status = API.Status.STABLE)
 public interface ConnectionListener<M> {
   /**
-   * The peer's machine is up and its process is not, so this message was not delivered. The call
-   * comes one round trip after the message was sent.
+   * Called when a message was not delivered because the peer's machine is up but its process is
+   * not. The call comes one round trip after the message was sent.
    */
   void refused(NodeId peer, M message);
 
   /**
-   * The connection with a peer broke; what was sent over it may or may not have been delivered. The
-   * next message opens a new one. On links that are not {@code tcp}, every listener is told when a
-   * process ends, whether or not it has talked to it.
+   * Called when the connection to a peer breaks; messages sent over it may or may not have been
+   * delivered. The next message opens a new connection. Without {@code tcp}, every listener is
+   * notified when a process ends, whether or not it has talked to that process.
    */
   void disconnected(NodeId peer);
 }

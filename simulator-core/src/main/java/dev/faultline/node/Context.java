@@ -14,93 +14,91 @@ import java.util.random.RandomGenerator;
 import org.apiguardian.api.API;
 
 /**
- * Everything a node may touch; handed to its constructor. A node has no clock, thread, randomness
- * or I/O of its own.
+ * A node's only access to the outside world, passed to its constructor. To stay deterministic, a
+ * node must not use any other clock, thread, randomness or I/O.
  *
  * @param <M> the messages this node sends
  */
 @API(status = API.Status.STABLE)
 public interface Context<M> {
-  /** This node. */
+  /** Returns the id of this node. */
   NodeId self();
 
   /**
-   * This node's monotonic clock, in nanoseconds. It may drift; its origin differs per node and
-   * life, so only differences mean something.
+   * Returns this node's monotonic time in nanoseconds. It may drift, and its origin differs per
+   * node and incarnation, so only differences are meaningful.
    */
   long nanoTime();
 
-  /** This node's wall clock. It drifts and jumps. */
+  /** Returns this node's wall clock, which may drift and jump. */
   InstantSource clock();
 
-  /**
-   * Sends a message; it may be lost, delayed, duplicated or reordered. Sending to oneself works.
-   */
+  /** Sends a message, possibly to this node. It may be lost, delayed, duplicated or reordered. */
   void send(NodeId to, M message);
 
   /**
-   * Makes a timer of this life of the node; it fires once per {@link Timer#restart}, on this node's
-   * own monotonic clock.
+   * Creates a stopped timer for this incarnation. It fires once per {@link Timer#restart}, by this
+   * node's monotonic clock.
    *
-   * @param name what the timer is for, shown in traces: "election timeout"
-   * @param action runs as a handler of its own when the timer fires; never after a crash
-   * @return a handle to restart and cancel; both may be called at any time, any number of times
+   * @param name the name shown in traces, such as "election timeout"
+   * @param action runs as a separate handler when the timer fires; never after a crash
+   * @return the timer, which may be restarted and cancelled at any time, any number of times
    */
   Timer timer(String name, Runnable action);
 
   /**
-   * Runs something after the code of the present handler, in the order of the calls and as a part
-   * of it: for programs that hand on work to themselves. What a deferred action defers runs too.
-   * Between handlers, it becomes one of its own.
+   * Runs an action at the end of the current handler, as part of it. Deferred actions run in call
+   * order and may defer further ones. If no handler is running, the action runs as a separate
+   * handler.
    */
   default void defer(Runnable action) {
     timer("deferred", action).restart(0);
   }
 
   /**
-   * A generator for the handler that is running. Each handler invocation gets a fresh one, so an
-   * extra draw changes nothing outside that handler; do not keep it in a field.
+   * Returns the random generator of the running handler. Each invocation gets a fresh one, so an
+   * extra draw changes nothing outside that handler. Do not store it in a field.
    */
   RandomGenerator random();
 
-  /** This node's disk. */
+  /** Returns this node's disk, which survives crashes. */
   Disk disk();
 
-  /** The version of simulated behaviour; a correction that changes runs is conditional on it. */
+  /** Returns the version of simulated behaviour; fixes that change runs are conditional on it. */
   default Semantics semantics() {
     return Semantics.CURRENT;
   }
 
-  /** Where this node and the others stand. */
+  /** Returns the regions, zones and racks of all nodes, and the distances between regions. */
   default Topology topology() {
     return Topology.FLAT;
   }
 
   /**
-   * Gives this life of the node its workers; a run measures how loaded they are.
+   * Creates the worker pool of this incarnation. The run measures its load.
    *
-   * @param jobs says how long each job takes, and hears what became of it
-   * @throws IllegalStateException when it has some already
+   * @param jobs supplies the duration of each job, and is notified of its outcome
+   * @throws IllegalStateException if this incarnation already has a pool
    */
   default <J> Workers<J> workers(WorkerSettings settings, Jobs<J> jobs) {
     throw new UnsupportedOperationException(getClass().getName() + " has no workers");
   }
 
-  /** Reports that something happened. Invariants see it when the handler returns. */
+  /** Reports a fact. Invariants see it when the handler returns. */
   void report(Fact fact);
 
   /**
-   * A context for a protocol inside this one: it sends the inner protocol's messages wrapped.
+   * Returns a context for an embedded protocol, which wraps each message before it is sent.
    *
-   * @param wrap makes a message of the outer protocol from one of the inner
+   * @param wrap converts a message of the inner protocol to one of the outer protocol
    */
   <N> Context<N> embed(Function<N, M> wrap);
 
   /**
-   * The same for one with a disk or timers. Their names are its own: two protocols in one node may
-   * both keep a journal {@code wal}.
+   * Like {@link #embed(Function)}, but also prefixes the names of timers, cells and journals, so
+   * that two protocols in one node can each have a journal {@code wal}.
    *
-   * @param name of the inner protocol in this one, the same in every life
+   * @param name the prefix, which must be the same in every incarnation
    */
   default <N> Context<N> embed(String name, Function<N, M> wrap) {
     return new EmbeddedContext<>(this, wrap, name);

@@ -13,7 +13,7 @@ import java.time.InstantSource;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
 
-/** The context of a protocol inside another: it wraps what the inner one sends. */
+/** The context of an embedded protocol. It wraps the messages that the inner protocol sends. */
 final class EmbeddedContext<N, M> implements Context<N> {
   private final Context<M> outer;
   private final Function<N, M> wrap;
@@ -24,8 +24,8 @@ final class EmbeddedContext<N, M> implements Context<N> {
   }
 
   /**
-   * @param name of what is inside: its timers and stores have names of their own; empty for those
-   *     of the outer protocol
+   * @param name the prefix for the names of timers and stores; empty to share the outer protocol's
+   *     namespace
    */
   EmbeddedContext(Context<M> outer, Function<N, M> wrap, String name) {
     this.outer = outer;

@@ -8,11 +8,11 @@ import java.util.Deque;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What waits for a machine, first come first served: one handler at a time, each after its service
- * time and each in a step of its own, none while the machine is paused.
+ * The FIFO queue of work that waits for a machine. Handlers run one at a time, each after its
+ * service time and in a separate step. None runs while the machine is paused.
  */
 final class Inbox implements Receiver {
-  /** What an entry asks for. */
+  /** The kind of handler that an entry needs. */
   enum Work {
     MESSAGE,
     TIMER,
@@ -24,6 +24,8 @@ final class Inbox implements Receiver {
   private record Entry(Event event, Work work) {}
 
   private final Machine<?> machine;
+  private final ProcessingSpeed speed;
+  private final World world;
   private final Engine engine;
   private final Deque<Entry> waiting = new ArrayDeque<>();
   private @Nullable Entry inService;
@@ -31,23 +33,25 @@ final class Inbox implements Receiver {
   private long serviceEnds;
   private boolean serviceOver;
 
-  /** What was served in this machine's time, and how long that took. */
+  /** The number of entries served, across all incarnations. */
   private long served;
 
   private long servedNanos;
 
-  /** The part of that time that is measured. */
+  /** The part of {@link #servedNanos} that lies in the measurement period. */
   private long busyNanos;
 
-  Inbox(Machine<?> machine, Engine engine) {
+  Inbox(Machine<?> machine, ProcessingSpeed speed, World world) {
     this.machine = machine;
-    this.engine = engine;
+    this.speed = speed;
+    this.world = world;
+    this.engine = world.engine();
   }
 
   /**
-   * Takes an entry whose time has come, behind those that wait; handles what it can.
+   * Queues an entry whose time has come, and handles the next entry if possible.
    *
-   * @return whether the entry is done with, because nobody is there; otherwise it is kept
+   * @return true if the entry was discarded because the machine is down; otherwise it is kept
    */
   boolean offer(Event event, Work work) {
     if (!machine.isUp()) {
@@ -55,12 +59,12 @@ final class Inbox implements Receiver {
     }
     event.keep();
     waiting.add(new Entry(event, work));
-    machine.noticeFree();
+    machine.updateIsFree();
     drain();
     return false;
   }
 
-  /** Handles the next entry if it can be handled now; a further one is in service meanwhile. */
+  /** Handles at most one entry now, and starts the service time of the next. */
   void drain() {
     boolean handled = false;
     if (serviceOver && !machine.isPaused()) {
@@ -69,19 +73,19 @@ final class Inbox implements Receiver {
     }
     while (!waiting.isEmpty() && inService == null && !machine.isPaused()) {
       Entry next = waiting.remove();
-      long takes = machine.serviceNanos(next.work());
+      long serviceNanos = speed.serviceNanos(next.work(), world, machine.key());
       served++;
-      servedNanos = Math.min(servedNanos, Long.MAX_VALUE - takes) + takes;
-      if (takes > 0 || handled) {
-        busyNanos += machine.measured().overlap(engine.now(), engine.now() + takes);
+      servedNanos = Math.min(servedNanos, Long.MAX_VALUE - serviceNanos) + serviceNanos;
+      if (serviceNanos > 0 || handled) {
+        busyNanos += world.measured().overlap(engine.now(), engine.now() + serviceNanos);
         inService = next;
-        scheduleEnd(engine.now() + takes);
+        scheduleEnd(engine.now() + serviceNanos);
         return;
       }
       complete(next);
       handled = true;
     }
-    machine.noticeFree();
+    machine.updateIsFree();
   }
 
   private void scheduleEnd(long time) {
@@ -89,26 +93,30 @@ final class Inbox implements Receiver {
     serviceEnd = engine.schedule(time, this);
   }
 
-  /** What is in service takes no longer than if it began now. */
+  /** Shortens the current service so that it ends no later than if it started now. */
   void hasten() {
     if (inService == null || serviceEnd == null) {
       return;
     }
-    long soonest = engine.now() + machine.serviceNanos(inService.work());
+    long soonest = engine.now() + speed.serviceNanos(inService.work(), world, machine.key());
     if (soonest < serviceEnds) {
       Engine.defuse(serviceEnd);
       scheduleEnd(soonest);
     }
   }
 
-  /** How long it takes to serve what waits, if it takes as long as what was served so far. */
+  /** Estimates the time to serve the queue and {@code arriving} more messages at the mean rate. */
   long backlogNanos(long arriving) {
-    long each = served == 0 ? 0 : servedNanos / served;
+    long each = served == 0 || !speed.hasServiceTime() ? 0 : servedNanos / served;
     return (long) ((double) (waiting.size() + arriving) * each);
   }
 
-  long busyNanos() {
-    return busyNanos;
+  /** Returns the busy fraction of the measurement period so far; 0 without a service time. */
+  double utilisation() {
+    long elapsed = world.measured().overlap(0, engine.now());
+    return speed.hasServiceTime() && elapsed > 0
+        ? Math.min(1, (double) busyNanos / (double) elapsed)
+        : 0;
   }
 
   int waiting() {
@@ -119,17 +127,17 @@ final class Inbox implements Receiver {
     return served;
   }
 
-  /** How long all that was served took. */
+  /** Returns the total service time so far. */
   long servedNanos() {
     return servedNanos;
   }
 
-  /** Is nothing waiting and nothing in service? */
+  /** Returns whether nothing is queued or in service. */
   boolean isEmpty() {
     return waiting.isEmpty() && inService == null;
   }
 
-  /** The time of the entry in service is over. */
+  /** Ends the service time of the current entry. */
   @Override
   public void fire(Event event) {
     if (event != serviceEnd) {
@@ -155,12 +163,12 @@ final class Inbox implements Receiver {
   }
 
   /**
-   * Forgets everything.
+   * Discards all entries.
    *
-   * @return how much there was
+   * @return the number of entries discarded
    */
   int clear() {
-    int forgotten = waiting.size() + (inService == null ? 0 : 1);
+    int discarded = waiting.size() + (inService == null ? 0 : 1);
     waiting.forEach(entry -> engine.release(entry.event()));
     waiting.clear();
     if (inService != null) {
@@ -172,6 +180,6 @@ final class Inbox implements Receiver {
       serviceEnd = null;
     }
     serviceOver = false;
-    return forgotten;
+    return discarded;
   }
 }

@@ -8,14 +8,12 @@ import dev.faultline.engine.Event;
 import dev.faultline.engine.Prefetchable;
 import dev.faultline.engine.QueueFull;
 import dev.faultline.engine.Receiver;
-import dev.faultline.engine.Slowdown;
 import dev.faultline.network.Addresses;
 import dev.faultline.network.Endpoint;
 import dev.faultline.network.Envelope;
 import dev.faultline.network.Network;
 import dev.faultline.random.Decision;
 import dev.faultline.random.Distribution;
-import dev.faultline.random.Sampler;
 import dev.faultline.trace.EventKind;
 import dev.faultline.trace.Recorder;
 import dev.faultline.trace.Signals;
@@ -24,19 +22,17 @@ import dev.faultline.trace.TypeName;
 import dev.faultline.values.Drift;
 import dev.faultline.values.NodeId;
 import dev.faultline.work.LoadMeter;
-import dev.faultline.work.Period;
 import dev.faultline.work.ServerLoad;
 import dev.faultline.work.WorkHost;
-import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The simulated machine under a node: its lives, its inbox, its clocks and its disk.
+ * The simulated machine that hosts a node. It starts and ends incarnations, runs their handlers,
+ * and owns the inbox, the clock and the disk.
  *
  * @param <M> the messages of its node's protocol
  */
@@ -45,8 +41,6 @@ public final class Machine<M> implements Endpoint, Prefetchable, DiskHost, WorkH
   private static final TypeName SYNC = TypeName.of("sync");
   private static final TypeName WORK = TypeName.of("work");
   private static final TypeName STOP = TypeName.of(Signals.STOP);
-  private static final TypeName REFUSED = TypeName.of(Signals.REFUSED);
-  private static final TypeName DISCONNECTED = TypeName.of(Signals.DISCONNECTED);
 
   private final World world;
   private final NodeId id;
@@ -54,19 +48,19 @@ public final class Machine<M> implements Endpoint, Prefetchable, DiskHost, WorkH
   private final int index;
   private Function<Context<M>, ? extends Node<M>> program;
   private @Nullable Function<Context<M>, ? extends Node<M>> upgrade;
-  private final @Nullable Sampler serviceTime;
+  private final ProcessingSpeed speed;
   private final NodeClock clock;
 
-  /** What few machines need is made when it is needed: many nodes then fit into the caches. */
+  /** These parts are created lazily, so that thousands of simple machines fit in the CPU cache. */
   private @Nullable SimulatedDisk disk;
 
   private @Nullable Inbox inbox;
-  private @Nullable Slowdown slowdown;
+
   private @Nullable LoadMeter meter;
 
-  private @Nullable Life<M> life;
+  private @Nullable Incarnation<M> current;
   private @Nullable Node<M> node;
-  private long lives;
+  private long incarnations;
   private long startedAt;
   private int crashes;
   private boolean startsAtResume;
@@ -74,12 +68,11 @@ public final class Machine<M> implements Endpoint, Prefetchable, DiskHost, WorkH
   private @Nullable ProcessExit stopping;
   private boolean isFree;
   private int pauses;
-  private long delayPerHandler;
 
   /**
-   * @param index its place among the machines of the run; enters no key
-   * @param program builds the program of a new life
-   * @param serviceTime how long serving one message takes; empty for no time
+   * @param index its position among the machines of the run; not part of any random key
+   * @param program creates the program of a new incarnation
+   * @param serviceTime the time to serve one message; empty for none
    */
   public Machine(
       World world,
@@ -92,40 +85,40 @@ public final class Machine<M> implements Endpoint, Prefetchable, DiskHost, WorkH
     this.key = id.key();
     this.index = index;
     this.program = program;
-    this.serviceTime = serviceTime.isPresent() ? serviceTime.get().sampler() : null;
+    this.speed = new ProcessingSpeed(serviceTime.map(Distribution::sampler).orElse(null));
     this.clock = world.clock().clock(id, world.engine(), world.choices());
   }
 
-  // Lives.
+  // Lifecycle.
 
   /** Starts the machine, at the end of a pause if it is paused; nothing happens when it is up. */
   public void start(long cause) {
-    if (life != null) {
+    if (current != null) {
       return;
     }
     if (isPaused()) {
       startsAtResume = true;
       return;
     }
-    lives++;
+    incarnations++;
     isRefusing = false;
     startedAt = world.engine().now();
-    clock.startLife(world.choices().bits(Decision.CLOCK, id.key(), lives, 2) >>> 16);
-    Life<M> born = new Life<>(this, world);
-    life = born;
-    noticeFree();
+    clock.startLife(world.choices().bits(Decision.CLOCK, id.key(), incarnations, 2) >>> 16);
+    Incarnation<M> started = new Incarnation<>(this, world);
+    current = started;
+    updateIsFree();
     begin(EventKind.START, null, 0, START, null, cause, 0);
     try {
-      node = Objects.requireNonNull(program.apply(born), "there is no program");
+      node = Objects.requireNonNull(program.apply(started), "there is no program");
       node.start();
-      born.runDeferred();
-    } catch (Throwable thrown) { // whatever it is, the protocol threw it
+      started.runDeferred();
+    } catch (Throwable thrown) { // Anything thrown here comes from protocol code.
       fail("start", thrown);
     }
     end();
   }
 
-  /** Cuts the power: what is volatile is gone, and nothing answers for the machine. */
+  /** Simulates a power loss: volatile state is lost, and peers get no resets or refusals. */
   public void crash() {
     isRefusing = false;
     terminate(Termination.CRASH);
@@ -166,7 +159,7 @@ public final class Machine<M> implements Endpoint, Prefetchable, DiskHost, WorkH
   }
 
   void endProcess(Termination how) {
-    if (life != null) {
+    if (current != null) {
       world.network().closing(this);
       isRefusing = true;
     }
@@ -175,18 +168,18 @@ public final class Machine<M> implements Endpoint, Prefetchable, DiskHost, WorkH
 
   private void terminate(Termination how) {
     startsAtResume = false;
-    Life<M> ended = life;
+    Incarnation<M> ended = current;
     Node<M> program = node;
     if (ended == null) {
       return;
     }
-    life = null;
+    current = null;
     node = null;
     stopping = null;
     crashes++;
     ended.end();
     int unhandled = inbox == null ? 0 : inbox.clear();
-    noticeFree();
+    updateIsFree();
     int lostWrites = disk == null ? 0 : how == Termination.CRASH ? disk.crash() : disk.writeBack();
     Recorder recorder = world.recorder();
     Tape tape = recorder.tape();
@@ -198,14 +191,14 @@ public final class Machine<M> implements Endpoint, Prefetchable, DiskHost, WorkH
       if (program != null) {
         program.terminated(how);
       }
-    } catch (Throwable thrown) { // whatever it is, the protocol threw it
+    } catch (Throwable thrown) { // Anything thrown here comes from protocol code.
       world.hooks().threw(id, "terminated", thrown);
     }
   }
 
-  /** Loses the disk; only while the machine is down. */
+  /** Erases the disk; the machine must be down. */
   public void wipe() {
-    if (life != null) {
+    if (current != null) {
       throw new IllegalStateException(id + " is up");
     }
     if (disk != null) {
@@ -213,20 +206,20 @@ public final class Machine<M> implements Endpoint, Prefetchable, DiskHost, WorkH
     }
   }
 
-  /** What the machine runs after an {@link #upgrade}. */
+  /** Sets the program that the machine runs after an {@link #upgrade}. */
   public void offerUpgrade(Function<Context<M>, ? extends Node<M>> next) {
     upgrade = next;
   }
 
-  /** From its next life on the machine runs what its upgrade offers. */
+  /** Switches to the upgraded program, starting with the next incarnation. */
   public void upgrade() {
     program = requireUpgrade();
   }
 
   /**
-   * What an upgrade offers.
+   * Returns the upgraded program.
    *
-   * @throws IllegalArgumentException when there is none
+   * @throws IllegalArgumentException if none was offered
    */
   public Function<Context<M>, ? extends Node<M>> requireUpgrade() {
     Function<Context<M>, ? extends Node<M>> offered = upgrade;
@@ -237,24 +230,24 @@ public final class Machine<M> implements Endpoint, Prefetchable, DiskHost, WorkH
   }
 
   /**
-   * Lets something be written to the disk before the first life; it is durable at once.
+   * Initialises the disk before the first start.
    *
-   * @param formatter writes, and needs no sync
+   * @param formatter writes the initial content, which is durable without a sync
    */
   public void format(Consumer<Disk> formatter) {
-    formatter.accept(new DiskToFormat(this::disk));
+    formatter.accept(new PreBootDisk(this::disk));
     if (disk != null) {
       disk.settle();
     }
   }
 
-  /** Freezes the machine until as many {@link #resume} as calls of this. */
+  /** Pauses the machine until the matching {@link #resume}; calls nest. */
   public void pause() {
     pauses++;
     paceChanged();
   }
 
-  /** Runs everything that came due meanwhile, in the order in which it did. */
+  /** Ends a pause. After the last one, the work that was queued meanwhile runs in order. */
   public void resume(long cause) {
     pauses--;
     paceChanged();
@@ -267,7 +260,7 @@ public final class Machine<M> implements Endpoint, Prefetchable, DiskHost, WorkH
     }
   }
 
-  /** The node goes down first: what it held may be what used up the memory. */
+  /** Handles an exception from a handler. The node crashes first, which frees its memory. */
   private void fail(String handler, Throwable thrown) {
     world.handler().end();
     if (thrown instanceof QueueFull bound) {
@@ -281,7 +274,10 @@ public final class Machine<M> implements Endpoint, Prefetchable, DiskHost, WorkH
 
   @Override
   public int prefetch() {
-    return (int) key + pauses + Prefetchable.touch(node) + (life == null ? 0 : life.prefetch());
+    return (int) key
+        + pauses
+        + Prefetchable.touch(node)
+        + (current == null ? 0 : current.prefetch());
   }
 
   @Override
@@ -289,7 +285,7 @@ public final class Machine<M> implements Endpoint, Prefetchable, DiskHost, WorkH
     if (isFree) {
       handleMessage(event);
     } else {
-      noteWaiting(event.number);
+      traceIfHeld(event.number);
       inbox().offer(event, Inbox.Work.MESSAGE);
     }
   }
@@ -309,77 +305,48 @@ public final class Machine<M> implements Endpoint, Prefetchable, DiskHost, WorkH
   @Override
   @SuppressWarnings("unchecked") // The node sent that message.
   public void refused(Event event, Addresses ends, Object message) {
-    tell(
-        event,
-        REFUSED,
-        ends.receiver(),
-        List.of(ends.sender()),
-        each -> each.refused(ends.receiver(), (M) message));
+    MachineConnections.refused(
+        this, event, ends, each -> each.refused(ends.receiver(), (M) message));
   }
 
   @Override
   public void disconnected(Event event, NodeId peer) {
-    List<NodeId> all = node instanceof SessionHost<M> host ? host.sessions() : List.of(id);
-    tell(event, DISCONNECTED, peer, all, each -> each.disconnected(peer));
+    MachineConnections.disconnected(this, event, peer, each -> each.disconnected(peer));
   }
 
-  /** Runs a handler in which some sessions of the node hear of their connection with a peer. */
-  @SuppressWarnings("unchecked") // A node listens for the messages of its own protocol.
-  private void tell(
-      Event event,
-      TypeName type,
-      NodeId peer,
-      List<NodeId> sessions,
-      Consumer<ConnectionListener<M>> news) {
-    Runnable handler =
-        () -> {
-          for (NodeId session : sessions) {
-            Node<M> program = node instanceof SessionHost<M> host ? host.session(session) : node;
-            if (program instanceof ConnectionListener<?> listener) {
-              news.accept((ConnectionListener<M>) listener);
-            }
-          }
-        };
-    call(event, EventKind.TIMER, type, new Peer(peer), handler);
-  }
-
-  /** What a trace shows of such a handler. */
-  private record Peer(NodeId peer) {}
-
-  /** A message that is served at once waits for nobody, however long that takes. */
-  private void noteWaiting(long message) {
+  /** Traces a message as held if it waits for anything other than its own service time. */
+  private void traceIfHeld(long message) {
     Tape tape = world.recorder().tape();
-    if (tape != null && (isPaused() || delayPerHandler > 0 || !inbox().isEmpty())) {
+    if (tape != null && (isPaused() || speed.delaysHandlers() || !inbox().isEmpty())) {
       tape.held(message, world.engine().now(), id + (isPaused() ? " was paused" : " was busy"));
     }
   }
 
-  /** Notes whether the next handler can run at once, with nothing to wait for. */
-  void noticeFree() {
+  /** Recomputes whether the next handler can run immediately, bypassing the inbox. */
+  void updateIsFree() {
     isFree =
-        life != null
+        current != null
             && pauses == 0
-            && delayPerHandler == 0
-            && serviceTime == null
+            && !speed.delaysHandlers()
+            && !speed.hasServiceTime()
             && (inbox == null || inbox.isEmpty());
   }
 
   /**
-   * Asks the node to do something, as a handler of its own.
+   * Runs an action as a handler of the node.
    *
-   * @param content a record that says what, if there is more to say than the type
+   * @param content a record that describes the action in traces, or null
    */
   public void call(Event event, TypeName type, @Nullable Object content, Runnable action) {
     call(event, EventKind.OPERATION, type, content, action);
   }
 
-  /** The same for an operation, which is called like its class. */
+  /** Runs an operation as a handler that is named after the operation's class. */
   public void call(Event event, Record operation, Runnable action) {
     call(event, world.names().of(operation.getClass()), operation, action);
   }
 
-  private void call(
-      Event event, EventKind kind, TypeName type, @Nullable Object content, Runnable action) {
+  void call(Event event, EventKind kind, TypeName type, @Nullable Object content, Runnable action) {
     if (isFree) {
       run(kind, type, content, event.cause, action);
     } else {
@@ -397,7 +364,7 @@ public final class Machine<M> implements Endpoint, Prefetchable, DiskHost, WorkH
 
   @Override
   public void runCallback(Runnable callback, boolean durable, long cause) {
-    Event event = world.engine().detached(NOBODY);
+    Event event = world.engine().detached(NO_OP);
     event.subject = callback;
     event.cause = cause;
     Inbox.Work work = durable ? Inbox.Work.SYNC : Inbox.Work.SYNC_FAILED;
@@ -409,9 +376,9 @@ public final class Machine<M> implements Endpoint, Prefetchable, DiskHost, WorkH
     }
   }
 
-  private static final Receiver NOBODY = event -> {};
+  private static final Receiver NO_OP = event -> {};
 
-  void timerFired(LifeTimer timer, Event event) {
+  void timerFired(NodeTimer timer, Event event) {
     if (isFree) {
       handleTimer(timer, event);
     } else {
@@ -419,7 +386,7 @@ public final class Machine<M> implements Endpoint, Prefetchable, DiskHost, WorkH
     }
   }
 
-  /** Runs the handler that an entry of the inbox asks for. */
+  /** Runs the handler for an entry of the inbox. */
   void handle(Event event, Inbox.Work work) {
     Object subject = event.subject;
     if (node == null || subject == null) {
@@ -427,7 +394,7 @@ public final class Machine<M> implements Endpoint, Prefetchable, DiskHost, WorkH
     }
     switch (work) {
       case MESSAGE -> handleMessage(event);
-      case TIMER -> handleTimer((LifeTimer) subject, event);
+      case TIMER -> handleTimer((NodeTimer) subject, event);
       case SYNC -> run(EventKind.SYNC, SYNC, null, event.cause, (Runnable) subject);
       case SYNC_FAILED -> run(EventKind.SYNC_FAILED, SYNC, null, event.cause, (Runnable) subject);
       case CALL -> {
@@ -456,14 +423,14 @@ public final class Machine<M> implements Endpoint, Prefetchable, DiskHost, WorkH
         host.receive(ends.receiver(), ends.sender(), (M) message);
       }
       runDeferred();
-    } catch (Throwable thrown) { // whatever it is, the protocol threw it
+    } catch (Throwable thrown) { // Anything thrown here comes from protocol code.
       fail(type.name(), thrown);
     }
     end();
   }
 
-  private void handleTimer(LifeTimer timer, Event event) {
-    if (timer.takes(event)) {
+  private void handleTimer(NodeTimer timer, Event event) {
+    if (timer.consumeFiring(event)) {
       run(EventKind.TIMER, timer.type(), null, event.cause, timer.action());
     }
   }
@@ -474,15 +441,15 @@ public final class Machine<M> implements Endpoint, Prefetchable, DiskHost, WorkH
     try {
       action.run();
       runDeferred();
-    } catch (Throwable thrown) { // whatever it is, the protocol threw it
+    } catch (Throwable thrown) { // Anything thrown here comes from protocol code.
       fail(type.name(), thrown);
     }
     end();
   }
 
-  /** A handler's own code has returned. */
+  /** Runs the actions that the handler deferred, unless the node has stopped. */
   private void runDeferred() {
-    Life<M> present = life;
+    Incarnation<M> present = current;
     if (present != null) {
       present.runDeferred();
     }
@@ -505,7 +472,7 @@ public final class Machine<M> implements Endpoint, Prefetchable, DiskHost, WorkH
     }
   }
 
-  /** The handler that {@link #begin} announced has returned. */
+  /** Ends the event that {@link #begin} started. */
   private void end() {
     world.handler().end();
     Recorder recorder = world.recorder();
@@ -513,60 +480,40 @@ public final class Machine<M> implements Endpoint, Prefetchable, DiskHost, WorkH
     Tape tape = recorder.tape();
     Node<M> running = node;
     if (tape != null && running != null) {
-      tape.acted(recorder.events(), id, () -> picture(running));
+      tape.acted(recorder.events(), id, () -> safeView(running));
     }
   }
 
-  /** What a view does wrong is judged at the end of a run; a tape does without it. */
-  private static Optional<Record> picture(Node<?> running) {
+  /** Returns the node's view, or empty if it throws; that is reported when the run ends. */
+  private static Optional<Record> safeView(Node<?> running) {
     try {
       return Optional.ofNullable(running.view());
-    } catch (Throwable thrown) { // whatever it is, the protocol threw it
+    } catch (Throwable thrown) { // Anything thrown here comes from protocol code.
       return Optional.empty();
     }
   }
 
-  /** The generator of the handler that is running. */
-  RandomGenerator random() {
-    return world.handler().random();
-  }
+  // Speed and load.
 
-  // Speed.
-
-  /** How long an entry of the inbox keeps the machine busy before its handler runs. */
-  long serviceNanos(Inbox.Work work) {
-    if (work != Inbox.Work.MESSAGE || serviceTime == null) {
-      return delayPerHandler;
-    }
-    long now = world.engine().now();
-    long who = id.key() ^ Decision.SERVICE_TIME.key();
-    int ordinal = world.ordinals().next(who, now);
-    long bits = world.choices().bits(Decision.SERVICE_TIME, id.key(), now, ordinal);
-    return Slowdown.stretched(serviceTime.sample(bits), slowness()) + delayPerHandler;
-  }
-
-  /** Multiplies the times of serving, working and syncing, and adds to each handler. */
+  /** Multiplies service, job and sync times by a factor, and adds a delay to each handler. */
   public void slow(double factor, long byNanos) {
-    slowdown().begin(factor);
-    delayPerHandler += byNanos;
+    speed.slow(factor, byNanos);
     paceChanged();
   }
 
-  /** Undoes {@link #slow}. */
   public void endSlow(double factor, long byNanos) {
-    slowdown().end(factor);
-    delayPerHandler -= byNanos;
+    speed.endSlow(factor, byNanos);
     paceChanged();
   }
 
   private void paceChanged() {
-    noticeFree();
-    if (life != null) {
-      life.paceChanged();
+    updateIsFree();
+    if (current != null) {
+      current.paceChanged();
     }
   }
 
-  /** What the node serves at present takes no longer than if it began now. */
+  /** Shortens the current service so that it ends no later than if it started now. */
   public void hasten() {
     if (inbox != null) {
       inbox.hasten();
@@ -574,34 +521,34 @@ public final class Machine<M> implements Endpoint, Prefetchable, DiskHost, WorkH
   }
 
   /**
-   * How long the node will be busy with what waits for it.
+   * Estimates how long the node needs to work off its queues.
    *
-   * @param arriving how many messages more are on their way
+   * @param arriving the number of further messages in flight to it
    */
   public long backlogNanos(long arriving) {
-    long messages = inbox == null || serviceTime == null ? 0 : inbox.backlogNanos(arriving);
-    return Math.max(messages, life == null ? 0 : life.backlogNanos());
+    long messages = inbox == null ? 0 : inbox.backlogNanos(arriving);
+    return Math.max(messages, current == null ? 0 : current.backlogNanos());
   }
 
-  /** How many messages and jobs are in the node's queues. */
+  /** Returns how many messages and jobs are in the node's queues. */
   public long waiting() {
-    return (inbox == null ? 0 : inbox.waiting()) + (life == null ? 0 : life.jobsWaiting());
+    return (inbox == null ? 0 : inbox.waiting()) + (current == null ? 0 : current.jobsWaiting());
   }
 
-  /** How many messages it has served from its queue, and jobs its present incarnation began. */
+  /** Returns the messages served from the inbox plus the jobs that this incarnation started. */
   public long served() {
-    return (inbox == null ? 0 : inbox.served()) + (life == null ? 0 : life.jobsBegun());
+    return (inbox == null ? 0 : inbox.served()) + (current == null ? 0 : current.jobsBegun());
   }
 
   /** Changes the speed of this node's clocks; its timers follow. */
   public void drift(Drift drift) {
     clock.drift(drift);
-    if (life != null) {
-      life.rearmTimers();
+    if (current != null) {
+      current.rearmTimers();
     }
   }
 
-  // Views.
+  // Accessors.
 
   @Override
   public NodeId id() {
@@ -625,32 +572,30 @@ public final class Machine<M> implements Endpoint, Prefetchable, DiskHost, WorkH
 
   @Override
   public boolean isUp() {
-    return life != null;
+    return current != null;
   }
 
-  /** When the machine was last started, virtual nanoseconds. */
+  /** Returns when the machine was last started, virtual nanoseconds. */
   public long startedAt() {
     return startedAt;
   }
 
-  /** How often the machine has been started. */
   public long incarnation() {
-    return lives;
+    return incarnations;
   }
 
-  /** Is it frozen? */
   @Override
   public boolean isPaused() {
     return pauses > 0;
   }
 
-  /** The node's picture of itself; empty while it is down. */
+  /** Returns a snapshot of the node's state, or empty while it is down. */
   public Optional<Record> view() {
     Node<M> running = node;
     return running == null ? Optional.empty() : Optional.of(running.view());
   }
 
-  /** The running program; null while the machine is down. */
+  /** Returns the running program; null while the machine is down. */
   public @Nullable Node<M> program() {
     return node;
   }
@@ -659,7 +604,7 @@ public final class Machine<M> implements Endpoint, Prefetchable, DiskHost, WorkH
     return clock;
   }
 
-  /** Its disk. */
+  /** Returns the disk, creating it on first use. */
   public SimulatedDisk disk() {
     SimulatedDisk built = disk;
     if (built == null) {
@@ -670,39 +615,29 @@ public final class Machine<M> implements Endpoint, Prefetchable, DiskHost, WorkH
     return built;
   }
 
-  /** How many syncs its disk has completed or failed. */
+  /** Returns how many syncs its disk has completed or failed. */
   public long syncs() {
     return disk == null ? 0 : disk.syncs();
   }
 
-  /**
-   * For how long it was busy so far: with messages, or on an average worker, whichever is longer.
-   */
+  /** Returns the total service time or the mean busy time per worker, whichever is greater. */
   public long busyNanos() {
     return Math.max(
         inbox == null ? 0 : inbox.servedNanos(), meter == null ? 0 : meter.busyNanosEach());
   }
 
-  /** What its workers had to do; empty when it never had any. */
+  /** Returns the load on the workers, or empty if the machine never had any. */
   public Optional<ServerLoad> load() {
     return Optional.ofNullable(meter).map(measured -> measured.load(id));
   }
 
   /**
-   * The share of the measured time so far in which its workers were busy, or its inbox if messages
-   * have a service time.
+   * Returns the utilisation of the workers or of the inbox over the measurement period so far,
+   * whichever is greater. The inbox only counts if messages have a service time.
    */
   public double utilisation() {
-    long elapsed = measured().overlap(0, world.engine().now());
-    double serving =
-        inbox == null || serviceTime == null || elapsed == 0
-            ? 0
-            : Math.min(1, (double) inbox.busyNanos() / (double) elapsed);
-    return Math.max(serving, meter == null ? 0 : meter.utilisation());
-  }
-
-  Period measured() {
-    return world.measured();
+    return Math.max(
+        inbox == null ? 0 : inbox.utilisation(), meter == null ? 0 : meter.utilisation());
   }
 
   LoadMeter meter() {
@@ -717,23 +652,14 @@ public final class Machine<M> implements Endpoint, Prefetchable, DiskHost, WorkH
   private Inbox inbox() {
     Inbox built = inbox;
     if (built == null) {
-      built = new Inbox(this, world.engine());
+      built = new Inbox(this, speed, world);
       inbox = built;
     }
     return built;
   }
 
-  private Slowdown slowdown() {
-    Slowdown built = slowdown;
-    if (built == null) {
-      built = new Slowdown();
-      slowdown = built;
-    }
-    return built;
-  }
-
-  boolean isAlive(Life<M> which) {
-    return life == which;
+  boolean isAlive(Incarnation<M> which) {
+    return current == which;
   }
 
   @Override
@@ -743,7 +669,7 @@ public final class Machine<M> implements Endpoint, Prefetchable, DiskHost, WorkH
 
   @Override
   public double slowness() {
-    return slowdown == null ? 1 : slowdown.factor();
+    return speed.factor();
   }
 
   @Override

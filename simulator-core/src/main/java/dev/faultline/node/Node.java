@@ -4,34 +4,34 @@ import dev.faultline.values.NodeId;
 import org.apiguardian.api.API;
 
 /**
- * One life of a node's program. A crash throws the object away; a restart builds a new one over the
- * same disk. One handler runs at a time: {@link #start}, {@link #receive}, a timer's action or a
- * sync's callback.
+ * The program of a node. An instance is one incarnation: a crash discards it, and a restart creates
+ * a new one with the same disk. Only one handler runs at a time: {@link #start}, {@link #receive},
+ * a timer's action or a sync's callback.
  *
  * @param <M> the messages of its protocol, a sealed interface of records
  */
 @API(status = API.Status.STABLE)
 public interface Node<M> {
-  /** Recovers from the disk and arms timers. The first handler of a life. */
+  /** The first handler of an incarnation. It recovers state from the disk and starts timers. */
   void start();
 
-  /** Handles a message; a {@code switch} over the sealed type, without a default. */
+  /** Handles a message, typically with an exhaustive {@code switch} over the sealed type. */
   void receive(NodeId from, M message);
 
   /**
-   * Handles the fault {@code stop}: finishes what has to be finished, now or in later handlers, and
-   * then calls {@link Shutdown#exit}. By default the node exits at once.
+   * Handles a graceful shutdown (the fault {@code stop}). The node finishes its work, now or in
+   * later handlers, and then calls {@link Shutdown#exit}. By default it exits immediately.
    */
   default void stop(Shutdown shutdown) {
     shutdown.exit();
   }
 
   /**
-   * This incarnation has ended. It is no handler and cannot use its {@link Context}: it is for
-   * releasing what the program holds outside of the simulation, such as the threads of a library.
+   * Called after this incarnation has ended, to release resources outside the simulation, such as a
+   * library's threads. It is not a handler and must not use the {@link Context}.
    */
   default void terminated(Termination how) {}
 
-  /** An immutable picture of the state, for traces and the debugger. Changes nothing. */
+  /** Returns an immutable state snapshot for traces and the debugger, without side effects. */
   Record view();
 }

@@ -7,12 +7,11 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The one thread of a run. Nodes have none of their own: they cannot make any, and one that acts
- * through another all the same is refused there, which changes nothing of the run, and found out
- * here.
+ * A thread guard: confines nodes to the simulation thread. A node that acts from another thread
+ * gets an exception there, which does not affect the run, and the guard records the violation.
  */
 public interface OwnThread {
-  /** Nobody looks. */
+  /** A guard that checks nothing. */
   OwnThread UNWATCHED =
       new OwnThread() {
         @Override
@@ -29,37 +28,37 @@ public interface OwnThread {
         }
       };
 
-  /** Learns of handlers that reach past their {@link Context}: to the real clock, say. */
+  /** A listener for calls that bypass the {@link Context}, such as reading the real clock. */
   interface Witness {
-    /** The node whose handler is running; null between handlers. */
+    /** Returns the node whose handler is running; null between handlers. */
     @Nullable NodeId acting();
 
-    /** Chance that the seed decides; whoever draws it changes nothing that the node draws. */
+    /** Returns a seeded generator whose draws do not affect those of the node. */
     RandomGenerator chanceAside();
 
     /**
-     * The handler that is running does what leads out of the simulation.
+     * Reports that the running handler did something nondeterministic.
      *
-     * @param deed what it does and where, as it follows the node's name
-     * @param remedy what it can use instead, in a sentence
-     * @param place made where it happens
+     * @param deed what it did and where, as a phrase that follows the node's name
+     * @param remedy a sentence that says what to use instead
+     * @param place holds the stack trace of the call
      */
     void sees(String deed, String remedy, Throwable place);
   }
 
-  /** Tells somebody from now on what handlers do that leads out of the simulation. */
+  /** Registers a listener for nondeterministic calls in handlers. */
   default void tell(Witness witness) {}
 
-  /** Does a part of the run on the present thread, which is the run's own from now on. */
+  /** Runs a part of the simulation on the current thread, which becomes the simulation thread. */
   <T> T during(Supplier<T> part);
 
   /**
-   * Asked at whatever a node does.
+   * Checks the calling thread; invoked whenever a node acts.
    *
-   * @throws IllegalStateException on another thread than that of the run
+   * @throws IllegalStateException if it is not the simulation thread
    */
   void require(NodeId node);
 
-  /** What was thrown at the first node that acted on another thread. */
+  /** Returns the exception thrown for the first node that acted from another thread, if any. */
   Optional<IllegalStateException> trespass();
 }

@@ -3,7 +3,7 @@ package dev.faultline.node;
 import dev.faultline.engine.Engine;
 import dev.faultline.engine.Event;
 
-/** The orderly stop of one incarnation: it exits by itself, or is killed after its grace period. */
+/** The graceful shutdown of one incarnation: it exits, or is killed after its grace period. */
 final class ProcessExit implements Shutdown {
   private final Machine<?> machine;
   private final Engine engine;

@@ -13,13 +13,13 @@ import java.time.InstantSource;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
 
-/** The life of a machine as an additional session sees it: under the session's own name. */
+/** The context of an additional session: that of its machine, but with the session's address. */
 final class SessionContext<M> implements Context<M> {
-  private final Life<M> life;
+  private final Incarnation<M> incarnation;
   private final NodeId session;
 
-  SessionContext(Life<M> life, NodeId session) {
-    this.life = life;
+  SessionContext(Incarnation<M> incarnation, NodeId session) {
+    this.incarnation = incarnation;
     this.session = session;
   }
 
@@ -30,57 +30,57 @@ final class SessionContext<M> implements Context<M> {
 
   @Override
   public void send(NodeId to, M message) {
-    life.sendAs(session, to, message);
+    incarnation.sendAs(session, to, message);
   }
 
   @Override
   public void report(Fact fact) {
-    life.reportAs(session, fact);
+    incarnation.reportAs(session, fact);
   }
 
   @Override
   public Disk disk() {
-    return new NamedDisk(session.name(), life.disk());
+    return new NamedDisk(session.name(), incarnation.disk());
   }
 
   @Override
   public Semantics semantics() {
-    return life.semantics();
+    return incarnation.semantics();
   }
 
   @Override
   public Topology topology() {
-    return life.topology();
+    return incarnation.topology();
   }
 
   @Override
   public long nanoTime() {
-    return life.nanoTime();
+    return incarnation.nanoTime();
   }
 
   @Override
   public InstantSource clock() {
-    return life.clock();
+    return incarnation.clock();
   }
 
   @Override
   public Timer timer(String name, Runnable action) {
-    return life.timer(name, action);
+    return incarnation.timer(name, action);
   }
 
   @Override
   public void defer(Runnable action) {
-    life.defer(action);
+    incarnation.defer(action);
   }
 
   @Override
   public RandomGenerator random() {
-    return life.random();
+    return incarnation.random();
   }
 
   @Override
   public <J> Workers<J> workers(WorkerSettings settings, Jobs<J> jobs) {
-    return life.workers(settings, jobs);
+    return incarnation.workers(settings, jobs);
   }
 
   @Override

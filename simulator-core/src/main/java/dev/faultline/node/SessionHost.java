@@ -11,26 +11,27 @@ import org.jspecify.annotations.Nullable;
  * @param <M> the messages of its protocol
  */
 public interface SessionHost<M> extends Node<M> {
-  /** Handles a message for an additional session, which an earlier life may have opened. */
+  /** Handles a message for an additional session, which an earlier incarnation may have opened. */
   void receive(NodeId session, NodeId from, M message);
 
-  /** The addresses of its sessions, its own among them. */
+  /** Returns the addresses of all sessions, including the host's own. */
   List<NodeId> sessions();
 
-  /** The program of one of them; null for one that an earlier life opened. */
+  /** Returns the program of a session, or null if an earlier incarnation opened it. */
   @Nullable Node<M> session(NodeId address);
 
-  /** Are those programs {@link ConnectionListener}s? */
+  /** Returns whether the sessions' programs are {@link ConnectionListener}s. */
   boolean listens();
 
   /**
-   * The context of an additional session.
+   * Returns the context of an additional session.
    *
    * @param host the context that the machine gave to this program
    */
   static <M> Context<M> context(Context<M> host, NodeId session) {
-    if (host instanceof Life<M> life && session.machine().equals(life.self())) {
-      return new SessionContext<>(life, session);
+    if (host instanceof Incarnation<M> incarnation
+        && session.machine().equals(incarnation.self())) {
+      return new SessionContext<>(incarnation, session);
     }
     throw new IllegalArgumentException(host.self() + " cannot run the session " + session);
   }

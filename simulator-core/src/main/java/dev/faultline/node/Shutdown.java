@@ -2,12 +2,12 @@ package dev.faultline.node;
 
 import org.apiguardian.api.API;
 
-/** A request to stop in order, as SIGTERM is. The node runs on until it exits or is killed. */
+/** A graceful shutdown request, like SIGTERM. The node runs until it exits or is killed. */
 @API(status = API.Status.STABLE)
 public interface Shutdown {
-  /** How long the node had, from the request on, before it is killed. */
+  /** Returns the grace period: the time from the request until the node is killed. */
   long graceNanos();
 
-  /** Ends the incarnation at this instant, after the present handler. What it has sent arrives. */
+  /** Ends the incarnation after the current handler. Messages already sent are still delivered. */
   void exit();
 }

@@ -3,7 +3,7 @@ package dev.faultline.node;
 import java.time.Duration;
 import org.apiguardian.api.API;
 
-/** A timer of one life of a node. See {@link Context#timer}. */
+/** A one-shot timer that belongs to one incarnation of a node. See {@link Context#timer}. */
 @API(status = API.Status.STABLE)
 public interface Timer {
   /**
@@ -22,6 +22,6 @@ public interface Timer {
   /** Stops the timer; nothing happens when it is not running. */
   void cancel();
 
-  /** Is the timer waiting to fire? */
+  /** Returns whether the timer has been started and has neither fired nor been cancelled. */
   boolean isRunning();
 }

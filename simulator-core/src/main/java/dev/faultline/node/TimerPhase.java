@@ -4,14 +4,14 @@ import dev.faultline.values.Semantics;
 import java.time.Duration;
 
 /**
- * The phase of a periodic timer. Nodes start together, so timers that began with a whole period
- * would fire at the same times under every seed, and a fault at a given time would always meet the
- * same case, often the best.
+ * Randomises the phase of periodic timers. Nodes start together, so without this their timers would
+ * fire at the same times under every seed, and a fault at a fixed time would always hit the same
+ * case, often the easiest.
  */
 public final class TimerPhase {
   private TimerPhase() {}
 
-  /** Do periodic timers take their phase from the seed in this run? */
+  /** Returns whether periodic timers have a random phase in this run. */
   public static boolean isDrawn(Context<?> context) {
     return context.semantics().isAtLeast(Semantics.V2);
   }

@@ -14,7 +14,7 @@ import dev.faultline.work.Period;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/** What all machines of a run share. */
+/** The services and settings that all machines of a run share. */
 public final class World {
   private final Engine engine;
   private final Network network;
@@ -24,25 +24,25 @@ public final class World {
   private final DiskSettings disk;
   private final ClockSettings clock;
   private final Hooks hooks;
-  private final Handler handler;
+  private final RunningHandler handler;
   private final TypeNames names = new TypeNames();
   private final OwnThread thread;
   private Period measured = Period.NEVER;
   private Semantics semantics = Semantics.CURRENT;
 
-  /** Learns of what happens to machines, beside facts. */
+  /** Callbacks for machine events that are not facts. */
   public interface Hooks {
-    /** A sync is about to complete on a node's disk, or just did and its callback comes next. */
+    /** Called just before a sync completes, and just after it but before its callback. */
     void atSyncPoint(NodeId node, boolean complete);
 
-    /** A handler threw; its node is down from now on. */
+    /** Called when a handler has thrown, which takes its node down. */
     void threw(NodeId node, String handler, Throwable thrown);
 
-    /** A node went down, for whatever reason. */
+    /** Called when a node goes down for any reason. */
     default void stopped(NodeId node) {}
   }
 
-  /** A world in which nobody looks on which thread nodes act. */
+  /** Creates a world that does not check on which thread nodes act. */
   public World(
       Engine engine,
       Network network,
@@ -56,11 +56,11 @@ public final class World {
   }
 
   /**
-   * @param ordinals numbers equal decisions of one instant
-   * @param disk the disks of all machines
-   * @param clock the clocks of all machines
-   * @param hooks learns of what happens to machines
-   * @param thread the one of the run
+   * @param ordinals numbers equal decisions at one instant
+   * @param disk the disk settings of all machines
+   * @param clock the clock settings of all machines
+   * @param hooks receives machine events
+   * @param thread confines nodes to the simulation thread
    */
   public World(
       Engine engine,
@@ -81,7 +81,7 @@ public final class World {
     this.clock = clock;
     this.hooks = hooks;
     this.thread = thread;
-    this.handler = new Handler(choices);
+    this.handler = new RunningHandler(choices);
   }
 
   public Engine engine() {
@@ -116,17 +116,16 @@ public final class World {
     return hooks;
   }
 
-  /** Says when the load of machines is measured; before any of them starts. */
+  /** Sets the period in which load is measured; call before any machine starts. */
   public void measure(Period period) {
     measured = period;
   }
 
-  /** Says which version of simulated behaviour applies; before any machine starts. */
+  /** Sets the version of simulated behaviour; call before any machine starts. */
   public void follow(Semantics version) {
     semantics = version;
   }
 
-  /** The version of simulated behaviour. */
   public Semantics semantics() {
     return semantics;
   }
@@ -135,30 +134,24 @@ public final class World {
     return measured;
   }
 
-  /** The thread of the run. */
   OwnThread thread() {
     return thread;
   }
 
-  /** The node whose handler is running; null between handlers. */
+  /** Returns the node whose handler is running; null between handlers. */
   public @Nullable NodeId acting() {
     return handler.node();
   }
 
-  /**
-   * Chance that the seed decides, for what runs in the present handler and is not to change what
-   * the node draws there.
-   */
+  /** Returns a seeded generator for library code; its draws do not affect those of the node. */
   public RandomGenerator chanceAside() {
-    return handler.aside();
+    return handler.secondaryRandom();
   }
 
-  /** The handler that is running. */
-  Handler handler() {
+  RunningHandler handler() {
     return handler;
   }
 
-  /** The names of timers and messages, with their hashes. */
   TypeNames names() {
     return names;
   }

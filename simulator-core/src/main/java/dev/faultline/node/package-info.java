@@ -1,4 +1,4 @@
-/** What a protocol is written against: nodes, their context, timers, clients, and their lives. */
+/** The API for protocols ({@code Node}, {@code Context}, {@code Timer}) and its implementation. */
 @API(status = API.Status.INTERNAL)
 @NullMarked
 package dev.faultline.node;

@@ -5,20 +5,20 @@ import java.util.function.Consumer;
 import org.apiguardian.api.API;
 
 /**
- * A node that carries out the orders of an operator, one at a time. It asks the servers, and asks
- * again until an answer comes.
+ * An admin client: a node that executes admin commands one at a time. It sends requests to the
+ * servers, and retries until it gets a response.
  *
  * @param <M> the protocol's messages
  */
 @API(status = API.Status.STABLE)
 public interface Administrator<M> extends Node<M> {
   /**
-   * Starts to carry out an order. The last one has ended, or was given up.
+   * Starts executing a command. The previous command has completed or was abandoned.
    *
    * @param done called at most once, from a handler of this node
    */
   void carryOut(Order order, Consumer<OrderOutcome> done);
 
-  /** Stops asking for the present order. What has begun may still come to its end. */
+  /** Stops retrying the current command. Requests already sent may still take effect. */
   void giveUp();
 }

@@ -4,26 +4,26 @@ import dev.faultline.values.NodeId;
 import java.util.List;
 import org.apiguardian.api.API;
 
-/** What an operator asks of a running system. */
+/** An admin command: a membership change or leadership transfer that an operator requests. */
 @API(status = API.Status.STABLE)
 public sealed interface Order {
   /**
-   * A server that is no member becomes one.
+   * Adds a server as a member.
    *
-   * @param learner does it stay one that learns and has no vote?
+   * @param learner whether it stays a non-voting learner
    */
   record Add(NodeId server, boolean learner) implements Order {}
 
-  /** A member is one no more. */
+  /** Removes a member. */
   record Remove(NodeId server) implements Order {}
 
   /**
-   * Another server takes the place of a member, which may be dead. A member may be replaced by
-   * itself: the same server with another disk.
+   * Replaces a member, which may be down, with another server. A member can also replace itself,
+   * which means the same server with a new disk.
    */
   record Replace(NodeId server, NodeId by) implements Order {}
 
-  /** Exactly these servers are members with a vote afterwards. */
+  /** Makes exactly these servers the voting members. */
   record Members(List<NodeId> servers) implements Order {
     public Members {
       servers = List.copyOf(servers);
@@ -33,6 +33,6 @@ public sealed interface Order {
     }
   }
 
-  /** A member takes the lead. */
+  /** Transfers leadership to a member. */
   record Transfer(NodeId to) implements Order {}
 }

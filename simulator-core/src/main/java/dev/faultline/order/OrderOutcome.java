@@ -2,16 +2,16 @@ package dev.faultline.order;
 
 import org.apiguardian.api.API;
 
-/** How an order ended, for the administrator who had to see to it. */
+/** The outcome of an admin command. */
 @API(status = API.Status.STABLE)
 public sealed interface OrderOutcome {
-  /** It is carried out. */
+  /** The command succeeded. */
   record Done() implements OrderOutcome {}
 
   /**
-   * It is not carried out, and never will be.
+   * The command was rejected and will never take effect.
    *
-   * @param why the reason, in words that follow a colon: {@code "n4 is a member already"}
+   * @param why the reason, as a phrase that follows a colon: {@code "n4 is a member already"}
    */
   record Refused(String why) implements OrderOutcome {}
 }

@@ -1,4 +1,4 @@
-/** What an operator asks of a running system, and the program that sees to it. */
+/** Admin commands, such as membership changes, and the interface of the node that executes them. */
 @API(status = API.Status.INTERNAL)
 @NullMarked
 package dev.faultline.order;

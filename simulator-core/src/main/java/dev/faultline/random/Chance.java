@@ -8,49 +8,51 @@ import java.util.Optional;
 import org.apiguardian.api.API;
 
 /**
- * How the random decisions of a run are answered, other than by its seed alone. It is data: a
- * search strategy finds it, and a scenario file keeps it, so that the run can be had again.
+ * Overrides of the random draws that a run's seed would produce. A search strategy generates them
+ * and the scenario file stores them, so that the run can be replayed.
  */
 @API(status = API.Status.STABLE)
 public record Chance(
-    @About("Other futures of the same past.") List<Salt> salts,
-    @About("Each link and each server has a speed of its own, within what is declared.")
+    @About("Forks of the run: each changes the random draws from a given time on.")
+        List<Salt> salts,
+    @About("Gives each link and server a fixed speed within its declared distribution.")
         Optional<Priorities> priorities) {
-  /** The seed alone answers. */
+  /** No overrides: the seed alone determines every draw. */
   public static final Chance PLAIN = new Chance(List.of(), Optional.empty());
 
   public Chance {
     salts = salts.stream().sorted(Comparator.comparing(Salt::from)).toList();
   }
 
-  /** From a moment on, random decisions are answered differently; see {@link SaltedChoices}. */
+  /** Changes all random draws from a given time on; see {@link SaltedChoices}. */
   public record Salt(
-      @About("From this time on.") Duration from,
-      @About("Names the future: any whole number.") long salt) {}
+      @About("The time from which the random draws change.") Duration from,
+      @About("Any integer; selects the new random draws.") long salt) {}
 
-  /** Speeds that last, with few moments at which some change; see {@link PriorityChoices}. */
+  /** Fixed speeds of links and servers, with a few change points; see {@link PriorityChoices}. */
   public record Priorities(
-      @About("Names the speeds: any whole number.") long salt,
-      @About("When a quarter of the links and servers get another speed.") List<Duration> changes) {
+      @About("Any integer; selects the speeds.") long salt,
+      @About("The times at which a quarter of the links and servers change speed.")
+          List<Duration> changes) {
     public Priorities {
       changes = changes.stream().sorted().toList();
     }
   }
 
   /**
-   * Answers the decisions of a run.
+   * Returns the source of randomness for a run.
    *
-   * @param seed of the run
-   * @param end of the fault phase: the calm that follows has no priorities, because bounds on it
-   *     count on average luck
+   * @param seed the seed of the run
+   * @param end the end of the fault phase; priorities do not apply to the recovery phase, whose
+   *     bounds assume unbiased draws
    */
   public Choices choices(long seed, Duration end) {
-    Choices answers = new KeyedChoices(seed);
+    Choices source = new KeyedChoices(seed);
     for (Salt salt : salts) {
-      answers = new SaltedChoices(answers, salt.from().toNanos(), salt.salt());
+      source = new SaltedChoices(source, salt.from().toNanos(), salt.salt());
     }
     return priorities.isPresent()
-        ? new PriorityChoices(answers, priorities.get(), end.toNanos())
-        : answers;
+        ? new PriorityChoices(source, priorities.get(), end.toNanos())
+        : source;
   }
 }

@@ -6,16 +6,16 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Alters values the way bit errors do: one component of a record, through its constructor. */
+/** Simulates bit errors by altering one component of a record through its constructor. */
 public final class Corruption {
   private Corruption() {}
 
   /**
-   * A copy that differs in one place.
+   * Returns a copy of a value that differs in one place.
    *
-   * @param bits decide where and how
-   * @return empty when nothing in it can be altered, or when its own constructor refuses the
-   *     altered value, which counts as noticed
+   * @param bits random bits that select what is altered, and how
+   * @return empty if nothing can be altered, or if a constructor rejects the altered value, which
+   *     counts as detected corruption
    */
   public static Optional<Object> alter(Object value, long bits) {
     KeyedRandom random = new KeyedRandom(bits);
@@ -28,7 +28,7 @@ public final class Corruption {
       case Record record -> alteredRecord(record, random);
       case Long number -> Optional.of(number ^ (1L << random.nextInt(8)));
       case Integer number -> Optional.of(number ^ (1 << random.nextInt(8)));
-      case Boolean truth -> Optional.of(!truth);
+      case Boolean flag -> Optional.of(!flag);
       case String text -> Optional.of(alteredText(text, random));
       case Enum<?> constant -> alteredEnum(constant, random);
       case Optional<?> optional ->
@@ -60,9 +60,9 @@ public final class Corruption {
     if (text.isEmpty()) {
       return "?";
     }
-    int place = random.nextInt(text.length());
-    char other = (char) (text.charAt(place) ^ (1 << random.nextInt(3)));
-    return text.substring(0, place) + other + text.substring(place + 1);
+    int index = random.nextInt(text.length());
+    char other = (char) (text.charAt(index) ^ (1 << random.nextInt(3)));
+    return text.substring(0, index) + other + text.substring(index + 1);
   }
 
   private static Optional<Object> alteredEnum(Enum<?> constant, KeyedRandom random) {
@@ -78,11 +78,11 @@ public final class Corruption {
     if (list.isEmpty()) {
       return Optional.empty();
     }
-    int place = random.nextInt(list.size());
-    return altered(list.get(place), random)
+    int index = random.nextInt(list.size());
+    return altered(list.get(index), random)
         .map(changed -> {
           List<Object> copy = new ArrayList<>(list);
-          copy.set(place, changed);
+          copy.set(index, changed);
           return List.copyOf(copy);
         });
   }

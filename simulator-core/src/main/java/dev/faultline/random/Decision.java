@@ -3,52 +3,49 @@ package dev.faultline.random;
 import dev.faultline.values.Hash;
 import org.apiguardian.api.API;
 
-/**
- * The kinds of random decision. The name of a kind enters the key of its decisions, so a new kind
- * moves none of the others.
- */
+/** The kinds of random decision. Draws are keyed by name, so a new kind changes no others. */
 @API(status = API.Status.STABLE)
 public enum Decision {
-  /** Is a message lost? */
+  /** Whether a message is lost. */
   LOSS,
-  /** Is a message delivered twice? */
+  /** Whether a message is delivered twice. */
   DUPLICATE,
-  /** Is a message lost in a bad stretch of its link (burst loss)? */
+  /** Whether a message is lost while its link is in the bad state of burst loss. */
   BURST_LOSS,
-  /** How long does a message travel? */
+  /** The latency of a message. */
   DELAY,
-  /** How long does the second copy of a message travel? */
+  /** The latency of the second copy of a duplicated message. */
   DUPLICATE_DELAY,
-  /** Is a message altered on its way, and how? */
+  /** Whether and how a message is corrupted in transit. */
   CORRUPTION,
-  /** How long does a link stay in its good or bad state (burst loss)? */
+  /** How long a link stays in the good or bad state of burst loss. */
   BURST,
-  /** The generator of one handler invocation. */
+  /** The seed of the random generator of one handler invocation. */
   HANDLER,
-  /** How long does serving one message take? */
+  /** The service time of one message. */
   SERVICE_TIME,
-  /** How long does one disk sync take? */
+  /** The duration of one disk sync. */
   SYNC,
-  /** What does a crash leave of an unsynced write? */
+  /** Whether an unsynced write survives a crash, is lost or is torn. */
   CRASHED_WRITE,
-  /** What does latent corruption make of a record? */
+  /** Whether and how a record on disk is corrupted. */
   DISK_CORRUPTION,
-  /** Where does a node's clock start, and how fast does it run? */
+  /** The origin, offset and drift of a node's clock. */
   CLOCK,
-  /** When does a fault rule act next, on what, and how long? */
+  /** When a fault rule next injects its fault, and for how long. */
   FAULT,
-  /** Does a fault rule act on what just happened, after which delay, and how long? */
+  /** Whether a triggered fault rule fires, after what delay, and for how long. */
   STRIKE,
-  /** Which nodes does a fault hit? */
+  /** Which nodes a fault hits. */
   TARGET,
-  /** When does a client's next operation start? */
+  /** When a client's next operation starts. */
   OPERATION_TIME,
-  /** Which operation is it? */
+  /** Which operation a client performs next. */
   OPERATION;
 
   private final long key = Hash.of(name());
 
-  /** Is {@code when} the number of an item in a sequence, rather than virtual time? */
+  /** Returns whether {@code when} is an index in a sequence rather than virtual time. */
   boolean isNumbered() {
     return switch (this) {
       case BURST, CLOCK, FAULT, OPERATION_TIME, OPERATION -> true;
@@ -69,7 +66,7 @@ public enum Decision {
     };
   }
 
-  /** Is the answer a place within a distribution of durations? */
+  /** Returns whether the draw selects a quantile of a distribution of durations. */
   boolean isDelay() {
     return switch (this) {
       case DELAY, DUPLICATE_DELAY, SERVICE_TIME, SYNC -> true;
@@ -91,7 +88,7 @@ public enum Decision {
     };
   }
 
-  /** A 64-bit hash of the name. */
+  /** Returns a 64-bit hash of the name. */
   public long key() {
     return key;
   }

@@ -17,39 +17,39 @@ public sealed interface Distribution {
   /** The longest sample that any distribution gives: 1000 hours. */
   long MAX_NANOS = 1_000L * 3_600_000_000_000L;
 
-  /** Ready for many samples. */
+  /** Returns a sampler with precomputed parameters, for drawing many samples. */
   default Sampler sampler() {
     return Sampler.of(this);
   }
 
-  /** The duration at a quantile, in nanoseconds, from 64 random bits. */
+  /** Maps 64 random bits, read as a quantile, to a duration in nanoseconds. */
   default long sample(long bits) {
     return sampler().sample(bits);
   }
 
-  /** The longest duration that any sample can have. */
+  /** Returns the longest duration that any sample can have. */
   default Duration longest() {
     return Duration.ofNanos(sample(-1));
   }
 
-  /** Always the same. */
+  /** A constant duration. */
   record Constant(Duration value) implements Distribution {
     public Constant {
       Require.notNegative("value", value);
     }
   }
 
-  /** Every duration of a range is as likely as any other. */
+  /** The uniform distribution over a range. */
   record Uniform(DurationRange range) implements Distribution {}
 
-  /** Exponential: waits without memory. */
+  /** The exponential (memoryless) distribution. */
   record Exponential(Duration mean) implements Distribution {
     public Exponential {
       Require.notNegative("mean", mean);
     }
   }
 
-  /** Normal, cut off at zero: what would be negative is drawn from the rest. */
+  /** The normal distribution, truncated at zero. */
   record Normal(Duration mean, Duration deviation) implements Distribution {
     public Normal {
       Require.notNegative("mean", mean);
@@ -81,7 +81,7 @@ public sealed interface Distribution {
     }
   }
 
-  /** Durations that were measured; each as likely as any other. */
+  /** A uniform choice among measured durations. */
   record Empirical(List<Duration> values) implements Distribution {
     public Empirical {
       if (values.isEmpty()) {

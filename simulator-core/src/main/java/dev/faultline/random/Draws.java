@@ -4,33 +4,33 @@ import dev.faultline.values.Hash;
 import java.util.List;
 import java.util.function.ToLongFunction;
 
-/** Turns 64 random bits into answers. */
+/** Converts 64 random bits into numbers, booleans and selections. */
 public final class Draws {
   private Draws() {}
 
-  /** A number in [0, 1) with 53 bits. */
+  /** Returns a number in [0, 1) with 53 bits. */
   public static double unit(long bits) {
     return (bits >>> 11) * 0x1.0p-53;
   }
 
-  /** A number in (0, 1), both ends excluded. */
+  /** Returns a number in (0, 1), both ends excluded. */
   public static double openUnit(long bits) {
     return ((bits >>> 12) + 0.5) * 0x1.0p-52;
   }
 
-  /** True with the given probability; never for 0, always for 1. */
+  /** Returns true with the given probability; never for 0, always for 1. */
   public static boolean chance(long bits, double probability) {
     return unit(bits) < probability;
   }
 
-  /** A whole number from 0 to {@code bound - 1}; {@code bound} is at least 1. */
+  /** Returns a whole number from 0 to {@code bound - 1}; {@code bound} is at least 1. */
   public static int below(long bits, int bound) {
     return (int) Math.unsignedMultiplyHigh(bits, bound);
   }
 
   /**
-   * Picks the candidate whose key mixes highest with the random bits, so that removing another
-   * candidate does not change the pick.
+   * Picks the candidate with the highest hash of key and random bits (rendezvous hashing), so that
+   * removing another candidate does not change the result.
    *
    * @param candidates at least one, with different keys
    */

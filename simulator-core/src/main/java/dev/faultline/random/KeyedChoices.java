@@ -2,7 +2,7 @@ package dev.faultline.random;
 
 import dev.faultline.values.Hash;
 
-/** Chance as a pure function of the seed and of what is decided. */
+/** Derives each random draw as a pure function of the seed and the key of the decision. */
 public final class KeyedChoices implements Choices {
   private final long seed;
 

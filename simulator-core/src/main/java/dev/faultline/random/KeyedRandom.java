@@ -17,7 +17,7 @@ public final class KeyedRandom implements RandomGenerator {
   private double spareGaussian;
   private boolean hasSpareGaussian;
 
-  /** A generator whose numbers are a pure function of the key. */
+  /** Creates a generator whose numbers are a pure function of the key. */
   public KeyedRandom(long key) {
     state = key;
   }
@@ -204,8 +204,8 @@ public final class KeyedRandom implements RandomGenerator {
   }
 
   /**
-   * Not offered. JDK 22 added this method with an algorithm of its own; it is declared here so that
-   * no JDK's version is inherited.
+   * Unsupported. JDK 22 added this method with its own algorithm; it is declared here so that no
+   * JDK-specific implementation is inherited.
    *
    * @throws UnsupportedOperationException always
    */

@@ -30,7 +30,7 @@ public final class NormalQuantile {
 
   private NormalQuantile() {}
 
-  /** How many standard deviations above the mean a quantile in (0, 1) lies. */
+  /** Returns the z-score of a quantile in (0, 1). */
   public static double at(double quantile) {
     if (quantile < LOW) {
       return tail(StrictMath.sqrt(-2 * StrictMath.log(quantile)));
@@ -50,7 +50,7 @@ public final class NormalQuantile {
         / ((((D[0] * q + D[1]) * q + D[2]) * q + D[3]) * q + 1);
   }
 
-  /** The share of the normal distribution below so many standard deviations. */
+  /** Returns the standard normal cumulative distribution function at a z-score. */
   static double cumulative(double deviations) {
     double x = Math.abs(deviations) / StrictMath.sqrt(2);
     double t = 1 / (1 + 0.3275911 * x);

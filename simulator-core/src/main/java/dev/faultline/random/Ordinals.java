@@ -3,16 +3,16 @@ package dev.faultline.random;
 import java.util.Arrays;
 
 /**
- * Numbers equal decisions at one instant: the first gets 0, the next 1, and so on. Only the current
- * instant is remembered, so nothing is stored per node or per link.
+ * Numbers decisions that have the same key and the same instant: 0, 1, 2 and so on. Only the
+ * current instant is remembered, so nothing is stored per node or per link.
  */
 public final class Ordinals {
   /** A table up to this size stays in the processor's cache. */
-  private static final int SMALL = 1_024;
+  private static final int CACHE_FRIENDLY_SIZE = 1_024;
 
   private long instant = -1;
 
-  /** The first key of the instant, which is most often the only one, stays out of the table. */
+  /** The first key of an instant is usually the only one, so it is kept out of the table. */
   private long firstKey;
 
   private int firstCount;
@@ -24,10 +24,10 @@ public final class Ordinals {
   private int used;
 
   /**
-   * The number of this decision among those with the same key at this instant.
+   * Returns how many decisions with the same key came before this one at this instant.
    *
-   * @param key what is decided and for whom
-   * @param now virtual time, never less than in the call before
+   * @param key a hash of the kind and the subject of the decision
+   * @param now virtual time, never less than in the previous call
    */
   public int next(long key, long now) {
     if (now != instant) {
@@ -35,7 +35,7 @@ public final class Ordinals {
       firstKey = key;
       firstCount = 0;
       generation++;
-      if (keys.length > SMALL && used < keys.length / 16) {
+      if (keys.length > CACHE_FRIENDLY_SIZE && used < keys.length / 16) {
         shrink();
       }
       used = 0;
@@ -46,16 +46,16 @@ public final class Ordinals {
 
   private int nextInTable(long key) {
     int mask = keys.length - 1;
-    int place = (int) (key ^ (key >>> 32)) & mask;
-    while (generations[place] == generation) {
-      if (keys[place] == key) {
-        return ++counts[place];
+    int slot = (int) (key ^ (key >>> 32)) & mask;
+    while (generations[slot] == generation) {
+      if (keys[slot] == key) {
+        return ++counts[slot];
       }
-      place = (place + 1) & mask;
+      slot = (slot + 1) & mask;
     }
-    keys[place] = key;
-    counts[place] = 0;
-    generations[place] = generation;
+    keys[slot] = key;
+    counts[slot] = 0;
+    generations[slot] = generation;
     used++;
     if (used * 2 > keys.length) {
       grow();
@@ -63,11 +63,11 @@ public final class Ordinals {
     return 0;
   }
 
-  /** When ten thousand nodes start at one instant, later instants are not to pay for the room. */
+  /** Shrinks the table after a spike, such as 10 000 nodes starting at once, so it stays cached. */
   private void shrink() {
-    keys = new long[SMALL];
-    counts = new int[SMALL];
-    generations = new int[SMALL];
+    keys = new long[CACHE_FRIENDLY_SIZE];
+    counts = new int[CACHE_FRIENDLY_SIZE];
+    generations = new int[CACHE_FRIENDLY_SIZE];
     Arrays.fill(generations, generation - 1);
   }
 
@@ -82,13 +82,13 @@ public final class Ordinals {
     int mask = keys.length - 1;
     for (int i = 0; i < oldKeys.length; i++) {
       if (oldGenerations[i] == generation) {
-        int place = (int) (oldKeys[i] ^ (oldKeys[i] >>> 32)) & mask;
-        while (generations[place] == generation) {
-          place = (place + 1) & mask;
+        int slot = (int) (oldKeys[i] ^ (oldKeys[i] >>> 32)) & mask;
+        while (generations[slot] == generation) {
+          slot = (slot + 1) & mask;
         }
-        keys[place] = oldKeys[i];
-        counts[place] = oldCounts[i];
-        generations[place] = generation;
+        keys[slot] = oldKeys[i];
+        counts[slot] = oldCounts[i];
+        generations[slot] = generation;
       }
     }
   }

@@ -4,17 +4,17 @@ import dev.faultline.values.Hash;
 import java.time.Duration;
 
 /**
- * Random priorities with few change points. Each link and each server has a priority, and the
- * priority is the place of all its delays within their declared distribution: the messages of one
- * link are always fast, those of another always slow. At a change point some get another one.
+ * Random priorities with a few change points (PCT). Each link and each server has a priority, which
+ * fixes the quantile of all its delays within their declared distribution: one link is always fast,
+ * another always slow. At a change point some get a new priority.
  *
- * <p>After Burckhardt, Kothari, Musuvathi and Nagarakatte, "A Randomized Scheduler with
- * Probabilistic Guarantees of Finding Bugs", ASPLOS 2010, section 2: there a thread of highest
- * priority runs, and a change point lowers the priority of one thread. Here nobody is held back;
- * time decides who is first.
+ * <p>Adapted from Burckhardt, Kothari, Musuvathi and Nagarakatte, "A Randomized Scheduler with
+ * Probabilistic Guarantees of Finding Bugs", ASPLOS 2010, section 2. There the thread with the
+ * highest priority runs, and a change point lowers one thread's priority. Here nothing is blocked;
+ * the delays determine the order.
  */
 final class PriorityChoices implements Choices {
-  /** One in so many links and servers gets another priority at a change point. */
+  /** At a change point, one in this many links and servers gets a new priority. */
   private static final int CHANGED_ONE_IN = 4;
 
   private final Choices others;
@@ -23,8 +23,8 @@ final class PriorityChoices implements Choices {
   private final long end;
 
   /**
-   * @param others answer what is no delay
-   * @param end virtual nanoseconds; from then on the others answer everything
+   * @param others supplies all draws that are not delays
+   * @param end the virtual time in nanoseconds from which {@code others} supplies every draw
    */
   PriorityChoices(Choices others, Chance.Priorities priorities, long end) {
     this.others = others;
@@ -40,7 +40,7 @@ final class PriorityChoices implements Choices {
         : others.bits(decision, who, when, ordinal);
   }
 
-  /** The newest change point that concerns a link or server decides. */
+  /** Returns the priority set by the latest change point that affects this link or server. */
   private long priority(long key, long when) {
     for (int i = changes.length - 1; i >= 0; i--) {
       long drawn = Hash.combine(key, i);

@@ -3,9 +3,9 @@ package dev.faultline.random;
 import dev.faultline.values.Hash;
 
 /**
- * Another future of the same past: answers like another source before a moment, and differently
- * from then on. Decisions of numbered sequences keep their answers: operations, rules, clocks of
- * lives, stretches of burst loss.
+ * Forks a run: returns the same draws as another source before a given time, and different ones
+ * from then on. Draws of numbered sequences do not change: operations, fault rules, clocks and
+ * burst-loss intervals.
  */
 public final class SaltedChoices implements Choices {
   private final Choices before;
@@ -13,9 +13,9 @@ public final class SaltedChoices implements Choices {
   private final long salt;
 
   /**
-   * @param before answers until the moment
-   * @param fromNanos the moment, virtual nanoseconds
-   * @param salt names the future; 0 is a future like any other
+   * @param before the source of the draws before the fork
+   * @param fromNanos the time of the fork, in virtual nanoseconds
+   * @param salt selects the draws after the fork; 0 has no special meaning
    */
   public SaltedChoices(Choices before, long fromNanos, long salt) {
     this.before = before;

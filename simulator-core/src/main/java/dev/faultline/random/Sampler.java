@@ -5,14 +5,14 @@ import java.time.Duration;
 import java.util.List;
 import org.apiguardian.api.API;
 
-/** A distribution made ready for many samples: its parameters as plain numbers. */
+/** Draws samples from a {@link Distribution}, using precomputed parameters. */
 @FunctionalInterface
 @API(status = API.Status.STABLE)
 public interface Sampler {
-  /** The duration at a quantile, in nanoseconds, from 64 random bits. */
+  /** Maps 64 random bits, read as a quantile, to a duration in nanoseconds. */
   long sample(long bits);
 
-  /** Makes a distribution ready. */
+  /** Returns a sampler for a distribution. */
   static Sampler of(Distribution distribution) {
     return switch (distribution) {
       case Distribution.Constant(Duration value) -> constant(value.toNanos());
@@ -39,7 +39,7 @@ public interface Sampler {
   }
 
   private static Sampler exponential(double mean) {
-    return bits -> Nanos.exponential(mean, bits);
+    return bits -> FastMath.exponential(mean, bits);
   }
 
   private static Sampler normal(double mean, double sigma) {
@@ -49,17 +49,18 @@ public interface Sampler {
     double below = NormalQuantile.cumulative(-mean / sigma);
     return bits -> {
       double quantile = below + (1 - below) * Draws.openUnit(bits);
-      return Limits.clamp(mean + sigma * NormalQuantile.at(Math.min(quantile, Limits.BELOW_ONE)));
+      return SampleLimits.clamp(
+          mean + sigma * NormalQuantile.at(Math.min(quantile, SampleLimits.BELOW_ONE)));
     };
   }
 
   private static Sampler lognormal(double median, double p99) {
     double sigma = StrictMath.log(p99 / median) / NormalQuantile.OF_99_PERCENT;
-    return bits -> Nanos.exp(median, sigma * NormalQuantile.at(Draws.openUnit(bits)));
+    return bits -> FastMath.exp(median, sigma * NormalQuantile.at(Draws.openUnit(bits)));
   }
 
   private static Sampler pareto(double least, double shape) {
-    return bits -> Nanos.exp(least, -StrictMath.log1p(-Draws.unit(bits)) / shape);
+    return bits -> FastMath.exp(least, -StrictMath.log1p(-Draws.unit(bits)) / shape);
   }
 
   private static Sampler empirical(List<Duration> values) {

@@ -1,8 +1,9 @@
 /**
- * Chance, keyed by what is decided and never counted, and the distributions that shape it.
+ * Keyed random draws and probability distributions.
  *
- * <p>A key says which decision it is, whom it concerns and when: removing one thing from a run
- * leaves every unrelated decision as it was. That is what makes failures shrink.
+ * <p>Each draw is a function of its key (the kind of decision, its subject and its time), not of a
+ * position in a stream. Removing one thing from a run therefore leaves unrelated draws unchanged,
+ * which is what makes shrinking work.
  */
 @API(status = API.Status.INTERNAL)
 @NullMarked

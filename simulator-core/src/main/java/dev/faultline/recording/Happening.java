@@ -7,14 +7,14 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Something that a {@link Recording} keeps in the order in which it happened. Messages stay objects
- * until somebody reads them: turning all into text takes longer than the run.
+ * An entry of a {@link Recording}. Messages are kept as objects and formatted on demand, because
+ * formatting all of them takes longer than the run itself.
  */
 public sealed interface Happening {
-  /** The same as an entry of a trace, with everything in text. */
+  /** Formats this entry as a trace entry. */
   TraceEntry entry();
 
-  /** The text of users' messages comes from their code, whose mistakes are no matter of a trace. */
+  /** Calls {@code toString}, which is user code and must not break the trace if it throws. */
   private static String text(Object content) {
     try {
       return String.valueOf(content);
@@ -43,12 +43,12 @@ public sealed interface Happening {
       long cause,
       long message)
       implements Happening {
-    /** Did a fault begin or end? Then {@link #node} is none of the system. */
+    /** Returns whether a fault began or ended, in which case {@link #node} is not a real node. */
     public boolean isFault() {
       return kind == EventKind.FAULT || kind == EventKind.FAULT_END;
     }
 
-    /** What the message or operation says; empty when there is none. */
+    /** Returns the message or operation as text, or an empty string if there is none. */
     public String text() {
       return content == null ? "" : Happening.text(content);
     }
@@ -70,6 +70,6 @@ public sealed interface Happening {
     }
   }
 
-  /** A fact, or a message that reached nobody. */
+  /** A reported fact or a dropped message. */
   record Told(TraceEntry entry) implements Happening {}
 }

@@ -21,86 +21,90 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Everything that happened in a run, for those who tell, draw or export it. Made by running the
- * seed again, so that a run costs nothing extra until somebody wants to look.
+ * An in-memory record of a run, for explanations, charts and exports. It is made by replaying the
+ * seed, so runs that are never inspected pay nothing for it.
  */
 public class Recording implements Tape {
   /**
-   * So many events are kept, the last ones; then the older half is forgotten but for its facts, and
-   * for the lives of nodes. That is twenty times what people look through.
+   * The maximum number of events kept, far more than users browse. When it is reached, the older
+   * half is dropped, except for facts and for the starts and stops of nodes.
    */
-  private static final int MOST = 2_000_000;
+  private static final int MAX_EVENTS = 2_000_000;
 
-  /** So many are kept of a run of which only the end is wanted. */
-  private static final int END = 50_000;
+  /** The number of events kept when only the tail of a run is wanted. */
+  private static final int TAIL_EVENTS = 50_000;
 
-  /** With more servers than these it is fewer: a state may say something of each of them. */
+  /** With more servers than this the tail is shorter, because a state can mention every server. */
   private static final int MANY_SERVERS = 100;
 
-  private static final int SHORTEST_END = 500;
+  private static final int MIN_TAIL_EVENTS = 500;
 
-  private final int most;
+  private final int maxEvents;
   private final List<Happening> happenings = new ArrayList<>();
   private final List<Step> steps = new ArrayList<>();
   private final List<Step> starts = new ArrayList<>();
   private final List<TraceEntry.Reported> facts = new ArrayList<>();
   private final List<TraceEntry.Lost> lost = new ArrayList<>();
-  private final States states = new States();
+  private final StateTracker states = new StateTracker();
   private final List<Wait> waits = new ArrayList<>();
   private final List<Stop> stops = new ArrayList<>();
   private final Map<Class<?>, long[]> skippedFacts = new HashMap<>();
   private long skipped;
-  private long forgottenSteps;
-  private long forgottenHappenings;
+  private long droppedSteps;
+  private long droppedEntries;
   private final Map<Long, Wait> waiting = new HashMap<>();
-  private final Map<Long, Long> beginnings = new HashMap<>();
-  private final Map<Long, Long> endings = new HashMap<>();
+  private final Map<Long, Long> operationStarts = new HashMap<>();
+  private final Map<Long, Long> operationEnds = new HashMap<>();
 
   /**
-   * A message that was handled later than it was due.
+   * A message that was handled later than scheduled.
    *
-   * @param event that handled it; 0 while it waits
-   * @param from when it was due, or was sent if a fault made it late, virtual nanoseconds
+   * @param event the event that handled it; 0 while it is still waiting
+   * @param from its scheduled arrival, or its send time if a fault delayed it; virtual nanoseconds
    * @param to when it was handled
-   * @param why what kept it, in a few words
+   * @param why a short reason for the delay
    */
   public record Wait(long event, long from, long to, String why) {}
 
   /**
-   * A node stopped.
+   * The end of an incarnation of a node.
    *
-   * @param event in which it did
-   * @param unhandled how much waited for it that nobody handled
-   * @param writes how many writes to its disk did not survive
+   * @param event the event in which the node stopped
+   * @param unhandled the number of inbox entries that were discarded
+   * @param writes the number of disk writes that were lost
    */
   public record Stop(long event, long time, NodeId node, long unhandled, long writes) {}
 
-  /** Of a run of any length. */
+  /** Creates a recording for a run of any length. */
   public Recording() {
-    this(MOST);
+    this(MAX_EVENTS);
   }
 
   /**
-   * @param most so many events are kept
+   * @param maxEvents the maximum number of events kept
    */
-  Recording(int most) {
-    this.most = most;
+  Recording(int maxEvents) {
+    this.maxEvents = maxEvents;
   }
 
   /**
-   * Said before a run of about so many events: only its last ones are wanted, and of the time
-   * before them the lives of nodes. To keep millions and forget them again takes many times as long
-   * as the run.
+   * Keeps only the tail of a run of about {@code events} events, plus earlier starts and stops of
+   * nodes. Call it before the run: recording millions of events only to drop them takes many times
+   * as long as the run.
    */
   public void keepOnlyEndOf(long events, int servers) {
-    skipped = Math.max(0, events - Math.clamp(END * MANY_SERVERS / servers, SHORTEST_END, END));
+    skipped =
+        Math.max(
+            0,
+            events
+                - Math.clamp(TAIL_EVENTS * MANY_SERVERS / servers, MIN_TAIL_EVENTS, TAIL_EVENTS));
   }
 
   private boolean isSkipping() {
     return skipped > 0 && steps.isEmpty();
   }
 
-  // What a tape sees.
+  // Tape callbacks.
 
   @Override
   public void handled(
@@ -118,15 +122,15 @@ public class Recording implements Tape {
       starts.add(step);
     }
     if (event <= skipped) {
-      forgottenSteps++;
-      forgottenHappenings++;
+      droppedSteps++;
+      droppedEntries++;
       return;
     }
     if (isSkipping()) {
       states.catchUp(skipped);
     }
-    if (steps.size() == most) {
-      forgetHalf();
+    if (steps.size() == maxEvents) {
+      dropOlderHalf();
     }
     happenings.add(step);
     steps.add(step);
@@ -136,20 +140,20 @@ public class Recording implements Tape {
     }
   }
 
-  private void forgetHalf() {
-    Step first = steps.get(most / 2);
-    steps.subList(0, most / 2).clear();
-    forgottenSteps += most / 2;
-    int place = happenings.indexOf(first);
-    happenings.subList(0, place).clear();
-    forgottenHappenings += place;
+  private void dropOlderHalf() {
+    Step first = steps.get(maxEvents / 2);
+    steps.subList(0, maxEvents / 2).clear();
+    droppedSteps += maxEvents / 2;
+    int index = happenings.indexOf(first);
+    happenings.subList(0, index).clear();
+    droppedEntries += index;
   }
 
   @Override
   public void reported(TraceEntry.Reported fact) {
     if (isSkipping()) {
       skippedFacts.computeIfAbsent(fact.fact().getClass(), kind -> new long[1])[0]++;
-      forgottenHappenings++;
+      droppedEntries++;
       return;
     }
     happenings.add(new Told(fact));
@@ -160,7 +164,7 @@ public class Recording implements Tape {
   public void sent(
       long event, long time, NodeId from, NodeId to, String type, Object content, long number) {
     if (isSkipping()) {
-      forgottenHappenings++;
+      droppedEntries++;
       return;
     }
     happenings.add(new Sending(event, time, from, to, type, content, number));
@@ -169,7 +173,7 @@ public class Recording implements Tape {
   @Override
   public void lost(TraceEntry.Lost message) {
     if (isSkipping()) {
-      forgottenHappenings++;
+      droppedEntries++;
       return;
     }
     happenings.add(new Told(message));
@@ -177,7 +181,7 @@ public class Recording implements Tape {
     waiting.remove(message.message());
   }
 
-  /** What kept it first counts. */
+  /** Keeps only the first reason for which a message was held. */
   @Override
   public void held(long number, long time, String why) {
     if (!isSkipping()) {
@@ -208,62 +212,61 @@ public class Recording implements Tape {
   @Override
   public void began(long event, long operation) {
     if (!isSkipping()) {
-      beginnings.put(operation, event);
+      operationStarts.put(operation, event);
     }
   }
 
   @Override
   public void ended(long event, long operation) {
     if (!isSkipping()) {
-      endings.put(operation, event);
+      operationEnds.put(operation, event);
     }
   }
 
-  // What others ask.
+  // Queries.
 
-  /** How much happened before {@link #happenings} that is forgotten. */
+  /** Returns the number of entries before {@link #happenings} that were dropped. */
   public long forgotten() {
-    return forgottenHappenings;
+    return droppedEntries;
   }
 
-  /** How many events there were. */
+  /** Returns the total number of events, including dropped ones. */
   public long events() {
-    return forgottenSteps + steps.size();
+    return droppedSteps + steps.size();
   }
 
-  /** Everything in the order in which it happened. */
+  /** Returns the retained entries in chronological order. */
   public List<Happening> happenings() {
     return Collections.unmodifiableList(happenings);
   }
 
-  /** The events, in order. */
+  /** Returns the events, in order. */
   public List<Step> steps() {
     return Collections.unmodifiableList(steps);
   }
 
-  /** An event by its number. */
   public Optional<Step> step(long event) {
-    return event <= forgottenSteps || event > events()
+    return event <= droppedSteps || event > events()
         ? Optional.empty()
-        : Optional.of(steps.get((int) (event - forgottenSteps - 1)));
+        : Optional.of(steps.get((int) (event - droppedSteps - 1)));
   }
 
-  /** When an event happened, virtual nanoseconds; 0 for one that is not known. */
+  /** Returns the virtual time of an event in nanoseconds, or 0 if it was not retained. */
   public long timeOf(long event) {
     return step(event).map(Step::time).orElse(0L);
   }
 
-  /** The facts, in order. */
+  /** Returns the facts, in order. */
   public List<TraceEntry.Reported> facts() {
     return Collections.unmodifiableList(facts);
   }
 
-  /** How many facts came before those. */
+  /** Returns the number of facts before {@link #facts} that were not retained. */
   public long skippedFacts() {
     return skippedFacts.values().stream().mapToLong(count -> count[0]).sum();
   }
 
-  /** How many facts of each kind there were, skipped ones too. */
+  /** Returns how many facts of each kind there were, skipped ones too. */
   public SortedMap<String, Long> factCounts() {
     SortedMap<String, Long> counts = new TreeMap<>();
     skippedFacts.forEach((kind, count) -> counts.merge(kind.getSimpleName(), count[0], Long::sum));
@@ -271,43 +274,43 @@ public class Recording implements Tape {
     return counts;
   }
 
-  /** The messages that reached nobody. */
+  /** Returns the messages that were dropped. */
   public List<TraceEntry.Lost> lost() {
     return Collections.unmodifiableList(lost);
   }
 
-  /** What changed in the nodes' pictures of themselves, in order. */
+  /** Returns the changes in the nodes' state views, in order. */
   public List<StateChange> changes() {
     return Collections.unmodifiableList(states.changes());
   }
 
-  /** The messages that something held back. */
+  /** Returns the messages that were held back and handled late. */
   public List<Wait> waits() {
     return Collections.unmodifiableList(waits);
   }
 
-  /** The messages that were held back and never handled. */
+  /** Returns the messages that were held back and never handled. */
   public Collection<Wait> unhandled() {
     return Collections.unmodifiableCollection(waiting.values());
   }
 
-  /** The events in which nodes started, in order; none is forgotten. */
+  /** Returns all events in which nodes started, in order; these are never dropped. */
   public List<Step> starts() {
     return Collections.unmodifiableList(starts);
   }
 
-  /** The nodes that stopped. */
+  /** Returns all stops of nodes, in order. */
   public List<Stop> stops() {
     return Collections.unmodifiableList(stops);
   }
 
   /** The event in which a client began an operation of the history; 0 for one that never began. */
   public long beginning(long operation) {
-    return beginnings.getOrDefault(operation, 0L);
+    return operationStarts.getOrDefault(operation, 0L);
   }
 
-  /** The event in which an operation of the history ended; 0 when its time was up. */
+  /** Returns the event in which an operation of the history ended, or 0 if it timed out. */
   public long ending(long operation) {
-    return endings.getOrDefault(operation, 0L);
+    return operationEnds.getOrDefault(operation, 0L);
   }
 }

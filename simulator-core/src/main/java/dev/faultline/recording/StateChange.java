@@ -7,18 +7,18 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a node says of itself has changed in one field.
+ * A change of one field in a node's state view.
  *
- * @param event after which it was so
- * @param field its name; empty when the node stopped, which ends all its fields
+ * @param event the event after which the field had this value
+ * @param field the name of the field; empty if the node stopped, which clears all its fields
  */
 public record StateChange(long event, NodeId node, String field, @Nullable Object value) {
-  /** The node stopped. */
+  /** Returns the change that marks a node as stopped. */
   static StateChange stopped(long event, NodeId node) {
     return new StateChange(event, node, "", null);
   }
 
-  /** The value as people read it. */
+  /** Formats the value for display. */
   public String text() {
     return text(value);
   }

@@ -1,10 +1,10 @@
 package dev.faultline.recording;
 
-/** What nodes' pictures of themselves are made of. */
+/** Recognises nested state views by their class name. */
 public final class Views {
   private Views() {}
 
-  /** A part that is itself a picture of something has fields of its own; any other is a value. */
+  /** Returns whether a record is a nested view, whose fields are shown separately. */
   public static boolean isView(Record part) {
     return part.getClass().getSimpleName().endsWith("View");
   }

@@ -1,4 +1,4 @@
-/** What happened in a run, kept for those who tell, draw or export it. */
+/** In-memory recordings of runs, for explanations, charts and exports. */
 @API(status = API.Status.INTERNAL)
 @NullMarked
 package dev.faultline.recording;

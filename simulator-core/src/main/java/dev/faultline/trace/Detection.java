@@ -3,9 +3,7 @@ package dev.faultline.trace;
 import dev.faultline.values.NodeId;
 import org.apiguardian.api.API;
 
-/**
- * The fact that its node takes another for failed. The time to detect a fault ends with the first.
- */
+/** The fact that the reporting node suspects another. The first sets a fault's detection time. */
 @API(status = API.Status.STABLE)
 public interface Detection extends Fact {
   NodeId suspect();

@@ -3,11 +3,11 @@ package dev.faultline.trace;
 import org.apiguardian.api.API;
 
 /**
- * The fact that a request took effect. A run counts those that did so twice; a replica's copy is
- * none.
+ * The fact that a request was applied. A run counts the requests that were applied twice; applying
+ * a copy on a replica does not count.
  */
 @API(status = API.Status.STABLE)
 public interface Effectuation extends Fact {
-  /** A hash of the request's identity: the same for all its attempts and copies. */
+  /** Returns a hash that identifies the request across all its retries and duplicates. */
   long requestKey();
 }

@@ -6,12 +6,12 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * A node sent a message, or reported a fact, of a class that an invariant watches.
+ * The fact that a node sent a message, or reported a fact, of a class that an invariant watches.
  *
  * @param content the message without its envelopes, or the fact
- * @param to the receiver of a message
- * @param unsynced the node's cells and journals that held writes which no sync had covered; empty
- *     in the callback of a sync, where such writes belong to later requests
+ * @param to the receiver, if the content is a message
+ * @param unsynced the node's cells and journals that had unsynced writes; empty in a sync callback,
+ *     where such writes belong to later requests
  */
 public record Emitted<C>(C content, Optional<NodeId> to, List<String> unsynced)
     implements SilentFact {
@@ -19,7 +19,7 @@ public record Emitted<C>(C content, Optional<NodeId> to, List<String> unsynced)
     unsynced = List.copyOf(unsynced);
   }
 
-  /** What the node did, whatever the state of its disk: {@code sent Yes to n1}. */
+  /** Describes what the node did, without the state of its disk: {@code sent Yes to n1}. */
   public String action() {
     return content instanceof Fact fact && to.isEmpty()
         ? fact.inWords()

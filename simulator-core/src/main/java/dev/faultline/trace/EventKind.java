@@ -3,10 +3,10 @@ package dev.faultline.trace;
 import dev.faultline.values.Hash;
 import org.apiguardian.api.API;
 
-/** What kind of step an event is. */
+/** The kinds of simulation event. */
 @API(status = API.Status.STABLE)
 public enum EventKind {
-  /** A life of a node begins. */
+  /** A new incarnation of a node starts. */
   START,
   /** A node handles a message. */
   MESSAGE,

@@ -3,26 +3,26 @@ package dev.faultline.trace;
 import org.apiguardian.api.API;
 
 /**
- * Something a node reports because its paper says that it happened: {@code BecameLeader(term)},
- * {@code Committed(index, term, value)}. Invariants, coverage, traces and diagrams read facts and
- * nothing else of a node.
+ * A domain event that a node reports, named as in its protocol's paper: {@code BecameLeader(term)},
+ * {@code Committed(index, term, value)}. Invariants, coverage, traces and diagrams see a node only
+ * through its facts.
  *
- * <p>Facts are records whose components are numbers, booleans, strings, enums, {@link
- * dev.faultline.values.NodeId}, optionals, lists and records of such.
+ * <p>A fact must be a record whose components are numbers, booleans, strings, enums, {@link
+ * dev.faultline.values.NodeId}s, or optionals, lists and records of these.
  */
 @API(status = API.Status.STABLE)
 public interface Fact {
   /**
-   * What happened, in words that go on after the name of the node: {@code "became leader of term
-   * 4"}. The witness of a failure is told and recognised by them.
+   * Describes the fact as a phrase that follows the node's name: {@code "became leader of term 4"}.
+   * Stored failures use this text to describe and to recognise their witness.
    */
   default String inWords() {
-    return FactWords.of(this);
+    return FactFormatter.of(this);
   }
 
   /**
-   * Do these words tell it? Stored failures keep facts in words, so a fact whose words have changed
-   * knows the earlier ones too.
+   * Returns whether a text describes this fact. Stored failures keep facts as text, so a fact whose
+   * {@link #inWords} has changed must override this method to accept the old wording too.
    */
   default boolean isToldBy(String words) {
     return words.equals(inWords());

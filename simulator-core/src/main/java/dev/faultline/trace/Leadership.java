@@ -2,9 +2,9 @@ package dev.faultline.trace;
 
 import org.apiguardian.api.API;
 
-/** The fact that its node now leads the others. Fault targets named {@code leader} follow it. */
+/** The fact that the reporting node became the leader. The fault target {@code leader} uses it. */
 @API(status = API.Status.STABLE)
 public interface Leadership extends Fact {
-  /** The term, ballot, epoch or view in which the node leads; newer is greater. */
+  /** Returns the term, ballot, epoch or view in which the node leads; newer is greater. */
   long term();
 }

@@ -4,38 +4,36 @@ import java.util.Optional;
 import org.apiguardian.api.API;
 
 /**
- * The fact that a number of its node has changed: locks held, transactions in doubt, the length of
- * a queue. A run adds up what its nodes report, charts draw it over time, and scenarios can bound
- * it. A node that stops has none any more until it reports again, unless the level {@linkplain
- * #outlivesCrashes outlives crashes}.
+ * A gauge: the fact that a quantity on the reporting node has changed, such as locks held, in-doubt
+ * transactions or queue length. A run sums the values of all nodes, charts plot the sum, and
+ * scenarios can set limits on it. When a node stops, its value is zero until it reports again,
+ * unless the gauge {@linkplain #outlivesCrashes outlives crashes}.
  */
 @API(status = API.Status.STABLE)
 public interface Level extends Fact {
-  /** What is counted, in a word that scenarios can use: {@code inDoubt}. */
+  /** Returns the name of the gauge, as scenarios refer to it: {@code inDoubt}. */
   String level();
 
-  /** How many there are now, 0 or more. */
+  /** Returns the current value, which is at least 0. */
   long value();
 
   /**
-   * Is it about something that is still so while its node is down: what lies on its disk, or what
-   * others see? Then the node's next life says what became of it.
+   * Returns whether the value stays valid while the node is down, for example because it counts
+   * state on disk. If so, it is kept until the node's next incarnation reports a new one.
    */
   default boolean outlivesCrashes() {
     return false;
   }
 
-  /**
-   * Do nodes report their views of the same thing? Then the run takes the greatest, not the sum.
-   */
+  /** Returns whether nodes report views of one quantity, so that the maximum replaces the sum. */
   default boolean isOpinion() {
     return false;
   }
 
   /**
-   * The heading of its column where systems are compared, such as {@code half done}. The column
-   * says for how long each operation that changes something is counted here, on average. Empty for
-   * a level that has none.
+   * Returns the column heading in comparisons of systems, such as {@code half done}, or empty for
+   * no column. The column shows the mean time for which a mutating operation is counted in this
+   * gauge.
    */
   default Optional<String> comparedAs() {
     return Optional.empty();

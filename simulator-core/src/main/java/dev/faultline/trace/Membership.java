@@ -5,21 +5,18 @@ import java.util.List;
 import org.apiguardian.api.API;
 
 /**
- * The fact that its node learnt which servers are members with a vote from now on. Fault targets
- * such as {@code majority} and {@code follower} go by the newest of them.
+ * The fact that the reporting node has learnt a new set of voting members. Fault targets such as
+ * {@code majority} and {@code follower} use the latest one.
  */
 @API(status = API.Status.STABLE)
 public interface Membership extends Fact {
-  /** The place of the change in the order of all changes, such as its index in the log. */
+  /** Returns the position of this change among all membership changes, such as its log index. */
   long position();
 
-  /** The members with a vote, once the change is certain. */
+  /** Returns the voting members once the change is committed. */
   List<NodeId> members();
 
-  /**
-   * So many members hold a quorum of whatever they have to decide, whichever they are: a majority,
-   * unless a system says otherwise.
-   */
+  /** Returns the smallest n such that any n members form every quorum; by default a majority. */
   default int core() {
     return members().size() / 2 + 1;
   }

@@ -13,16 +13,15 @@ import org.jspecify.annotations.Nullable;
  * Numbers the events of a run, hashes them into its fingerprint, and collects the facts that their
  * handlers report.
  *
- * <p>A {@link Tape} sees the run only when somebody asked for it; it changes neither numbers nor
- * fingerprint.
+ * <p>An optional {@link Tape} observes the run; it changes neither the numbers nor the fingerprint.
  */
 public final class Recorder {
-  /** Sees the facts of an event after its handler returned. */
+  /** Receives the facts of an event after its handler has returned. */
   public interface FactListener {
-    /** One fact, in the order of reports. */
+    /** Called for each fact, in the order in which they were reported. */
     void on(Fact fact, NodeId node, long time, long event);
 
-    /** The same for a {@link SilentFact}. */
+    /** Called instead of {@link #on} for a {@link SilentFact}. */
     default void onSilent(Fact fact, NodeId node, long time, long event) {}
   }
 
@@ -30,10 +29,10 @@ public final class Recorder {
   private final long maxEvents;
   private final long maxEventsPerInstant;
   private final FactListener listener;
-  private final @Nullable Tape reader;
-  private final ClassTable<RecordHash> hashers = new ClassTable<>(RecordHash::of);
+  private final @Nullable Tape configuredTape;
+  private final ClassTable<RecordHasher> hashers = new ClassTable<>(RecordHasher::of);
 
-  /** By the class of a message or a fact. */
+  /** Caches how each class of message or fact is handled. */
   private final ClassTable<Handling> handling = new ClassTable<>(this::findHandling);
 
   private List<Class<?>> watched = List.of();
@@ -42,23 +41,22 @@ public final class Recorder {
   private boolean inSyncCallback;
 
   /**
-   * @param hasher null for a silent fact, and for what is no fact
-   * @param watched does an invariant want an {@link Emitted} for it?
+   * @param hasher null for a silent fact and for anything that is not a fact
+   * @param watched whether an invariant needs an {@link Emitted} for the class
    */
-  private record Handling(@Nullable RecordHash hasher, boolean watched) {}
+  private record Handling(@Nullable RecordHasher hasher, boolean watched) {}
 
-  /** How many facts the running handler has reported. */
   private int reported;
 
   private Fact[] facts = new Fact[16];
   private NodeId[] reporters = new NodeId[16];
 
-  /** Taken while the handler runs, so that a fact that cannot be hashed is its failure. */
+  /** Hashes are computed inside the handler, so that an unhashable fact fails that handler. */
   private long[] hashes = new long[16];
 
   private boolean[] silent = new boolean[16];
 
-  /** The one that was given, while it is to see something. */
+  /** The configured tape, or null while it is muted. */
   private @Nullable Tape tape;
 
   private boolean wantsDescriptions;
@@ -70,10 +68,10 @@ public final class Recorder {
   private @Nullable String exceeded;
 
   /**
-   * @param withContents do messages enter the fingerprint with all they say?
-   * @param maxEvents how many events a run may have
-   * @param maxEventsPerInstant how many at one moment
-   * @param tape sees everything; null for nobody
+   * @param withContents whether the contents of messages are hashed into the fingerprint
+   * @param maxEvents the maximum number of events in the run
+   * @param maxEventsPerInstant the maximum number of events at one instant
+   * @param tape an observer of the run, or null
    */
   public Recorder(
       boolean withContents,
@@ -85,19 +83,19 @@ public final class Recorder {
     this.maxEvents = maxEvents;
     this.maxEventsPerInstant = maxEventsPerInstant;
     this.listener = listener;
-    this.reader = tape;
+    this.configuredTape = tape;
     mute(false);
   }
 
-  /** Lets the tape see nothing, or everything again. */
+  /** Mutes or unmutes the tape. */
   public void mute(boolean muted) {
-    tape = muted ? null : reader;
+    tape = muted ? null : configuredTape;
     wantsDescriptions = withContents || tape != null;
   }
 
   /**
-   * An event begins; its handler runs next. What needs more than hashes goes to {@link #describe},
-   * which is worth calling only when {@link #wantsDescriptions} says so.
+   * Begins an event, just before its handler runs. Callers pass further details to {@link
+   * #describe} if {@link #wantsDescriptions} is true.
    *
    * @param node the hash of the name of the node
    * @param peer the hash of the name of the sender; 0 for none
@@ -114,7 +112,7 @@ public final class Recorder {
     return events;
   }
 
-  /** Does somebody want to know more about each event than its hashes? */
+  /** Returns whether {@link #describe} has to be called for each event. */
   public boolean wantsDescriptions() {
     return wantsDescriptions;
   }
@@ -155,7 +153,7 @@ public final class Recorder {
     }
   }
 
-  /** The running handler reports a fact. */
+  /** Queues a fact that the running handler reports. */
   public void report(NodeId node, Fact fact) {
     Handling how = handling.get(fact.getClass());
     if (how.watched()) {
@@ -165,7 +163,7 @@ public final class Recorder {
   }
 
   /**
-   * From the first event on, messages and facts of these classes cause an {@link Emitted}.
+   * Makes messages and facts of these classes produce an {@link Emitted}; call before any event.
    *
    * @param unsyncedOf names the cells and journals of a machine that hold unsynced writes
    */
@@ -175,17 +173,17 @@ public final class Recorder {
     unsynced = unsyncedOf;
   }
 
-  /** Is any class watched? */
+  /** Returns whether any class is watched. */
   public boolean isWatching() {
     return watching;
   }
 
-  /** Are messages of this class watched? */
+  /** Returns whether messages of this class are watched. */
   public boolean watches(Class<?> message) {
     return handling.get(message).watched();
   }
 
-  /** The running handler sends a message that is {@linkplain #watches watched}. */
+  /** Records that the running handler sent a {@linkplain #watches watched} message. */
   public void sent(NodeId node, NodeId to, Object message) {
     emitted(node, Optional.of(to), message);
   }
@@ -202,7 +200,7 @@ public final class Recorder {
         watched.stream().anyMatch(wanted -> wanted.isAssignableFrom(type)));
   }
 
-  private void queue(NodeId node, Fact fact, @Nullable RecordHash hasher) {
+  private void queue(NodeId node, Fact fact, @Nullable RecordHasher hasher) {
     if (reported == facts.length) {
       facts = Arrays.copyOf(facts, reported * 2);
       reporters = Arrays.copyOf(reporters, reported * 2);
@@ -215,20 +213,20 @@ public final class Recorder {
     reporters[reported++] = node;
   }
 
-  /** Its {@link StructuralHash}. */
+  /** Returns the {@link StructuralHash} of a record. */
   private long hash(Object record) {
     return hashers.get(record.getClass()).hash(record);
   }
 
-  /** The handler of the current event has returned: its facts are judged, in order. */
+  /** Ends the current event, and passes its facts to the listener in order. */
   public void end() {
     if (reported > 0) {
-      judgeFacts();
+      publishFacts();
     }
     current = 0;
   }
 
-  private void judgeFacts() {
+  private void publishFacts() {
     long event = current;
     for (int i = 0; i < reported; i++) {
       Fact fact = facts[i];
@@ -246,42 +244,42 @@ public final class Recorder {
     reported = 0;
   }
 
-  /** Hashes something else that belongs to the run: the end of an operation, say. */
+  /** Adds a record that is not an event, such as an operation's outcome, to the fingerprint. */
   public void add(long now, Object record) {
     fingerprint = Hash.combine(fingerprint ^ now, hash(record));
   }
 
-  /** Who sees everything that happens now; null for nobody. */
+  /** Returns the tape, or null if there is none or it is muted. */
   public @Nullable Tape tape() {
     return tape;
   }
 
-  /** The number of the running event; 0 between events. */
+  /** Returns the number of the running event; 0 between events. */
   public long current() {
     return current;
   }
 
-  /** How many events there were. */
+  /** Returns the number of events so far. */
   public long events() {
     return events;
   }
 
-  /** The hash over everything so far. */
+  /** Returns the hash of everything that has happened so far. */
   public long fingerprint() {
     return fingerprint;
   }
 
-  /** Another bound was exceeded. */
+  /** Records that the run exceeded a limit that is checked elsewhere. */
   public void exceed(String bound) {
     exceeded = bound;
   }
 
-  /** Was a bound exceeded? */
+  /** Returns whether the run has exceeded a limit. */
   public boolean isExceeded() {
     return exceeded != null;
   }
 
-  /** Which bound was exceeded, if one was. */
+  /** Describes the limit that the run exceeded, if any. */
   public Optional<String> exceeded() {
     return Optional.ofNullable(exceeded);
   }

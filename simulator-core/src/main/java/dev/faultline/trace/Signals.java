@@ -1,6 +1,6 @@
 package dev.faultline.trace;
 
-/** The handlers that a node's kernel starts. In a trace their kind is that of timers. */
+/** The names of handlers that the simulated kernel invokes. Traces list them as timer events. */
 public final class Signals {
   public static final String STOP = "stop signal";
   public static final String REFUSED = "connection refused";
@@ -8,7 +8,7 @@ public final class Signals {
 
   private Signals() {}
 
-  /** Whether the type of such an event is one of these, and not the name of a timer. */
+  /** Returns whether the type of a timer event is a signal rather than the name of a timer. */
   public static boolean include(String type) {
     return type.equals(STOP) || type.equals(REFUSED) || type.equals(DISCONNECTED);
   }

@@ -1,7 +1,7 @@
 package dev.faultline.trace;
 
 /**
- * A fact that only invariants see. It is in no fingerprint, in a trace only where it breaks a rule,
- * and no fault can wait for it, so a protocol can gain one without changing its stored runs.
+ * A fact that only invariants see. It is not fingerprinted, is only traced if it violates an
+ * invariant, and cannot trigger a fault, so a protocol can add one without changing stored runs.
  */
 public interface SilentFact extends Fact {}

@@ -14,11 +14,11 @@ import java.util.SortedSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A 64-bit hash of what a fact, an operation or a message says: of its components, never of
- * identities, so that it is the same on every JVM.
+ * A 64-bit hash of the content of a fact, operation or message. It never depends on object
+ * identity, so it is the same on every JVM.
  */
 public final class StructuralHash {
-  private static final long NOTHING = Hash.of("nothing");
+  private static final long NULL_HASH = Hash.of("nothing");
 
   private StructuralHash() {}
 
@@ -29,47 +29,47 @@ public final class StructuralHash {
    *     unordered set or map, an array, a mutable or unknown class
    */
   public static long of(Object record) {
-    return RecordHash.of(record.getClass()).hash(record);
+    return RecordHasher.of(record.getClass()).hash(record);
   }
 
-  /** The hash of a text: the language specifies {@link String#hashCode}, and the JVM keeps it. */
+  /** Hashes a string with {@link String#hashCode}, which is fully specified and cached. */
   static long ofText(@Nullable String text) {
-    return text == null ? NOTHING : Hash.mix(((long) text.length() << 32) ^ text.hashCode());
+    return text == null ? NULL_HASH : Hash.mix(((long) text.length() << 32) ^ text.hashCode());
   }
 
   static long ofNode(@Nullable NodeId node) {
-    return node == null ? NOTHING : node.key();
+    return node == null ? NULL_HASH : node.key();
   }
 
-  static long ofTruth(boolean truth) {
-    return truth ? 1 : 2;
+  static long ofBoolean(boolean flag) {
+    return flag ? 1 : 2;
   }
 
   static long ofConstant(@Nullable Enum<?> constant) {
-    return constant == null ? NOTHING : ofText(constant.name());
+    return constant == null ? NULL_HASH : ofText(constant.name());
   }
 
   static long ofDuration(@Nullable Duration duration) {
-    return duration == null ? NOTHING : duration.toNanos();
+    return duration == null ? NULL_HASH : duration.toNanos();
   }
 
   static long ofValue(@Nullable Object value) {
     return switch (value) {
-      case null -> NOTHING;
+      case null -> NULL_HASH;
       case String text -> ofText(text);
       case NodeId node -> ofNode(node);
       case Foreign<?> foreign -> ofText(foreign.toString());
       case Record record -> of(record);
       case Long number -> number;
       case Integer number -> number;
-      case Boolean truth -> ofTruth(truth);
+      case Boolean flag -> ofBoolean(flag);
       case Enum<?> constant -> ofConstant(constant);
       case Optional<?> optional -> ofValue(optional.orElse(null));
       case List<?> list -> ofAll(list);
       case SortedSet<?> set -> ofAll(set);
       case SortedMap<?, ?> map -> ofEntries(map);
       case OptionalLong optional ->
-          optional.isPresent() ? Hash.combine(1, optional.getAsLong()) : NOTHING;
+          optional.isPresent() ? Hash.combine(1, optional.getAsLong()) : NULL_HASH;
       case Double number -> Double.doubleToLongBits(number);
       case Byte number -> number;
       case Short number -> number;

@@ -6,23 +6,20 @@ import java.util.function.Supplier;
 import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Sees what happens in a run while it happens, as objects that nobody has turned into text yet.
- * Nothing it does changes the run.
- */
+/** A trace listener: receives a run's events as unformatted objects. It cannot affect the run. */
 @API(status = API.Status.STABLE)
 public interface Tape {
-  /** Why a message was held that a fault made late. */
+  /** The hold reason for a message that a fault delayed. */
   String DELAYED = "a fault delayed it";
 
-  /** Why a message was held that did not get through a clogged link. */
+  /** The hold reason for a message on a clogged link. */
   String CLOGGED = "its link was clogged";
 
-  /** Why a message was held that TCP sent again, or that waited behind such a one. */
+  /** The hold reason for a message that TCP retransmitted, or that queued behind one. */
   String RETRANSMITTED = "it or an earlier one was retransmitted";
 
   /**
-   * An event begins; its handler runs next.
+   * Called when an event begins, before its handler runs.
    *
    * @param peer the sender of a message, or whom a fault hits
    * @param content the message or operation, if it has one
@@ -40,52 +37,52 @@ public interface Tape {
       long cause,
       long message);
 
-  /** A node reported a fact; its handler has returned. */
+  /** Called for each fact that a node reported, after its handler has returned. */
   void reported(TraceEntry.Reported fact);
 
   /**
-   * A message was sent.
+   * Called when a message is sent.
    *
-   * @param type the name of its class, or of what it carries for another protocol
-   * @param number its number, from 1
+   * @param type the simple name of its class, or of its content if it is an envelope
+   * @param number the sequence number of the message, from 1
    */
   void sent(
       long event, long time, NodeId from, NodeId to, String type, Object content, long number);
 
-  /** A message reached nobody. */
+  /** Called when a message is dropped. */
   void lost(TraceEntry.Lost message);
 
   /**
-   * A message that is due has to wait.
+   * Called when a message is held back beyond its scheduled time.
    *
-   * @param number of the message
-   * @param why what keeps it, in a few words
+   * @param number the sequence number of the message
+   * @param why a short reason
    */
   default void held(long number, long time, String why) {}
 
   /**
-   * A handler of a node has returned.
+   * Called after a node's handler has returned.
    *
-   * @param view makes the node's picture of itself, which may cost more than the handler did
+   * @param view builds a snapshot of the node's state, which may cost more than the handler did
    */
   default void acted(long event, NodeId node, Supplier<Optional<Record>> view) {
-    view.get().ifPresent(picture -> state(event, node, picture));
+    view.get().ifPresent(snapshot -> state(event, node, snapshot));
   }
 
-  /** A node's picture of itself after one of its handlers. */
+  /** Called with a snapshot of a node's state after one of its handlers. */
   default void state(long event, NodeId node, Record view) {}
 
   /**
-   * A node stopped.
+   * Called when a node stops.
    *
-   * @param unhandled how much waited for it that nobody will handle
-   * @param writes how many writes to its disk did not survive
+   * @param unhandled the number of inbox entries that were discarded
+   * @param writes the number of disk writes that were lost
    */
   default void stopped(long event, long time, NodeId node, long unhandled, long writes) {}
 
-  /** A client begins an operation in an event; the operation's number is that of the history. */
+  /** Called when a client starts an operation, which is numbered as in the history. */
   default void began(long event, long operation) {}
 
-  /** An operation is over: in an event, or, with 0, because its time was up. */
+  /** Called when an operation ends; {@code event} is 0 if it timed out. */
   default void ended(long event, long operation) {}
 }

@@ -7,9 +7,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells somebody what happens as entries of a trace, with everything in text.
+ * A tape that formats what happens as trace entries and passes them to a consumer.
  *
- * @param sink gets each entry
+ * @param sink receives each entry
  */
 public record TapeToEntries(Consumer<TraceEntry> sink) implements Tape {
   @Override
@@ -45,7 +45,7 @@ public record TapeToEntries(Consumer<TraceEntry> sink) implements Tape {
     sink.accept(message);
   }
 
-  /** A trace has no states. */
+  /** Does nothing, because a trace does not contain node states. */
   @Override
   public void acted(long event, NodeId node, Supplier<Optional<Record>> view) {}
 }

@@ -7,7 +7,7 @@ import org.apiguardian.api.API;
 /** A line of a trace. Times are virtual nanoseconds. */
 @API(status = API.Status.STABLE)
 public sealed interface TraceEntry {
-  /** When it happened. */
+  /** Returns the virtual time of the entry. */
   long time();
 
   /**
@@ -31,7 +31,7 @@ public sealed interface TraceEntry {
       long cause,
       long message)
       implements TraceEntry {
-    /** One that no message caused. */
+    /** Creates an event that was not caused by a message. */
     public Handled(
         long id,
         long time,
@@ -49,7 +49,7 @@ public sealed interface TraceEntry {
   record Reported(long event, long time, NodeId node, Fact fact) implements TraceEntry {}
 
   /**
-   * A message that reached nobody.
+   * A message that was dropped.
    *
    * @param event the event that sent it, or after which it arrived
    * @param why {@code lost}, {@code cut}, {@code down}, {@code corrupt}
@@ -57,7 +57,7 @@ public sealed interface TraceEntry {
    */
   record Lost(long event, long time, NodeId from, NodeId to, String type, String why, long message)
       implements TraceEntry {
-    /** One whose sending nobody looks for. */
+    /** Creates an entry without a message number. */
     public Lost(long event, long time, NodeId from, NodeId to, String type, String why) {
       this(event, time, from, to, type, why, 0);
     }
@@ -66,12 +66,12 @@ public sealed interface TraceEntry {
   /**
    * A message that was sent.
    *
-   * @param message its number, from 1; what arrives, twice perhaps, or is lost has the same
+   * @param message its sequence number, from 1; the entries for its delivery or loss repeat it
    */
   record Sent(
       long event, long time, NodeId from, NodeId to, String type, String content, long message)
       implements TraceEntry {
-    /** One whose arrival nobody looks for. */
+    /** Creates an entry without a message number. */
     public Sent(long event, long time, NodeId from, NodeId to, String type, String content) {
       this(event, time, from, to, type, content, 0);
     }

@@ -17,12 +17,12 @@ public record TypeName(String name, long key) {
         }
       };
 
-  /** A name with its hash. */
+  /** Returns the type name for a string. */
   public static TypeName of(String name) {
     return new TypeName(name, Hash.of(name));
   }
 
-  /** The simple name of a class. */
+  /** Returns the type name for the simple name of a class. */
   public static TypeName of(Class<?> type) {
     return OF_CLASS.get(type);
   }

@@ -1,4 +1,4 @@
-/** What happened in a run: facts, the fingerprint over every event, and the recorded trace. */
+/** Observation of a run: the facts that nodes report, the fingerprint, and the trace. */
 @API(status = API.Status.INTERNAL)
 @NullMarked
 package dev.faultline.trace;

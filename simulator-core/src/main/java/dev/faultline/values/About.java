@@ -7,13 +7,13 @@ import java.lang.annotation.Target;
 import org.apiguardian.api.API;
 
 /**
- * One sentence for people about a setting or a type: what it is, its unit and its limits. The YAML
- * schema, {@code list} and editors show it.
+ * A one-sentence description of a setting or type: its meaning, unit and limits. The YAML schema,
+ * {@code list} and editors show it.
  */
 @Retention(RetentionPolicy.RUNTIME)
 @Target({ElementType.RECORD_COMPONENT, ElementType.FIELD, ElementType.METHOD, ElementType.TYPE})
 @API(status = API.Status.STABLE)
 public @interface About {
-  /** The sentence. */
+  /** The description. */
   String value();
 }

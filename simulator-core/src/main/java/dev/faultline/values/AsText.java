@@ -7,19 +7,17 @@ import java.lang.annotation.Target;
 import org.apiguardian.api.API;
 
 /**
- * A type whose values are one text in scenarios: {@code 30 money}. Its static method {@code
- * parse(String)} reads one, or throws an {@link IllegalArgumentException} that says what is wrong;
- * {@code toString} is the inverse.
+ * Marks a type that scenarios write as a single string, such as {@code 30 money}. The type needs a
+ * static method {@code parse(String)} that throws a descriptive {@link IllegalArgumentException} on
+ * bad input, and a {@code toString} that is its inverse.
  */
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.TYPE)
 @API(status = API.Status.STABLE)
 public @interface AsText {
-  /** What is expected, for messages: {@code "an amount such as 1 item"}. */
+  /** The expected format, for error messages: {@code "an amount such as 1 item"}. */
   String what();
 
-  /**
-   * What the text looks like, for editors: a regular expression that JavaScript understands too.
-   */
+  /** A regular expression for the string, used by editors. It must also be valid in JavaScript. */
   String pattern();
 }

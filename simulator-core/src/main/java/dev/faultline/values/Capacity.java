@@ -3,9 +3,9 @@ package dev.faultline.values;
 import org.apiguardian.api.API;
 
 /**
- * How many there may be at once; written as a number, or {@code unlimited}.
+ * An upper limit on a count, written as a number or {@code unlimited}.
  *
- * @param most at least 0
+ * @param most the limit, at least 0
  */
 @API(status = API.Status.STABLE)
 public record Capacity(int most) {

@@ -4,39 +4,39 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A value for each class, computed when it is first asked for: a {@link ClassValue} for one thread,
- * cheap enough to ask at every event. It cannot be iterated, so identities never reach a run.
+ * A lazily computed value per class: a single-threaded {@link ClassValue} that is cheap enough to
+ * query on every event. It cannot be iterated, so identity hash codes never affect a run.
  */
 public final class ClassTable<V> {
-  /** Sparse, so that classes seldom collide: a second probe is a mispredicted branch. */
-  private static final int PLACES = 256;
+  /** The table is sparse because a collision costs a second probe and a mispredicted branch. */
+  private static final int BUCKETS = 256;
 
-  private record Entry<V>(Class<?> type, V value, @Nullable Entry<V> other) {}
+  private record Entry<V>(Class<?> type, V value, @Nullable Entry<V> next) {}
 
   private final Function<Class<?>, V> compute;
 
-  @SuppressWarnings("unchecked") // only entries of V are put there
-  private final @Nullable Entry<V>[] entries = (Entry<V>[]) new Entry<?>[PLACES];
+  @SuppressWarnings("unchecked") // The array only holds entries of V.
+  private final @Nullable Entry<V>[] entries = (Entry<V>[]) new Entry<?>[BUCKETS];
 
   public ClassTable(Function<Class<?>, V> compute) {
     this.compute = compute;
   }
 
-  /** The value of a class. */
+  /** Returns the value for a class, computing it on first use. */
   public V get(Class<?> type) {
-    int place = type.hashCode() & (PLACES - 1);
-    Entry<V> first = entries[place];
-    return first != null && first.type() == type ? first.value() : search(type, place);
+    int bucket = type.hashCode() & (BUCKETS - 1);
+    Entry<V> first = entries[bucket];
+    return first != null && first.type() == type ? first.value() : search(type, bucket);
   }
 
-  private V search(Class<?> type, int place) {
-    for (Entry<V> entry = entries[place]; entry != null; entry = entry.other()) {
+  private V search(Class<?> type, int bucket) {
+    for (Entry<V> entry = entries[bucket]; entry != null; entry = entry.next()) {
       if (entry.type() == type) {
         return entry.value();
       }
     }
     V value = compute.apply(type);
-    entries[place] = new Entry<>(type, value, entries[place]);
+    entries[bucket] = new Entry<>(type, value, entries[bucket]);
     return value;
   }
 }

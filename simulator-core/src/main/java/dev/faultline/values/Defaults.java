@@ -7,8 +7,8 @@ import java.lang.annotation.Target;
 import org.apiguardian.api.API;
 
 /**
- * Marks the constant of a record inside a configuration that has the values of keys that are left
- * out. Such a record is a section; an optional one may also be written as {@code true} or {@code
+ * Marks the constant that holds the default values of a record nested in a configuration. Such a
+ * record is called a section; an optional section may also be written as {@code true} or {@code
  * false}.
  */
 @Retention(RetentionPolicy.RUNTIME)

@@ -13,7 +13,7 @@ import org.apiguardian.api.API;
  */
 @API(status = API.Status.STABLE)
 public record Drift(long partsPerBillion) {
-  /** A clock that runs true. */
+  /** No drift: the clock runs at true speed. */
   public static final Drift NONE = new Drift(0);
 
   private static final String EXPECTED = "a drift such as 200ppm, 50ppb or 10%";

@@ -26,7 +26,7 @@ public record DurationRange(Duration min, Duration max) {
     }
   }
 
-  /** A range of one. */
+  /** Returns the range that contains only the given duration. */
   public static DurationRange of(Duration only) {
     return new DurationRange(only, only);
   }
@@ -45,7 +45,7 @@ public record DurationRange(Duration min, Duration max) {
         Durations.parse(text.substring(0, dots)), Durations.parse(text.substring(dots + 2)));
   }
 
-  /** A duration of this range, in nanoseconds, from 64 random bits; both ends can come up. */
+  /** Maps 64 random bits to a duration in this range, in nanoseconds; both ends are inclusive. */
   public long draw(long bits) {
     long span = max.toNanos() - min.toNanos();
     return min.toNanos() + Math.unsignedMultiplyHigh(bits, span + 1);

@@ -9,7 +9,8 @@ import java.util.regex.Pattern;
 
 /** Reads and prints lengths of virtual time: {@code 150ms}, {@code 1.5s}, {@code 2m}. */
 public final class Durations {
-  private static final Pattern FORM = Pattern.compile("([0-9]*\\.?[0-9]+)\\s*(ns|us|µs|ms|s|m|h)");
+  private static final Pattern SYNTAX =
+      Pattern.compile("([0-9]*\\.?[0-9]+)\\s*(ns|us|µs|ms|s|m|h)");
   private static final String EXPECTED = "a duration with a unit such as 150ms, 2s or 1m";
 
   /** The longest duration a scenario may name: 10 000 hours, far from any overflow. */
@@ -31,7 +32,7 @@ public final class Durations {
 
   /** Like {@link #parse}, in nanoseconds. */
   public static long parseNanos(String text) {
-    Matcher matcher = FORM.matcher(text.strip());
+    Matcher matcher = SYNTAX.matcher(text.strip());
     if (!matcher.matches() || matcher.group(1).length() > 30) {
       throw new IllegalArgumentException("expected " + EXPECTED + ", got '" + text + "'");
     }
@@ -63,7 +64,7 @@ public final class Durations {
     return magnitude >= 1_000L ? plain(nanos, 3) + "us" : nanos + "ns";
   }
 
-  /** As a sentence says it, with a space and to four digits: {@code 3 s}. */
+  /** Formats a duration for prose, with a space and four significant digits: {@code 3 s}. */
   public static String words(Duration duration) {
     BigDecimal rounded = BigDecimal.valueOf(duration.toNanos()).round(FOUR_DIGITS);
     return format(rounded.longValueExact()).replaceFirst("([a-z]+)$", " $1");

@@ -4,11 +4,11 @@ import java.util.Objects;
 import org.apiguardian.api.API;
 
 /**
- * An object of a library as a part of a message or a fact. Whatever looks at it sees its text: the
- * trace, the report page, and {@code --verify}, which compares the texts of two runs.
+ * Wraps a third-party object so that it can be part of a message or a fact. The trace, the report
+ * page and {@code --verify}, which compares two runs, all use its string form.
  *
- * @param object is not changed any more; its {@link Object#toString} says what is in it, and not
- *     where it lies in memory
+ * @param object must not be modified afterwards; its {@link Object#toString} must describe its
+ *     content, not its identity
  */
 @API(status = API.Status.STABLE)
 public record Foreign<T>(T object) {

@@ -5,8 +5,8 @@ final class NaturalOrder {
   private NaturalOrder() {}
 
   /**
-   * For a letter and a number, as most names are, a positive value that orders like {@link
-   * #compare}; otherwise 0.
+   * Returns a positive key that sorts like {@link #compare} if the name is one letter followed by a
+   * number, as most are; otherwise 0.
    */
   static long sortKey(String name) {
     int length = name.length();

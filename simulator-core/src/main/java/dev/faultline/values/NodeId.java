@@ -40,7 +40,7 @@ public final class NodeId implements Comparable<NodeId> {
     return new NodeId(name);
   }
 
-  /** Same as {@link #parse}; reads better in code. */
+  /** An alias for {@link #parse}. */
   public static NodeId of(String name) {
     return parse(name);
   }
@@ -49,19 +49,17 @@ public final class NodeId implements Comparable<NodeId> {
     return name;
   }
 
-  /** A 64-bit hash of the name: the part this node plays in the keys of random decisions. */
+  /** Returns a 64-bit hash of the name, which identifies the node in the keys of random draws. */
   public long key() {
     return key;
   }
 
-  /**
-   * The address of an additional session of this client: {@code c1-s2} is the second of {@code c1}.
-   */
+  /** Returns the address of a session of this client: {@code c1-s2} is the second of {@code c1}. */
   public NodeId session(int number) {
     return parse(name + SESSION + number);
   }
 
-  /** The client on whose machine this {@link #session} runs; any other node is its own machine. */
+  /** Returns the client that hosts this {@link #session}, or this id if it is no session. */
   public NodeId machine() {
     int mark = name.charAt(0) == 'c' ? name.indexOf(SESSION) : -1;
     return mark > 0 && isNumber(1, mark) && isNumber(mark + SESSION.length(), name.length())

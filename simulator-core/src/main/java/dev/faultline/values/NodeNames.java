@@ -6,15 +6,15 @@ import java.util.regex.Pattern;
 import org.apiguardian.api.API;
 
 /**
- * What the user calls some nodes: {@code payment} for {@code n4}. For display only: keys of random
- * decisions, fingerprints and JSON keep the ids.
+ * User-defined display names of nodes, such as {@code payment} for {@code n4}. Keys of random
+ * draws, fingerprints and JSON output always use the ids.
  */
 @API(status = API.Status.STABLE)
 public record NodeNames(Map<NodeId, String> byNode) {
   /** Every node is shown under its id. */
   public static final NodeNames NONE = new NodeNames(Map.of());
 
-  /** A whole word, but not the end of a ballot such as {@code 1.n2} or a part of {@code n1-7}. */
+  /** Matches a whole word, but not the end of the ballot {@code 1.n2} or part of {@code n1-7}. */
   private static final Pattern WORD =
       Pattern.compile("(?<![\\w.-])[A-Za-z][A-Za-z0-9_]{0,62}(?!\\w|-\\w)");
 
@@ -22,12 +22,12 @@ public record NodeNames(Map<NodeId, String> byNode) {
     byNode = Map.copyOf(byNode);
   }
 
-  /** The name of a node, or else its id. */
+  /** Returns the display name of a node, or its id if it has none. */
   public String of(NodeId node) {
     return byNode.getOrDefault(node, node.name());
   }
 
-  /** A text with names in place of ids: {@code crash n4} becomes {@code crash payment}. */
+  /** Replaces ids in a text with display names: {@code crash n4} becomes {@code crash payment}. */
   public String in(String text) {
     return byNode.isEmpty()
         ? text

@@ -3,57 +3,56 @@ package dev.faultline.values;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A value for each node, cheap enough to ask at every event. It goes by {@link NodeId#key} alone,
- * with open addressing and the keys in an array of their own, so that a search touches nothing
- * else. It cannot be iterated.
+ * A map from node to value that is cheap enough to query on every event. It uses open addressing
+ * over a separate array of {@link NodeId#key} values, so a lookup touches no other memory. It
+ * cannot be iterated.
  */
 public final class NodeTable<V> {
-  /** At most a quarter of the places are taken: a second probe is a mispredicted branch. */
-  private static final int PLACES_PER_VALUE = 4;
+  /** The load factor is at most 1/4, because a second probe costs a mispredicted branch. */
+  private static final int SLOTS_PER_VALUE = 4;
 
-  private long[] keys = new long[2 * PLACES_PER_VALUE];
+  private long[] keys = new long[2 * SLOTS_PER_VALUE];
   private @Nullable Object[] values = new Object[keys.length];
   private int size;
 
-  /** How many nodes have a value. */
   public int size() {
     return size;
   }
 
-  /** The value of a node; null for none. */
-  @SuppressWarnings("unchecked") // only values of V are put there
+  /** Returns the value for a node, or null if there is none. */
+  @SuppressWarnings("unchecked") // The array only holds values of V.
   public @Nullable V get(NodeId node) {
-    return (V) values[placeOf(node.key())];
+    return (V) values[slotOf(node.key())];
   }
 
   /**
-   * Gives a node its value.
+   * Adds the value for a node.
    *
-   * @throws IllegalArgumentException when it has one
+   * @throws IllegalArgumentException if the node already has a value
    */
   public void add(NodeId node, V value) {
     if (get(node) != null) {
       throw new IllegalArgumentException("there are two nodes named " + node);
     }
-    if (++size * PLACES_PER_VALUE > keys.length) {
+    if (++size * SLOTS_PER_VALUE > keys.length) {
       grow();
     }
     put(node.key(), value);
   }
 
-  private int placeOf(long key) {
+  private int slotOf(long key) {
     int mask = keys.length - 1;
-    int place = (int) key & mask;
-    while (keys[place] != key && values[place] != null) {
-      place = (place + 1) & mask;
+    int slot = (int) key & mask;
+    while (keys[slot] != key && values[slot] != null) {
+      slot = (slot + 1) & mask;
     }
-    return place;
+    return slot;
   }
 
   private void put(long key, @Nullable Object value) {
-    int place = placeOf(key);
-    keys[place] = key;
-    values[place] = value;
+    int slot = slotOf(key);
+    keys[slot] = key;
+    values[slot] = value;
   }
 
   private void grow() {

@@ -4,8 +4,7 @@ import java.math.BigDecimal;
 import org.apiguardian.api.API;
 
 /**
- * How often something happens, in total over all its sources; written {@code 200/s}, {@code 3/m} or
- * {@code 1/h}.
+ * An event rate, summed over all sources; written {@code 200/s}, {@code 3/m} or {@code 1/h}.
  *
  * @param perSecond above 0, finite
  */
@@ -41,12 +40,12 @@ public record Rate(double perSecond) {
     return new Rate(count.doubleValue() / seconds);
   }
 
-  /** The mean time between two happenings, in nanoseconds. */
+  /** Returns the mean time between two events, in nanoseconds. */
   public double meanNanos() {
     return 1e9 / perSecond;
   }
 
-  /** The form of the largest of second, minute and hour that reads back exactly. */
+  /** Formats the rate per second, minute or hour, choosing a unit that parses back exactly. */
   @Override
   public String toString() {
     String perSecondForm = Numbers.plain(perSecond) + "/s";
@@ -54,14 +53,14 @@ public record Rate(double perSecond) {
       return perSecondForm;
     }
     String perMinuteForm = rounded(perSecond * 60) + "/m";
-    if (perSecond * 60 >= 1 && isRead(perMinuteForm)) {
+    if (perSecond * 60 >= 1 && roundTrips(perMinuteForm)) {
       return perMinuteForm;
     }
     String perHourForm = rounded(perSecond * 3600) + "/h";
-    return isRead(perHourForm) ? perHourForm : perSecondForm;
+    return roundTrips(perHourForm) ? perHourForm : perSecondForm;
   }
 
-  private boolean isRead(String form) {
+  private boolean roundTrips(String form) {
     return parse(form).perSecond == perSecond;
   }
 

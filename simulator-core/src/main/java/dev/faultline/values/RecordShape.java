@@ -17,7 +17,7 @@ import java.util.stream.IntStream;
 import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
-/** The components of a record class, found once by reflection and read fast. */
+/** Cached reflection over the components of a record class, with fast accessors. */
 @API(status = API.Status.STABLE)
 public final class RecordShape {
   private static final ClassValue<RecordShape> SHAPES =
@@ -29,7 +29,7 @@ public final class RecordShape {
       };
 
   private final Class<?> type;
-  private final MethodHandles.Lookup inside;
+  private final MethodHandles.Lookup lookup;
   private final long typeKey;
   private final String[] names;
   private final String[] keys;
@@ -45,7 +45,7 @@ public final class RecordShape {
       throw new IllegalArgumentException(type.getName() + " is not a record");
     }
     this.type = type;
-    inside = insideOf(type);
+    lookup = privateLookup(type);
     typeKey = Hash.of(type.getSimpleName());
     names = Arrays.stream(components).map(RecordComponent::getName).toArray(String[]::new);
     keys = Arrays.stream(components).map(RecordShape::key).toArray(String[]::new);
@@ -63,11 +63,11 @@ public final class RecordShape {
     types = Arrays.stream(components).map(RecordComponent::getType).toArray(Class<?>[]::new);
     genericTypes =
         Arrays.stream(components).map(RecordComponent::getGenericType).toArray(Type[]::new);
-    constructor = canonical();
+    constructor = canonicalConstructor();
   }
 
   /**
-   * The shape of a record class.
+   * Returns the shape of a record class.
    *
    * @throws IllegalArgumentException when the class is not a record
    */
@@ -75,12 +75,12 @@ public final class RecordShape {
     return SHAPES.get(type);
   }
 
-  /** The constant of a record that is marked as its {@link Defaults}. */
+  /** Returns the record's constant that is annotated with {@link Defaults}, if any. */
   public static <R> Optional<R> defaults(Class<R> type) {
     for (Field field : type.getDeclaredFields()) {
       if (field.isAnnotationPresent(Defaults.class)) {
         try {
-          return Optional.of(type.cast(insideOf(type).unreflectVarHandle(field).get()));
+          return Optional.of(type.cast(privateLookup(type).unreflectVarHandle(field).get()));
         } catch (IllegalAccessException e) {
           throw failed(e);
         }
@@ -89,9 +89,7 @@ public final class RecordShape {
     return Optional.empty();
   }
 
-  /**
-   * The {@link Defaults} of a component that is a section: a record that has them, optional or not.
-   */
+  /** Returns the {@link Defaults} of a component whose type is a section, optional or not. */
   public Optional<Record> sectionDefaults(int component) {
     Type held =
         types[component] == Optional.class
@@ -103,7 +101,7 @@ public final class RecordShape {
         : Optional.empty();
   }
 
-  /** Reads a component that is a section; empty when it is absent, or no section. */
+  /** Reads a section component; returns empty if it is absent or is not a section. */
   public Optional<Record> section(Object record, int component) {
     Object value = read(record, component);
     return sectionDefaults(component)
@@ -111,7 +109,7 @@ public final class RecordShape {
             (Record) (value instanceof Optional<?> optional ? optional.orElse(null) : value));
   }
 
-  /** The components in which two records differ. */
+  /** Returns the indexes of the components in which two records differ. */
   public List<Integer> differing(Record one, Record other) {
     return IntStream.range(0, size())
         .filter(i -> !Objects.equals(read(one, i), read(other, i)))
@@ -120,8 +118,8 @@ public final class RecordShape {
   }
 
   /**
-   * Compares a section with that of the usual record, or else with its own defaults; empty where
-   * the component holds none.
+   * Compares a section of {@code present} with the same section of {@code usual}, or with the
+   * section's defaults if {@code usual} has none. Returns empty if {@code present} has none.
    */
   public <T> Optional<T> inSection(
       Record present, Record usual, int component, BiFunction<Record, Record, T> compare) {
@@ -129,43 +127,43 @@ public final class RecordShape {
     return section(present, component).map(inner -> compare.apply(inner, defaults.orElseThrow()));
   }
 
-  /** How many components there are. */
+  /** Returns the number of components. */
   public int size() {
     return readers.length;
   }
 
-  /** A hash of the simple name of the class. */
+  /** Returns a hash of the simple name of the class. */
   public long typeKey() {
     return typeKey;
   }
 
-  /** The name of a component. */
+  /** Returns the name of a component. */
   public String name(int component) {
     return names[component];
   }
 
-  /** What people write for a component in scenarios. */
+  /** Returns the scenario key of a component. */
   public String key(int component) {
     return keys[component];
   }
 
-  /** What people write for a component in scenarios: its name, unless it is {@link Spelled}. */
+  /** Returns the scenario key of a component: its name, unless {@link Spelled} overrides it. */
   public static String key(RecordComponent component) {
     Spelled spelled = component.getAnnotation(Spelled.class);
     return spelled == null ? component.getName() : spelled.value();
   }
 
-  /** Is the component a long, int, short or byte, to be read with {@link #readLong}? */
+  /** Returns whether a component is a long, int, short or byte; see {@link #readLong}. */
   public boolean isIntegral(int component) {
     return integral[component];
   }
 
-  /** The declared type of a component. */
+  /** Returns the declared type of a component. */
   public Class<?> type(int component) {
     return types[component];
   }
 
-  /** Is the component declared as a list of these? */
+  /** Returns whether a component is declared as a {@code List} of the given element type. */
   public boolean isListOf(Class<?> element, int component) {
     return types[component] == List.class
         && genericTypes[component] instanceof ParameterizedType list
@@ -173,8 +171,8 @@ public final class RecordShape {
   }
 
   /**
-   * Reads a component of a record that is given as {@code Object}; returns {@code long} for an
-   * integral one and {@code Object} for any other.
+   * Returns a getter that takes the record as {@code Object} and returns {@code long} for an
+   * integral component, or {@code Object} for any other.
    */
   public MethodHandle reader(int component) {
     return readers[component];
@@ -202,9 +200,9 @@ public final class RecordShape {
   }
 
   /**
-   * A copy with one component replaced.
+   * Returns a copy of a record with one component replaced.
    *
-   * @return empty when the record's own constructor refuses the value
+   * @return empty if the record's constructor rejects the value
    */
   public Optional<Object> with(Object record, int component, Object value) {
     @Nullable Object[] values = new Object[readers.length];
@@ -219,10 +217,10 @@ public final class RecordShape {
   }
 
   /**
-   * A new record.
+   * Creates a record through its canonical constructor.
    *
-   * @param values of its components, in order; whole numbers as {@code Long}
-   * @throws RuntimeException when the record's own constructor refuses them
+   * @param values the components in order, with integral ones as {@code Long}
+   * @throws RuntimeException if the constructor rejects the values
    */
   public Object make(@Nullable Object... values) {
     @Nullable Object[] narrow = new Object[values.length];
@@ -256,7 +254,7 @@ public final class RecordShape {
 
   private MethodHandle reader(Method accessor, boolean isIntegral) {
     try {
-      return inside
+      return lookup
           .unreflect(accessor)
           .asType(MethodType.methodType(isIntegral ? long.class : Object.class, Object.class));
     } catch (IllegalAccessException e) {
@@ -264,16 +262,16 @@ public final class RecordShape {
     }
   }
 
-  private MethodHandle canonical() {
+  private MethodHandle canonicalConstructor() {
     try {
-      return inside.findConstructor(type, MethodType.methodType(void.class, types));
+      return lookup.findConstructor(type, MethodType.methodType(void.class, types));
     } catch (ReflectiveOperationException e) {
       throw failed(e);
     }
   }
 
-  /** Records need not be public. */
-  private static MethodHandles.Lookup insideOf(Class<?> type) {
+  /** Returns a lookup with private access, because records need not be public. */
+  private static MethodHandles.Lookup privateLookup(Class<?> type) {
     try {
       return MethodHandles.privateLookupIn(type, MethodHandles.lookup());
     } catch (IllegalAccessException e) {

@@ -2,9 +2,7 @@ package dev.faultline.values;
 
 import java.time.Duration;
 
-/**
- * Checks of settings, for the constructors of their records. Each says what is wrong in one line.
- */
+/** Precondition checks for the constructors of settings. Each throws a one-line error message. */
 public final class Require {
   private static final Duration DAY = Duration.ofDays(1);
 
@@ -22,7 +20,7 @@ public final class Require {
     }
   }
 
-  /** From 0s to 24h. */
+  /** Requires a duration between 0s and 24h. */
   public static void withinADay(String what, Duration value) {
     notNegative(what, value);
     if (value.compareTo(DAY) > 0) {
@@ -30,7 +28,7 @@ public final class Require {
     }
   }
 
-  /** From a shortest time to 24h. */
+  /** Requires a duration between {@code least} and 24h. */
   public static void atLeast(Duration least, String what, Duration value) {
     withinADay(what, value);
     if (value.compareTo(least) < 0) {
@@ -39,7 +37,7 @@ public final class Require {
     }
   }
 
-  /** Both bounds are included. */
+  /** Requires a number in a range; both bounds are inclusive. */
   public static void between(String what, Number value, Number least, Number most) {
     if (!(value.doubleValue() >= least.doubleValue()
         && value.doubleValue() <= most.doubleValue())) {

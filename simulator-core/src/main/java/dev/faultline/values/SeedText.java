@@ -1,13 +1,13 @@
 package dev.faultline.values;
 
-/** Reads seeds as people paste them: with a sign, or without one, as other tools print them. */
+/** Parses seeds, which other tools print as either signed or unsigned 64-bit numbers. */
 public final class SeedText {
   private SeedText() {}
 
   /**
-   * Reads a whole number of 64 bits. One of 2^63 and more stands for the same bits with a sign.
+   * Parses a 64-bit integer. Values from 2^63 up map to the negative number with the same bits.
    *
-   * @throws NumberFormatException when it is no such number
+   * @throws NumberFormatException if the text is not a 64-bit integer
    */
   public static long parse(String text) {
     return text.startsWith("-") ? Long.parseLong(text) : Long.parseUnsignedLong(text);

@@ -10,16 +10,14 @@ import org.apiguardian.api.API;
 public enum Semantics {
   /** The behaviour of the first release. */
   V1(1),
-  /**
-   * Seeded timer phases, and the other corrections that {@code docs/reference/scenarios.md} lists.
-   */
+  /** Adds seeded timer phases, and other fixes listed in {@code docs/reference/scenarios.md}. */
   V2(2),
-  /** The operations of a client end when it crashes; corrections of the recovery. */
+  /** A client's operations end when it crashes; also corrects the recovery phase. */
   V3(3),
-  /** Corrections towards the systems that the manual names; it lists them. */
+  /** Corrections that follow the modelled real systems more closely; the manual lists them. */
   V4(4);
 
-  /** That of every run that does not ask for another. */
+  /** The version that a run uses unless its scenario selects another. */
   public static final Semantics CURRENT = V4;
 
   private final int number;
@@ -29,9 +27,9 @@ public enum Semantics {
   }
 
   /**
-   * The version that a scenario calls by a number.
+   * Returns the version with the given number.
    *
-   * @throws IllegalArgumentException when there is none
+   * @throws IllegalArgumentException if there is no such version
    */
   public static Semantics of(long number) {
     for (Semantics each : values()) {
@@ -43,12 +41,12 @@ public enum Semantics {
         "expected semantics from 1 to " + CURRENT.number + ", got " + number);
   }
 
-  /** What a scenario calls it. */
+  /** Returns the number by which scenarios select this version. */
   public int number() {
     return number;
   }
 
-  /** Does it include the corrections of another version? */
+  /** Returns whether this version includes the corrections of {@code other}. */
   public boolean isAtLeast(Semantics other) {
     return number >= other.number;
   }

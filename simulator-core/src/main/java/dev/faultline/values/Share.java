@@ -4,7 +4,7 @@ import java.math.BigDecimal;
 import org.apiguardian.api.API;
 
 /**
- * A share or probability in [0, 1], dimensionless; written {@code 0.1%} or {@code 0.001}.
+ * A fraction or probability in [0, 1], written {@code 0.1%} or {@code 0.001}.
  *
  * @param value from 0 (never) to 1 (always)
  */

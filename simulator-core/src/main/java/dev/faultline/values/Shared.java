@@ -6,8 +6,8 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * A setting that says what clients are served with, and not how the protocol goes about it. Where a
- * scenario is compared with another protocol that has it too, it stays.
+ * Marks a setting that describes the service offered to clients, not the protocol's algorithm. When
+ * a scenario is compared across protocols, those that have the same setting keep its value.
  */
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.RECORD_COMPONENT)

@@ -7,13 +7,13 @@ import java.lang.annotation.Target;
 import org.apiguardian.api.API;
 
 /**
- * What people write for a component of a record in scenarios, where its own name does not do:
- * {@code do} is no name in Java. The constructor's complaints use this word too.
+ * Overrides the scenario key of a record component, for example when the key is a Java keyword such
+ * as {@code do}. The constructor's error messages use this key too.
  */
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.RECORD_COMPONENT)
 @API(status = API.Status.STABLE)
 public @interface Spelled {
-  /** The key. */
+  /** The key as written in scenarios. */
   String value();
 }

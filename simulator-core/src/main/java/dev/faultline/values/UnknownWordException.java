@@ -3,31 +3,29 @@ package dev.faultline.values;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * A word that is none of those that are known. Whoever shows it to people can add the nearest one.
- */
+/** Thrown when a value is not one of the accepted words. The caller can suggest the closest one. */
 public final class UnknownWordException extends IllegalArgumentException {
   private final String word;
   private final List<String> known;
   private final String advice;
 
   /**
-   * @param where the setting that has it: {@code steps[1].at}
-   * @param known at least one
+   * @param where the path of the setting, such as {@code steps[1].at}
+   * @param known the accepted words, at least one
    */
   public UnknownWordException(String where, String word, List<String> known) {
     this(where, word, known, "");
   }
 
-  /** The same with advice for when no known word is near. */
+  /** Also takes advice to show when no accepted word is close. */
   public UnknownWordException(String where, String word, List<String> known, String advice) {
-    super(where + ": expected " + either(known) + ", got '" + word + "'");
+    super(where + ": expected " + joinWithOr(known) + ", got '" + word + "'");
     this.word = word;
     this.advice = advice;
     this.known = List.copyOf(known);
   }
 
-  private static String either(List<String> known) {
+  private static String joinWithOr(List<String> known) {
     int last = known.size() - 1;
     return last == 0
         ? known.getFirst()

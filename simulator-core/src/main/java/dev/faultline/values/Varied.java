@@ -3,12 +3,12 @@ package dev.faultline.values;
 import java.util.List;
 import org.apiguardian.api.API;
 
-/** A setting that knows which others could stand in its place, for campaigns that try many. */
+/** A setting that can list alternatives to itself, for campaigns that vary the configuration. */
 @API(status = API.Status.STABLE)
 public interface Varied {
   /**
-   * Settings of the same kind that suggest themselves for a system of these servers, this one among
-   * them or not. The protocol may still refuse one.
+   * Returns plausible values of this setting for the given servers, which may or may not include
+   * this value. The protocol may still reject some of them.
    *
    * @param servers at least one
    */

@@ -1,4 +1,4 @@
-/** Small value types that every part shares: names, shares, rates, durations, hashes. */
+/** Small value types shared by all modules: node ids, fractions, rates, durations and hashes. */
 @API(status = API.Status.INTERNAL)
 @NullMarked
 package dev.faultline.values;

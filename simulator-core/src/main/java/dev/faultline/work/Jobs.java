@@ -3,44 +3,44 @@ package dev.faultline.work;
 import org.apiguardian.api.API;
 
 /**
- * What a node does with the jobs of its {@link Workers}. Each is either done or shed, unless the
- * node crashes before.
+ * The callbacks through which {@link Workers} run a node's jobs. Every job is either completed or
+ * shed, unless the node crashes first.
  *
- * @param <J> what the node calls a job
+ * @param <J> the type of a job
  */
 @API(status = API.Status.STABLE)
 public interface Jobs<J> {
-  /** Why a job is never worked on. */
+  /** The reason why a job was shed. */
   enum Shed {
     /** There was no room in the queue. */
     FULL,
-    /** Nobody waits for it any more. */
+    /** Its timeout expired, or it was withdrawn. */
     EXPIRED
   }
 
-  /** May a job that finds no free worker wait behind so many? If not, the queue is full for it. */
+  /** Returns whether a job may queue behind {@code waiting} others; if not, it is shed as full. */
   default boolean mayWait(J job, int waiting) {
     return true;
   }
 
   /**
-   * Was a job called off while it waited? Then it is shed as expired when its turn comes, and
-   * counted as cancelled.
+   * Returns whether a queued job was cancelled. If so, it is shed as expired when it reaches the
+   * head of the queue, and is counted as cancelled.
    */
   default boolean isWithdrawn(J job) {
     return false;
   }
 
   /**
-   * A worker takes a job up.
+   * Called when a worker starts a job.
    *
-   * @return how long it takes on a machine that no fault slows, nanoseconds, at least 0
+   * @return the job's duration in nanoseconds on a machine that is not slowed; at least 0
    */
   long begin(J job);
 
-  /** The work is done: a handler of its own. Its worker has gone on to the next job, if any. */
+  /** Called in a new handler when a job is done. Its worker has already moved on to the next. */
   void done(J job);
 
-  /** A job leaves the queue undone, or never gets in. */
+  /** Called when a job is rejected or dropped from the queue. */
   void shed(J job, Shed why);
 }

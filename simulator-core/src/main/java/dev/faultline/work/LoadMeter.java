@@ -7,19 +7,19 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Measures the workers of one machine through all its lives. It adds up over time whenever
- * something changes, so it schedules nothing and misses nothing between two looks.
+ * Measures the load on one machine's workers across all its incarnations. It integrates over time
+ * on every change instead of sampling, so it schedules no events and misses nothing.
  */
 public final class LoadMeter {
-  /** More jobs at once are not told apart. */
-  private static final int MOST_JOBS = 64;
+  /** The last bucket of the histogram of concurrent jobs. */
+  private static final int MAX_JOBS = 64;
 
   private final Engine engine;
   private final Period period;
   private final List<ServerLoad.Slice> slices = new ArrayList<>();
-  private final long[] nanosWithJobs = new long[MOST_JOBS + 1];
+  private final long[] nanosWithJobs = new long[MAX_JOBS + 1];
 
-  // As it has been since the last change.
+  // The state since the last change.
   private long since;
   private int workers = 1;
   private int waiting;
@@ -27,14 +27,14 @@ public final class LoadMeter {
   private boolean down;
   private long busyNanos;
 
-  // Of the present window.
+  // Totals for the current window.
   private long windowStart;
   private long windowArrived;
   private double windowUtilised;
   private double windowWaiting;
   private long windowDownNanos;
 
-  // Since the warm-up.
+  // Totals since the end of the warm-up.
   private double utilisedNanos;
   private double waitingNanos;
   private long longestQueue;
@@ -52,78 +52,78 @@ public final class LoadMeter {
     this.period = period;
   }
 
-  /** A life has so many workers. */
-  void staffed(int count) {
-    catchUp();
+  /** Records that a new incarnation has started this many workers. */
+  void workersStarted(int count) {
+    accumulate();
     workers = count;
     down = false;
   }
 
-  /** The life is over, and its jobs are lost. */
+  /** Records a crash that lost this many jobs. */
   void crashed(int jobs) {
-    lost += counted(jobs);
-    holds(0, 0);
+    lost += ifMeasured(jobs);
+    setJobCounts(0, 0);
     down = true;
   }
 
-  /** So many jobs are there from now on. */
-  void holds(int nowWaiting, int nowBusy) {
-    catchUp();
+  /** Records the new numbers of queued and running jobs. */
+  void setJobCounts(int nowWaiting, int nowBusy) {
+    accumulate();
     waiting = nowWaiting;
     busy = nowBusy;
   }
 
   void arrived() {
-    catchUp();
+    accumulate();
     windowArrived += engine.now() < period.until() ? 1 : 0;
-    arrived += counted(1);
+    arrived += ifMeasured(1);
   }
 
   void begun(long waited) {
-    begun += counted(1);
-    delayed += counted(Long.signum(waited));
-    waitedNanos += (double) counted(waited);
+    begun += ifMeasured(1);
+    delayed += ifMeasured(Long.signum(waited));
+    waitedNanos += (double) ifMeasured(waited);
   }
 
   void served() {
-    served += counted(1);
+    served += ifMeasured(1);
   }
 
   void shed() {
-    shed += counted(1);
+    shed += ifMeasured(1);
   }
 
   void cancelled() {
-    cancelled += counted(1);
+    cancelled += ifMeasured(1);
   }
 
-  private long counted(long amount) {
+  private long ifMeasured(long amount) {
     return period.contains(engine.now()) ? amount : 0;
   }
 
-  /** For how long workers have had a job since the run began, taken together. */
+  /** Returns the total busy time of all workers since the run began. */
   long busyNanos() {
-    catchUp();
+    accumulate();
     return busyNanos;
   }
 
-  /** The same for an average worker. */
+  /** Returns the mean busy time per worker since the run began. */
   public long busyNanosEach() {
     return busyNanos() / workers;
   }
 
-  /** The share of the measured time so far in which an average worker was busy. */
+  /** Returns the fraction of the measurement period so far in which the average worker was busy. */
   public double utilisation() {
-    catchUp();
+    accumulate();
     return utilisedNanos / Math.max(1, period.overlap(0, engine.now()));
   }
 
-  private void catchUp() {
+  private void accumulate() {
     long now = engine.now();
     long until = Math.min(now, period.until());
     if (since < until) {
       addToWindows(until);
-      addToWhole(until - Math.max(since, period.from()));
+      addToTotals(until - Math.max(since, period.from()));
     }
     busyNanos += (now - since) * busy;
     since = now;
@@ -158,18 +158,18 @@ public final class LoadMeter {
         1 - (double) windowDownNanos / length);
   }
 
-  private void addToWhole(long nanos) {
+  private void addToTotals(long nanos) {
     if (nanos > 0) {
       utilisedNanos += (double) nanos * busy / workers;
       waitingNanos += (double) nanos * waiting;
       longestQueue = Math.max(longestQueue, waiting);
-      nanosWithJobs[Math.min(waiting + busy, MOST_JOBS)] += nanos;
+      nanosWithJobs[Math.min(waiting + busy, MAX_JOBS)] += nanos;
     }
   }
 
-  /** What was measured until now. */
+  /** Returns the measurements so far. */
   public ServerLoad load(NodeId server) {
-    catchUp();
+    accumulate();
     long until = Math.min(engine.now(), period.until());
     long length = Math.max(1, until - period.from());
     List<ServerLoad.Slice> overTime = new ArrayList<>(slices);

@@ -3,28 +3,28 @@ package dev.faultline.work;
 import org.apiguardian.api.API;
 
 /**
- * When a run is measured, in virtual nanoseconds.
+ * The measurement period of a run, in virtual nanoseconds.
  *
- * @param from the end of the warm-up: means, shares and quantiles begin here
+ * @param from the end of the warm-up, where means, fractions and quantiles start
  * @param until the end of the fault phase
- * @param window values over time, which begin at 0, are for stretches of this length; above 0
+ * @param window the positive window length of time series, which start at time 0
  */
 @API(status = API.Status.STABLE)
 public record Period(long from, long until, long window) {
-  /** Nothing is measured. */
+  /** An empty period: nothing is measured. */
   public static final Period NEVER = new Period(0, 0, 1);
 
-  /** Is the warm-up over at a moment, and the fault phase not yet? */
+  /** Returns whether a time is after the warm-up and before the end of the fault phase. */
   public boolean contains(long time) {
     return from <= time && time < until;
   }
 
-  /** How much of the time between two moments is measured. */
+  /** Returns the length of the part of an interval that lies in this period. */
   public long overlap(long start, long end) {
     return Math.max(0, Math.min(end, until) - Math.max(start, from));
   }
 
-  /** How many windows have begun before a moment. */
+  /** Returns the number of windows that start before the given time. */
   public int windowsBefore(long time) {
     return Math.toIntExact(Math.ceilDiv(Math.min(time, until), window));
   }

@@ -6,16 +6,16 @@ import java.util.stream.IntStream;
 import org.apiguardian.api.API;
 
 /**
- * What the workers of a server, or of a group of servers, had to do between the warm-up and the end
- * of the fault phase. Of a group, counts are sums and the rest is that of an average server.
+ * The load on the workers of a server or a group of servers, from the end of the warm-up to the end
+ * of the fault phase. For a group, counts are sums and the other values are means per server.
  *
- * @param name of the server or the group
- * @param utilisation the share of their time in which workers had a job, in [0, 1]
- * @param meanQueue how many jobs waited, on average over time
- * @param longestQueue how many waited at one server at most
- * @param atLeast at place k, the share of the time in which k jobs or more were there, waiting or
- *     worked on; up to the most that there were, or to 64
- * @param overTime one for each window of the fault phase, the warm-up included
+ * @param name the name of the server or group
+ * @param utilisation the fraction of time in which workers were busy, in [0, 1]
+ * @param meanQueue the time-averaged queue length
+ * @param longestQueue the maximum queue length at any one server
+ * @param atLeast at index k, the fraction of time with at least k jobs queued or running; up to the
+ *     observed maximum, and at most 64
+ * @param overTime one slice per window of the fault phase, including the warm-up
  */
 @API(status = API.Status.STABLE)
 public record ServerLoad(
@@ -28,14 +28,14 @@ public record ServerLoad(
     List<Double> atLeast,
     List<Slice> overTime) {
   /**
-   * How often what happened to jobs.
+   * Counts of jobs by outcome.
    *
-   * @param shed rejected, or dropped from the queue
-   * @param lost in a crash
-   * @param begun taken up by a worker
-   * @param delayed those of them that had waited
-   * @param waitedNanos how long, taken together
-   * @param cancelled withdrawn by their senders while they waited; these do not count as shed
+   * @param shed jobs rejected, or dropped from the queue
+   * @param lost jobs lost in a crash
+   * @param begun jobs that a worker started
+   * @param delayed started jobs that had to queue first
+   * @param waitedNanos the total queueing time of started jobs
+   * @param cancelled queued jobs that their senders withdrew; these do not count as shed
    */
   public record Requests(
       long arrived,
@@ -46,7 +46,7 @@ public record ServerLoad(
       long delayed,
       double waitedNanos,
       long cancelled) {
-    /** Where none was cancelled. */
+    /** Creates counts with no cancelled jobs. */
     public Requests(
         long arrived,
         long served,
@@ -72,12 +72,12 @@ public record ServerLoad(
   }
 
   /**
-   * The same measures for one window; of a group, the average is over the servers that were up.
+   * The load in one time window. For a group, means are over the servers that were up.
    *
-   * @param up the share of the window in which the server was not down
+   * @param up the fraction of the window in which the server was up
    */
   public record Slice(long arrived, double utilisation, double meanQueue, double up) {
-    /** Without a crash. */
+    /** Creates a slice for a server that was up throughout. */
     public Slice(long arrived, double utilisation, double meanQueue) {
       this(arrived, utilisation, meanQueue, 1);
     }
@@ -89,7 +89,7 @@ public record ServerLoad(
   }
 
   /**
-   * The load of a group.
+   * Returns the load of a group.
    *
    * @param servers at least one, all of the same run
    */
@@ -120,7 +120,7 @@ public record ServerLoad(
         up);
   }
 
-  /** Added in order: how a stream adds doubles is left to each JDK. */
+  /** Sums in list order, because the summation algorithm of streams may differ between JDKs. */
   private static <T> double mean(List<T> all, ToDoubleFunction<T> measure) {
     double sum = 0;
     for (T each : all) {
@@ -129,7 +129,7 @@ public record ServerLoad(
     return sum / all.size();
   }
 
-  /** The share of the time in which so many jobs or more were there; {@code jobs} is at most 64. */
+  /** Returns the fraction of time with at least {@code jobs} jobs present, for up to 64 jobs. */
   public double shareWithAtLeast(int jobs) {
     return jobs < atLeast.size() ? atLeast.get(jobs) : 0;
   }

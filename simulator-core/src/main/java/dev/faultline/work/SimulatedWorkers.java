@@ -14,8 +14,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Workers in virtual time. Each that has a job has one entry in the queue of events, which is made
- * anew when its machine changes pace.
+ * A worker pool in virtual time. Each busy worker has one entry in the event queue, which is
+ * rescheduled when the speed of its machine changes.
  */
 public final class SimulatedWorkers<J> implements Workers<J> {
   private final WorkHost host;
@@ -25,9 +25,9 @@ public final class SimulatedWorkers<J> implements Workers<J> {
   private final LoadMeter meter;
   private final Runnable requireAlive;
   private final long busyBefore;
-  private final Deque<Waiting<J>> queue = new ArrayDeque<>();
+  private final Deque<QueuedJob<J>> queue = new ArrayDeque<>();
 
-  /** Made as they are needed: there may be thousands, and few at work. */
+  /** Workers are created lazily, because a pool may have thousands of which few are ever busy. */
   private final List<Worker> workers = new ArrayList<>();
 
   private final Deque<Worker> idle = new ArrayDeque<>();
@@ -35,11 +35,11 @@ public final class SimulatedWorkers<J> implements Workers<J> {
   private long begun;
   private double begunNanos;
 
-  private record Waiting<J>(J job, long since, long patience) {}
+  private record QueuedJob<J>(J job, long since, long timeout) {}
 
   /**
-   * @param meter that of the machine, which outlives these
-   * @param requireAlive throws when the life that they belong to may not act
+   * @param meter the machine's meter, which outlives this pool
+   * @param requireAlive throws if the incarnation that owns the pool may not act
    */
   public SimulatedWorkers(
       WorkHost host,
@@ -54,24 +54,24 @@ public final class SimulatedWorkers<J> implements Workers<J> {
     this.jobs = jobs;
     this.meter = meter;
     this.requireAlive = requireAlive;
-    meter.staffed(settings.workers());
+    meter.workersStarted(settings.workers());
     this.busyBefore = meter.busyNanos();
   }
 
   @Override
-  public void submit(J job, long patienceNanos) {
+  public void submit(J job, long timeoutNanos) {
     requireAlive.run();
     Objects.requireNonNull(job, "there is no job to submit");
     meter.arrived();
     if (busy < settings.workers() && queue.isEmpty()) {
       begin(job, 0);
     } else {
-      enqueue(new Waiting<>(job, engine.now(), patienceNanos));
+      enqueue(new QueuedJob<>(job, engine.now(), timeoutNanos));
     }
-    meter.holds(queue.size(), busy);
+    meter.setJobCounts(queue.size(), busy);
   }
 
-  private void enqueue(Waiting<J> newcomer) {
+  private void enqueue(QueuedJob<J> newcomer) {
     dropExpired();
     if (!jobs.mayWait(newcomer.job(), queue.size())) {
       shed(newcomer, Jobs.Shed.FULL);
@@ -86,7 +86,7 @@ public final class SimulatedWorkers<J> implements Workers<J> {
   private void beginNext() {
     dropExpired();
     while (!queue.isEmpty() && busy < settings.workers()) {
-      Waiting<J> next = isLifo() ? queue.removeLast() : queue.removeFirst();
+      QueuedJob<J> next = isLifo() ? queue.removeLast() : queue.removeFirst();
       if (jobs.isWithdrawn(next.job())) {
         shed(next, Jobs.Shed.EXPIRED);
         dropExpired();
@@ -108,11 +108,11 @@ public final class SimulatedWorkers<J> implements Workers<J> {
     }
   }
 
-  private boolean hasExpired(Waiting<J> waiting) {
-    return engine.now() - waiting.since() >= waiting.patience();
+  private boolean hasExpired(QueuedJob<J> waiting) {
+    return engine.now() - waiting.since() >= waiting.timeout();
   }
 
-  private void shed(Waiting<J> waiting, Jobs.Shed why) {
+  private void shed(QueuedJob<J> waiting, Jobs.Shed why) {
     if (jobs.isWithdrawn(waiting.job())) {
       meter.cancelled();
     } else {
@@ -140,11 +140,11 @@ public final class SimulatedWorkers<J> implements Workers<J> {
     private @Nullable J job;
     private long cause;
 
-    /** False once the time is over, while the handler that says so may still have to wait. */
+    /** Becomes false when the job's time is up, even if its completion handler is still queued. */
     private boolean working;
 
-    /** What was left at {@code since}, nanoseconds of a machine that nothing slows. */
-    private long left;
+    /** The work remaining at {@code since}, in nanoseconds at normal speed. */
+    private long remainingNanos;
 
     private long since;
     private double slowness;
@@ -153,25 +153,25 @@ public final class SimulatedWorkers<J> implements Workers<J> {
     void take(J next, long nanos) {
       job = next;
       cause = host.currentEvent();
-      left = nanos;
+      remainingNanos = nanos;
       working = true;
-      goOn();
+      resume();
     }
 
-    void goOn() {
+    void resume() {
       if (working && !host.isPaused()) {
         since = engine.now();
         slowness = host.slowness();
-        end = engine.schedule(since + Slowdown.stretched(left, slowness), this);
+        end = engine.schedule(since + Slowdown.stretched(remainingNanos, slowness), this);
         end.cause = cause;
       }
     }
 
-    void halt() {
+    void suspend() {
       if (end != null) {
         Engine.defuse(end);
         end = null;
-        left = Math.max(0, left - (long) ((engine.now() - since) / slowness));
+        remainingNanos = Math.max(0, remainingNanos - (long) ((engine.now() - since) / slowness));
       }
     }
 
@@ -190,38 +190,38 @@ public final class SimulatedWorkers<J> implements Workers<J> {
       idle.push(this);
       meter.served();
       beginNext();
-      meter.holds(queue.size(), busy);
+      meter.setJobCounts(queue.size(), busy);
       jobs.done(done);
     }
   }
 
-  /** The machine is slower or faster now, was paused or goes on. */
+  /** Reschedules running jobs after the machine was slowed, restored, paused or resumed. */
   public void paceChanged() {
     for (Worker worker : workers) {
-      worker.halt();
-      worker.goOn();
+      worker.suspend();
+      worker.resume();
     }
   }
 
-  /** The life is over, and its jobs are lost. */
+  /** Discards all jobs because the incarnation has ended. */
   public void crash() {
-    workers.forEach(Worker::halt);
+    workers.forEach(Worker::suspend);
     meter.crashed(queue.size() + busy);
   }
 
-  /** About how long it takes to do what is here, if jobs that wait are like those so far. */
+  /** Estimates the time to finish all current jobs, using the mean duration for queued ones. */
   public long backlogNanos() {
     double waiting = begun == 0 ? 0 : queue.size() * begunNanos / begun / settings.workers();
     long longest =
         workers.stream()
             .filter(worker -> worker.working)
-            .mapToLong(worker -> worker.left)
+            .mapToLong(worker -> worker.remainingNanos)
             .max()
             .orElse(0);
     return (long) Math.min(waiting + longest, Distribution.MAX_NANOS);
   }
 
-  /** How many jobs its workers have begun. */
+  /** Returns the number of jobs started. */
   public long begun() {
     return begun;
   }

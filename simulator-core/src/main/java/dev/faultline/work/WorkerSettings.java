@@ -5,10 +5,10 @@ import dev.faultline.values.Require;
 import org.apiguardian.api.API;
 
 /**
- * The workers of a node.
+ * The settings of a node's worker pool.
  *
- * @param workers how many jobs are worked on at once; at least 1
- * @param queue how many more may wait
+ * @param workers the number of jobs that run concurrently; at least 1
+ * @param queue the number of further jobs that may wait
  */
 @API(status = API.Status.STABLE)
 public record WorkerSettings(int workers, Capacity queue, QueuePolicy policy) {

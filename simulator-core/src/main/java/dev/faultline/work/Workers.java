@@ -3,27 +3,27 @@ package dev.faultline.work;
 import org.apiguardian.api.API;
 
 /**
- * The workers of one life of a node, with the queue in front of them. Work takes time and keeps no
- * handler from running. It is slowed and paused with its machine, and lost when that crashes.
+ * The worker pool and job queue of one incarnation of a node. Jobs take virtual time but do not
+ * block handlers. They slow down and pause with the machine, and are lost in a crash.
  *
- * @param <J> what the node calls a job
+ * @param <J> the type of a job
  */
 @API(status = API.Status.STABLE)
 public interface Workers<J> {
   /**
-   * Gives a job to a free worker, or lets it wait for one. Jobs may begin or be shed before this
-   * returns; none is done by then.
+   * Starts a job on a free worker, or queues it. Jobs may be started or shed before this method
+   * returns, but none completes before then.
    *
-   * @param patienceNanos so long from now somebody waits for it; later it has expired
+   * @param patienceNanos the timeout from now, after which the job counts as expired
    */
   void submit(J job, long patienceNanos);
 
-  /** How many jobs wait for a worker. */
+  /** Returns the number of queued jobs. */
   int waiting();
 
-  /** How many workers have a job. */
+  /** Returns the number of busy workers. */
   int busy();
 
-  /** For how long workers had a job in this life, taken together: twice as long for two. */
+  /** Returns the busy time in this incarnation, summed over all workers. */
   long busyNanos();
 }

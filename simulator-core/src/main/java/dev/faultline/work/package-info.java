@@ -1,4 +1,4 @@
-/** The workers of a node, the queue in front of them, and how loaded they are. */
+/** Simulated worker pools, their job queues, and load measurement. */
 @API(status = API.Status.INTERNAL)
 @NullMarked
 package dev.faultline.work;

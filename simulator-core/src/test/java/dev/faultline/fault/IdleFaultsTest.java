@@ -151,7 +151,7 @@ class IdleFaultsTest {
     assertThat(stage.play(runs).run().idleFaults())
         .containsExactly(
             new IdleFault("b", "crash leader", "there was no leader"),
-            new IdleFault("c", "crash n1", "the rule never struck"));
+            new IdleFault("c", "crash n1", "the rule never fired"));
   }
 
   @Test

@@ -85,8 +85,8 @@ class HostTest {
   @Test
   @DisplayName("a timer is called after the class of the task that it runs")
   void names() {
-    assertThat(Alarms.name(new Reminder())).isEqualTo("Reminder");
-    assertThat(Alarms.name((Runnable) () -> {})).isEqualTo("HostTest");
+    assertThat(TimerPool.name(new Reminder())).isEqualTo("Reminder");
+    assertThat(TimerPool.name((Runnable) () -> {})).isEqualTo("HostTest");
   }
 
   private static final class Reminder implements Runnable {

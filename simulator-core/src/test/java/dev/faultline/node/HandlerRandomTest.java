@@ -56,18 +56,18 @@ class HandlerRandomTest {
   @Test
   @DisplayName("who shuffles twice in a handler gets two orders, and leaves its generator alone")
   void aside() {
-    Handler handler = new Handler(new KeyedChoices(1));
+    RunningHandler handler = new RunningHandler(new KeyedChoices(1));
     handler.begin(N1, N1.key(), 7, 5);
-    long first = handler.aside().nextLong();
-    assertThat(handler.aside().nextLong()).isNotEqualTo(first);
+    long first = handler.secondaryRandom().nextLong();
+    assertThat(handler.secondaryRandom().nextLong()).isNotEqualTo(first);
     long drawn = handler.random().nextLong();
 
-    Handler again = new Handler(new KeyedChoices(1));
+    RunningHandler again = new RunningHandler(new KeyedChoices(1));
     again.begin(N1, N1.key(), 7, 5);
     assertThat(again.random().nextLong()).isEqualTo(drawn);
-    assertThat(again.aside().nextLong()).isEqualTo(first);
+    assertThat(again.secondaryRandom().nextLong()).isEqualTo(first);
     again.begin(N1, N1.key(), 7, 6);
-    assertThat(again.aside().nextLong()).isNotEqualTo(first);
+    assertThat(again.secondaryRandom().nextLong()).isNotEqualTo(first);
   }
 
   @Test

@@ -1,0 +1,177 @@
+package dev.faultline.engine;
+
+import java.util.Arrays;
+import java.util.BitSet;
+
+/**
+ * A timing wheel of (time, rank) pairs: a ring of equally wide buckets, each sorted when it becomes
+ * the first. It rejects pairs that it cannot insert in constant time: those for the open bucket,
+ * for a full bucket, or beyond the ring.
+ */
+final class TimingWheel {
+  /** The bucket size is no power of two, so that buckets do not compete for the same cache sets. */
+  private static final int CAPACITY = 68;
+
+  /** Buckets are sized to hold between this many pairs and twice as many, on average. */
+  private static final int FILL = 16;
+
+  private static final int MAX_BUCKETS = 1 << 15;
+  private static final int DIGIT_BITS = 6;
+
+  private final int widthBits;
+  private final long[] buckets;
+  private final byte[] counts;
+  private final BitSet occupied = new BitSet();
+
+  /** The open bucket, sorted; what is left of it lies from {@link #next} to {@link #end}. */
+  private final long[] open = new long[2 * CAPACITY];
+
+  private final int[] digitStarts = new int[1 << DIGIT_BITS];
+  private int next;
+  private int end;
+
+  /** The absolute number of the open bucket: its time divided by the bucket width. */
+  private long tick;
+
+  /**
+   * @param gapNanos the mean time from one pair to the next
+   * @param pending how many pairs wait at a time
+   */
+  TimingWheel(long gapNanos, int pending) {
+    widthBits = widthBits(gapNanos);
+    counts = new byte[bucketCount(pending)];
+    buckets = new long[2 * CAPACITY * counts.length];
+  }
+
+  private static int widthBits(long gapNanos) {
+    return Math.max(DIGIT_BITS, Long.SIZE - Long.numberOfLeadingZeros(gapNanos * FILL));
+  }
+
+  /** By Little's law the ring then spans at least twice the mean time that a pair waits. */
+  private static int bucketCount(int pending) {
+    return Math.clamp(Integer.highestOneBit(4 * pending / FILL), 64, MAX_BUCKETS);
+  }
+
+  /** Returns whether this wheel's dimensions are close enough to the ideal ones for a load. */
+  boolean suits(long gapNanos, int pending) {
+    return widthBits >= widthBits(gapNanos * 2 / 3)
+        && widthBits <= widthBits(gapNanos * 3 / 2)
+        && counts.length >= bucketCount(pending);
+  }
+
+  boolean isEmpty() {
+    return next == end;
+  }
+
+  /** Requires a non-empty wheel, as do {@link #rank} and {@link #removeFirst}. */
+  long firstTime() {
+    return open[2 * next];
+  }
+
+  /** Returns the number of pairs left in the open bucket, which are already sorted. */
+  int sorted() {
+    return end - next;
+  }
+
+  /** Returns the rank of a pair in the open bucket; index 0 is the earliest. */
+  long rank(int index) {
+    return open[2 * (next + index) + 1];
+  }
+
+  /**
+   * Tries to add a pair, and returns whether it was accepted.
+   *
+   * @param now the time at which the ring starts if it is empty
+   */
+  boolean offer(long time, long rank, long now) {
+    if (isEmpty()) {
+      tick = now >> widthBits;
+    }
+    long ahead = (time >> widthBits) - tick;
+    int bucket = bucketOf(time >> widthBits);
+    int count = counts[bucket];
+    if (ahead <= 0 || ahead >= counts.length || count == CAPACITY) {
+      return false;
+    }
+    TimeRankPairs.set(buckets, bucket * CAPACITY + count, time, rank);
+    counts[bucket]++;
+    if (count == 0) {
+      occupied.set(bucket);
+      openIfDrained();
+    }
+    return true;
+  }
+
+  /** Removes the first pair, and returns whether that opened another bucket. */
+  boolean removeFirst() {
+    next++;
+    return openIfDrained();
+  }
+
+  /** Visits every pair, in no particular order. */
+  void forEach(TimeRankPairs.Visitor visitor) {
+    TimeRankPairs.visit(open, next, end, visitor);
+    for (int bucket = 0; bucket < counts.length; bucket++) {
+      TimeRankPairs.visit(buckets, bucket * CAPACITY, bucket * CAPACITY + counts[bucket], visitor);
+    }
+  }
+
+  private int bucketOf(long anyTick) {
+    return (int) anyTick & (counts.length - 1);
+  }
+
+  private boolean openIfDrained() {
+    if (next < end || occupied.isEmpty()) {
+      return false;
+    }
+    int later = occupied.nextSetBit(bucketOf(tick));
+    open(later >= 0 ? later : occupied.nextSetBit(0));
+    return true;
+  }
+
+  private void open(int bucket) {
+    next = 0;
+    end = counts[bucket];
+    counts[bucket] = 0;
+    occupied.clear(bucket);
+    countingSort(bucket * CAPACITY);
+    insertionSort();
+    tick = firstTime() >> widthBits;
+  }
+
+  /** Presorts a bucket by the leading bits of the time within it, without comparisons. */
+  private void countingSort(int from) {
+    Arrays.fill(digitStarts, 0);
+    for (int i = from; i < from + end; i++) {
+      digitStarts[digit(buckets[2 * i])]++;
+    }
+    int start = 0;
+    for (int digit = 0; digit < 1 << DIGIT_BITS; digit++) {
+      int count = digitStarts[digit];
+      digitStarts[digit] = start;
+      start += count;
+    }
+    for (int i = from; i < from + end; i++) {
+      TimeRankPairs.set(
+          open, digitStarts[digit(buckets[2 * i])]++, buckets[2 * i], buckets[2 * i + 1]);
+    }
+  }
+
+  private int digit(long time) {
+    return (int) (time >> (widthBits - DIGIT_BITS)) & ((1 << DIGIT_BITS) - 1);
+  }
+
+  private void insertionSort() {
+    for (int i = 1; i < end; i++) {
+      long time = open[2 * i];
+      long rank = open[2 * i + 1];
+      int index = i;
+      while (index > 0
+          && TimeRankPairs.precedes(time, rank, open[2 * index - 2], open[2 * index - 1])) {
+        TimeRankPairs.set(open, index, open[2 * index - 2], open[2 * index - 1]);
+        index--;
+      }
+      TimeRankPairs.set(open, index, time, rank);
+    }
+  }
+}

@@ -1,0 +1,93 @@
+package dev.faultline.fault;
+
+import dev.faultline.network.Network;
+import dev.faultline.values.NodeId;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.Predicate;
+
+/**
+ * Selects the core for a partial recovery: members that will be up and fully connected. It prefers
+ * those that need the least healing, so that most faults stay in place around them. It greedily
+ * takes the member with the fewest blocked links to those already selected, breaking ties by
+ * connectivity and then by name. The minimum of each group is selected first.
+ */
+final class CoreSelector {
+  private final Cluster cluster;
+  private final Network network;
+
+  CoreSelector(Cluster cluster, Network network) {
+    this.cluster = cluster;
+    this.network = network;
+  }
+
+  private static final class Candidate {
+    private final NodeId id;
+    private final boolean needsRejoin;
+    private final boolean isStopped;
+    private int connections;
+    private int blockedLinks;
+
+    Candidate(NodeId id, boolean needsRejoin, boolean isStopped) {
+      this.id = id;
+      this.needsRejoin = needsRejoin;
+      this.isStopped = isStopped;
+    }
+  }
+
+  private static final Comparator<Candidate> BEST =
+      Comparator.<Candidate, Boolean>comparing(candidate -> candidate.needsRejoin)
+          .thenComparing(candidate -> candidate.isStopped)
+          .thenComparingInt(candidate -> candidate.blockedLinks)
+          .thenComparingInt(candidate -> -candidate.connections)
+          .thenComparing(candidate -> candidate.id);
+
+  /** Returns a sorted core of this size, or all members if there are fewer. */
+  List<NodeId> of(int size) {
+    List<Candidate> remaining = candidates();
+    List<NodeId> core = new ArrayList<>();
+    for (Cluster.Group group : cluster.groups()) {
+      long chosen = core.stream().filter(group.nodes()::contains).count();
+      choose(
+          group.core() - chosen,
+          candidate -> group.nodes().contains(candidate.id),
+          remaining,
+          core);
+    }
+    choose(size - core.size(), candidate -> true, remaining, core);
+    return core.stream().sorted().toList();
+  }
+
+  /** Moves up to {@code count} of the best candidates into the core. */
+  private void choose(
+      long count, Predicate<Candidate> wanted, List<Candidate> remaining, List<NodeId> core) {
+    for (long i = 0; i < count; i++) {
+      remaining.stream()
+          .filter(wanted)
+          .min(BEST)
+          .ifPresent(best -> {
+            remaining.remove(best);
+            core.add(best.id);
+            remaining.forEach(each -> each.blockedLinks += areConnected(each, best) ? 0 : 1);
+          });
+    }
+  }
+
+  private List<Candidate> candidates() {
+    List<Candidate> all = new ArrayList<>();
+    for (NodeId member : cluster.members()) {
+      boolean isStopped = !cluster.get(member).isUp() || cluster.get(member).isPaused();
+      all.add(new Candidate(member, cluster.needsRejoin(member), isStopped));
+    }
+    for (Candidate each : all) {
+      each.connections =
+          (int) all.stream().filter(other -> !other.isStopped && areConnected(each, other)).count();
+    }
+    return all;
+  }
+
+  private boolean areConnected(Candidate one, Candidate other) {
+    return network.areConnected(cluster.get(one.id), cluster.get(other.id));
+  }
+}

@@ -1,0 +1,99 @@
+package dev.faultline.fault;
+
+import dev.faultline.history.LeaderSpan;
+import dev.faultline.values.NodeId;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+
+/**
+ * Tracks which node was the leader when. It records nothing if terms do not form a single sequence,
+ * as with one proposer per key.
+ */
+final class LeaderTracker {
+  private static final int OUT_OF_ORDER_LIMIT = 20;
+
+  private final List<LeaderSpan> ended = new ArrayList<>();
+
+  /** The current leaders; there is more than one only briefly, or because of a bug. */
+  private final List<LeaderSpan> current = new ArrayList<>();
+
+  private long newest = Long.MIN_VALUE;
+  private int inOrder;
+  private int outOfOrder;
+
+  void becameLeader(NodeId node, long term, long now) {
+    if (!areTermsSequential()) {
+      return;
+    }
+    if (term > newest) {
+      newest = term;
+      inOrder++;
+    } else {
+      outOfOrder++;
+    }
+    for (LeaderSpan other : List.copyOf(current)) {
+      if (other.term() < term || other.node().equals(node)) {
+        end(other, now);
+      }
+    }
+    current.add(new LeaderSpan(node, term, now, now));
+    if (!areTermsSequential()) {
+      ended.clear();
+      current.clear();
+    }
+  }
+
+  private boolean areTermsSequential() {
+    return outOfOrder < OUT_OF_ORDER_LIMIT || outOfOrder < inOrder;
+  }
+
+  /** Returns whether the node is currently a leader. */
+  boolean isLeader(NodeId node) {
+    for (int i = 0; i < current.size(); i++) {
+      if (current.get(i).node().equals(node)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  void stepsDown(NodeId node, long now) {
+    for (LeaderSpan span : List.copyOf(current)) {
+      if (span.node().equals(node)) {
+        end(span, now);
+      }
+    }
+  }
+
+  private void end(LeaderSpan span, long now) {
+    current.remove(span);
+    ended.add(new LeaderSpan(span.node(), span.term(), span.from(), now));
+  }
+
+  /**
+   * Returns all periods of leadership, sorted by start time.
+   *
+   * @param faults the faults of the run; a leadership ends when its node is stopped
+   * @param until when the run ended
+   */
+  List<LeaderSpan> spans(List<FaultSpan> faults, long until) {
+    List<FaultSpan> stops = faults.stream().filter(FaultSpan::takesNodesDown).toList();
+    List<LeaderSpan> spans = new ArrayList<>(ended);
+    current.forEach(
+        span -> spans.add(new LeaderSpan(span.node(), span.term(), span.from(), until)));
+    spans.sort(Comparator.comparingLong(LeaderSpan::from));
+    return spans.stream().map(span -> untilStopped(span, stops)).toList();
+  }
+
+  private static LeaderSpan untilStopped(LeaderSpan span, List<FaultSpan> stops) {
+    long to =
+        stops.stream()
+            .filter(stop -> stop.nodes().contains(span.node()))
+            .mapToLong(FaultSpan::from)
+            .filter(stopped -> span.from() <= stopped && stopped < span.to())
+            .min()
+            .orElse(span.to());
+    return new LeaderSpan(span.node(), span.term(), span.from(), to);
+  }
+}

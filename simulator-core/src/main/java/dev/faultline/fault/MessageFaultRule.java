@@ -1,0 +1,73 @@
+package dev.faultline.fault;
+
+import dev.faultline.engine.Engine;
+import dev.faultline.network.Endpoint;
+import dev.faultline.network.Envelope;
+import dev.faultline.network.LinkFilter;
+import dev.faultline.network.MessageRule;
+import dev.faultline.network.Network;
+import dev.faultline.trace.TypeName;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Interferes with the next few matching messages, and then removes itself from the network. */
+final class MessageFaultRule implements MessageRule, Effects.Undo {
+  private final Engine engine;
+  private final Network network;
+  private final LinkFilter links;
+  private final @Nullable String type;
+  private final Optional<Interference> interference;
+  private int remaining;
+  private boolean matched;
+  private long spent = Long.MAX_VALUE;
+
+  /**
+   * @param type the simple name of the message class to match; null for any
+   * @param count the number of messages to affect, at least 1
+   */
+  MessageFaultRule(
+      Engine engine,
+      Network network,
+      LinkFilter links,
+      @Nullable String type,
+      int count,
+      Interference interference) {
+    this.engine = engine;
+    this.network = network;
+    this.links = links;
+    this.type = type;
+    this.remaining = count;
+    this.interference = Optional.of(interference);
+  }
+
+  @Override
+  public Optional<Interference> judge(Endpoint from, Endpoint to, Object message) {
+    if (!links.covers(from, to)
+        || (type != null && !type.equals(TypeName.of(Envelope.typeOf(message)).name()))) {
+      return Optional.empty();
+    }
+    matched = true;
+    remaining--;
+    if (remaining == 0) {
+      network.removeRule(this);
+      Interference last = interference.orElseThrow();
+      spent = engine.now() + 1 + Math.max(last.delayNanos(), last.copyAfterNanos());
+    }
+    return interference;
+  }
+
+  @Override
+  public void run(long cause) {
+    network.removeRule(this);
+  }
+
+  @Override
+  public String idle() {
+    return matched ? "" : "no such message was sent";
+  }
+
+  @Override
+  public long spent() {
+    return spent;
+  }
+}

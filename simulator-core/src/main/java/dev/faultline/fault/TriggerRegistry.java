@@ -1,0 +1,130 @@
+package dev.faultline.fault;
+
+import dev.faultline.trace.Fact;
+import dev.faultline.values.ClassTable;
+import dev.faultline.values.NodeId;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Notifies the listeners that wait for a fact or for a point of a disk sync. */
+final class TriggerRegistry {
+  /** Subscriptions by the simple name of a fact's class; iteration order has no effect. */
+  private final Map<String, List<Subscription>> facts = new HashMap<>();
+
+  private final ClassTable<List<Subscription>> byClass =
+      new ClassTable<>(type -> ofFact(type.getSimpleName()));
+  private final Map<Anchor.DiskPoint, List<Subscription>> disks =
+      new EnumMap<>(Anchor.DiskPoint.class);
+
+  /** A callback for a trigger. */
+  @FunctionalInterface
+  interface Listener {
+    /** Called with the node and the virtual time in nanoseconds at which the trigger occurred. */
+    void on(NodeId node, long now);
+  }
+
+  /** A listener, with the node and the occurrence that it waits for. */
+  static final class Subscription {
+    private final Optional<NodeId> only;
+    private final Listener listener;
+
+    /** The occurrence to report, from 1; 0 for every occurrence. */
+    private final int nth;
+
+    private int seen;
+
+    Subscription(Optional<NodeId> only, int nth, Listener listener) {
+      this.only = only;
+      this.nth = nth;
+      this.listener = listener;
+    }
+
+    /** Returns the number of occurrences so far; counting stops at the n-th. */
+    int seen() {
+      return seen;
+    }
+
+    /**
+     * Counts an occurrence, notifies the listener on a match, and returns whether to unsubscribe.
+     */
+    boolean isDoneAfter(NodeId node, long now) {
+      if (only.isPresent() && !only.get().equals(node)) {
+        return false;
+      }
+      seen++;
+      if (nth == 0 || seen == nth) {
+        listener.on(node, now);
+      }
+      return seen == nth;
+    }
+  }
+
+  /** Notifies the listener once, at the n-th report of a fact. */
+  Subscription await(Anchor.OnFact anchor, Listener listener) {
+    Subscription subscription = new Subscription(anchor.node(), anchor.nth(), listener);
+    ofFact(anchor.fact()).add(subscription);
+    return subscription;
+  }
+
+  /** Notifies the listener once, the n-th time that a sync reaches a point. */
+  Subscription await(Anchor.OnDisk anchor, Listener listener) {
+    Subscription subscription = new Subscription(anchor.node(), anchor.nth(), listener);
+    ofDisk(anchor.point()).add(subscription);
+    return subscription;
+  }
+
+  /** Notifies the listener on every occurrence. */
+  void subscribe(FaultRule.Trigger trigger, Listener listener) {
+    switch (trigger) {
+      case FaultRule.FactReported reported ->
+          ofFact(reported.fact()).add(new Subscription(reported.node(), 0, listener));
+      case FaultRule.DiskReached reached ->
+          ofDisk(reached.point()).add(new Subscription(reached.node(), 0, listener));
+    }
+  }
+
+  private List<Subscription> ofFact(String fact) {
+    return facts.computeIfAbsent(fact, name -> new ArrayList<>());
+  }
+
+  private List<Subscription> ofDisk(Anchor.DiskPoint point) {
+    return disks.computeIfAbsent(point, name -> new ArrayList<>());
+  }
+
+  void on(Fact fact, NodeId node, long now) {
+    if (!facts.isEmpty()) {
+      notifyListeners(byClass.get(fact.getClass()), node, now);
+    }
+  }
+
+  void atSyncPoint(NodeId node, boolean complete, long now) {
+    if (!disks.isEmpty()) {
+      notifyListeners(
+          disks.get(complete ? Anchor.DiskPoint.AFTER_SYNC : Anchor.DiskPoint.BEFORE_SYNC),
+          node,
+          now);
+    }
+  }
+
+  private static void notifyListeners(
+      @Nullable List<Subscription> subscriptions, NodeId node, long now) {
+    int i = 0;
+    while (subscriptions != null && i < subscriptions.size()) {
+      if (subscriptions.get(i).isDoneAfter(node, now)) {
+        subscriptions.remove(i);
+      } else {
+        i++;
+      }
+    }
+  }
+
+  void clear() {
+    facts.values().forEach(List::clear);
+    disks.clear();
+  }
+}

@@ -1,0 +1,85 @@
+package dev.faultline.fault;
+
+import dev.faultline.values.Durations;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+
+/** Tracks the faults of a scenario, to report after the run which of them had no effect. */
+final class UnusedFaultTracker {
+  /** The faults by id. A rule's actions share one entry, also in a replay, which has no rule. */
+  private final Map<String, Item> items = new LinkedHashMap<>();
+
+  /**
+   * A fault or a rule.
+   *
+   * @param why supplies the reason why it never began; only called in that case
+   */
+  private record Item(Effect effect, Supplier<String> why) {}
+
+  void at(FaultAction action, long nanos) {
+    add(action, () -> "the faults end before " + Durations.format(nanos));
+  }
+
+  void onFact(FaultAction action, Anchor.OnFact anchor, TriggerRegistry.Subscription subscription) {
+    String fact = anchor.fact() + anchor.node().map(node -> " of " + node).orElse("");
+    add(action, () -> why(fact, anchor.nth(), subscription.seen()));
+  }
+
+  void onDisk(FaultAction action, Anchor.OnDisk anchor, TriggerRegistry.Subscription subscription) {
+    String sync = "a sync" + anchor.node().map(node -> " of " + node).orElse("");
+    add(action, () -> why(sync, anchor.nth(), subscription.seen()));
+  }
+
+  void rule(FaultRule rule) {
+    items.put(rule.id(), new Item(rule.effect(), () -> "the rule never fired"));
+  }
+
+  private void add(FaultAction action, Supplier<String> why) {
+    items.putIfAbsent(FaultRule.idOf(action.id()), new Item(action.effect(), why));
+  }
+
+  private static String why(String what, int nth, int seen) {
+    if (seen >= nth) {
+      return what + " came too late";
+    }
+    return seen == 0 ? what + " never came" : what + " came " + times(seen) + ", not " + times(nth);
+  }
+
+  private static String times(int count) {
+    return switch (count) {
+      case 1 -> "once";
+      case 2 -> "twice";
+      default -> count + " times";
+    };
+  }
+
+  /**
+   * Returns the faults that had no effect, in scenario order.
+   *
+   * @param spans all faults that were injected or skipped
+   */
+  List<IdleFault> idle(List<FaultSpan> spans) {
+    Map<String, String> skipped = new HashMap<>();
+    for (FaultSpan span : spans) {
+      skipped.merge(
+          FaultRule.idOf(span.id()), span.skipped(), UnusedFaultTracker::mergeSkipReasons);
+    }
+    List<IdleFault> idle = new ArrayList<>();
+    items.forEach((id, item) -> {
+      String why = skipped.containsKey(id) ? skipped.get(id) : item.why().get();
+      if (!why.isEmpty()) {
+        idle.add(new IdleFault(id, FaultLabels.label(item.effect()), why));
+      }
+    });
+    return idle;
+  }
+
+  /** Merges two skip reasons. A rule that had an effect even once has none. */
+  private static String mergeSkipReasons(String one, String other) {
+    return one.isEmpty() ? one : other;
+  }
+}

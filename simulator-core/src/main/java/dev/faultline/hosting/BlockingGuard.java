@@ -1,0 +1,25 @@
+package dev.faultline.hosting;
+
+import java.util.concurrent.Future;
+
+/** Rejects blocking calls, which would deadlock a handler. */
+final class BlockingGuard {
+  private BlockingGuard() {}
+
+  /**
+   * Requires that a future is complete.
+   *
+   * @throws IllegalStateException instead of blocking forever
+   */
+  static void requireDone(Future<?> future) {
+    if (!future.isDone()) {
+      throw blockingError();
+    }
+  }
+
+  static IllegalStateException blockingError() {
+    return new IllegalStateException(
+        "a node cannot wait for a future: nothing else happens before its handler returns; use"
+            + " whenComplete");
+  }
+}

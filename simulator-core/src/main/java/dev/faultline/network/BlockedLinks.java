@@ -1,0 +1,94 @@
+package dev.faultline.network;
+
+import dev.faultline.engine.Engine;
+import dev.faultline.engine.Event;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The active cuts, which drop messages, and clogs, which hold them until the clog ends. */
+final class BlockedLinks {
+  private record Clog(LinkFilter links, List<Event> held) {
+    Clog(LinkFilter links) {
+      this(links, new ArrayList<>());
+    }
+  }
+
+  private final Engine engine;
+  private final List<LinkFilter> cuts = new ArrayList<>();
+  private final List<Clog> clogs = new ArrayList<>();
+
+  BlockedLinks(Engine engine) {
+    this.engine = engine;
+  }
+
+  void cut(LinkFilter links) {
+    cuts.add(links);
+  }
+
+  void heal(LinkFilter links) {
+    cuts.remove(links);
+  }
+
+  void clog(LinkFilter links) {
+    clogs.add(new Clog(links));
+  }
+
+  /** Ends the clog that was started with this filter, and returns whether there was one. */
+  boolean unclog(LinkFilter links) {
+    for (int i = 0; i < clogs.size(); i++) {
+      if (clogs.get(i).links() == links) {
+        release(clogs.remove(i));
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** Implements {@link Network#keep}. */
+  void narrowTo(LinkFilter links) {
+    cuts.replaceAll(cut -> (a, b) -> cut.covers(a, b) && links.covers(a, b));
+    clogs.forEach(this::release);
+    clogs.replaceAll(clog -> new Clog((a, b) -> clog.links().covers(a, b) && links.covers(a, b)));
+  }
+
+  /** Redelivers a clog's messages; those whose link is still clogged are held again on arrival. */
+  private void release(Clog clog) {
+    for (Event event : clog.held()) {
+      engine.reschedule(event, engine.now(), engine.nextSequenceBeforeFaults());
+    }
+  }
+
+  boolean isEmpty() {
+    return cuts.isEmpty() && clogs.isEmpty();
+  }
+
+  boolean isCut(Endpoint from, Endpoint to) {
+    for (int i = 0; i < cuts.size(); i++) {
+      if (cuts.get(i).covers(from, to)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  boolean isOpen(Endpoint from, Endpoint to) {
+    return !isCut(from, to)
+        && (clogs.isEmpty() || clogs.stream().noneMatch(clog -> clog.links().covers(from, to)));
+  }
+
+  /** Holds a message in the first clog that covers its link, and returns whether there is one. */
+  boolean hold(Event message, Endpoint from, Endpoint to) {
+    for (int i = 0; i < clogs.size(); i++) {
+      if (clogs.get(i).links().covers(from, to)) {
+        clogs.get(i).held().add(message);
+        message.keep();
+        return true;
+      }
+    }
+    return false;
+  }
+
+  List<Event> heldMessages() {
+    return clogs.stream().flatMap(clog -> clog.held().stream()).toList();
+  }
+}

@@ -1,0 +1,116 @@
+package dev.faultline.network;
+
+import dev.faultline.values.NodeId;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds the route between two nodes in constant time. Nodes have the same kind if they share a zone
+ * and the same link classes; a table indexed by kind is filled lazily.
+ */
+final class RoutingTable {
+  private static final @Nullable Route[] UNUSED = new Route[0];
+
+  private final NetworkSettings settings;
+  private final GeoTopology distances;
+  private final Link defaultLink;
+  private final List<LinkOverride> classes = new ArrayList<>();
+  private final Map<Kind, Integer> numbers = new HashMap<>();
+  private final List<Kind> kinds = new ArrayList<>();
+  private final Map<List<String>, BandwidthQueue> trunks = new HashMap<>();
+
+  /** Interns routes, so that a large table fits in the CPU cache. */
+  private final Map<Route, Route> distinct = new HashMap<>();
+
+  private @Nullable Route[][] table = {};
+
+  private record LinkOverride(Set<NodeId> from, Set<NodeId> to, Link link) {}
+
+  /** The bit sets hold the link classes that cover these nodes as senders and as receivers. */
+  private record Kind(Locality zone, BitSet sends, BitSet receives) {}
+
+  RoutingTable(NetworkSettings settings, Placement placement) {
+    this.settings = settings;
+    this.distances = new GeoTopology(settings.geography(), placement);
+    this.defaultLink = new Link(settings.link());
+    for (LinkClass each : settings.classes()) {
+      classes.add(
+          new LinkOverride(
+              new HashSet<>(each.from()), new HashSet<>(each.to()), new Link(each.settings())));
+    }
+  }
+
+  Topology topology() {
+    return settings.geography().domains().isEmpty() ? Topology.FLAT : distances;
+  }
+
+  /** Returns the route that all pairs of nodes share, or null if routes may differ. */
+  @Nullable Route uniform() {
+    return classes.isEmpty() && settings.geography().domains().isEmpty()
+        ? new Route(defaultLink, 0, defaultLink.bandwidth, null)
+        : null;
+  }
+
+  /** Returns the number of a node's kind. This is slow, so callers cache the result. */
+  int kindOf(NodeId node) {
+    Locality at = distances.locality(node);
+    Kind kind = new Kind(new Locality(at.region(), at.zone(), ""), new BitSet(), new BitSet());
+    for (int i = 0; i < classes.size(); i++) {
+      LinkOverride each = classes.get(i);
+      kind.sends().set(i, each.from().isEmpty() || each.from().contains(node));
+      kind.receives().set(i, each.to().isEmpty() || each.to().contains(node));
+    }
+    return numbers.computeIfAbsent(kind, this::add);
+  }
+
+  private int add(Kind kind) {
+    int number = kinds.size();
+    kinds.add(kind);
+    if (number == table.length) {
+      table = Arrays.copyOf(table, 2 * number + 1);
+    }
+    table[number] = UNUSED;
+    return number;
+  }
+
+  Route between(int from, int to) {
+    @Nullable Route[] row = table[from];
+    Route known = to < row.length ? row[to] : null;
+    return known != null ? known : fill(from, to);
+  }
+
+  private Route fill(int from, int to) {
+    if (to >= table[from].length) {
+      table[from] = Arrays.copyOf(table[from], kinds.size());
+    }
+    Route route = distinct.computeIfAbsent(route(kinds.get(from), kinds.get(to)), first -> first);
+    table[from][to] = route;
+    return route;
+  }
+
+  private Route route(Kind from, Kind to) {
+    BitSet covering = (BitSet) from.sends().clone();
+    covering.and(to.receives());
+    Link link = covering.isEmpty() ? defaultLink : classes.get(covering.nextSetBit(0)).link();
+    return new Route(
+        link,
+        distances.oneWayNanos(from.zone(), to.zone()),
+        link.bandwidth,
+        trunk(from.zone().region(), to.zone().region()));
+  }
+
+  private @Nullable BandwidthQueue trunk(String from, String to) {
+    Optional<Bandwidth> bandwidth = settings.geography().regionBandwidth();
+    return bandwidth.isEmpty() || from.equals(to)
+        ? null
+        : trunks.computeIfAbsent(List.of(from, to), ends -> new BandwidthQueue(bandwidth.get()));
+  }
+}

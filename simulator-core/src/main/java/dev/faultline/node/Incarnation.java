@@ -1,0 +1,214 @@
+package dev.faultline.node;
+
+import dev.faultline.disk.Disk;
+import dev.faultline.engine.Prefetchable;
+import dev.faultline.network.Envelope;
+import dev.faultline.network.Topology;
+import dev.faultline.trace.Fact;
+import dev.faultline.trace.Level;
+import dev.faultline.trace.Recorder;
+import dev.faultline.values.NodeId;
+import dev.faultline.values.Semantics;
+import dev.faultline.work.Jobs;
+import dev.faultline.work.SimulatedWorkers;
+import dev.faultline.work.WorkerSettings;
+import dev.faultline.work.Workers;
+import java.time.InstantSource;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Function;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+
+/** The {@link Context} of one incarnation of a node; unusable once that incarnation has ended. */
+final class Incarnation<M> implements Context<M>, Prefetchable {
+  private final Machine<M> machine;
+  private final World world;
+  private final List<NodeTimer> timers = new ArrayList<>(4);
+
+  /** Created lazily, because few programs defer anything. */
+  private @Nullable Deque<Runnable> deferred;
+
+  private @Nullable SimulatedWorkers<?> workers;
+
+  Incarnation(Machine<M> machine, World world) {
+    this.machine = machine;
+    this.world = world;
+  }
+
+  @Override
+  public NodeId self() {
+    return machine.id();
+  }
+
+  @Override
+  public Semantics semantics() {
+    return world.semantics();
+  }
+
+  @Override
+  public Topology topology() {
+    return world.network().topology();
+  }
+
+  @Override
+  public long nanoTime() {
+    return machine.clock().nanoTime();
+  }
+
+  @Override
+  public InstantSource clock() {
+    return machine.clock();
+  }
+
+  @Override
+  public void send(NodeId to, M message) {
+    requireSendable(to, message);
+    showToInvariants(machine.id(), to, message);
+    world.network().send(machine, to, message);
+  }
+
+  /** Sends a message on behalf of an additional session. */
+  void sendAs(NodeId session, NodeId to, M message) {
+    requireSendable(to, message);
+    showToInvariants(session, to, message);
+    world.network().sendAs(machine, session, to, message);
+  }
+
+  private void showToInvariants(NodeId from, NodeId to, Object message) {
+    Recorder recorder = world.recorder();
+    if (recorder.isWatching() && recorder.watches(Envelope.typeOf(message))) {
+      recorder.sent(from, to, Envelope.open(message));
+    }
+  }
+
+  private void requireSendable(NodeId to, M message) {
+    requireAlive();
+    Objects.requireNonNull(to, "a message needs a receiver");
+    Objects.requireNonNull(message, "there is no message to send");
+  }
+
+  @Override
+  public Timer timer(String name, Runnable action) {
+    requireAlive();
+    Objects.requireNonNull(action, "a timer needs something to do");
+    NodeTimer timer = new NodeTimer(this, machine, world, name, action);
+    timers.add(timer);
+    return timer;
+  }
+
+  @Override
+  public void defer(Runnable action) {
+    requireAlive();
+    Objects.requireNonNull(action, "there is nothing to defer");
+    if (!machine.id().equals(world.acting())) {
+      Context.super.defer(action); // No handler of this node is running.
+      return;
+    }
+    if (deferred == null) {
+      deferred = new ArrayDeque<>();
+    }
+    deferred.add(action);
+  }
+
+  /** Runs the actions that the current handler deferred. */
+  void runDeferred() {
+    if (deferred == null) {
+      return;
+    }
+    for (Runnable next = deferred.poll(); next != null; next = deferred.poll()) {
+      next.run();
+    }
+  }
+
+  @Override
+  public RandomGenerator random() {
+    return world.handler().random();
+  }
+
+  @Override
+  public Disk disk() {
+    requireAlive();
+    return machine.disk();
+  }
+
+  @Override
+  public <J> Workers<J> workers(WorkerSettings settings, Jobs<J> jobs) {
+    requireAlive();
+    if (workers != null) {
+      throw new IllegalStateException(machine.id() + " has its workers already");
+    }
+    SimulatedWorkers<J> made =
+        new SimulatedWorkers<>(
+            machine, world.engine(), settings, jobs, machine.meter(), this::requireAlive);
+    workers = made;
+    return made;
+  }
+
+  @Override
+  public void report(Fact fact) {
+    reportAs(machine.id(), fact);
+  }
+
+  /** Reports a fact on behalf of the node or one of its additional sessions. */
+  void reportAs(NodeId reporter, Fact fact) {
+    requireAlive();
+    Objects.requireNonNull(fact, "there is no fact to report");
+    if (fact instanceof Level level) {
+      Objects.requireNonNull(level.level(), "a level without a name");
+      Objects.requireNonNull(level.comparedAs(), "a level that is compared as null");
+    }
+    world.recorder().report(reporter, fact);
+  }
+
+  @Override
+  public <N> Context<N> embed(Function<N, M> wrap) {
+    return new EmbeddedContext<>(this, wrap);
+  }
+
+  @Override
+  public int prefetch() {
+    return Prefetchable.touch(machine) + Prefetchable.touch(deferred);
+  }
+
+  void rearmTimers() {
+    timers.forEach(NodeTimer::rearm);
+  }
+
+  void paceChanged() {
+    if (workers != null) {
+      workers.paceChanged();
+    }
+  }
+
+  long backlogNanos() {
+    return workers == null ? 0 : workers.backlogNanos();
+  }
+
+  long jobsWaiting() {
+    return workers == null ? 0 : workers.waiting();
+  }
+
+  long jobsBegun() {
+    return workers == null ? 0 : workers.begun();
+  }
+
+  void end() {
+    timers.forEach(NodeTimer::cancel);
+    if (workers != null) {
+      workers.crash();
+    }
+  }
+
+  /** Throws unless this is the current incarnation and the caller is on the simulation thread. */
+  void requireAlive() {
+    world.thread().require(machine.id());
+    if (!machine.isAlive(this)) {
+      throw new IllegalStateException(
+          "an earlier life of " + machine.id() + " acts after its crash");
+    }
+  }
+}

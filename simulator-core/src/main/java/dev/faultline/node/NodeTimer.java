@@ -1,0 +1,134 @@
+package dev.faultline.node;
+
+import dev.faultline.engine.Engine;
+import dev.faultline.engine.Event;
+import dev.faultline.engine.Prefetchable;
+import dev.faultline.engine.Receiver;
+import dev.faultline.trace.TypeName;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A timer with at most one live queue entry. Restarting it for a later time only stores that time;
+ * the entry is rescheduled when it fires.
+ */
+final class NodeTimer implements Timer, Receiver, Prefetchable {
+  /** Nine years: longer than any run, and far from any overflow. */
+  private static final long NEVER = 1L << 58;
+
+  private final Incarnation<?> incarnation;
+  private final Machine<?> machine;
+  private final World world;
+  private final TypeName type;
+  private final Runnable action;
+
+  private boolean running;
+  private long fireAtElapsed;
+  private long fireTime;
+  private long sequence;
+  private long cause;
+  private @Nullable Event queued;
+  private long queuedTime;
+  private long queuedSequence;
+  private @Nullable Event fired;
+
+  NodeTimer(
+      Incarnation<?> incarnation, Machine<?> machine, World world, String name, Runnable action) {
+    this.incarnation = incarnation;
+    this.machine = machine;
+    this.world = world;
+    this.type = world.names().of(name);
+    this.action = action;
+  }
+
+  @Override
+  public void restart(long delayNanos) {
+    if (delayNanos < 0) {
+      throw new IllegalArgumentException("a timer's delay is not negative, got " + delayNanos);
+    }
+    incarnation.requireAlive();
+    running = true;
+    fired = null;
+    fireAtElapsed = machine.clock().elapsed() + Math.min(delayNanos, NEVER);
+    sequence = world.engine().nextSequence();
+    cause = world.recorder().current();
+    arm();
+  }
+
+  /** Recomputes the firing time after the speed of the clock has changed. */
+  void rearm() {
+    if (running && fired == null) {
+      arm();
+    }
+  }
+
+  private void arm() {
+    fireTime = Math.max(world.engine().now(), machine.clock().whenElapsed(fireAtElapsed));
+    if (queued != null && queuedTime <= fireTime) {
+      return;
+    }
+    if (queued != null) {
+      Engine.defuse(queued);
+    }
+    queued = world.engine().schedule(fireTime, sequence, this);
+    queuedTime = fireTime;
+    queuedSequence = sequence;
+    queued.subject = this;
+    queued.origin = machine.id(); // like a message, so that prefetching need not branch
+    queued.destination = this;
+  }
+
+  @Override
+  public void cancel() {
+    running = false;
+    fired = null;
+  }
+
+  @Override
+  public boolean isRunning() {
+    return running;
+  }
+
+  /** Fires the timer, or reschedules the entry if the timer was restarted in the meantime. */
+  @Override
+  public void fire(Event event) {
+    if (!running || event != queued) {
+      if (event == queued) {
+        queued = null;
+      }
+    } else if (queuedTime != fireTime || queuedSequence != sequence) {
+      queuedTime = fireTime;
+      queuedSequence = sequence;
+      world.engine().reschedule(event, fireTime, sequence);
+    } else {
+      queued = null;
+      fired = event;
+      event.cause = cause;
+      machine.timerFired(this, event);
+    }
+  }
+
+  @Override
+  public int prefetch() {
+    return machine.prefetch()
+        + Prefetchable.touch(action)
+        + (int) (fireTime + machine.clock().elapsed());
+  }
+
+  /** Consumes a firing; returns false if the timer was cancelled or restarted in the meantime. */
+  boolean consumeFiring(Event event) {
+    if (fired != event) {
+      return false;
+    }
+    fired = null;
+    running = false;
+    return true;
+  }
+
+  TypeName type() {
+    return type;
+  }
+
+  Runnable action() {
+    return action;
+  }
+}
