@@ -9,7 +9,7 @@ system:
   config: { quorum: { groups: [[n1, n2, n3], [n4, n5, n6], [n7, n8, n9]] } }
 workload: { service: decision, clients: 6, rate: 50/s, keys: { count: 2000 }, timeout: 1s }
 faults:
-  # Two servers in each of two groups are left. Which three of nine may be down, whichever they are, says less.
+  # Two servers in each of two groups are left. The fault budget is lower because it must hold for any choice of servers.
   - { at: 5s, for: 10s, crash: { target: [n1, n2, n3, n4, n7] } }
 checks: [linearizable, consensus, { availability: { atLeast: 95% } }]
 expect: pass

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: multi-paxos-flaw-p08-lost-disk
-about: A server that lost its disk goes on as the member that it was; what it had accepted is forgotten, and a slot gets a second value (Michael and others, DISC 2017, on Paxos Made Live, where it waits, but not long enough).
+about: A server that lost its disk keeps voting under its old identity; what it had accepted is forgotten, and a slot gets a second value (Michael and others, DISC 2017, on Paxos Made Live, where it waits, but not long enough).
 seed: 1
 duration: 60s
 system: { protocol: multi-paxos, nodes: 3, flaw: P08 }

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: multi-paxos-flexible
-about: Two servers of five accept and four prepare. Every write waits for one near server only, with three of five down behind it, as long as the leader stays.
+about: Two servers of five accept and four prepare. Every write waits for one near server only, even with three of five down, as long as the leader stays.
 seed: 1
 duration: 40s
 system: { protocol: multi-paxos, nodes: 5, config: { quorum: { flexible: { prepare: 4, accept: 2 } } } }

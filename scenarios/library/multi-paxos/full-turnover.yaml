@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: multi-paxos-full-turnover
-about: Spares take the places of all three initial members, one after the other; clients and the operator, who knew the first three only, learn of the others from them.
+about: Spares replace all three initial members, one after the other; clients and the operator, who knew only the first three, discover the new members through them.
 seed: 1
 duration: 60s
 system: { protocol: multi-paxos, nodes: 3, spares: 3 }

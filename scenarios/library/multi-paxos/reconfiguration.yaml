@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: multi-paxos-reconfiguration
-about: Under load, a spare is added, the leader removed, a dead server replaced and the membership turned over at once; what is chosen in a slot governs a window later.
+about: Under load, a spare is added, the leader removed, a dead server replaced and the whole membership replaced at once; a configuration takes effect one window after its slot.
 seed: 1
 duration: 60s
 system: { protocol: multi-paxos, nodes: 3, spares: 3 }

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: multi-paxos-snapshot-catch-up
-about: A server is down for so long that the slots it missed are gone; it gets a snapshot in pieces, and the rest as values.
+about: A server is down for so long that the slots it missed are gone; it gets a snapshot in chunks, and the rest as values.
 seed: 1
 duration: 40s
 system: { protocol: multi-paxos, nodes: 3, config: { snapshotEvery: 200, snapshotChunk: 8 } }

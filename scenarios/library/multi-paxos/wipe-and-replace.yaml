@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: multi-paxos-wipe-and-replace
-about: A server loses its disk and is silent, for it has forgotten its promises, until an operator puts it in its own place as a new member.
+about: A server loses its disk and, having forgotten its promises, stays inactive until an operator adds it again as a new member.
 seed: 1
 duration: 40s
 system: { protocol: multi-paxos, nodes: 3, config: { snapshotEvery: 500 } }

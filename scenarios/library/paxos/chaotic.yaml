@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: paxos-chaotic
-about: Loss, duplicates, crashes and pauses, never of more than two of five servers; one value for each key all the same.
+about: Loss, duplicates, crashes and pauses, never of more than two of five servers; each key still gets a single value.
 seed: 1
 duration: 60s
 system: { protocol: paxos, nodes: 5 }

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: paxos-flaw-p06-counted-across-ballots
-about: A learner adds up acceptances of different ballots and takes for chosen what no quorum accepted in one (Lamport 2001, section 2.2).
+about: A learner adds up acceptances of different ballots and learns a value that no quorum accepted in any single ballot (Lamport 2001, section 2.2).
 seed: 1
 duration: 30s
 system: { protocol: paxos, nodes: 5, flaw: P06, config: { learning: from-acceptors, patience: 30ms } }

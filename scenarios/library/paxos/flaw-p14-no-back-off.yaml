@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: paxos-flaw-p14-no-back-off
-about: Two proposers that begin a higher ballot at once when refused keep each other from being heard, for ever (Lamport 2001, section 2.4).
+about: Two proposers that begin a higher ballot at once when refused keep each other from ever getting a value chosen (Lamport 2001, section 2.4).
 seed: 1
 duration: 5s
 system: { protocol: paxos, nodes: 3, flaw: P14, config: { proposers: [n1, n2] } }

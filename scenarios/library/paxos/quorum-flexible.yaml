@@ -15,6 +15,6 @@ network:
 workload: { service: decision, clients: 6, rate: 50/s, keys: { count: 5000 }, timeout: 1s }
 faults:
   - { at: 5s, for: 10s, crash: { target: [n5, n6] } }
-# One journey to the far site, 40 ms there and back, where a majority takes two; as many messages as a majority's.
+# One round trip to the far site, 40 ms there and back, where a majority takes two; as many messages as a majority's.
 checks: [linearizable, paxos, { availability: { atLeast: 99% } }, { messagesPerOperation: "< 25" }, { latency: { p50: "< 50ms" } }]
 expect: pass

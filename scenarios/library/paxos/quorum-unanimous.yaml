@@ -10,6 +10,6 @@ system:
 workload: { service: decision, clients: 6, rate: 50/s, keys: { count: 5000 }, timeout: 1s }
 faults:
   - { at: 5s, for: 10s, crash: { target: n9 } }
-# There is no quorum without the ninth server, so nothing can be spared either: 36 messages when all are up.
+# There is no quorum without the ninth server, so thrifty proposers save nothing: 36 messages when all are up.
 checks: [{ availability: { atLeast: 95% } }]
 expect: { violation: availability }

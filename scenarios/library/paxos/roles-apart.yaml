@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: paxos-roles-apart
-about: Two servers propose, three accept and two learn; each kind loses one server and goes on.
+about: Two servers propose, three accept and two learn; each role loses one server and the system keeps deciding.
 seed: 1
 duration: 40s
 system:

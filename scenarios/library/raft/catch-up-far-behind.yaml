@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: raft-catch-up-far-behind
-about: A server is down for most of the run; when it is back, another one crashes for good, so that nothing goes on before it has caught up.
+about: A server is down for most of the run; when it is back, another one crashes permanently, so that nothing commits until it has caught up.
 seed: 1
 duration: 50s
 system: { protocol: raft, nodes: 3, config: { snapshotEvery: 100, snapshotChunk: 8 } }

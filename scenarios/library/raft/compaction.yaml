@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: raft-compaction
-about: Servers take a snapshot every twenty entries and give up the log so far; they crash, come back and go on from their snapshots.
+about: Servers take a snapshot every twenty entries and compact the log; they crash, restart and recover from their snapshots.
 seed: 1
 duration: 60s
 system: { protocol: raft, nodes: 3, config: { snapshotEvery: 20 } }

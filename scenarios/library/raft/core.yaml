@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: raft-core
-about: With pre-vote and check-quorum a connected majority is enough; that the others hear some of it only, or are down, lasts for good.
+about: With pre-vote and check-quorum a connected majority is enough; the other servers stay down or only partly connected until the end.
 seed: 1
 duration: 10s
 system: { protocol: raft, nodes: 5, config: { preVote: true, checkQuorum: true } }

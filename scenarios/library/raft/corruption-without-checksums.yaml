@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: raft-corruption-without-checksums
-about: The same without checksums - Raft trusts what it receives, and a flipped bit is enough to break it.
+about: Messages are corrupted and there are no checksums - Raft trusts what it receives, and a flipped bit is enough to break it.
 seed: 1
 duration: 40s
 system: { protocol: raft, nodes: 5, config: { electionTimeout: 150ms..300ms, heartbeat: 50ms } }

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: raft-flaw-r02-change-before-commit
-about: A new leader changes the members before it has committed an entry of its own term (Ongaro, raft-dev, 2015). Leaders are cut off again and again while a spare is added or a member removed, and their successors take such an order up at once.
+about: A new leader changes the membership before it has committed an entry of its own term (Ongaro, raft-dev, 2015). Leaders are cut off again and again while a spare is added or a member removed, and their successors act on such an admin command at once.
 seed: 1
 duration: 30s
 system: { protocol: raft, nodes: 4, spares: 1, flaw: R02 }

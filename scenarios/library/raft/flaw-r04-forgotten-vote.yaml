@@ -11,6 +11,6 @@ faults:
   - { every: 1s, from: 500ms, for: 300ms, drop: { message: AppendEntries, count: 1000 } }
   # and voters restart quickly enough to be asked for their vote twice in one term.
   - { each: { fact: Voted, chance: 30% }, for: 1ms..5ms, crash: { target: reporter } }
-# Servers that protect a leader which they have heard hardly ever vote twice, so the settings stay.
+# With leader stickiness servers hardly ever vote twice, so the settings are pinned.
 fuzz: { keep: [system, faults] }
 expect: { violation: raft/election-safety }

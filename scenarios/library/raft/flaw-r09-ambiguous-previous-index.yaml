@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: raft-flaw-r09-ambiguous-previous-index
-about: A leader tells the place of the second entry as that of the first, and a follower puts it there (akka-raft#58).
+about: A leader sends the second entry with the previous index of the first, and a follower stores it at the wrong index (akka-raft#58).
 seed: 1
 duration: 5s
 system: { protocol: raft, nodes: 3, flaw: R09 }

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: raft-flaw-r10-late-initialization
-about: A leader that was one before still goes by what it knew then, and commits what a majority does not have (akka-raft#58).
+about: A re-elected leader still uses the match indexes of its earlier term, and commits what a majority does not have (akka-raft#58).
 seed: 1
 duration: 60s
 system: { protocol: raft, nodes: 3, flaw: R10, config: { electionTimeout: 150ms..200ms, pipeline: 4, entriesPerAppend: 1 } }

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: raft-flaw-r13-match-set-back
-about: An answer that was overtaken by a later one sets the leader's match index back (raftos#25).
+about: A reordered response lowers the leader's match index (raftos#25).
 seed: 1
 duration: 30s
 system: { protocol: raft, nodes: 3, flaw: R13 }

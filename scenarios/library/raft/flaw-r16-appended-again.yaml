@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: raft-flaw-r16-appended-again
-about: Entries that a snapshot stands for arrive again and are appended again (willemt/raft#118).
+about: Compacted entries are resent and appended a second time (willemt/raft#118).
 seed: 1
 duration: 30s
 system: { protocol: raft, nodes: 3, flaw: R16, config: { snapshotEvery: 2 } }

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: raft-flaw-r21-phantom-members
-about: An isolated leader appends a configuration behind many entries that nobody else gets. The snapshot that it installs later replaces them all, but not the configuration (openraft#1808).
+about: An isolated leader appends a configuration after many entries that nobody else gets. The snapshot that it installs later replaces them all, but not the configuration (openraft#1808).
 seed: 1
 duration: 60s
 system: { protocol: raft, nodes: 3, spares: 1, flaw: R21, config: { snapshotEvery: 3 } }

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: raft-flaw-r25-index-too-soon
-about: A new leader with a slow disk tells a follower its commit index before it has committed anything itself, and the follower's clients miss what was acknowledged (tikv, pull request 9239).
+about: A new leader with a slow disk sends a follower its commit index before it has committed anything itself, and the follower's clients miss what was acknowledged (tikv, pull request 9239).
 seed: 1
 duration: 30s
 system: { protocol: raft, nodes: 3, flaw: R25, config: { followerReads: true, heartbeat: 100ms } }

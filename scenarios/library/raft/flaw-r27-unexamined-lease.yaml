@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: raft-flaw-r27-unexamined-lease
-about: A leader that is cut off answers from its lease until the next check of its majority, while another already leads (sofa-jraft, pull request 34).
+about: A leader that is cut off answers from its lease until the next quorum check, while another already leads (sofa-jraft, pull request 34).
 seed: 1
 duration: 30s
 system: { protocol: raft, nodes: 3, flaw: R27, config: { reads: lease, checkQuorum: true } }

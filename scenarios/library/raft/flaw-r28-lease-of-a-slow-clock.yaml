@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: raft-flaw-r28-lease-of-a-slow-clock
-about: A lease takes no account of clocks, although they run at different rates, within what is declared (etcd#6005).
+about: A lease ignores clock drift, although the drift is within the declared bound (etcd#6005).
 seed: 1
 duration: 30s
 system: { protocol: raft, nodes: 3, flaw: R28, config: { reads: lease, clockError: 40%, electionTimeout: 150ms..200ms, heartbeat: 20ms, clientRetry: 30ms } }

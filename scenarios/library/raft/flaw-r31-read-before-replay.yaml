@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: raft-flaw-r31-read-before-replay
-about: A server that comes back answers reads before it has replayed its log, and forgets what it had answered before (etcd#3879).
+about: A restarted server answers reads before it has replayed its log, and forgets what it had answered before (etcd#3879).
 seed: 1
 duration: 30s
 system: { protocol: raft, nodes: 1, flaw: R31 }

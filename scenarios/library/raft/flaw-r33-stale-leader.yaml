@@ -12,7 +12,7 @@ faults:
   - { at: 5s, for: 30s, crash: { target: n5 } }
   - { at: 6s, for: 29s, partition: { links: [[n4, n1], [n4, n3]] } }
 checks: [linearizable, raft, { availability: { atLeast: 90% } }]
-# Where no more than a core heals, whoever hears only some of it is a trouble to the end.
+# If only a majority heals, servers that reach just part of it stay disruptive to the end.
 fuzz:
   nodes: { between: [5, 7] }
   config: { preVote: { oneOf: [true] }, checkQuorum: { oneOf: [true] } }

@@ -13,7 +13,7 @@ system:
 network: { latency: 1ms..3ms }
 workload: { service: kv, clients: 4, rate: 100/s, timeout: 1s }
 faults:
-  # n1 stands for election again and again, in vain, and its term rises.
+  # n1 keeps losing elections, and its term rises.
   - { at: 2s, for: 11s, partition: { isolate: n1 } }
   - { at: 4s, for: 200ms, upgrade: { target: n2 } }
   - { at: 6s, for: 200ms, upgrade: { target: n3 } }
@@ -23,6 +23,6 @@ faults:
   # Three are left, n1 among them, and none can win.
   - { at: 14s, for: 24s, crash: { target: [n4, n5] } }
 checks: [linearizable, raft, { availability: { atLeast: 80% } }]
-# Only where clients are due when, and which timers run out first, is left to chance.
+# Only the timing and placement of client requests, and the order of timers, are randomized.
 fuzz: { faults: [], keep: [system, network, disk, clocks, workload, faults, checks] }
 expect: { violation: availability }

@@ -21,7 +21,7 @@ faults:
   - { at: 990ms, for: 400ms, partition: [[n3, c1, c2, c3, c4], [n1, n2]] }
   - { at: 990ms, for: 900ms, disk: { target: n3, sync: 1000x } }
   - { at: 1380ms, for: 9s, partition: [[n1, n2, n3], [c1, c2, c3, c4]] }
-  # The other leader's log, of two entries, has taken the place of n3's when n3 leads again.
+  # The other leader's log, of two entries, has replaced n3's when n3 leads again.
   - { at: 2500ms, for: 1s, crash: { target: leader } }
   - { at: 2500ms, for: 1s, disk: { target: n3, sync: 60x } }
   - { on: { fact: BecameLeader, node: n3, nth: 2, after: 20ms }, for: 1s, crash: { target: n3 } }

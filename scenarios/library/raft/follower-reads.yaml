@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: raft-follower-reads
-about: Clients read from any server, which asks the leader how far it has to be; servers are cut off, stop and hand over, and no old value is read.
+about: Clients read from any server, which asks the leader for a read index; servers are cut off, stop and transfer leadership, and no stale value is read.
 seed: 1
 duration: 60s
 system: { protocol: raft, nodes: 5, config: { followerReads: true, preVote: true, checkQuorum: true, clientRetry: 50ms } }

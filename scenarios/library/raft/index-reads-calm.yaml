@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: raft-index-reads-calm
-about: While nothing fails, a read by index costs a round of messages to all servers on top of its request and its answer, and the time of that round.
+about: While nothing fails, a ReadIndex read costs a round of messages to all servers on top of its request and its answer, and the time of that round.
 seed: 1
 duration: 30s
 system: { protocol: raft, nodes: 5, config: { reads: index } }

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: raft-install-snapshot
-about: A follower that was cut off for long gets the leader's snapshot in small pieces over a slow and lossy network, while the others serve.
+about: A follower that was cut off for long gets the leader's snapshot in small chunks over a slow and lossy network, while the others serve.
 seed: 1
 duration: 60s
 system: { protocol: raft, nodes: 3, config: { snapshotEvery: 10, snapshotChunk: 4 } }

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: raft-lease-reads-beyond-assumption
-about: The clock of n1 runs at half the speed, ten times worse than leases assume; cut off as leader, it answers from it while another leader already accepts writes.
+about: The clock of n1 runs at half the speed, ten times worse than leases assume; cut off as leader, it serves lease reads while another leader already accepts writes.
 seed: 1
 duration: 20s
 system: { protocol: raft, nodes: 3, config: { reads: lease, electionTimeout: 150ms..200ms, heartbeat: 20ms, clockError: 5%, clientRetry: 30ms } }

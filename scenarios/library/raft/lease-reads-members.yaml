@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: raft-lease-reads-members
-about: Leaders answer reads by lease while every server is replaced, the leader too, and leaders are cut off in between; a lease counts on the voters of the moment.
+about: Leaders answer reads by lease while every server is replaced, the leader too, and leaders are cut off in between; a lease depends on the current voters.
 seed: 1
 duration: 40s
 system: { protocol: raft, nodes: 3, spares: 2, config: { reads: lease, checkQuorum: true, preVote: true, clientRetry: 50ms } }

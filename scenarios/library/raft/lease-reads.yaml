@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: raft-lease-reads
-about: Leaders answer reads on their own as long as a lease lasts; clocks are off by as much as is declared, leaders are cut off and hand over, and no old value is read.
+about: Leaders answer reads on their own as long as a lease lasts; clocks drift up to the declared bound, leaders are cut off and transfer leadership, and no stale value is read.
 seed: 1
 duration: 60s
 system: { protocol: raft, nodes: 5, config: { reads: lease, clockError: 20%, checkQuorum: true, clientRetry: 50ms } }

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: raft-pipelining
-about: Over a slow network leaders have up to eight messages of a few entries under way to each follower; with one, the slowest operations take twice as long.
+about: Over a slow network leaders have up to eight messages of a few entries in flight to each follower; with one, the slowest operations take twice as long.
 seed: 1
 duration: 40s
 system: { protocol: raft, nodes: 5, config: { pipeline: 8, entriesPerAppend: 4 } }

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: raft-replace-dead-node
-about: A server loses its disk for good and stays silent, until an operator puts a spare in its place; another one comes back with a blank disk and takes its own place.
+about: A server loses its disk and stays inactive until an operator replaces it with a spare; another restarts with a blank disk and rejoins as a new member.
 seed: 1
 duration: 40s
 system: { protocol: raft, nodes: 3, spares: 1 }

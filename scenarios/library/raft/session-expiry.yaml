@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: raft-session-expiry
-about: Sixteen clients share twelve sessions; whoever finds its session expired does not know what became of its command, and opens another.
+about: Sixteen clients share twelve sessions; a client whose session expired does not learn the outcome of its command, and opens a new session.
 seed: 1
 duration: 60s
 system: { protocol: raft, nodes: 3, config: { sessions: 12, snapshotEvery: 50 } }

@@ -12,13 +12,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** A client of Paxos that talks to servers of this protocol. */
+/** A Paxos client that talks to the servers of the group consensus protocol. */
 public final class ConsensusClient
     implements Client<ConsensusMessage, DecisionOperation, DecisionResult> {
   private final PaxosClient client;
 
   /**
-   * @param patience how long to wait for an answer before another server is asked
+   * @param patience how long the client waits for a response before it tries another server
    */
   public ConsensusClient(
       Context<ConsensusMessage> context, List<NodeId> servers, Duration patience) {

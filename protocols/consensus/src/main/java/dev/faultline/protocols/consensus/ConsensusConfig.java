@@ -10,42 +10,42 @@ import dev.faultline.values.Require;
 import java.time.Duration;
 
 /**
- * How servers vote.
+ * The settings of group consensus.
  *
  * @param quorum the groups; any other quorum system makes one group of all servers
- * @param groupPatience how long a proposer waits for the leader of a group before it turns to the
- *     next member, doubled by each of the first three in a row that are silent; at least {@link
- *     Pace#LEAST} and below {@code patience}
+ * @param groupPatience how long a proposer waits for a group's leader before it tries the next
+ *     member, doubled by each of the first three consecutive timeouts; at least {@link Pace#LEAST}
+ *     and below {@code patience}
  * @param patience how long a proposer waits for enough groups before its next ballot, doubled by
- *     each of the first three ballots that end so; at least 5ms
- * @param backOff how long a proposer waits after its first refusal, drawn anew each time and
+ *     each of the first three timeouts; at least 5ms
+ * @param backOff how long a proposer waits after its first refusal, randomized each time and
  *     doubled at each of the next three; at least 5ms wide
- * @param clientRetry how long a client waits for an answer before it asks another server; above 0
+ * @param clientRetry how long a client waits for a response before it tries another server; above 0
  */
 public record ConsensusConfig(
-    @About("Which servers decide: groups, or any other quorum system as one group of all servers.")
+    @About("The quorum system: groups, or any other kind, which makes one group of all servers.")
         Quorum quorum,
     @About(
-            "How long a proposer waits for the leader of a group before it turns to the next"
-                + " member, at least 5ms and below patience; each of the first three in a row that"
-                + " are silent doubles it. On a slow network the default is three round trips.")
+            "How long a proposer waits for a group's leader before it tries the next"
+                + " member; at least 5ms and below patience. Each of the first three consecutive"
+                + " timeouts doubles it. On a slow network the default is three round trips.")
         Duration groupPatience,
     @About(
-            "How long a proposer waits for enough groups before its next ballot, at least"
-                + " 5ms; each of the first three ballots that end so doubles it. On a slow network"
-                + " the default is four round trips.")
+            "How long a proposer waits for enough groups before its next ballot; at least"
+                + " 5ms. Each of the first three timeouts doubles it. On a slow network the"
+                + " default is four round trips.")
         Duration patience,
     @About(
-            "How long a proposer waits after a refusal before its next ballot, drawn anew each"
-                + " time; each of the next three refusals doubles it. A range at least 5ms wide. On"
-                + " a slow network the default is four round trips wide.")
+            "How long a proposer waits after a refusal before its next ballot, randomized"
+                + " each time; each of the next three refusals doubles it. A range at least 5ms"
+                + " wide. On a slow network the default is four round trips wide.")
         DurationRange backOff,
     @About(
-            "How long a client waits for an answer before it asks another server; above 0. On a"
-                + " slow network the default is six round trips.")
+            "How long a client waits for a response before it tries another server; above"
+                + " 0. On a slow network the default is six round trips.")
         Duration clientRetry) {
 
-  /** One group, in which the majority decides. */
+  /** The defaults: a single group with majority quorums. */
   public static final ConsensusConfig DEFAULT =
       new ConsensusConfig(
           new Quorum.Majority(),
@@ -60,8 +60,8 @@ public record ConsensusConfig(
   }
 
   /**
-   * The default on a network with such round trips. Each phase takes two, one within the groups,
-   * and a client hears of a decision after five.
+   * Returns the defaults for a network with this round-trip time. Each phase takes two round trips,
+   * one of them within the groups, and a client learns the decision after five.
    */
   public static ConsensusConfig fitting(Duration roundTrip) {
     Pace pace = DEFAULT.pace().fitting(roundTrip.multipliedBy(2));
@@ -74,9 +74,9 @@ public record ConsensusConfig(
   }
 
   /**
-   * Makes sure that the settings work together.
+   * Validates the combination of settings.
    *
-   * @throws IllegalArgumentException when they do not, saying which rule they break
+   * @throws IllegalArgumentException naming the constraint that is violated
    */
   public void check() {
     if (groupPatience.compareTo(Pace.LEAST) < 0 || groupPatience.compareTo(patience) >= 0) {
@@ -91,7 +91,7 @@ public record ConsensusConfig(
     }
   }
 
-  /** How long proposers wait between ballots. */
+  /** Returns the timeout and back-off of proposers. */
   public Pace pace() {
     return new Pace(patience, backOff);
   }

@@ -8,11 +8,11 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * What servers report about groups; what they report as members is a {@link
- * dev.faultline.protocols.paxos.PaxosFact}.
+ * The facts that servers report about groups. As group members they report {@link
+ * dev.faultline.protocols.paxos.PaxosFact}s.
  */
 public sealed interface ConsensusFact extends Fact {
-  /** A group leader has the votes of enough members: the group takes part in a ballot. */
+  /** A group leader has promises from a quorum of its members, so the group promises. */
   record GroupPromised(int group, String key, Ballot ballot, List<NodeId> voters)
       implements ConsensusFact {
     public GroupPromised {
@@ -25,7 +25,7 @@ public sealed interface ConsensusFact extends Fact {
     }
   }
 
-  /** A group leader has the votes of enough members: the group accepts a proposal. */
+  /** A group leader has acceptances from a quorum of its members, so the group accepts. */
   record GroupAccepted(int group, String key, Proposal proposal, List<NodeId> voters)
       implements ConsensusFact {
     public GroupAccepted {
@@ -38,7 +38,7 @@ public sealed interface ConsensusFact extends Fact {
     }
   }
 
-  /** A member leads its group in place of one that was silent. */
+  /** A member took over as group leader because the previous one did not respond. */
   record TookOver(int group, NodeId silent) implements ConsensusFact {
     @Override
     public String inWords() {

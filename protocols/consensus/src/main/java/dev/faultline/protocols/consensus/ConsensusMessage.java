@@ -8,17 +8,17 @@ import dev.faultline.values.NodeId;
 import java.util.List;
 import java.util.Optional;
 
-/** Everything that travels between servers, and between servers and clients. */
+/** The messages between servers, and between servers and clients. */
 public sealed interface ConsensusMessage {
-  /** Between groups: from a proposer to whom it takes for the leader of a group. */
+  /** A message from a proposer to the presumed leader of a group. */
   sealed interface ToGroup extends ConsensusMessage {
-    /** What the group is told or asked. */
+    /** Returns the Paxos message for the group. */
     PaxosMessage content();
 
-    /** The member in whose place this one is asked, because that one was silent. */
+    /** Returns the member that was tried before the recipient and timed out, if any. */
     Optional<NodeId> silent();
 
-    /** The same for the member that takes over. */
+    /** Returns a copy for the member that takes over from {@code silentMember}. */
     ToGroup insteadOf(NodeId silentMember);
   }
 
@@ -30,7 +30,7 @@ public sealed interface ConsensusMessage {
     }
   }
 
-  /** Tells a group what is decided. */
+  /** Notifies a group of a decision. */
   record TellGroup(Decided content, Optional<NodeId> silent) implements ToGroup {
     @Override
     public ToGroup insteadOf(NodeId silentMember) {
@@ -38,28 +38,28 @@ public sealed interface ConsensusMessage {
     }
   }
 
-  /** Inside a group: its leader calls a member to vote. */
+  /** A group leader asks a member of its group to vote. */
   record CallVote(NodeId proposer, ToAcceptor request) implements ConsensusMessage {}
 
-  /** Inside a group: a member has voted, durably, or refuses. */
+  /** A member sends its durable vote, or its refusal, to its group leader. */
   record Vote(ToAcceptor request, FromAcceptor vote) implements ConsensusMessage {}
 
-  /** Between groups: enough members of a group have voted, or one has refused. */
+  /** A group leader reports to the proposer that a quorum voted, or that a member refused. */
   record GroupVote(ToAcceptor request, List<MemberVote> votes) implements ConsensusMessage {
     public GroupVote {
       votes = List.copyOf(votes);
     }
   }
 
-  /** Whose vote it is. */
+  /** A vote and the member that cast it. */
   record MemberVote(NodeId member, FromAcceptor vote) {}
 
-  /** Inside a group: its leader passes on what is decided. */
+  /** A group leader forwards a decision to its members. */
   record Tell(Decided decided) implements ConsensusMessage {}
 
-  /** Between groups: the leader of a group knows what is decided. */
+  /** A group leader acknowledges a decision to the proposer. */
   record GroupTold(Decided decided) implements ConsensusMessage {}
 
-  /** Between a server and a client. */
+  /** Wraps a message between a server and a client. */
   record WithClient(PaxosMessage message) implements ConsensusMessage {}
 }

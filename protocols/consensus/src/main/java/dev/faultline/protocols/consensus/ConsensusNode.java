@@ -30,35 +30,33 @@ import java.util.Optional;
  * A server that votes inside its group, leads its group when it is asked to, and proposes for
  * clients.
  *
- * <p><b>How a vote travels.</b> The server that a client asks begins a ballot. It asks each group
- * through the member that it takes for the group's leader ({@link AskGroup}). The leader calls its
- * members to vote ({@link CallVote}); each writes its vote to its disk before it answers ({@link
- * Vote}). When more than half of a group have voted, the leader hands their votes on ({@link
- * GroupVote}). When more than half of the groups have, the ballot has its promises, and a second
- * vote of the same kind accepts a value. Then it is decided, and group leaders pass it on ({@link
- * TellGroup}, {@link Tell}).
+ * <p><b>Message flow.</b> The server that a client asks begins a ballot. It asks each group through
+ * the group's presumed leader ({@link AskGroup}). The leader calls its members to vote ({@link
+ * CallVote}); each writes its vote to its disk before it answers ({@link Vote}). When more than
+ * half of a group have voted, the leader forwards their votes ({@link GroupVote}). When more than
+ * half of the groups have, the ballot has its promises, and a second vote of the same kind accepts
+ * a value. Then it is decided, and group leaders pass it on ({@link TellGroup}, {@link Tell}).
  *
- * <p><b>Why it is safe.</b> Each vote is a promise or an acceptance of Paxos. Majorities in
- * majorities of groups intersect: two majorities of groups have a group in common, and two
- * majorities of that group a member (Kumar 1991). So this is Paxos over another quorum system, and
- * what a proposer counts is still the votes of members. Leading a group is a service that gathers
- * and forwards; it takes no decision, its state is soft, and it does not matter who does it or how
- * many do.
+ * <p><b>Safety.</b> Each vote is a promise or an acceptance of Paxos. Majorities in majorities of
+ * groups intersect: two majorities of groups have a group in common, and two majorities of that
+ * group a member (Kumar 1991). So this is Paxos over another quorum system, and what a proposer
+ * counts is still the votes of members. Leading a group is a service that gathers and forwards; it
+ * takes no decision, its state is soft, and it does not matter who does it or how many do.
  *
- * <p><b>Why it goes on.</b> A leader that crashes takes the votes it has gathered with it, but they
- * are on the members' disks. The proposer turns to the next member of a group that is silent, which
- * calls for the same votes, and members answer again as before. What is decided reaches a group in
- * the same way. A member that misses it all the same learns it when a client asks it.
+ * <p><b>Liveness.</b> A leader that crashes loses the votes it has gathered, but they are on the
+ * members' disks. The proposer tries the next member of a group that does not respond, which calls
+ * for the same votes, and members answer again as before. What is decided reaches a group in the
+ * same way. A member that misses it anyway learns it when a client asks it.
  */
 public final class ConsensusNode implements Node<ConsensusMessage> {
   private final Context<ConsensusMessage> context;
   private final Groups groups;
   private final Synod synod;
   private final GroupLeader leader;
-  private final List<GroupLine> lines;
+  private final List<GroupChannel> channels;
 
-  /** Who called for the votes that this member is about to give. */
-  private final Map<ToAcceptor, NodeId> callers = new HashMap<>();
+  /** The group leader that requested each pending vote of this member. */
+  private final Map<ToAcceptor, NodeId> voteRequesters = new HashMap<>();
 
   public ConsensusNode(
       Context<ConsensusMessage> context, Groups groups, ConsensusConfig config, PaxosRules rules) {
@@ -66,11 +64,11 @@ public final class ConsensusNode implements Node<ConsensusMessage> {
     this.groups = groups;
     List<NodeId> servers = groups.servers();
     Roles roles = new Roles(servers, groups.quorums(), servers);
-    synod = new Synod(context, roles, config.pace(), rules, new ThroughLeaders());
+    synod = new Synod(context, roles, config.pace(), rules, new GroupTransport());
     leader = new GroupLeader(context, groups.of(context.self()));
-    lines =
+    channels =
         groups.groups().stream()
-            .map(group -> new GroupLine(context, group, config.groupPatience()))
+            .map(group -> new GroupChannel(context, group, config.groupPatience()))
             .toList();
   }
 
@@ -103,31 +101,31 @@ public final class ConsensusNode implements Node<ConsensusMessage> {
         leader.follow(from);
         learn(tell.decided());
       }
-      case GroupTold told -> lineTo(from).answered(from, told.decided());
+      case GroupTold told -> channelTo(from).answered(from, told.decided());
       case WithClient outside -> synod.receive(from, outside.message());
     }
   }
 
-  /** The newest caller gets the vote: an older one has been passed over. */
+  /** Votes and replies to the latest requester, since the proposer has given up on earlier ones. */
   private void vote(NodeId caller, NodeId proposer, ToAcceptor request) {
-    callers.put(request, caller);
+    voteRequesters.put(request, caller);
     synod.receive(proposer, request);
   }
 
   private void receive(NodeId groupLeader, GroupVote votes) {
-    lineTo(groupLeader).answered(groupLeader, votes.request());
+    channelTo(groupLeader).answered(groupLeader, votes.request());
     for (MemberVote one : votes.votes()) {
       synod.receive(one.member(), one.vote());
     }
   }
 
   private void learn(Decided decided) {
-    lines.forEach(line -> line.endVote(decided.key()));
+    channels.forEach(channel -> channel.cancelVote(decided.key()));
     synod.receive(context.self(), decided);
   }
 
-  private GroupLine lineTo(NodeId server) {
-    return lines.get(groups.of(server).number() - 1);
+  private GroupChannel channelTo(NodeId server) {
+    return channels.get(groups.of(server).number() - 1);
   }
 
   @Override
@@ -135,20 +133,20 @@ public final class ConsensusNode implements Node<ConsensusMessage> {
     return new ConsensusView(groups.of(context.self()).number(), leader.leader(), synod.view());
   }
 
-  /** Whatever one role has to tell another one goes through the leaders of groups. */
-  private final class ThroughLeaders implements Wires {
+  /** A transport that routes all messages between Paxos roles through the group leaders. */
+  private final class GroupTransport implements Wires {
     @Override
     public void ask(ToAcceptor request) {
-      lines.forEach(line -> line.send(new AskGroup(request, Optional.empty())));
+      channels.forEach(channel -> channel.send(new AskGroup(request, Optional.empty())));
     }
 
-    /** Silent leaders have been passed over by then. */
+    /** Does nothing: each {@link GroupChannel} has already failed over to another member. */
     @Override
     public void silent(String key) {}
 
     @Override
     public void answer(NodeId proposer, ToAcceptor request, FromAcceptor vote) {
-      NodeId caller = callers.remove(request);
+      NodeId caller = voteRequesters.remove(request);
       if (caller == null) {
         return;
       }
@@ -163,7 +161,7 @@ public final class ConsensusNode implements Node<ConsensusMessage> {
     public void chosen(String key, Proposal proposal) {
       context.report(new ConsensusFact.Decided(key, proposal));
       Decided decided = new Decided(key, proposal);
-      lines.forEach(line -> line.send(new TellGroup(decided, Optional.empty())));
+      channels.forEach(channel -> channel.send(new TellGroup(decided, Optional.empty())));
     }
 
     @Override

@@ -4,10 +4,10 @@ import dev.faultline.protocols.paxos.SynodView;
 import dev.faultline.values.NodeId;
 
 /**
- * A server at one moment.
+ * The observable state of a server.
  *
  * @param group the number of its group
- * @param leader whom it takes for the leader of its group
+ * @param leader the presumed leader of its group
  * @param synod what it knows as a proposer and as a voter
  */
 public record ConsensusView(int group, NodeId leader, SynodView synod) {}

@@ -5,18 +5,18 @@ import dev.faultline.values.NodeId;
 import java.util.List;
 
 /**
- * Servers that vote together.
+ * A group of servers that casts one joint vote.
  *
  * @param number from 1
- * @param quorums which of its members speak for the group
+ * @param quorums the sets of members whose votes count as the group's vote
  */
 public record Group(int number, QuorumSystem quorums) {
-  /** Its members; the first one leads it at the start. */
+  /** Returns the members; the first is the initial group leader. */
   public List<NodeId> members() {
     return quorums.members().inOrder();
   }
 
-  /** Who takes over from a member. */
+  /** Returns the member that takes over when the given one does not respond. */
   NodeId next(NodeId member) {
     return members().get((members().indexOf(member) + 1) % members().size());
   }

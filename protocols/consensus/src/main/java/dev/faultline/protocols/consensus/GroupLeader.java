@@ -22,9 +22,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Leads a group for those who ask it to: it collects the members' votes and passes decisions on.
- * Any member may do so at any time, also two at once, because a leader decides nothing: it counts
- * votes that are on the disks of those who gave them. What it knows is lost with it.
+ * The group leader role: it collects the members' votes and forwards decisions. Any member may play
+ * it at any time, even two at once, because a leader decides nothing: it only counts votes that are
+ * durable on the voters' disks. Its state is volatile.
  */
 final class GroupLeader {
   private final Context<ConsensusMessage> context;
@@ -38,7 +38,7 @@ final class GroupLeader {
     leader = group.members().getFirst();
   }
 
-  /** Whom this member takes for the leader. */
+  /** Returns the presumed leader of this member's group. */
   NodeId leader() {
     return leader;
   }
@@ -47,17 +47,17 @@ final class GroupLeader {
     leader = member;
   }
 
-  /** Calls the others to vote; the leader's own vote is up to the caller. */
+  /** Asks the other members to vote. The caller casts the leader's own vote. */
   void ask(NodeId proposer, AskGroup message) {
     lead(message);
     ToAcceptor request = message.content();
     tallies
         .computeIfAbsent(request.key(), key -> new HashMap<>())
         .put(request, new Tally(proposer, group, request));
-    toOthers(new CallVote(proposer, request));
+    broadcast(new CallVote(proposer, request));
   }
 
-  /** Counts a vote; the group has voted when enough members have, and when one refuses. */
+  /** Counts a vote, and replies to the proposer once a quorum has voted or a member refuses. */
   void count(NodeId member, ToAcceptor request, FromAcceptor vote) {
     Map<ToAcceptor, Tally> ofKey = tallies.getOrDefault(request.key(), Map.of());
     Tally tally = ofKey.get(request);
@@ -83,11 +83,11 @@ final class GroupLeader {
     };
   }
 
-  /** Tells the others what is decided; nobody has to vote on it any more. */
+  /** Forwards a decision to the other members and drops the open tallies of its key. */
   void tell(NodeId proposer, TellGroup message) {
     lead(message);
     tallies.remove(message.content().key());
-    toOthers(new Tell(message.content()));
+    broadcast(new Tell(message.content()));
     context.send(proposer, new GroupTold(message.content()));
   }
 
@@ -98,7 +98,7 @@ final class GroupLeader {
     }
   }
 
-  private void toOthers(ConsensusMessage message) {
+  private void broadcast(ConsensusMessage message) {
     for (NodeId member : group.members()) {
       if (!member.equals(context.self())) {
         context.send(member, message);

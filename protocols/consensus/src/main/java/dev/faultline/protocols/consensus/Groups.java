@@ -7,10 +7,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * All servers, group by group.
+ * The partition of all servers into groups.
  *
- * @param groups each server is in one
- * @param quorums which servers decide, whatever group they are in
+ * @param groups disjoint groups that cover all servers
+ * @param quorums the overall quorum system, across groups
  */
 public record Groups(List<Group> groups, QuorumSystem quorums) {
   public Groups {
@@ -18,8 +18,8 @@ public record Groups(List<Group> groups, QuorumSystem quorums) {
   }
 
   /**
-   * The groups that a quorum system names, in each of which a majority speaks for it. Any other
-   * quorum system makes one group of all servers.
+   * Returns the groups that a quorum system names, each with majority quorums. Any other quorum
+   * system yields one group of all servers.
    *
    * @throws IllegalArgumentException when the quorum system does not fit the servers
    */
@@ -35,7 +35,7 @@ public record Groups(List<Group> groups, QuorumSystem quorums) {
     return new Groups(groups, all);
   }
 
-  /** The group of a server. */
+  /** Returns the group that a server belongs to. */
   Group of(NodeId server) {
     return groups.stream()
         .filter(group -> group.members().contains(server))
@@ -43,12 +43,12 @@ public record Groups(List<Group> groups, QuorumSystem quorums) {
         .orElseThrow();
   }
 
-  /** All servers, in the order of the groups. */
+  /** Returns all servers, ordered by group. */
   public List<NodeId> servers() {
     return groups.stream().flatMap(group -> group.members().stream()).toList();
   }
 
-  /** How many members the largest group has. */
+  /** Returns the size of the largest group. */
   public int largest() {
     return groups.stream().mapToInt(group -> group.members().size()).max().orElseThrow();
   }

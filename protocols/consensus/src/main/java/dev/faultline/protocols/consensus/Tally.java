@@ -33,7 +33,7 @@ final class Tally {
     return proposer;
   }
 
-  /** Counts a vote once. */
+  /** Counts a vote, ignoring duplicates. */
   void add(NodeId member, FromAcceptor vote) {
     if (voted.has(member)) {
       return;

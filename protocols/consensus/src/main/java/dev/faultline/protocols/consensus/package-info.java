@@ -5,8 +5,8 @@
  * <p>Sources: Kumar, "Hierarchical Quorum Consensus" (IEEE Transactions on Computers 40, 9, 1991)
  * for the votes; Lamport, "Paxos Made Simple" (2001) for what is voted on.
  *
- * <p>Read {@link dev.faultline.protocols.consensus.ConsensusNode} first: it explains how a vote
- * travels, and why nothing can go wrong on the way.
+ * <p>Read {@link dev.faultline.protocols.consensus.ConsensusNode} first: it explains the message
+ * flow and why it is safe.
  */
 @API(status = API.Status.INTERNAL)
 @NullMarked

@@ -29,23 +29,23 @@ import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** A replicated log with its servers, for a system that does not care which protocol keeps it. */
+/** An embedded replicated log, for a system that can run on either Raft or Multi-Paxos. */
 public final class InnerLog {
   private static final String NAME = "log";
 
-  /** Clients that all ask again at a fixed pace would keep a busy leader busy for ever. */
+  /** The maximum back-off factor. Retries at a fixed rate would keep a busy leader overloaded. */
   private static final int BACK_OFF = 8;
 
   private final LogSettings settings;
   private final List<NodeId> servers;
   private final Binding<?> binding;
 
-  /** Makes the message with which a client asks for an operation. */
+  /** Creates the client request message for an operation. */
   private interface Requests<M> {
     M of(Session session, long sequence, Object operation);
   }
 
-  /** All that depends on the protocol's messages. */
+  /** The parts that depend on the protocol's message type. */
   private record Binding<M>(
       ReplicatedLog<M> system,
       Class<M> messages,
@@ -100,7 +100,7 @@ public final class InnerLog {
     }
   }
 
-  /** A log that these servers keep, one at least. */
+  /** Creates a log that is replicated on these servers; there must be at least one. */
   public InnerLog(LogKind kind, LogSettings settings, List<NodeId> servers) {
     this.settings = settings;
     this.servers = List.copyOf(servers);
@@ -130,7 +130,9 @@ public final class InnerLog {
         new MultiPaxosWire(config));
   }
 
-  /** The log by itself: its rules, budget, time limits and recovery. */
+  /**
+   * Returns the log's own deployment: its invariants, fault budget, timeouts and recovery bound.
+   */
   public ReplicatedLog<?> system() {
     return binding.system();
   }
@@ -140,14 +142,14 @@ public final class InnerLog {
     system().format(server, new NamedDisk(NAME, whole));
   }
 
-  /** The program of a server's next life; see {@link ReplicatedLog#server}. */
+  /** Creates the log server for a new incarnation; see {@link ReplicatedLog#server}. */
   public LogServer<LogMessage> server(
       Context<LogMessage> context, StateMachine<?, ?> machine, LeaderProgram program) {
     return binding.server(context, machine, program);
   }
 
   /**
-   * A client. The log keeps all sessions, so that each operation ends with its result, or never.
+   * Creates a client. Sessions never expire, so an operation returns its result or stays pending.
    */
   public <O, R> LogClient<LogMessage, O, R> client(Context<LogMessage> context, Class<R> results) {
     return new LogClient<>(

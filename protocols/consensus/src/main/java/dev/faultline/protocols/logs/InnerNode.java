@@ -7,10 +7,10 @@ import dev.faultline.node.Termination;
 import dev.faultline.values.NodeId;
 
 /**
- * A node of a system that runs nothing but the program of a system inside it.
+ * An adapter for a node of an outer system that runs only a node of an embedded system.
  *
- * @param <M> the messages of the outer system; an {@link Envelope} carries the others
- * @param <N> those of the inner one
+ * @param <M> the message type of the outer system, whose {@link Envelope}s wrap the inner messages
+ * @param <N> the message type of the embedded system
  */
 public record InnerNode<M, N>(Node<N> program, Class<N> messages) implements Node<M> {
   @Override

@@ -1,6 +1,6 @@
 package dev.faultline.protocols.logs;
 
-/** The protocols that can keep a log for another system. */
+/** The protocols that can provide an embedded replicated log. */
 public enum LogKind {
   RAFT,
   MULTI_PAXOS

@@ -4,11 +4,11 @@ import dev.faultline.network.Envelope;
 import dev.faultline.protocols.multipaxos.MultiPaxosMessage;
 import dev.faultline.protocols.raft.RaftMessage;
 
-/** A message of whichever protocol keeps the log. */
+/** An envelope for a message of the protocol that replicates the log. */
 public sealed interface LogMessage extends Envelope {
-  /** Of Raft. */
+  /** Wraps a Raft message. */
   record OfRaft(RaftMessage content) implements LogMessage {}
 
-  /** Of Multi-Paxos. */
+  /** Wraps a Multi-Paxos message. */
   record OfMultiPaxos(MultiPaxosMessage content) implements LogMessage {}
 }

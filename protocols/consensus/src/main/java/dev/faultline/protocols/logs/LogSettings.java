@@ -8,30 +8,29 @@ import dev.faultline.values.Require;
 import java.time.Duration;
 
 /**
- * What a system says of the log that it stands on. The rest is as people run such logs: a leader
- * that hears from no majority makes room for another, a server that was cut off does not depose
- * anybody when it is back, and commands do not wait for each other on their way.
+ * The settings that a system exposes for its embedded log. The others are fixed as is usual in
+ * production: check-quorum, pre-vote and pipelining are on.
  *
- * @param electionTimeout a leader makes itself heard three times in the shortest
+ * @param electionTimeout the heartbeat interval is a third of its minimum
  * @param snapshotEvery commands from one snapshot to the next; 0 for no snapshots
  */
 public record LogSettings(DurationRange electionTimeout, int snapshotEvery, Duration clientRetry) {
-  /** What the settings of such systems say of themselves. */
+  /** This and the following constants are shared descriptions for the settings of such systems. */
   public static final String LOG = "Which protocol keeps the replicated log.";
 
   public static final String ELECTION_TIMEOUT =
-      "How long servers hear no leader before one stands for election; 1ms at least. A leader makes itself heard three times in the shortest.";
+      "How long a server waits without hearing from a leader before it starts an election; at least 1ms. The heartbeat interval is a third of the minimum.";
   public static final String SNAPSHOTS =
-      "How many commands a server of the log executes from one snapshot to the next; 0 for no snapshots.";
+      "The number of commands that a log server executes between snapshots; 0 for no snapshots.";
   public static final String CLIENT_RETRY =
-      "How long a client waits for an answer before it asks again; 1ms at least. With a log, each wait in vain doubles that, up to eight times. On a slow network the default is three round trips.";
+      "How long a client waits for a response before it retries; at least 1ms. With a log, each timeout doubles the wait, up to eight times this value. On a slow network the default is three round trips.";
 
   private static final int SNAPSHOT_CHUNK = 64;
 
   /**
-   * Makes sure that these are settings which people may state.
+   * Validates the settings.
    *
-   * @throws IllegalArgumentException when they are not, beginning with the name of one
+   * @throws IllegalArgumentException with a message that begins with the invalid setting's name
    */
   public void check() {
     Require.atLeast(Duration.ofMillis(1), "electionTimeout", electionTimeout.min());
@@ -41,20 +40,20 @@ public record LogSettings(DurationRange electionTimeout, int snapshotEvery, Dura
   }
 
   /**
-   * Makes sure that servers with these settings and with others get along.
+   * Checks that servers with these settings can run alongside upgraded ones.
    *
-   * @throws IllegalArgumentException when they do not, saying which rule they break
+   * @throws IllegalArgumentException naming the constraint that is violated
    */
   public void checkUpgrade(LogSettings upgraded) {
     ElectionUpgrade.check(raft().elections(), upgraded.raft().elections());
   }
 
-  /** How often a leader makes itself heard. */
+  /** Returns the heartbeat interval. */
   Duration heartbeat() {
     return electionTimeout.min().dividedBy(3);
   }
 
-  /** As Raft is told. */
+  /** Returns the equivalent Raft configuration. */
   public RaftConfig raft() {
     return new RaftConfig(
             electionTimeout, heartbeat(), RaftConfig.DEFAULT.entriesPerAppend(), clientRetry)
@@ -64,7 +63,7 @@ public record LogSettings(DurationRange electionTimeout, int snapshotEvery, Dura
         .withSnapshots(snapshotEvery, SNAPSHOT_CHUNK);
   }
 
-  /** As Multi-Paxos is told. */
+  /** Returns the equivalent Multi-Paxos configuration. */
   public MultiPaxosConfig multiPaxos() {
     RaftConfig same = raft();
     MultiPaxosConfig usual = MultiPaxosConfig.DEFAULT;

@@ -1,4 +1,4 @@
-/** Raft or Multi-Paxos inside another system, whichever its scenario says. */
+/** Embeds Raft or Multi-Paxos in another system as its replicated log; the scenario picks which. */
 @API(status = API.Status.INTERNAL)
 @NullMarked
 package dev.faultline.protocols.logs;

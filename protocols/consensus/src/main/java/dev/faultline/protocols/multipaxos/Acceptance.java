@@ -4,7 +4,7 @@ import dev.faultline.protocols.replicated.Command;
 import org.apiguardian.api.API;
 
 /**
- * What an acceptor accepted last in a slot.
+ * The latest ballot and value that an acceptor accepted in a slot.
  *
  * @param ballot {@link Ballot#NONE} when the server did not accept the value but learned that it
  *     was chosen

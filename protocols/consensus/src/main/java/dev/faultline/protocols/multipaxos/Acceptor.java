@@ -8,7 +8,7 @@ import dev.faultline.protocols.multipaxos.MultiPaxosMessage.Rejected;
 import dev.faultline.protocols.replicated.Command;
 import dev.faultline.values.NodeId;
 
-/** What a server promises and accepts: Simple, section 2.2, with section 3's many slots at once. */
+/** The acceptor role (Paxos Made Simple, section 2.2), for many slots at once (section 3). */
 final class Acceptor {
   private final Context<MultiPaxosMessage> context;
   private final MultiPaxosRules rules;
@@ -26,12 +26,12 @@ final class Acceptor {
     this.slotsPerMessage = slotsPerMessage;
   }
 
-  /** May the server promise, or accept, under a ballot? If not, whoever asks is told why. */
+  /** Returns whether the acceptor may promise this ballot; if not, sends a rejection. */
   boolean permits(NodeId from, Prepare request) {
     return permits(from, request.disk(), rules.mayPromise(storage.promised(), request.ballot()));
   }
 
-  /** Like {@link #permits(NodeId, Prepare)}. */
+  /** Returns whether the acceptor may accept under this ballot; if not, sends a rejection. */
   boolean permits(NodeId from, Accept request) {
     return permits(from, request.disk(), rules.mayAccept(storage.promised(), request.ballot()));
   }
@@ -44,7 +44,7 @@ final class Acceptor {
     return permitted;
   }
 
-  /** Phase 1b. */
+  /** Phase 1b: persists the promise, then responds. */
   void promise(NodeId from, Prepare prepare) {
     if (!storage.promised().equals(prepare.ballot())) {
       storage.promise(prepare.ballot());
@@ -52,14 +52,14 @@ final class Acceptor {
     rules.whenDurable(storage, () -> answer(from, prepare));
   }
 
-  /** Makes the promise of a ballot, if that is news. */
+  /** Promises a ballot if it is higher than the current promise. */
   void adopt(Ballot ballot) {
     if (ballot.isAbove(storage.promised())) {
       storage.promise(ballot);
     }
   }
 
-  /** What was accepted under a higher ballot since would be no answer. */
+  /** Sends the promise, unless a higher ballot was promised while the disk was syncing. */
   private void answer(NodeId from, Prepare prepare) {
     if (!storage.promised().equals(prepare.ballot())) {
       return;
@@ -78,9 +78,9 @@ final class Acceptor {
   }
 
   /**
-   * What of a batch the server can say that it holds. It has no values of slots that a snapshot
-   * stands for, and where it knows that another value was chosen, a later leader overtook the
-   * sender: from there on it accepts nothing.
+   * Returns the part of a batch that the acceptor can acknowledge. It skips compacted slots and
+   * stops at the first slot where another value was chosen, since a later leader has then
+   * superseded the sender.
    */
   Batch acceptable(Batch proposed) {
     SlotLog slots = storage.slots();
@@ -96,10 +96,10 @@ final class Acceptor {
   }
 
   /**
-   * Accepts a batch of values; the disk has them, and the promise, before {@code durable} runs.
+   * Accepts a batch of values, and runs {@code durable} once they and the promise are on disk.
    *
-   * @param batch all of it {@linkplain #acceptable acceptable}
-   * @param durable answers, or counts
+   * @param batch must be entirely {@linkplain #acceptable acceptable}
+   * @param durable sends the response, or counts the leader's own acceptance
    */
   void accept(Ballot ballot, Batch batch, Runnable durable) {
     adopt(ballot);
@@ -119,9 +119,7 @@ final class Acceptor {
         });
   }
 
-  /**
-   * What was accepted under the same ballot, or is known to be chosen, need not be written again.
-   */
+  /** Stores a value, unless the slot is chosen or was already accepted under this ballot. */
   private void accept(long slot, Ballot ballot, Command value) {
     SlotLog slots = storage.slots();
     Acceptance held = slots.at(slot);

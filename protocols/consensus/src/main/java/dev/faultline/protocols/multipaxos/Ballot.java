@@ -5,15 +5,15 @@ import java.util.Comparator;
 import org.apiguardian.api.API;
 
 /**
- * The number of a proposal (Simple, section 2.2). Servers draw theirs from disjoint sets, because
- * each puts its own name in; the name breaks the tie between equal rounds.
+ * A proposal number (Paxos Made Simple, section 2.2). It includes the server's name, which keeps
+ * the ballots of different servers disjoint and breaks ties between equal rounds.
  *
  * @param round from 1; 0 before the first
- * @param server who leads under it
+ * @param server the server that owns the ballot
  */
 @API(status = API.Status.STABLE)
 public record Ballot(long round, NodeId server) implements Comparable<Ballot> {
-  /** Below every ballot that is ever used. */
+  /** A sentinel that is lower than every real ballot. */
   public static final Ballot NONE = new Ballot(0, NodeId.of("nobody"));
 
   private static final Comparator<Ballot> ORDER =

@@ -4,9 +4,9 @@ import dev.faultline.protocols.replicated.Command;
 import java.util.List;
 
 /**
- * Values for slots one after the other.
+ * The values for a range of consecutive slots.
  *
- * @param firstSlot that the first value is for
+ * @param firstSlot the slot of the first value
  */
 record Batch(long firstSlot, List<Command> values) {
   Batch {
@@ -17,7 +17,7 @@ record Batch(long firstSlot, List<Command> values) {
     return values.size();
   }
 
-  /** The values for the slots from one, up to but without another. */
+  /** Returns the sub-batch from slot {@code from}, inclusive, to {@code until}, exclusive. */
   Batch between(long from, long until) {
     int start = (int) Math.clamp(from - firstSlot, 0L, values.size());
     int end = (int) Math.clamp(until - firstSlot, (long) start, values.size());

@@ -3,14 +3,11 @@ package dev.faultline.protocols.multipaxos;
 import dev.faultline.simulation.FlawedVariants;
 import java.util.NavigableMap;
 
-/**
- * The correct rules, which compare each decision that a flawed variant may take otherwise with what
- * that variant says.
- */
+/** The correct rules, instrumented to detect when a flawed variant would decide differently. */
 public final class ComparingRules extends MultiPaxosRules {
   private final FlawedVariants<MultiPaxosRules> variants;
 
-  /** Compares with these. */
+  /** Creates rules that compare their decisions with these variants. */
   public ComparingRules(FlawedVariants<MultiPaxosRules> variants) {
     this.variants = variants.comparedBy(ComparingRules.class);
   }

@@ -11,9 +11,10 @@ import java.util.TreeMap;
 import org.apiguardian.api.API;
 
 /**
- * Which members decide on which slots. What is chosen in a slot governs from {@code window} slots
- * later on, so that a server which knows everything chosen before a slot knows who decides on the
- * window that starts there (Simple, section 3; Reconfiguring a State Machine, section 3).
+ * The configuration of each slot. A configuration chosen in a slot takes effect {@code window}
+ * slots later, so a server that knows all values chosen before a slot also knows the voters for the
+ * window that starts there (Paxos Made Simple, section 3; Reconfiguring a State Machine, section
+ * 3).
  */
 @API(status = API.Status.STABLE)
 public final class Configurations {
@@ -22,7 +23,7 @@ public final class Configurations {
   private final NavigableMap<Long, Electorate> byFirstSlot = new TreeMap<>();
 
   /**
-   * A system at its start.
+   * Starts with the initial configuration.
    *
    * @param window at least 1
    * @throws IllegalArgumentException when the shape does not fit the members
@@ -34,7 +35,7 @@ public final class Configurations {
   }
 
   /**
-   * A configuration with its quorums.
+   * Pairs a configuration with its quorum system.
    *
    * @throws IllegalArgumentException when the shape of the quorums does not fit its members
    */
@@ -42,22 +43,22 @@ public final class Configurations {
     return new Electorate(configuration, shape.over(configuration.servers()));
   }
 
-  /** Who decides on a slot. */
+  /** Returns the voters and quorums for a slot. */
   public Electorate at(long slot) {
     return byFirstSlot.floorEntry(slot).getValue();
   }
 
-  /** The newest that is known; it may not govern yet. */
+  /** Returns the newest known configuration, which may not be in effect yet. */
   Configuration newest() {
     return byFirstSlot.lastEntry().getValue().configuration();
   }
 
-  /** The first slot that the newest governs. */
+  /** Returns the slot at which the newest configuration takes effect. */
   long newestFrom() {
     return byFirstSlot.lastKey();
   }
 
-  /** Every member, be it a learner, for a slot or a later one, as far as is known, once. */
+  /** Returns the distinct known members, including learners, for this slot and later ones. */
   List<Member> membersFrom(long slot) {
     return from(slot).stream()
         .flatMap(each -> each.configuration().members().stream())
@@ -65,7 +66,7 @@ public final class Configurations {
         .toList();
   }
 
-  /** Every server that decides on a slot or a later one, as far as is known, once. */
+  /** Returns the distinct known voting servers for this slot and later ones. */
   List<NodeId> serversFrom(long slot) {
     return from(slot).stream()
         .flatMap(each -> each.configuration().servers().stream())
@@ -73,46 +74,43 @@ public final class Configurations {
         .toList();
   }
 
-  /**
-   * So many of {@link #serversFrom those servers}, whichever they are, hold a quorum of each phase
-   * for each of the slots.
-   */
-  int coreFrom(long slot) {
+  /** Returns how many of {@link #serversFrom} always include a quorum forevery phase and slot. */
+  int quorumCoverFrom(long slot) {
     int survives = from(slot).stream().mapToInt(each -> each.quorums().survives()).min().orElse(0);
     return serversFrom(slot).size() - survives;
   }
 
-  /** Does a member decide on a slot or a later one, as far as is known? */
+  /** Returns whether a member is a known voter for this slot or a later one. */
   boolean hasVoterFrom(long slot, Member member) {
     return from(slot).stream().anyMatch(each -> each.configuration().voters().contains(member));
   }
 
-  /** Does a server decide on a slot or a later one, with whatever disk? */
+  /** Returns whether a server, with any disk ID, is a known voter for this slot or a later one. */
   boolean hasVoterFrom(long slot, NodeId server) {
     return from(slot).stream().anyMatch(each -> each.configuration().hasVoter(server));
   }
 
   /**
-   * A configuration was chosen in a slot.
+   * Records that a configuration was chosen in a slot.
    *
-   * @return the first slot that it governs
+   * @return the slot at which it takes effect
    */
   public long chosen(long slot, Configuration configuration) {
     byFirstSlot.put(slot + window, electorate(configuration));
     return slot + window;
   }
 
-  /** How many slots may be proposed behind those that are known to be chosen. */
+  /** Returns how many slots may be proposed beyond the last one known to be chosen. */
   int window() {
     return window;
   }
 
-  /** All that decide on a slot or a later one, as far as is known. */
+  /** Returns the known electorates for this slot and later ones. */
   List<Electorate> from(long slot) {
     return List.copyOf(byFirstSlot.tailMap(byFirstSlot.floorKey(slot), true).values());
   }
 
-  /** For a snapshot: what governs a slot and those after it. */
+  /** Returns the configurations for this slot and later ones, to be stored in a snapshot. */
   List<Governing> governing(long slot) {
     List<Governing> governing = new ArrayList<>();
     byFirstSlot
@@ -121,16 +119,16 @@ public final class Configurations {
     return governing;
   }
 
-  /** From a snapshot. */
+  /** Replaces all configurations with those from a snapshot. */
   void restore(List<Governing> governing) {
     byFirstSlot.clear();
     governing.forEach(each -> byFirstSlot.put(each.from(), electorate(each.configuration())));
   }
 
   /**
-   * A configuration with its place.
+   * A configuration and the slot at which it takes effect.
    *
-   * @param from the first slot that it governs
+   * @param from the first slot that it applies to
    */
   public record Governing(long from, Configuration configuration) {}
 }

@@ -17,10 +17,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * When a server stands for election: nobody has led for a while (Simple, section 3). With pre-vote
- * it asks first whether a quorum would promise; with pre-vote, check-quorum or leases, nobody helps
- * to replace a leader that it heard within the shortest election timeout (as in Raft: Ongaro's
- * dissertation, sections 9.6 and 6.2).
+ * Leader election: a server campaigns when its election timeout expires (Paxos Made Simple, section
+ * 3). With pre-vote it first asks whether a quorum would promise. With pre-vote, check-quorum or
+ * leases, a server ignores candidates if it heard from a leader within the minimum election timeout
+ * (as in Raft: Ongaro's dissertation, sections 9.6 and 6.2).
  */
 final class Election {
   private final Context<MultiPaxosMessage> context;
@@ -35,9 +35,9 @@ final class Election {
   private final LeaderSightings<Ballot> sightings;
   private final Runnable promised;
   private final Timer timer;
-  private @Nullable Canvassing canvassing;
+  private @Nullable PreVoteRound preVoteRound;
 
-  private record Canvassing(Ballot ballot, Tally tally) {}
+  private record PreVoteRound(Ballot ballot, Tally tally) {}
 
   /**
    * @param promised called when this server has promised its own ballot
@@ -62,49 +62,49 @@ final class Election {
     this.phaseOne = phaseOne;
     this.sightings = new LeaderSightings<>(context, rules.leases(), config.elections().leases());
     this.promised = promised;
-    this.timer = context.timer("election timeout", this::stand);
+    this.timer = context.timer("election timeout", this::onElectionTimeout);
   }
 
-  /** A life begins. */
+  /** Starts the election timer of a new incarnation. */
   void start() {
     sightings.start();
-    awaitLeader();
+    resetTimer();
   }
 
-  /** Gives a leader, or a candidate, a new chance to be heard; this server asks nobody now. */
-  void awaitLeader() {
-    canvassing = null;
+  /** Resets the election timer and abandons any pre-vote in progress. */
+  void resetTimer() {
+    preVoteRound = null;
     timer.restart(timeout.draw(context.random().nextLong()));
   }
 
-  /** A leader has made itself heard. */
-  void hearLeader() {
+  /** Records contact with the leader and resets the election timer. */
+  void recordLeaderContact() {
     sightings.add(state.ballot());
-    awaitLeader();
+    resetTimer();
   }
 
-  /** A leader waits for nobody, and whom it asked before does not make it stand once more. */
-  void rest() {
-    canvassing = null;
+  /** Stops the election timer and any pre-vote, because this server has become leader. */
+  void stopTimer() {
+    preVoteRound = null;
     timer.cancel();
   }
 
-  private void stand() {
-    awaitLeader();
+  private void onElectionTimeout() {
+    resetTimer();
     if (!state.isVoter()) {
-      tellVoters();
+      notifyVoters();
     } else if (asksFirst) {
-      canvass();
+      startPreVote();
     } else {
       campaign(Ballot.NONE);
     }
   }
 
   /**
-   * Nobody leads, and this server decides on nothing any more: those who do may not know that they
-   * do, if the leader that brought them in crashed before it could tell.
+   * Sends the last chosen slot to the voters when this non-voter sees no leader. They may not know
+   * that they are voters, if the leader that added them crashed before notifying them.
    */
-  private void tellVoters() {
+  private void notifyVoters() {
     long chosen = storage.slots().chosen();
     if (chosen > 0) {
       for (NodeId voter : configurations.newest().servers()) {
@@ -113,21 +113,21 @@ final class Election {
     }
   }
 
-  /** The leader under a ballot wants this server to take over. */
-  void standNow(Ballot handedOver) {
+  /** Campaigns at once, because the leader of this ballot is transferring leadership. */
+  void campaignNow(Ballot handedOver) {
     if (state.isVoter() && !ignores(state.self(), handedOver)) {
-      awaitLeader();
+      resetTimer();
       campaign(handedOver);
     }
   }
 
-  // As candidate.
+  // Candidate side.
 
-  private void canvass() {
+  private void startPreVote() {
     long next = storage.slots().chosen() + 1;
     Ballot ballot = state.next();
-    canvassing = new Canvassing(ballot, configurations.at(next).tally(Phase.PREPARE));
-    count(canvassing, state.member());
+    preVoteRound = new PreVoteRound(ballot, configurations.at(next).tally(Phase.PREPARE));
+    count(preVoteRound, state.member());
     for (Member member : configurations.at(next).configuration().voters()) {
       if (!member.equals(state.member())) {
         context.send(member.server(), new Canvass(member.disk(), ballot));
@@ -135,15 +135,15 @@ final class Election {
     }
   }
 
-  /** A server would promise, or not. */
+  /** Handles a pre-vote response. */
   void receive(Member voter, Encouraged answer) {
-    state.heardOf(answer.promised());
-    if (canvassing != null && answer.granted() && answer.ballot().equals(canvassing.ballot())) {
-      count(canvassing, voter);
+    state.observeBallot(answer.promised());
+    if (preVoteRound != null && answer.granted() && answer.ballot().equals(preVoteRound.ballot())) {
+      count(preVoteRound, voter);
     }
   }
 
-  private void count(Canvassing current, Member voter) {
+  private void count(PreVoteRound current, Member voter) {
     current.tally().add(voter);
     if (current.tally().isQuorum()) {
       campaign(Ballot.NONE);
@@ -151,10 +151,10 @@ final class Election {
   }
 
   /**
-   * @param handedOver the ballot of the leader that wants it; {@link Ballot#NONE} when none does
+   * @param handedOver the ballot of the leader that is transferring, or {@link Ballot#NONE}
    */
   private void campaign(Ballot handedOver) {
-    canvassing = null;
+    preVoteRound = null;
     phaseOne.forget();
     Ballot ballot = state.next();
     storage.promise(ballot);
@@ -164,21 +164,21 @@ final class Election {
   }
 
   private void begin(Ballot ballot, Ballot handedOver) {
-    if (state.standsUnder(ballot)) {
+    if (state.isCandidateUnder(ballot)) {
       phaseOne.begin(ballot, handedOver);
       promised.run();
     }
   }
 
-  // As voter.
+  // Voter side.
 
   /**
-   * Is a candidate not even heard, so that its ballot changes nothing?
+   * Returns whether to ignore a candidate, and its ballot, because a leader is active.
    *
-   * @param vouching the ballot of the leader that wants it; {@link Ballot#NONE} when none does
+   * @param endorsedBy the ballot of the leader that endorses the candidate, or {@link Ballot#NONE}
    */
-  boolean ignores(NodeId candidate, Ballot vouching) {
-    boolean hearsOther = hearsOtherLeader(candidate, vouching);
+  boolean ignores(NodeId candidate, Ballot endorsedBy) {
+    boolean hearsOther = hearsOtherLeader(candidate, endorsedBy);
     boolean ignored = rules.ignoresCandidate(hearsOther);
     if (hearsOther && !ignored) {
       context.report(new HeededRival(state.ballot(), candidate));
@@ -186,26 +186,26 @@ final class Election {
     return ignored;
   }
 
-  /** One that is no member, be it that it was removed and does not know, disturbs no leader. */
-  private boolean hearsOtherLeader(NodeId candidate, Ballot vouching) {
+  /** A non-voter, such as a removed server, never disrupts a leader, whatever the settings. */
+  private boolean hearsOtherLeader(NodeId candidate, Ballot endorsedBy) {
     long next = storage.slots().chosen() + 1;
     boolean counts = heedsLeader || !configurations.hasVoterFrom(next, candidate);
-    boolean leads = state.leads() && !state.ballot().equals(vouching);
-    return counts && (leads || sightings.areRecentOfOthers(vouching));
+    boolean leads = state.leads() && !state.ballot().equals(endorsedBy);
+    return counts && (leads || sightings.areRecentOfOthers(endorsedBy));
   }
 
   /**
-   * A candidate that decides on nothing any more, as far as this server knows, may not have learned
-   * that: it is told up to where there is something to learn.
+   * Sends the last chosen slot to a candidate that is no longer a voter, so that it can catch up
+   * and learn of its removal.
    */
-  void tellOfRemoval(NodeId candidate) {
+  void notifyIfRemoved(NodeId candidate) {
     long chosen = storage.slots().chosen();
     if (!configurations.hasVoterFrom(chosen + 1, candidate)) {
       context.send(candidate, new Learned(Learned.UNASKED, chosen + 1, List.of(), chosen));
     }
   }
 
-  /** Would this server promise? To say so binds it to nothing. */
+  /** Answers a pre-vote request. The response is not a promise. */
   void answer(NodeId candidate, Canvass question) {
     boolean granted =
         rules.mayPromise(storage.promised(), question.ballot()) && !ignores(candidate, Ballot.NONE);

@@ -8,27 +8,27 @@ import dev.faultline.protocols.replicated.Member;
 import org.apiguardian.api.API;
 
 /**
- * A configuration and which of its members decide.
+ * A configuration together with its quorum system.
  *
- * @param quorums over the servers of the voters
+ * @param quorums the quorum system over the voters' servers
  */
 @API(status = API.Status.STABLE)
 public record Electorate(Configuration configuration, QuorumSystem quorums) {
-  /** A vote in which nobody has taken part yet. */
+  /** Returns an empty tally for a phase. */
   public Tally tally(Phase phase) {
     return new Tally(configuration, new Votes(quorums, phase));
   }
 
-  /** A vote among the members. */
+  /** Counts the votes of a configuration's voters. */
   public record Tally(Configuration configuration, Votes votes) {
-    /** Counts a member once; anybody else, a server that lost its disk included, not at all. */
+    /** Counts a voter once. Ignores all others, including a server that lost its disk. */
     public void add(Member voter) {
       if (configuration.voters().contains(voter)) {
         votes.add(voter.server());
       }
     }
 
-    /** Do those who voted decide? */
+    /** Returns whether the votes so far form a quorum. */
     public boolean isQuorum() {
       return votes.isQuorum();
     }

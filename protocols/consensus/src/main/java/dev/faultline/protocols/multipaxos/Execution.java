@@ -16,7 +16,7 @@ import dev.faultline.protocols.replicated.Configuration;
 import dev.faultline.protocols.replicated.Session;
 import dev.faultline.protocols.replicated.Sessions;
 
-/** Gives what was chosen to the state machine, slot by slot (Simple, section 3). */
+/** Applies chosen values to the state machine in slot order (Paxos Made Simple, section 3). */
 final class Execution {
   private final Context<MultiPaxosMessage> context;
   private final Storage storage;
@@ -43,20 +43,20 @@ final class Execution {
     this.snapshotEvery = snapshotEvery;
   }
 
-  /** A new life goes on from what the disk knows to be chosen. */
+  /** Rebuilds the state machine after a restart, from the snapshot and the chosen slots on disk. */
   void recover() {
     restore(storage.snapshot());
     SlotLog slots = storage.slots();
     for (long slot = slots.first(); slot <= slots.chosen(); slot++) {
-      perform(slot, slots.chosenAt(slot));
+      apply(slot, slots.chosenAt(slot));
     }
   }
 
-  /** What was chosen in the slot after those that were executed. */
+  /** Applies the chosen value of the next slot, and takes a snapshot if one is due. */
   void execute(long slot, Command value) {
-    perform(slot, value);
-    if (beginsToGovern(slot + 1)) {
-      storage.keepChosen();
+    apply(slot, value);
+    if (startsNewestConfiguration(slot + 1)) {
+      storage.persistChosen();
     }
     if (snapshotEvery > 0 && slot - storage.snapshot().slot() >= snapshotEvery) {
       Snapshot snapshot =
@@ -66,11 +66,11 @@ final class Execution {
     }
   }
 
-  private boolean beginsToGovern(long slot) {
+  private boolean startsNewestConfiguration(long slot) {
     return slot == configurations.newestFrom();
   }
 
-  private void perform(long slot, Command value) {
+  private void apply(long slot, Command value) {
     context.report(new Executed(slot, value));
     switch (value) {
       case NoOp noOp -> {}
@@ -95,23 +95,25 @@ final class Execution {
                 from,
                 configuration,
                 configurations.serversFrom(slot + 1),
-                configurations.coreFrom(slot + 1)));
+                configurations.quorumCoverFrom(slot + 1)));
       }
     }
-    if (beginsToGovern(slot + 1)) {
+    if (startsNewestConfiguration(slot + 1)) {
       context.report(
           new MembersGovern(
-              slot, configurations.serversFrom(slot + 1), configurations.coreFrom(slot + 1)));
+              slot,
+              configurations.serversFrom(slot + 1),
+              configurations.quorumCoverFrom(slot + 1)));
     }
   }
 
-  /** Did this server, which leads, propose what was chosen? Then it answers the client. */
+  /** Returns whether this server leads and proposed the slot's value, so must answer the client. */
   private boolean isOwn(long slot) {
     Acceptance held = storage.slots().at(slot);
     return held != null && state.leadsUnder(held.ballot());
   }
 
-  /** Takes over the snapshot of a server that knows more. */
+  /** Installs a snapshot from a server that is further ahead. */
   void install(Snapshot snapshot) {
     storage.startFrom(snapshot);
     restore(snapshot);

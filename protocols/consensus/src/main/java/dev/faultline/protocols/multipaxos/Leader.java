@@ -19,8 +19,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Phase 2 of a leader: it proposes a value for each slot in turn and counts who accepted it
- * (Simple, section 3).
+ * Phase 2 of a leader: it proposes a value for each slot in turn and counts who accepted it (Paxos
+ * Made Simple, section 3).
  */
 final class Leader {
   private final Context<MultiPaxosMessage> context;
@@ -34,10 +34,10 @@ final class Leader {
   private final Replication replication;
   private final Runnable progressed;
 
-  /** What waits for a slot. Clients ask again; what waits already is not put behind itself. */
+  /** Commands that wait for a slot. It is a set, so that client retries are deduplicated. */
   private final Set<Command> queue = new LinkedHashSet<>();
 
-  /** The slots behind the chosen ones that this leader proposed for, in order. */
+  /** The slots that this leader proposed and that are not yet learned, in order. */
   private final Deque<Open> open = new ArrayDeque<>();
 
   private long next = 1;
@@ -45,7 +45,7 @@ final class Leader {
   private record Open(long slot, Tally tally) {}
 
   /**
-   * @param progressed called when there may be slots that were chosen
+   * @param progressed called when more slots may have been chosen
    */
   Leader(
       Context<MultiPaxosMessage> context,
@@ -70,7 +70,7 @@ final class Leader {
     this.progressed = progressed;
   }
 
-  /** Begins with the slot after those that are known to be chosen. */
+  /** Starts leading at the first slot that is not known to be chosen. */
   void start() {
     queue.clear();
     open.clear();
@@ -79,7 +79,7 @@ final class Leader {
     proceed();
   }
 
-  /** Ends, and gives back what was not chosen. */
+  /** Stops leading and returns the commands that are not known to be chosen. */
   List<Command> stop() {
     replication.stop();
     SlotLog slots = storage.slots();
@@ -100,12 +100,12 @@ final class Leader {
     proceed();
   }
 
-  /** Does a value wait for a slot? */
+  /** Returns whether a command is queued for a slot. */
   boolean isWaiting(Command value) {
     return queue.contains(value);
   }
 
-  /** Is there a configuration that waits for a slot, or is not known to be chosen in one? */
+  /** Returns whether a configuration is queued, or proposed but not known to be chosen. */
   boolean hasOpenConfiguration() {
     long first = storage.slots().chosen() + 1;
     return queue.stream().anyMatch(Configuration.class::isInstance)
@@ -119,17 +119,18 @@ final class Leader {
   }
 
   /**
-   * Has everything been executed that another leader can have acknowledged? Where the members
-   * change, those of the next slot must have promised too: what they chose before is not known yet.
+   * Returns whether this leader has executed all that earlier leaders may have acknowledged. During
+   * a reconfiguration this also needs promises from the next slot's voters, because what they chose
+   * earlier is unknown until then.
    */
   boolean knowsAcknowledged() {
     return phaseOne.isComplete()
         && rules.knowsAcknowledged(storage.slots().chosen(), phaseOne.lastAccepted());
   }
 
-  /** Proposes what there is to propose. Call it when a slot was chosen or a promise arrived. */
+  /** Proposes values for all available slots. Call when a slot is chosen or a promise arrives. */
   void proceed() {
-    forgetLearned();
+    dropLearnedSlots();
     phaseOne.askOthers();
     next = rules.nextSlot(next, phaseOne.accepted());
     List<Command> values = new ArrayList<>();
@@ -166,7 +167,7 @@ final class Leader {
     return queued;
   }
 
-  /** Is it known who decides on a slot, and did enough of them promise? */
+  /** Returns whether the slot's configuration is known and a quorum of it has promised. */
   private boolean mayProposeFor(long slot) {
     return rules.isWithinWindow(slot, storage.slots().chosen(), configurations.window())
         && slot == rules.nextSlot(slot, phaseOne.accepted())
@@ -192,7 +193,7 @@ final class Leader {
     }
   }
 
-  /** A server accepted a batch. */
+  /** Handles a follower's acknowledgement of a batch. */
   void receive(Member from, Accepted answer) {
     if (rules.counts(answer.ballot(), state.ballot())) {
       learner.catchUpWith(from.server(), answer.chosen());
@@ -223,7 +224,7 @@ final class Leader {
   }
 
   private void learn() {
-    forgetLearned();
+    dropLearnedSlots();
     while (isNextChosen()) {
       open.removeFirst();
       learner.chosenNext();
@@ -239,8 +240,8 @@ final class Leader {
         && rules.decide(first.tally());
   }
 
-  /** Another server may have told what was chosen. */
-  private void forgetLearned() {
+  /** Drops open slots whose chosen values were meanwhile learned from another server. */
+  private void dropLearnedSlots() {
     long chosen = storage.slots().chosen();
     while (!open.isEmpty() && open.getFirst().slot() <= chosen) {
       open.removeFirst();

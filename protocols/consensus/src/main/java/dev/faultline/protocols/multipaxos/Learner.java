@@ -11,9 +11,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a server gets to know what was chosen, in the order of the slots: from its own count as
- * leader, from a leader's word about what it accepted itself, or by asking for the values
- * (Moderate, section 4.4).
+ * The learner role. It learns chosen values in slot order: by counting acceptances as leader, from
+ * the leader's last chosen slot for values that it accepted itself, or by fetching the values
+ * (Paxos Made Moderately Complex, section 4.4).
  */
 final class Learner {
   private final Context<MultiPaxosMessage> context;
@@ -21,14 +21,14 @@ final class Learner {
   private final Storage storage;
   private final Execution execution;
   private final int slotsPerMessage;
-  private final Duration patience;
+  private final Duration retryTimeout;
   private final SnapshotTransfer transfer;
   private final Timer askAgain;
   private @Nullable NodeId source;
   private long known;
   private boolean asked;
 
-  /** Of the question that is open, or of the next one. */
+  /** The ID of the pending catch-up request, or else of the next one. */
   private long number = MultiPaxosMessage.Learned.UNASKED + 1;
 
   Learner(
@@ -42,22 +42,22 @@ final class Learner {
     this.storage = storage;
     this.execution = execution;
     this.slotsPerMessage = config.entriesPerAppend();
-    this.patience = config.heartbeat();
+    this.retryTimeout = config.heartbeat();
     this.transfer = new SnapshotTransfer(config.snapshotChunk());
     this.askAgain = context.timer("learn", this::askAgain);
   }
 
-  /** Who knew more before may be gone. */
+  /** Forgets how far other servers were, since they may be gone. */
   void forgetOthers() {
     known = storage.slots().chosen();
   }
 
-  /** Does the server know of a chosen slot whose value, or one before it, it does not know? */
+  /** Returns whether another server has reported chosen slots that this one lacks. */
   private boolean isBehind() {
     return storage.slots().chosen() < known;
   }
 
-  /** This server counted, as leader: the next slot is chosen with the value that it holds. */
+  /** Marks the next slot as chosen with the value stored there, and executes it. */
   void chosenNext() {
     SlotLog slots = storage.slots();
     long slot = slots.chosen() + 1;
@@ -65,8 +65,8 @@ final class Learner {
     execution.execute(slot, slots.chosenAt(slot));
   }
 
-  /** A leader told up to where its slots are chosen. */
-  void told(NodeId leader, Ballot ballot, long chosen) {
+  /** Handles the last chosen slot that the leader announced. */
+  void onLeaderCommit(NodeId leader, Ballot ballot, long chosen) {
     SlotLog slots = storage.slots();
     while (slots.chosen() < chosen && isKnownUnder(ballot, slots.at(slots.chosen() + 1))) {
       chosenNext();
@@ -78,7 +78,7 @@ final class Learner {
     return held != null && rules.knowsValue(held.ballot(), ballot);
   }
 
-  /** Another server knows what was chosen up to a slot: this one asks for what it lacks. */
+  /** Records another server's last chosen slot, and requests any missing values from it. */
   void catchUpWith(NodeId other, long chosen) {
     if (chosen >= known) {
       known = chosen;
@@ -93,7 +93,7 @@ final class Learner {
     if (source != null) {
       asked = true;
       context.send(source, new Learn(number, storage.slots().chosen() + 1, transfer.next()));
-      askAgain.restart(patience);
+      askAgain.restart(retryTimeout);
     }
   }
 
@@ -104,7 +104,7 @@ final class Learner {
     }
   }
 
-  /** Tells what was chosen, by a snapshot if the values are not kept. */
+  /** Answers a catch-up request with chosen values, or with a snapshot if they are compacted. */
   void answer(NodeId from, Learn question) {
     SlotLog slots = storage.slots();
     if (question.firstSlot() < slots.first()) {
@@ -118,26 +118,26 @@ final class Learner {
     }
   }
 
-  /** An answer, or news. */
+  /** Handles chosen values, whether requested or not. */
   void receive(NodeId from, Learned answer) {
-    settles(answer.number());
-    takeOver(answer.firstSlot(), answer.values());
+    completesRequest(answer.number());
+    learnValues(answer.firstSlot(), answer.values());
     catchUpWith(from, answer.chosen());
   }
 
-  /** The answer of a server that keeps a snapshot in the place of what this one lacks. */
+  /** Handles a snapshot chunk from a server that has compacted the missing slots. */
   void receive(NodeId from, MultiPaxosMessage.SnapshotPart answer) {
-    if (settles(answer.number()) && answer.part().slot() > storage.slots().chosen()) {
+    if (completesRequest(answer.number()) && answer.part().slot() > storage.slots().chosen()) {
       transfer.receive(answer).ifPresent(execution::install);
     }
     catchUpWith(from, answer.chosen());
   }
 
   /**
-   * Is this the answer to the open question? One question leads to the next, so an answer that
-   * arrives twice must lead to one, or there would be ever more of them.
+   * Completes the pending request if this response matches it. Each response triggers the next
+   * request, so duplicates must be ignored or the requests would multiply.
    */
-  private boolean settles(long answered) {
+  private boolean completesRequest(long answered) {
     boolean isAnswer = asked && answered == number;
     if (isAnswer) {
       asked = false;
@@ -147,8 +147,8 @@ final class Learner {
     return isAnswer;
   }
 
-  /** What was chosen in a run of slots. */
-  void takeOver(long firstSlot, List<Command> values) {
+  /** Stores and executes the chosen values of consecutive slots. */
+  void learnValues(long firstSlot, List<Command> values) {
     SlotLog slots = storage.slots();
     for (int i = 0; i < values.size(); i++) {
       if (rules.isNext(firstSlot + i, slots.chosen())) {

@@ -19,32 +19,32 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Carries out an operator's orders on a Multi-Paxos system: it asks the leader, wherever it is, for
- * what is wanted, again and again, until it is so.
+ * The admin client of Multi-Paxos. It finds the leader and retries each admin command until the
+ * command is done or refused.
  */
 public final class MultiPaxosAdministrator implements Administrator<MultiPaxosMessage> {
   private final Context<MultiPaxosMessage> context;
-  private final Duration patience;
+  private final Duration timeout;
   private final Timer retry;
 
-  /** Who may lead: every server that this node has heard of. */
+  /** The possible leaders: every server that this node has heard of. */
   private final List<NodeId> servers;
 
   private NodeId server;
   private long number;
   private boolean followsHints;
-  private @Nullable Ask open;
+  private @Nullable Ask pending;
   private Consumer<OrderOutcome> done = outcome -> {};
 
   /**
-   * @param servers the members that the system starts with
+   * @param servers the initial members
    */
   public MultiPaxosAdministrator(
       Context<MultiPaxosMessage> context, List<NodeId> servers, MultiPaxosConfig config) {
     this.context = context;
     this.servers = new ArrayList<>(servers);
     this.server = servers.get(0);
-    this.patience = config.clientRetry();
+    this.timeout = config.clientRetry();
     this.retry = context.timer("retry", this::retry);
   }
 
@@ -54,35 +54,35 @@ public final class MultiPaxosAdministrator implements Administrator<MultiPaxosMe
   @Override
   public void carryOut(Order order, Consumer<OrderOutcome> whenDone) {
     number++;
-    open = new Ask(number, order);
+    pending = new Ask(number, order);
     done = whenDone;
-    ask(open);
+    ask(pending);
   }
 
   @Override
   public void giveUp() {
-    open = null;
+    pending = null;
     retry.cancel();
   }
 
   private void ask(Ask order) {
     context.send(server, order);
     followsHints = true;
-    retry.restart(patience);
+    retry.restart(timeout);
   }
 
-  /** The leader may be at work; it is asked again, and the others in turn. */
+  /** Resends the command to the next server in turn; the leader may still be working on it. */
   private void retry() {
-    if (open != null) {
+    if (pending != null) {
       server = servers.get((servers.indexOf(server) + 1) % servers.size());
-      ask(open);
+      ask(pending);
     }
   }
 
   @Override
   public void receive(NodeId from, MultiPaxosMessage message) {
-    if (open != null && message instanceof Operators answer) {
-      receive(open, from, answer);
+    if (pending != null && message instanceof Operators answer) {
+      receive(pending, from, answer);
     }
   }
 
@@ -94,11 +94,11 @@ public final class MultiPaxosAdministrator implements Administrator<MultiPaxosMe
       case AskElsewhere(long about, Optional<NodeId> hint)
           when about == order.number() && from.equals(server) && hint.isPresent() ->
           follow(order, hint.get());
-      case Operators other -> {} // about an earlier order, or for servers
+      case Operators other -> {} // stale, or meant for servers
     }
   }
 
-  /** Follows one hint; the next one has to wait, lest two servers send it back and forth. */
+  /** Follows at most one redirect per attempt, so that two servers cannot cause a loop. */
   private void follow(Ask order, NodeId leader) {
     if (followsHints) {
       followsHints = false;
@@ -117,14 +117,14 @@ public final class MultiPaxosAdministrator implements Administrator<MultiPaxosMe
 
   @Override
   public View view() {
-    return new View(Optional.ofNullable(open).map(Ask::order), server);
+    return new View(Optional.ofNullable(pending).map(Ask::order), server);
   }
 
   /**
-   * The administrator at one moment.
+   * The observable state of the admin client.
    *
-   * @param order what it is about
-   * @param server whom it takes for the leader
+   * @param order the pending admin command
+   * @param server the presumed leader
    */
   public record View(Optional<Order> order, NodeId server) {}
 }

@@ -6,16 +6,15 @@ import dev.faultline.values.NodeId;
 import java.time.Duration;
 
 /**
- * What servers report of how they treat clients and each other, where that matters: few of these
- * facts are ever seen, and some only of a server that breaks a rule.
+ * Diagnostic facts about how servers treat clients and each other. Most are rare, and some are
+ * reported only by a server that breaks a rule.
  */
 public interface MultiPaxosConduct extends Fact {
   /**
-   * A leader begins to answer reads, or tells another server how far it has to be for them, for the
-   * first time under its ballot.
+   * A leader serves its first read, or read slot request, under its ballot.
    *
-   * @param executed up to this slot it has executed what was chosen
-   * @param alone is that without a lease, and without an answer from anyone?
+   * @param executed the last slot that it has executed
+   * @param alone whether it has neither a lease nor a response from any other server
    */
   record ReadsBegan(Ballot ballot, long executed, boolean alone) implements MultiPaxosConduct {
     @Override
@@ -29,10 +28,10 @@ public interface MultiPaxosConduct extends Fact {
   }
 
   /**
-   * A leader answers reads by a lease that it gave up, or that is about to end.
+   * A leader serves reads under a lease that it has given up or that is about to expire.
    *
    * @param age of the lease on the leader's clock, in nanoseconds
-   * @param handedOver has it told another server to take over?
+   * @param handedOver whether it has started a leadership transfer
    */
   record ReadByLateLease(Ballot ballot, long age, boolean handedOver) implements MultiPaxosConduct {
     @Override
@@ -46,7 +45,9 @@ public interface MultiPaxosConduct extends Fact {
     }
   }
 
-  /** A server heeds a candidate although it leads, or hears a leader that does not want that. */
+  /**
+   * A server considers a candidate although it leads, or hears a leader that is not transferring.
+   */
   record HeededRival(Ballot ballot, NodeId candidate) implements MultiPaxosConduct {
     @Override
     public String inWords() {

@@ -13,77 +13,74 @@ import java.time.Duration;
 import org.apiguardian.api.API;
 
 /**
- * How a Multi-Paxos system is set up. What means the same in Raft has the same name.
+ * The settings of Multi-Paxos. Settings that Raft also has use the same names.
  *
- * @param electionTimeout how long a server hears no leader before it stands for election; drawn
- *     anew each time
- * @param heartbeat how often a leader makes itself heard; above 0, and below the shortest election
- *     timeout
+ * @param electionTimeout how long a server hears no leader before it stands for election;
+ *     randomized each time
+ * @param heartbeat the heartbeat interval; above 0, and below the minimum election timeout
  * @param entriesPerAppend the most slots in one message; at least 1
- * @param clientRetry how long a client waits for an answer before it asks another server; above 0
- * @param preVote does a server ask whether a quorum would promise before it stands for election?
- * @param checkQuorum does a leader step down when it hears from no quorum for an election timeout?
- * @param pipeline the most batches under way to one server; at least 1
+ * @param clientRetry how long a client waits for a response before it tries another server; above 0
+ * @param preVote whether a server asks if a quorum would promise before it campaigns
+ * @param checkQuorum whether a leader steps down after an election timeout without a quorum
+ * @param pipeline the most batches in flight to one server; at least 1
  * @param snapshotEvery how many slots a server executes from one snapshot to the next; 0 for none
  * @param snapshotChunk the most items of a snapshot, keys and sessions, in one message; at least 1
- * @param window how many slots are proposed at most before the first of them is chosen, and after
- *     how many a new configuration governs; at least 1
- * @param quorum which servers decide
+ * @param window the most slots that are proposed but not yet chosen, and the delay in slots before
+ *     a new configuration takes effect; at least 1
+ * @param quorum the quorum system
  * @param sessions the most sessions that are kept; 0 for all, and then clients need not ask for one
  *     (Ongaro's dissertation, section 6.3)
  * @param reads how a leader makes sure that it still leads before it answers a read
  * @param clockError how much faster or slower than true time a clock runs at most, as far as leases
  *     rely on it; at least 0 and below 100 % (dissertation, section 6.4.1)
- * @param followerReads do clients read from any server, which asks the leader how far it has to be
- *     (dissertation, section 6.4)?
+ * @param followerReads whether any server serves reads, after asking the leader for a read slot
+ *     (dissertation, section 6.4)
  */
 @API(status = API.Status.STABLE)
 public record MultiPaxosConfig(
     @About(
-            "How long a server hears no leader before it stands for election; drawn anew each"
-                + " time.")
+            "How long a server waits without hearing from a leader before it starts an"
+                + " election; randomized each time.")
         DurationRange electionTimeout,
     @About(
-            "How often a leader makes itself heard; above 0 and below the shortest election"
-                + " timeout.")
+            "The interval between a leader's heartbeats; above 0 and below the minimum"
+                + " election timeout.")
         Duration heartbeat,
     @About("The most slots in one message; at least 1.") int entriesPerAppend,
     @About(
-            "How long a client waits for an answer before it asks another server; above 0. On a"
-                + " slow network the default is three round trips.")
+            "How long a client waits for a response before it tries another server; above"
+                + " 0. On a slow network the default is three round trips.")
         Duration clientRetry,
-    @About("Does a server ask whether a quorum would promise before it stands for election?")
+    @About("Whether a server asks if a quorum would promise before it starts an election.")
         boolean preVote,
-    @About("Does a leader step down when it hears from no quorum for an election timeout?")
+    @About("Whether a leader steps down after an election timeout without a quorum.")
         boolean checkQuorum,
-    @About("The most batches under way to one server; at least 1.") int pipeline,
+    @About("The most batches in flight to one server; at least 1.") int pipeline,
     @About(
-            "How many slots a server executes from one snapshot to the next, which takes their"
-                + " place; 0 for no snapshots.")
+            "The number of slots that a server executes between snapshots, each of which"
+                + " compacts the log; 0 for no snapshots.")
         int snapshotEvery,
     @About("The most keys and sessions of a snapshot in one message; at least 1.")
         int snapshotChunk,
     @About(
-            "How many slots are proposed at most before the first of them is chosen, and after how"
-                + " many a new configuration governs; at least 1.")
+            "The most slots that are proposed but not yet chosen, and the delay in slots"
+                + " before a new configuration takes effect; at least 1.")
         int window,
-    @About("Which servers decide.") Quorum quorum,
+    @About("The quorum system.") Quorum quorum,
     @About(
-            "The most sessions of clients that are kept; the one that was not used for longest"
-                + " expires; 0 for all.")
+            "The most client sessions that are kept; the least recently used one expires."
+                + " 0 for no limit.")
         int sessions,
     @About(
-            "How a leader makes sure that it still leads before it answers a read: index hears"
-                + " from a quorum first, lease relies on clocks that run at nearly the same rate.")
+            "How a leader confirms its leadership before it serves a read: index waits for"
+                + " a quorum, lease relies on bounded clock drift.")
         ReadMode reads,
-    @About(
-            "How much faster or slower a clock runs at most, as far as leases rely on it; at least"
-                + " 0% and below 100%.")
+    @About("The maximum clock drift that leases allow for; at least 0% and below 100%.")
         Drift clockError,
-    @About("Do clients read from any server, which asks the leader how far it has to be?")
+    @About("Whether any server serves reads, after asking the leader for a read index.")
         boolean followerReads) {
 
-  /** Raft's timeouts, so that the two can be compared; a majority decides. */
+  /** The defaults: majority quorums, and Raft's timeouts so that the two can be compared. */
   public static final MultiPaxosConfig DEFAULT =
       new MultiPaxosConfig(
           DurationRange.parse("150ms..300ms"),
@@ -115,8 +112,8 @@ public record MultiPaxosConfig(
   }
 
   /**
-   * The default on a network with such round trips. A client hears of a write after two: its own,
-   * and the leader's to a quorum.
+   * Returns the defaults for a network with this round-trip time. A write takes two round trips:
+   * from the client to the leader, and from the leader to a quorum.
    */
   public static MultiPaxosConfig fitting(Duration roundTrip) {
     return new MultiPaxosConfig(
@@ -138,15 +135,15 @@ public record MultiPaxosConfig(
   }
 
   /**
-   * Makes sure that the settings work together.
+   * Validates the combination of settings.
    *
-   * @throws IllegalArgumentException when they do not, saying which rule they break
+   * @throws IllegalArgumentException naming the constraint that is violated
    */
   public void check() {
     elections().check();
   }
 
-  /** What it says of elections, and of leases. */
+  /** Returns the settings for elections and leases. */
   public ElectionSettings elections() {
     Lease.Settings leases = new Lease.Settings(reads, electionTimeout, clockError);
     return new ElectionSettings(leases, heartbeat, preVote, checkQuorum);

@@ -12,14 +12,14 @@ import dev.faultline.trace.Membership;
 import dev.faultline.values.NodeId;
 import java.util.List;
 
-/** What servers report. The reporting server is known to every reader and not repeated here. */
+/** The facts that Multi-Paxos servers report. The trace records which server reported each. */
 public sealed interface MultiPaxosFact extends Fact {
   /**
-   * A server started a life with what its disk had kept.
+   * A server started and recovered its state from disk.
    *
-   * @param disk the number of its disk
-   * @param snapshot up to here a snapshot stands for the slots
-   * @param chosen up to here it knows what was chosen
+   * @param disk its disk ID
+   * @param snapshot the last slot that its snapshot covers
+   * @param chosen the last slot that it knows to be chosen
    */
   record Recovered(long disk, Ballot promised, long snapshot, long chosen, long lastSlot)
       implements MultiPaxosFact {
@@ -32,7 +32,7 @@ public sealed interface MultiPaxosFact extends Fact {
       return disk == Member.FORMATTED ? "started" : "started with a blank disk";
     }
 
-    /** Failures stored by early builds say nothing of a blank disk. */
+    /** Also matches the wording of early builds, which did not mention a blank disk. */
     @Override
     public boolean isToldBy(String words) {
       return words.equals(inWords()) || (promised.round() == 0 && words.equals("started"));
@@ -40,8 +40,8 @@ public sealed interface MultiPaxosFact extends Fact {
   }
 
   /**
-   * A server found that its disk lost a record which a sync had covered. It takes no further part:
-   * to go on without it could break a promise that the server gave.
+   * A server found that its disk lost a synced record. It halts, because continuing without the
+   * record could break a promise.
    *
    * @param position of the record in the server's write-ahead log
    */
@@ -52,7 +52,7 @@ public sealed interface MultiPaxosFact extends Fact {
     }
   }
 
-  /** A server gave up leading, or standing for election. */
+  /** A leader or candidate stepped down. */
   record BecameFollower(Ballot ballot) implements MultiPaxosFact, Following {
     @Override
     public String inWords() {
@@ -60,7 +60,7 @@ public sealed interface MultiPaxosFact extends Fact {
     }
   }
 
-  /** A server stood for election: phase 1 under a ballot of its own. */
+  /** A server became a candidate: it starts phase 1 with its own ballot. */
   record BecameCandidate(Ballot ballot) implements MultiPaxosFact, Candidacy {
     @Override
     public String inWords() {
@@ -69,9 +69,9 @@ public sealed interface MultiPaxosFact extends Fact {
   }
 
   /**
-   * A quorum made the promise of a server's ballot.
+   * A quorum promised a candidate's ballot.
    *
-   * @param firstSlot from here on it proposes
+   * @param firstSlot the first slot that the new leader proposes for
    */
   record BecameLeader(Ballot ballot, long firstSlot) implements MultiPaxosFact, Leadership {
     @Override
@@ -85,7 +85,7 @@ public sealed interface MultiPaxosFact extends Fact {
     }
   }
 
-  /** An acceptor's promise left it; a candidate's own counts from here too. */
+  /** An acceptor sent a promise, or a candidate began to count its own. */
   record Promised(long disk, Ballot ballot) implements MultiPaxosFact {
     @Override
     public String inWords() {
@@ -117,7 +117,7 @@ public sealed interface MultiPaxosFact extends Fact {
     }
   }
 
-  /** A server gave what was chosen to its state machine. */
+  /** A server applied a chosen value to its state machine. */
   record Executed(long slot, Command value) implements MultiPaxosFact {
     @Override
     public String inWords() {
@@ -126,10 +126,10 @@ public sealed interface MultiPaxosFact extends Fact {
   }
 
   /**
-   * A server knows everything that was chosen before the newest members decide: the earlier ones
-   * are needed no more.
+   * A server has learned all slots before the newest configuration takes effect, so the earlier
+   * members are no longer needed.
    *
-   * @param position the last slot before
+   * @param position the last slot of the previous configuration
    */
   record MembersGovern(long position, List<NodeId> members, int core)
       implements MultiPaxosFact, Membership {
@@ -147,7 +147,7 @@ public sealed interface MultiPaxosFact extends Fact {
     }
   }
 
-  /** A server put a snapshot in the place of the slots up to one. */
+  /** A server took a snapshot and compacted the slots up to {@code slot}. */
   record TookSnapshot(long slot, long digest) implements MultiPaxosFact {
     @Override
     public String inWords() {
@@ -155,7 +155,7 @@ public sealed interface MultiPaxosFact extends Fact {
     }
   }
 
-  /** A server took over another's snapshot for slots that it lacked. */
+  /** A server installed another server's snapshot for slots that it lacked. */
   record InstalledSnapshot(long slot, long digest) implements MultiPaxosFact {
     @Override
     public String inWords() {
@@ -164,12 +164,11 @@ public sealed interface MultiPaxosFact extends Fact {
   }
 
   /**
-   * A server learned who decides from a slot on. Until then, those who decided before are needed
-   * too.
+   * A server learned a new configuration. The old voters are needed until it takes effect.
    *
-   * @param position the slot in which they were chosen
-   * @param from the first slot that they decide on
-   * @param members all that decide on slots which are not known to be chosen yet
+   * @param position the slot in which it was chosen
+   * @param from the slot at which it takes effect
+   * @param members the voters of all slots that are not yet known to be chosen
    */
   record MembersChosen(
       long position, long from, Configuration configuration, List<NodeId> members, int core)
@@ -192,7 +191,7 @@ public sealed interface MultiPaxosFact extends Fact {
     }
   }
 
-  /** A leader answered reads by its lease, for the first time under its ballot. */
+  /** A leader served its first lease read under its ballot. */
   record ReadByLease(Ballot ballot) implements MultiPaxosFact {
     @Override
     public String inWords() {
@@ -200,7 +199,7 @@ public sealed interface MultiPaxosFact extends Fact {
     }
   }
 
-  /** A leader told a client that its write took effect, in this slot. */
+  /** A leader acknowledged to a client that its write took effect in this slot. */
   record Acknowledged(Session session, long sequence, long slot) implements MultiPaxosFact {
     @Override
     public String inWords() {

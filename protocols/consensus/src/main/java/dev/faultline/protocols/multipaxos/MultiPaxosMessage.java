@@ -8,45 +8,45 @@ import java.util.List;
 import java.util.Optional;
 import org.apiguardian.api.API;
 
-/** Everything that travels between servers, and between servers and clients. */
+/** The messages between servers, and between servers and clients. */
 @API(status = API.Status.STABLE)
 public sealed interface MultiPaxosMessage {
-  /** Between servers. */
+  /** A message between servers. */
   sealed interface Internal extends MultiPaxosMessage {}
 
-  /** Asks an acceptor; whoever sends it leads, or wants to, under its ballot. */
+  /** A request from a leader or candidate to an acceptor. */
   sealed interface Request extends Internal {
-    /** The disk of the member that it is for. */
+    /** Returns the disk ID of the intended recipient. */
     long disk();
 
     Ballot ballot();
   }
 
-  /** What an acceptor answers. */
+  /** A response from an acceptor. */
   sealed interface Answer extends Internal {
-    /** The disk of the member that answers. */
+    /** Returns the disk ID of the responding member. */
     long disk();
   }
 
   /**
-   * Phase 1a, once for all slots (Simple, section 3).
+   * Phase 1a, once for all slots (Paxos Made Simple, section 3).
    *
-   * @param firstSlot the first for which it is; the sender knows what was chosen in those before
-   * @param handedOver the ballot of the leader that told the sender to stand; {@link Ballot#NONE}
-   *     when none did
+   * @param firstSlot the first slot that the sender does not know to be chosen
+   * @param handedOver the ballot of the leader that is transferring leadership to the sender, or
+   *     {@link Ballot#NONE}
    */
   record Prepare(long disk, Ballot ballot, long firstSlot, Ballot handedOver) implements Request {}
 
   /**
-   * Asks whether the receiver would make a promise. Nobody's promises change for this (as Raft's
-   * pre-vote: Ongaro's dissertation, section 9.6).
+   * A pre-vote request: asks whether the receiver would promise, without changing any promise (as
+   * in Raft: Ongaro's dissertation, section 9.6).
    */
   record Canvass(long disk, Ballot ballot) implements Request {}
 
   /**
-   * The answer to a canvass.
+   * A pre-vote response.
    *
-   * @param ballot as asked
+   * @param ballot copied from the request
    * @param promised the highest ballot that the sender has promised
    */
   record Encouraged(long disk, Ballot ballot, Ballot promised, boolean granted) implements Answer {}
@@ -55,11 +55,11 @@ public sealed interface MultiPaxosMessage {
   record StandNow(long disk, Ballot ballot) implements Request {}
 
   /**
-   * Phase 1b: the sender accepts nothing any more under a lower ballot.
+   * Phase 1b: the sender promises to accept nothing under a lower ballot.
    *
-   * @param firstSlot as asked
-   * @param chosen up to here the sender knows what was chosen
-   * @param learned what was chosen in {@code firstSlot} and after it, as much as fits
+   * @param firstSlot copied from the request
+   * @param chosen the last slot that the sender knows to be chosen
+   * @param learned the chosen values from {@code firstSlot} on, as many as fit
    * @param accepted what the sender accepted in later slots than {@code chosen}
    */
   record Promise(
@@ -76,15 +76,15 @@ public sealed interface MultiPaxosMessage {
     }
   }
 
-  /** What an acceptor accepted in a slot. */
+  /** An acceptance together with its slot. */
   record InSlot(long slot, Acceptance acceptance) {}
 
   /**
    * Phase 2a for a batch of slots, or a heartbeat when it is empty.
    *
    * @param values of {@code firstSlot} and those after it
-   * @param chosen up to here the leader knows what was chosen
-   * @param round counts the leader's rounds of heartbeats; the answer repeats it
+   * @param chosen the last slot that the leader knows to be chosen
+   * @param round the leader's heartbeat round; echoed in the response
    */
   record Accept(
       long disk, Ballot ballot, long firstSlot, List<Command> values, long chosen, long round)
@@ -95,59 +95,60 @@ public sealed interface MultiPaxosMessage {
   }
 
   /**
-   * Phase 2b: the sender accepted a batch, durably, but for what it knows to be chosen otherwise or
-   * has in a snapshot.
+   * Phase 2b: the sender durably accepted a batch, except for slots that it has compacted or knows
+   * to be chosen with another value.
    *
-   * @param firstSlot of what it accepted
-   * @param count how many slots there are
-   * @param chosen up to here the sender knows what was chosen
+   * @param firstSlot the first accepted slot
+   * @param count the number of accepted slots
+   * @param chosen the last slot that the sender knows to be chosen
    */
   record Accepted(long disk, Ballot ballot, long firstSlot, int count, long chosen, long round)
       implements Answer {}
 
   /**
-   * The sender has promised otherwise (Simple, section 2.2: to tell it is not needed for safety).
+   * The sender has promised a higher ballot (Paxos Made Simple, section 2.2; not needed for
+   * safety).
    *
-   * @param promised to which ballot
+   * @param promised the ballot that it promised
    */
   record Rejected(long disk, Ballot promised) implements Answer {}
 
   /**
-   * The sender lacks what was chosen from a slot on.
+   * A catch-up request for the chosen values from a slot on.
    *
-   * @param number of the question; the answer repeats it
-   * @param from where it goes on in a snapshot, if it needs one
+   * @param number the request ID, echoed in the response
+   * @param from where to resume, if the sender needs a snapshot
    */
   record Learn(long number, long firstSlot, Piece from) implements Internal {}
 
   /**
-   * A place in a snapshot.
+   * A position in a snapshot.
    *
-   * @param slot that the snapshot stands for
+   * @param slot the last slot that the snapshot covers
    * @param offset in its items
    */
   record Piece(long slot, int offset) {}
 
   /**
-   * Part of a snapshot, for a server that lacks slots which are not kept any more.
+   * A snapshot chunk, for a server that lacks compacted slots.
    *
-   * @param number of the question
-   * @param part of which the first item is at the place
-   * @param complete does the snapshot end with this?
+   * @param number the request ID
+   * @param part the items starting at {@code place}
+   * @param complete whether this is the last chunk
    */
   record SnapshotPart(long number, Piece place, Snapshot part, boolean complete, long chosen)
       implements Internal {}
 
   /**
-   * What was chosen.
+   * A catch-up response with chosen values.
    *
-   * @param number of the question; {@link #UNASKED} when there was none
+   * @param number the request ID, or {@link #UNASKED}
    * @param values of {@code firstSlot} and those after it
-   * @param chosen up to here the sender knows what was chosen
+   * @param chosen the last slot that the sender knows to be chosen
    */
   record Learned(long number, long firstSlot, List<Command> values, long chosen)
       implements Internal {
-    /** The number of what is told to those who did not ask. */
+    /** The request ID of an unsolicited message. */
     static final long UNASKED = 0;
 
     public Learned {
@@ -156,50 +157,50 @@ public sealed interface MultiPaxosMessage {
   }
 
   /**
-   * A server asks the leader which slots it must have executed to answer reads that came before (as
-   * in Raft: Ongaro's dissertation, section 6.4).
+   * A ReadIndex request: a server asks the leader which slot it must execute before it serves its
+   * pending reads (as in Raft: Ongaro's dissertation, section 6.4).
    *
    * @param ballot of the leader
-   * @param number of the question; the answer repeats it
+   * @param number the request ID, echoed in the response
    */
   record AskReadSlot(Ballot ballot, long number) implements Internal {}
 
   /**
-   * The leader's answer.
+   * The leader's response to {@link AskReadSlot}.
    *
    * @param slot the last that the server must have executed
    */
   record ReadSlot(Ballot ballot, long number, long slot) implements Internal {}
 
-  /** Between the operator's node and servers. */
+  /** A message for the execution of admin commands. */
   sealed interface Operators extends MultiPaxosMessage {}
 
   /**
-   * The operator asks the leader for something.
+   * An admin command for the leader.
    *
-   * @param number of the order; the answer repeats it
+   * @param number the command's ID, echoed in the response
    */
   record Ask(long number, Order order) implements Operators {}
 
-  /** The leader asks a server that shall become a member which disk it has. */
+  /** The leader asks a joining server for its disk ID. */
   record WhichDisk() implements Operators {}
 
-  /** The answer. */
+  /** The response to {@link WhichDisk}. */
   record DiskIs(long disk) implements Operators {}
 
-  /** It is as the operator wants it. */
+  /** The admin command has been carried out. */
   record Carried(long number) implements Operators {}
 
-  /** It never will be. */
+  /** The admin command was refused and will not be carried out. */
   record Refused(long number, String why) implements Operators {}
 
-  /** The server does not lead. */
+  /** Redirects the admin client, because the server is not the leader. */
   record AskElsewhere(long number, Optional<NodeId> hint) implements Operators {}
 
   /**
    * A client asks for an operation.
    *
-   * @param sequence number of the operation in its session; the answer repeats it
+   * @param sequence the number of the operation in its session; echoed in the response
    */
   record ClientRequest(Session session, long sequence, Object operation)
       implements MultiPaxosMessage {}
@@ -207,27 +208,27 @@ public sealed interface MultiPaxosMessage {
   /**
    * A client asks for a session.
    *
-   * @param session the client's own, which the answer repeats
-   * @param sequence number of the operation that waits for it; the answer repeats that too
+   * @param session the client's provisional session, echoed in the response
+   * @param sequence the number of the waiting operation, also echoed
    */
   record SessionRequest(Session session, long sequence) implements MultiPaxosMessage {}
 
-  /** To a client. */
+  /** A response to a client. */
   sealed interface Reply extends MultiPaxosMessage {}
 
   /** The operation took effect. */
   record Result(Session session, long sequence, Object result) implements Reply {}
 
-  /** A slot opened a session. */
+  /** The requested session was opened. */
   record SessionOpened(Session session, long sequence, Session opened) implements Reply {}
 
-  /** The session has expired; whether the operation took effect before, nobody knows. */
+  /** The session has expired. It is unknown whether the operation took effect earlier. */
   record SessionExpired(Session session, long sequence) implements Reply {}
 
   /**
-   * The server does not lead, or no longer; whether the operation takes effect is open.
+   * The server is not the leader, or no longer. The operation may still take effect.
    *
-   * @param hint who may be leading
+   * @param hint the presumed leader
    */
   record NotLeader(Session session, long sequence, Optional<NodeId> hint) implements Reply {}
 }

@@ -53,11 +53,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A Multi-Paxos server: proposer, acceptor and learner in one. This class decides who the server is
- * and which part handles what; {@link Election}, {@link PhaseOne}, {@link Leader}, {@link
- * Replication}, {@link Acceptor}, {@link Learner}, {@link Execution}, {@link Reads}, {@link
- * FollowerReads}, {@link Answers}, {@link QuorumCheck} and {@link Reconfiguration} do the work, all
- * under the same {@link MultiPaxosRules}.
+ * A Multi-Paxos server: proposer, acceptor and learner in one. This class tracks the role and
+ * dispatches messages; {@link Election}, {@link PhaseOne}, {@link Leader}, {@link Replication},
+ * {@link Acceptor}, {@link Learner}, {@link Execution}, {@link Reads}, {@link FollowerReads},
+ * {@link Answers}, {@link QuorumCheck} and {@link Reconfiguration} do the work, all under the same
+ * {@link MultiPaxosRules}.
  */
 public final class MultiPaxosNode implements LogServer<MultiPaxosMessage> {
   private final Context<MultiPaxosMessage> context;
@@ -76,17 +76,17 @@ public final class MultiPaxosNode implements LogServer<MultiPaxosMessage> {
   private final Reads reads;
   private final FollowerReads<Ballot, ClientRequest> followerReads;
   private final QuorumCheck quorumCheck;
-  private final Handover handover;
+  private final LeadershipTransfer handover;
   private final Reconfiguration reconfiguration;
   private final LeaderProgram program;
 
-  /** How many commands the program has proposed in this life. */
+  /** The number of commands that the leader program has proposed in this incarnation. */
   private long ownCommands;
 
   /**
-   * A server of a key-value store.
+   * Creates a server with a key-value store.
    *
-   * @param servers that the system starts with
+   * @param servers the initial members
    */
   public MultiPaxosNode(
       Context<MultiPaxosMessage> context,
@@ -97,9 +97,9 @@ public final class MultiPaxosNode implements LogServer<MultiPaxosMessage> {
   }
 
   /**
-   * @param servers that the system starts with
+   * @param servers the initial members
    * @param stateMachine executes what was chosen, slot by slot
-   * @param program acts while this server leads
+   * @param program runs while this server is leader
    */
   public MultiPaxosNode(
       Context<MultiPaxosMessage> context,
@@ -156,7 +156,7 @@ public final class MultiPaxosNode implements LogServer<MultiPaxosMessage> {
             config.followerReads(),
             config.heartbeat(),
             config.electionTimeout(),
-            new ReadHost(context, rules, storage, state, configurations, answers));
+            new FollowerReadHost(context, rules, storage, state, configurations, answers));
     quorumCheck =
         new QuorumCheck(
             context,
@@ -164,7 +164,7 @@ public final class MultiPaxosNode implements LogServer<MultiPaxosMessage> {
             config.electionTimeout(),
             replication::mayStayLeader,
             this::stepDown);
-    handover = new Handover(context, config, replication);
+    handover = new LeadershipTransfer(context, config, replication);
     reconfiguration =
         new Reconfiguration(
             context, rules, storage, state, configurations, replication, leader, handover);
@@ -240,21 +240,21 @@ public final class MultiPaxosNode implements LogServer<MultiPaxosMessage> {
   }
 
   private void receive(NodeId from, Request request) {
-    state.heardOf(request.ballot());
+    state.observeBallot(request.ballot());
     switch (request) {
       case Canvass canvass -> {
-        election.tellOfRemoval(from);
+        election.notifyIfRemoved(from);
         election.answer(from, canvass);
       }
       case StandNow order -> {
         if (state.follows(order.ballot())) {
-          election.standNow(order.ballot());
+          election.campaignNow(order.ballot());
         }
       }
       case Prepare prepare -> {
-        election.tellOfRemoval(from);
-        // Refused even by one that leads: two that lead other members would wait for each other.
-        if (acceptor.permits(from, prepare) && isHeard(from, prepare)) {
+        election.notifyIfRemoved(from);
+        // Even a leader rejects, or two leaders of different configurations would deadlock.
+        if (acceptor.permits(from, prepare) && considersCandidate(from, prepare)) {
           promise(from, prepare);
         }
       }
@@ -266,8 +266,8 @@ public final class MultiPaxosNode implements LogServer<MultiPaxosMessage> {
     }
   }
 
-  /** The leader itself asks too, for slots that other members decide on, and speaks for itself. */
-  private boolean isHeard(NodeId from, Prepare prepare) {
+  /** The current leader also sends prepares, to new configurations, and endorses itself. */
+  private boolean considersCandidate(NodeId from, Prepare prepare) {
     boolean leads = prepare.ballot().equals(state.ballot());
     return !election.ignores(from, leads ? prepare.ballot() : prepare.handedOver());
   }
@@ -276,7 +276,7 @@ public final class MultiPaxosNode implements LogServer<MultiPaxosMessage> {
     if (!state.ballot().equals(prepare.ballot())) {
       follow(prepare.ballot(), null);
     }
-    election.awaitLeader();
+    election.resetTimer();
     acceptor.promise(from, prepare);
   }
 
@@ -285,17 +285,17 @@ public final class MultiPaxosNode implements LogServer<MultiPaxosMessage> {
       follow(accept.ballot(), from);
       handover.follow(from);
     }
-    election.hearLeader();
+    election.recordLeaderContact();
     long chosen = storage.slots().chosen();
     Batch batch = acceptor.acceptable(new Batch(accept.firstSlot(), accept.values()));
     acceptor.accept(accept.ballot(), batch, () -> accepted(from, accept, batch, chosen));
-    learner.told(from, accept.ballot(), accept.chosen());
+    learner.onLeaderCommit(from, accept.ballot(), accept.chosen());
   }
 
   /**
-   * The disk has what the server accepted.
+   * Acknowledges a batch once it is durable.
    *
-   * @param chosen what it knew before; to know more may not be durable yet
+   * @param chosen the last chosen slot before the write; later progress may not be durable yet
    */
   private void accepted(NodeId from, Accept accept, Batch batch, long chosen) {
     context.send(
@@ -312,7 +312,7 @@ public final class MultiPaxosNode implements LogServer<MultiPaxosMessage> {
   private void receive(Member from, Answer answer) {
     switch (answer) {
       case Promise promise -> {
-        if (leadsOrStandsUnder(promise.ballot())) {
+        if (isLeaderOrCandidateUnder(promise.ballot())) {
           phaseOne.receive(from, promise);
           proceed();
         }
@@ -325,7 +325,7 @@ public final class MultiPaxosNode implements LogServer<MultiPaxosMessage> {
       }
       case Encouraged encouraged -> election.receive(from, encouraged);
       case Rejected rejected -> {
-        state.heardOf(rejected.promised());
+        state.observeBallot(rejected.promised());
         if (state.role() != Role.FOLLOWER && rules.givesWay(state.ballot(), rejected.promised())) {
           follow(rejected.promised(), null);
         }
@@ -333,11 +333,11 @@ public final class MultiPaxosNode implements LogServer<MultiPaxosMessage> {
     }
   }
 
-  private boolean leadsOrStandsUnder(Ballot ballot) {
+  private boolean isLeaderOrCandidateUnder(Ballot ballot) {
     return state.role() != Role.FOLLOWER && rules.countsPromise(ballot, state.ballot());
   }
 
-  /** There is a promise or a chosen slot more than before. */
+  /** Continues after a new promise or a newly chosen slot. */
   private void proceed() {
     leadIfPromised();
     if (state.leads()) {
@@ -346,12 +346,12 @@ public final class MultiPaxosNode implements LogServer<MultiPaxosMessage> {
     }
   }
 
-  /** Leads, once enough acceptors promised to support nobody before. */
+  /** Becomes leader once phase 1 is complete. */
   private void leadIfPromised() {
     if (state.role() == Role.CANDIDATE && phaseOne.isComplete()) {
       state.become(Role.LEADER, state.ballot(), context.self());
       context.report(new BecameLeader(state.ballot(), storage.slots().chosen() + 1));
-      election.rest();
+      election.stopTimer();
       quorumCheck.start();
       openings.start();
       leader.start();
@@ -370,7 +370,7 @@ public final class MultiPaxosNode implements LogServer<MultiPaxosMessage> {
   /**
    * Becomes a follower.
    *
-   * @param server null when nobody has made itself heard under this ballot yet
+   * @param server the leader, or null if none is known for this ballot yet
    */
   private void follow(Ballot ballot, @Nullable NodeId server) {
     Role before = state.role();
@@ -383,12 +383,12 @@ public final class MultiPaxosNode implements LogServer<MultiPaxosMessage> {
       reconfiguration.giveUp();
       handover.stop();
       giveUp(leader.stop());
-      election.awaitLeader();
+      election.resetTimer();
       program.end();
     }
   }
 
-  /** The clients of what was not finished had better ask elsewhere. */
+  /** Redirects the clients of unfinished reads and commands. */
   private void giveUp(List<Command> unfinished) {
     reads.giveUp();
     unfinished.forEach(answers::giveUp);
@@ -408,7 +408,7 @@ public final class MultiPaxosNode implements LogServer<MultiPaxosMessage> {
     }
   }
 
-  /** A client asks for a session. Asked again later, it gets two, and one expires unused. */
+  /** Handles a session request. A late retry opens a second session, which expires unused. */
   private void receive(SessionRequest request) {
     if (!state.leads()) {
       answers.refuse(request.session(), request.sequence());
@@ -419,7 +419,7 @@ public final class MultiPaxosNode implements LogServer<MultiPaxosMessage> {
     }
   }
 
-  /** What waits for a slot already would not wait there twice, and one session would be opened. */
+  /** Skips a request that is already queued, so that a duplicate is not counted as a session. */
   private void open(OpenSession opening) {
     if (!leader.isWaiting(opening)) {
       openings.proposed();
@@ -427,7 +427,7 @@ public final class MultiPaxosNode implements LogServer<MultiPaxosMessage> {
     }
   }
 
-  /** Goes on with what waits for slots to be chosen, or for servers to answer. */
+  /** Resumes the reads and admin commands that wait for chosen slots or for responses. */
   private void serve() {
     if (state.leads()) {
       reads.proceed();
@@ -436,7 +436,7 @@ public final class MultiPaxosNode implements LogServer<MultiPaxosMessage> {
     }
   }
 
-  /** No quorum answers: someone else may lead. */
+  /** Steps down because this leader has lost its quorum, so another server may lead. */
   private void stepDown() {
     follow(state.ballot(), null);
   }
@@ -457,7 +457,7 @@ public final class MultiPaxosNode implements LogServer<MultiPaxosMessage> {
           context.send(from, new AskElsewhere(ask.number(), state.hint(context.random())));
         }
       }
-      case Carried carried -> {} // for operators
+      case Carried carried -> {} // meant for the admin client
       case Refused refused -> {}
       case AskElsewhere elsewhere -> {}
     }

@@ -5,13 +5,13 @@ import dev.faultline.values.NodeId;
 import java.util.Optional;
 
 /**
- * A server at one moment.
+ * The observable state of a server.
  *
  * @param promised the highest ballot that it promised
- * @param leader whom it believes to lead
- * @param lastSlot the last in which it accepted something
- * @param chosen up to here it knows what was chosen, and has executed it
- * @param members who decides on the slot after that
+ * @param leader the presumed leader
+ * @param lastSlot the last slot in which it accepted a value
+ * @param chosen the last slot that it knows to be chosen and has executed
+ * @param members the configuration of the slot after {@code chosen}
  */
 public record MultiPaxosView(
     Role role,

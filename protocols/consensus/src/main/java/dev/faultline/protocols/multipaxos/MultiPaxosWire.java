@@ -13,16 +13,16 @@ import dev.faultline.protocols.replicated.Wire;
 import dev.faultline.service.KvOperation;
 import org.jspecify.annotations.Nullable;
 
-/** Clients' requests and the replies to them as messages of Multi-Paxos. */
+/** Converts client requests and replies to and from Multi-Paxos messages. */
 public final class MultiPaxosWire implements Wire<MultiPaxosMessage> {
   private final boolean opensSessions;
 
-  /** For the clients of a system that is set up so. */
+  /** Creates the converter for a system with this configuration. */
   public MultiPaxosWire(MultiPaxosConfig config) {
     this.opensSessions = config.sessions() > 0;
   }
 
-  /** How long clients wait. A refusal without a hint is worth a heartbeat. */
+  /** Returns the client timeouts. After a refusal without a hint a client waits one heartbeat. */
   public static KvClient.Patience patience(MultiPaxosConfig config) {
     return new KvClient.Patience(config.clientRetry(), config.heartbeat());
   }
@@ -54,7 +54,7 @@ public final class MultiPaxosWire implements Wire<MultiPaxosMessage> {
     };
   }
 
-  /** What a server tells a client. */
+  /** Converts a reply to the message that a server sends. */
   static MultiPaxosMessage message(Reply reply) {
     return switch (reply) {
       case Reply.Done(var session, var sequence, var result) ->

@@ -16,10 +16,11 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * A proposer's phase 1, once for all slots that it does not know to be chosen (Simple, section 3).
+ * A proposer's phase 1, once for all slots that it does not know to be chosen (Paxos Made Simple,
+ * section 3).
  *
- * <p>It goes on while the server leads: the members of a configuration that was chosen meanwhile
- * are asked too, before anything is proposed in a slot that they decide on.
+ * <p>It continues while the server leads: the members of a configuration that was chosen meanwhile
+ * are asked too, before anything is proposed in a slot for which they are voters.
  */
 final class PhaseOne {
   private final Context<MultiPaxosMessage> context;
@@ -30,7 +31,7 @@ final class PhaseOne {
   private final Learner learner;
   private final Set<Member> asked = new LinkedHashSet<>();
 
-  /** Who promised, and up to which slot they knew what was chosen when they did. */
+  /** The members that promised, each with the last slot that it then knew to be chosen. */
   private final Map<Member, Long> promised = new LinkedHashMap<>();
 
   private final NavigableMap<Long, Acceptance> accepted = new TreeMap<>();
@@ -52,7 +53,7 @@ final class PhaseOne {
     this.learner = learner;
   }
 
-  /** What was promised for an earlier ballot counts for no later one. */
+  /** Discards the promises and acceptances that were collected for the previous ballot. */
   void forget() {
     asked.clear();
     promised.clear();
@@ -60,12 +61,12 @@ final class PhaseOne {
   }
 
   /**
-   * Begins under a new ballot, which this server has promised itself, durably.
+   * Starts phase 1 for a new ballot, which this server has already promised durably.
    *
-   * @param byOrderOf the ballot of the leader that asked for it; {@link Ballot#NONE} for none
+   * @param transferredBy the ballot of the leader that is transferring, or {@link Ballot#NONE}
    */
-  void begin(Ballot ballot, Ballot byOrderOf) {
-    handedOver = byOrderOf;
+  void begin(Ballot ballot, Ballot transferredBy) {
+    handedOver = transferredBy;
     context.report(new MultiPaxosFact.Promised(storage.disk(), ballot));
     promised.put(state.member(), storage.slots().chosen());
     for (InSlot held : storage.slots().heldFrom(firstSlot())) {
@@ -75,7 +76,7 @@ final class PhaseOne {
     askOthers();
   }
 
-  /** Asks whoever decides on a slot that has no quorum yet, once. */
+  /** Sends one prepare request to each voter of every configuration that lacks a quorum. */
   void askOthers() {
     for (Electorate electorate : configurations.from(firstSlot())) {
       if (!supports(electorate, firstSlot())) {
@@ -91,15 +92,15 @@ final class PhaseOne {
     }
   }
 
-  /** Asks once more who was asked and has not answered. */
+  /** Resends the prepare requests that have not been answered. */
   void askAgain() {
     asked.retainAll(promised.keySet());
     askOthers();
   }
 
-  /** A promise for this ballot. */
+  /** Handles a promise for the current ballot. */
   void receive(Member acceptor, Promise promise) {
-    learner.takeOver(promise.firstSlot(), promise.learned());
+    learner.learnValues(promise.firstSlot(), promise.learned());
     learner.catchUpWith(acceptor.server(), promise.chosen());
     for (InSlot each : promise.accepted()) {
       accepted.merge(each.slot(), each.acceptance(), rules::higher);
@@ -108,14 +109,14 @@ final class PhaseOne {
     askOthers();
   }
 
-  /** Do enough of those who decide on a slot promise that no lower ballot decides there? */
+  /** Returns whether a quorum of the slot's voters has promised. */
   boolean covers(long slot) {
     return supports(configurations.at(slot), slot);
   }
 
   /**
-   * Does a quorum promise, and tell what it accepted in a slot? Whoever knew that the slot is
-   * chosen leaves it out of the promise: this server has to learn it from them.
+   * Returns whether a quorum has promised and reported its acceptances for a slot. An acceptor that
+   * knew the slot to be chosen omits it, so this server must learn the value from it.
    */
   private boolean supports(Electorate electorate, long slot) {
     Tally tally = electorate.tally(Phase.PREPARE);
@@ -127,17 +128,17 @@ final class PhaseOne {
     return rules.decide(tally);
   }
 
-  /** May the server lead: does it know what was chosen before, and does a quorum support it? */
+  /** Returns whether a quorum has promised for the first slot not known to be chosen. */
   boolean isComplete() {
     return covers(firstSlot());
   }
 
-  /** The last slot in which anybody who promised had accepted something. */
+  /** Returns the last slot for which any promise reported an acceptance. */
   long lastAccepted() {
     return accepted.isEmpty() ? storage.slots().chosen() : accepted.lastKey();
   }
 
-  /** By slot, what was accepted under the highest ballot by those who promised. */
+  /** Returns, for each slot, the reported acceptance with the highest ballot. */
   NavigableMap<Long, Acceptance> accepted() {
     return Collections.unmodifiableNavigableMap(accepted);
   }

@@ -9,8 +9,8 @@ import dev.faultline.protocols.replicated.LeaderReads;
 import dev.faultline.values.NodeId;
 
 /**
- * A leader's reads, which need no slot of their own, once it has executed all that leaders before
- * it can have acknowledged.
+ * Serves a leader's reads without using a slot, once the leader has executed all that earlier
+ * leaders may have acknowledged.
  */
 final class Reads extends LeaderReads<Reads.Read> {
   private final Context<MultiPaxosMessage> context;
@@ -22,12 +22,12 @@ final class Reads extends LeaderReads<Reads.Read> {
   /** The last ballot under which this server, as leader, answered reads. */
   private Ballot begunUnder = Ballot.NONE;
 
-  /** Who wants to know. */
+  /** A pending read request. */
   sealed interface Read {
-    /** A client wants the value. */
+    /** A client's read. */
     record OfClient(ClientRequest request) implements Read {}
 
-    /** A server wants the slot from which on it may answer itself; the answer repeats number. */
+    /** Another server's request for a read slot; the response echoes {@code number}. */
     record OfServer(NodeId server, long number) implements Read {}
   }
 
@@ -69,7 +69,7 @@ final class Reads extends LeaderReads<Reads.Read> {
     }
   }
 
-  /** Clients had better ask elsewhere, and servers notice themselves. */
+  /** Redirects a client. Servers get no response, since they notice a leader change themselves. */
   @Override
   protected void refuse(Read read) {
     if (read instanceof Read.OfClient(ClientRequest request)) {

@@ -22,10 +22,10 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A leader's work on an operator's order: it asks new members which disks they have, brings them up
- * to date, proposes the new configuration in a slot, and answers once it governs (Reconfiguring a
- * State Machine, section 3). An order says how things shall be, so that one that is asked again,
- * perhaps of another leader, is carried out once.
+ * The leader's handling of admin commands. It asks new members for their disk IDs, lets them catch
+ * up, proposes the new configuration, and responds once that is in effect (Reconfiguring a State
+ * Machine, section 3). Commands state the desired outcome, so they are idempotent, even when
+ * retried at another leader.
  */
 final class Reconfiguration {
   private final Context<MultiPaxosMessage> context;
@@ -35,10 +35,10 @@ final class Reconfiguration {
   private final Configurations configurations;
   private final Replication replication;
   private final Leader leader;
-  private final Handover handover;
+  private final LeadershipTransfer handover;
   private final SortedMap<NodeId, Long> disks = new TreeMap<>();
   private @Nullable NodeId operator;
-  private @Nullable Ask open;
+  private @Nullable Ask pending;
 
   Reconfiguration(
       Context<MultiPaxosMessage> context,
@@ -48,7 +48,7 @@ final class Reconfiguration {
       Configurations configurations,
       Replication replication,
       Leader leader,
-      Handover handover) {
+      LeadershipTransfer handover) {
     this.context = context;
     this.rules = rules;
     this.storage = storage;
@@ -59,62 +59,62 @@ final class Reconfiguration {
     this.handover = handover;
   }
 
-  /** The leader gets an order, or the same again. */
+  /** Handles a new or retried admin command. */
   void receive(NodeId from, Ask ask) {
-    if (open == null || open.number() != ask.number()) {
+    if (pending == null || pending.number() != ask.number()) {
       giveUp();
       disks.put(state.self(), storage.disk());
     }
     operator = from;
-    open = ask;
+    pending = ask;
     newcomers(ask.order()).stream()
         .filter(server -> !disks.containsKey(server))
         .forEach(server -> context.send(server, new WhichDisk()));
     proceed();
-    if (open != null && ask.order() instanceof Transfer(NodeId to)) {
+    if (pending != null && ask.order() instanceof Transfer(NodeId to)) {
       handover.ask(from, ask.number(), to);
       giveUp();
     }
   }
 
-  /** A new member told which disk it has. */
+  /** Records the disk ID of a joining server. */
   void receive(NodeId from, MultiPaxosMessage.DiskIs answer) {
     disks.put(from, answer.disk());
     proceed();
   }
 
-  /** The server leads no more. */
+  /** Drops the pending admin command. */
   void giveUp() {
-    open = null;
+    pending = null;
     disks.clear();
-    replication.stopBringingUp();
+    replication.stopCatchUp();
   }
 
-  /** Goes on with the order; call it after any news. */
+  /** Advances the pending admin command. Call after any state change. */
   void proceed() {
-    if (open == null
-        || !rules.mayReconfigure(isUnderWay())
-        || !disks.keySet().containsAll(newcomers(open.order()))) {
+    if (pending == null
+        || !rules.mayReconfigure(isChangeInProgress())
+        || !disks.keySet().containsAll(newcomers(pending.order()))) {
       return;
     }
-    Order order = open.order();
+    Order order = pending.order();
     Configuration current = configurations.newest();
     Configuration wanted = wanted(order, current);
     Optional<String> refusal = refusal(order, current, wanted);
     if (refusal.isPresent()) {
-      answer(new Refused(open.number(), refusal.get()));
-    } else if (isCarriedOut(order, current, wanted)) {
-      answer(new Carried(open.number()));
-    } else if (!current.equals(wanted) && rules.mayJoin(replication.bringUpToDate(wanted))) {
+      answer(new Refused(pending.number(), refusal.get()));
+    } else if (isComplete(order, current, wanted)) {
+      answer(new Carried(pending.number()));
+    } else if (!current.equals(wanted) && rules.mayJoin(replication.catchUpJoining(wanted))) {
       leader.propose(wanted);
     }
   }
 
   /**
-   * Is there a configuration that does not govern yet, chosen or not? One that a given-up order or
-   * an earlier leader left behind may still be chosen, and the next one has to build on it.
+   * Returns whether a configuration is pending, chosen or not. One left by an aborted command or an
+   * earlier leader may still be chosen, and the next one has to build on it.
    */
-  private boolean isUnderWay() {
+  private boolean isChangeInProgress() {
     return leader.hasOpenConfiguration()
         || configurations.newestFrom() > storage.slots().chosen() + 1;
   }
@@ -128,17 +128,17 @@ final class Reconfiguration {
   }
 
   /**
-   * The new members must know what the old ones decided before these may go: nobody else can tell
-   * them.
+   * A change is complete only once a quorum of the new members has learned all that the old ones
+   * chose, since no one else has it.
    */
-  private boolean isCarriedOut(Order order, Configuration current, Configuration wanted) {
+  private boolean isComplete(Order order, Configuration current, Configuration wanted) {
     return order instanceof Transfer(NodeId to)
         ? to.equals(state.self())
         : current.equals(wanted)
             && rules.mayRetire(replication.quorumKnows(configurations.newestFrom() - 1));
   }
 
-  /** Those of whom an order does not say which disk they have; a member may have lost its own. */
+  /** Returns the servers whose disk IDs must be queried; even a member may have a new disk. */
   private List<NodeId> newcomers(Order order) {
     return switch (order) {
       case Add(NodeId server, boolean learner) -> List.of(server);
@@ -163,7 +163,7 @@ final class Reconfiguration {
     };
   }
 
-  /** In the order of the names, so that the same members are the same configuration. */
+  /** Adds members, sorted by name so that equal sets of members give equal configurations. */
   private Configuration with(
       Configuration present, List<NodeId> newVoters, List<NodeId> newLearners) {
     List<Member> voters = new ArrayList<>(present.voters());
@@ -184,9 +184,9 @@ final class Reconfiguration {
   }
 
   /**
-   * A voter can neither become a learner nor take the place of another: there would be one less.
+   * Returns whether the command would lose a voter by demoting it or by using it as a replacement.
    */
-  private boolean takesVoteAway(Order order, Configuration current) {
+  private boolean losesVoter(Order order, Configuration current) {
     return switch (order) {
       case Add(NodeId server, boolean learner) ->
           learner && current.voters().contains(member(server));
@@ -205,7 +205,7 @@ final class Reconfiguration {
     if (order instanceof Transfer(NodeId to) && !wanted.hasVoter(to)) {
       return Optional.of(to + " has no vote");
     }
-    if (takesVoteAway(order, current)) {
+    if (losesVoter(order, current)) {
       return Optional.of(newcomers(order).get(0) + " is a member already");
     }
     try {

@@ -25,8 +25,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * How a leader's proposals reach the others: in batches, several under way at a time; what is not
- * answered is sent again with a later heartbeat.
+ * Sends the leader's proposals to the followers in pipelined batches. Unacknowledged batches are
+ * resent with a later heartbeat.
  */
 final class Replication implements LeaderReads.Leadership {
   private final Context<MultiPaxosMessage> context;
@@ -40,13 +40,13 @@ final class Replication implements LeaderReads.Leadership {
   private final int pipeline;
   private final Timer heartbeat;
   private final Runnable unsupported;
-  private final Map<Member, Follower> followers = new LinkedHashMap<>();
+  private final Map<Member, FollowerProgress> followers = new LinkedHashMap<>();
   private final Lease lease;
   private Configuration joining = Configuration.NONE;
   private long round;
 
   /**
-   * @param unsupported called when this leader decides on nothing any more, and nobody follows it
+   * @param unsupported called when this leader is no longer a voter and has no voter to transfer to
    */
   Replication(
       Context<MultiPaxosMessage> context,
@@ -66,7 +66,7 @@ final class Replication implements LeaderReads.Leadership {
     this.interval = config.heartbeat();
     this.slotsPerMessage = config.entriesPerAppend();
     this.pipeline = config.pipeline();
-    this.heartbeat = context.timer("heartbeat", this::goOn);
+    this.heartbeat = context.timer("heartbeat", this::onHeartbeatTimer);
     this.unsupported = unsupported;
     this.lease =
         new Lease(
@@ -78,14 +78,14 @@ final class Replication implements LeaderReads.Leadership {
                 context.report(new ReadByLateLease(state.ballot(), age, handedOver)));
   }
 
-  /** Makes a new leader heard. */
+  /** Resets the state for a new leader and sends the first heartbeat. */
   void start() {
     round = 0;
     lease.start();
     joining = Configuration.NONE;
     followers.clear();
-    followMembers();
-    beat();
+    updateFollowers();
+    heartbeat();
   }
 
   void stop() {
@@ -93,10 +93,10 @@ final class Replication implements LeaderReads.Leadership {
   }
 
   /**
-   * Those who do not support this leader are not led: where members that did not know of newer ones
-   * elected it, these may follow another.
+   * Updates the followers. It omits configurations that have not promised: if old members elected
+   * this leader without knowing of newer ones, those may follow another leader.
    */
-  private void followMembers() {
+  private void updateFollowers() {
     long chosen = storage.slots().chosen();
     List<Member> members = new ArrayList<>();
     for (Governing each : configurations.governing(chosen + 1)) {
@@ -107,36 +107,37 @@ final class Replication implements LeaderReads.Leadership {
     members.addAll(joining.members());
     members.removeIf(state.member()::equals);
     followers.keySet().retainAll(members);
-    members.forEach(member -> followers.computeIfAbsent(member, one -> new Follower(one, chosen)));
+    members.forEach(
+        member -> followers.computeIfAbsent(member, one -> new FollowerProgress(one, chosen)));
   }
 
   /**
-   * Brings future members up to date before they decide on anything.
+   * Replicates to future members before they become voters.
    *
-   * @return do they know what is chosen, but for what may be under way?
+   * @return whether they have caught up, except for slots that may be in flight
    */
-  boolean bringUpToDate(Configuration wanted) {
+  boolean catchUpJoining(Configuration wanted) {
     joining = wanted;
-    followMembers();
+    updateFollowers();
     long enough = storage.slots().chosen() - slotsPerMessage;
     return wanted.voters().stream()
         .map(followers::get)
-        .allMatch(
-            follower -> follower == null || (follower.isHeard() && follower.chosen() >= enough));
+        .allMatch(follower ->
+            follower == null || (follower.hasResponded() && follower.chosen() >= enough));
   }
 
-  /** Nobody is to become a member any more, but for those of configurations that were chosen. */
-  void stopBringingUp() {
+  /** Stops replicating to future members, except those in a chosen configuration. */
+  void stopCatchUp() {
     joining = Configuration.NONE;
   }
 
-  /** Does a quorum of the newest members say that it knows what was chosen up to a slot? */
+  /** Returns whether a quorum of the newest configuration has learned all slots up to this one. */
   boolean quorumKnows(long slot) {
     Tally tally = configurations.at(configurations.newestFrom()).tally(Phase.ACCEPT);
     if (storage.slots().chosen() >= slot) {
       tally.add(state.member());
     }
-    for (Follower follower : followers.values()) {
+    for (FollowerProgress follower : followers.values()) {
       if (follower.chosen() >= slot) {
         tally.add(follower.member());
       }
@@ -144,8 +145,8 @@ final class Replication implements LeaderReads.Leadership {
     return tally.isQuorum();
   }
 
-  /** Lets another member lead, if it is one. */
-  void handOverTo(NodeId server) {
+  /** Gives up the lease and asks the target, if it is a follower, to campaign at once. */
+  void transferTo(NodeId server) {
     lease.handOver();
     followers.keySet().stream()
         .filter(member -> member.server().equals(server))
@@ -153,52 +154,52 @@ final class Replication implements LeaderReads.Leadership {
   }
 
   /**
-   * A leader that decides on nothing any more lets the member lead that knows most. If none follows
-   * it, another leads already.
+   * If this leader is no longer a voter, transfers leadership to the most up-to-date voter. If no
+   * voter follows it, another server already leads.
    */
-  private void retire() {
+  private void transferIfRemoved() {
     Configuration present = configurations.at(storage.slots().chosen() + 1).configuration();
     if (!present.voters().contains(state.member()) && !state.isVoter()) {
       followers.values().stream()
           .filter(follower -> present.voters().contains(follower.member()))
-          .max(Comparator.comparingLong(Follower::chosen))
-          .ifPresentOrElse(follower -> handOverTo(follower.member().server()), unsupported);
+          .max(Comparator.comparingLong(FollowerProgress::chosen))
+          .ifPresentOrElse(follower -> transferTo(follower.member().server()), unsupported);
     }
   }
 
-  /** Does it lead on, by who has answered since this was last asked? */
+  /** Check-quorum: returns whether enough servers responded since the previous call. */
   boolean mayStayLeader() {
-    boolean heardQuorum = takeHeard();
+    boolean heardQuorum = pollRecentActive();
     if (!heardQuorum) {
       context.report(new LostQuorum(state.ballot()));
     }
     return rules.mayStayLeader(heardQuorum);
   }
 
-  private boolean takeHeard() {
+  private boolean pollRecentActive() {
     Tally tally = configurations.at(storage.slots().chosen() + 1).tally(Phase.ACCEPT);
     tally.add(state.member());
-    for (Follower follower : followers.values()) {
-      if (follower.takeHeard()) {
+    for (FollowerProgress follower : followers.values()) {
+      if (follower.pollRecentActive()) {
         tally.add(follower.member());
       }
     }
     return tally.isQuorum();
   }
 
-  private void goOn() {
-    beat();
-    retire();
+  private void onHeartbeatTimer() {
+    heartbeat();
+    transferIfRemoved();
   }
 
-  private void beat() {
+  private void heartbeat() {
     phaseOne.askAgain();
-    followMembers();
+    updateFollowers();
     if (lease.wantsRound(this)) {
       beginRound();
     }
-    for (Follower follower : followers.values()) {
-      follower.beat();
+    for (FollowerProgress follower : followers.values()) {
+      follower.heartbeat();
       if (!sendBatch(follower)) {
         sendHeartbeat(follower);
       }
@@ -207,14 +208,14 @@ final class Replication implements LeaderReads.Leadership {
     heartbeat.restart(interval);
   }
 
-  /** Sends what was proposed to whoever has room for it. */
+  /** Sends new proposals to every follower whose pipeline has room. */
   void sendNew() {
     followers.values().forEach(this::sendNew);
   }
 
-  private void sendNew(Follower follower) {
+  private void sendNew(FollowerProgress follower) {
     boolean sent = true;
-    while (sent && follower.underWay() < pipeline) {
+    while (sent && follower.inFlight() < pipeline) {
       sent = sendBatch(follower);
     }
   }
@@ -237,14 +238,15 @@ final class Replication implements LeaderReads.Leadership {
   }
 
   /**
-   * Did enough servers confirm a round, or a later one, so that no other leader can have finished
-   * phase 1 before it began? Each quorum of phase 2 meets each of phase 1 (Flexible, section 4).
+   * Returns whether a quorum acknowledged this round or a later one, which proves that no other
+   * leader finished phase 1 before it: quorums of the two phases intersect (Flexible Paxos, section
+   * 4).
    */
   @Override
   public boolean isConfirmed(long confirmedRound) {
     Tally tally = configurations.at(storage.slots().chosen() + 1).tally(Phase.ACCEPT);
     tally.add(state.member());
-    for (Follower follower : followers.values()) {
+    for (FollowerProgress follower : followers.values()) {
       if (follower.round() >= confirmedRound) {
         tally.add(follower.member());
       }
@@ -253,13 +255,13 @@ final class Replication implements LeaderReads.Leadership {
   }
 
   void receive(Member from, Accepted answer) {
-    Follower follower = followers.get(from);
+    FollowerProgress follower = followers.get(from);
     if (follower != null) {
       follower.answered(answer);
     }
   }
 
-  private boolean sendBatch(Follower follower) {
+  private boolean sendBatch(FollowerProgress follower) {
     long first = Math.max(follower.next(), storage.slots().first());
     List<Command> values = proposedFrom(first);
     if (values.isEmpty()) {
@@ -270,7 +272,7 @@ final class Replication implements LeaderReads.Leadership {
     return true;
   }
 
-  /** A leader holds a value in every slot up to the last. */
+  /** Returns the next batch: the consecutive values that were proposed under the current ballot. */
   private List<Command> proposedFrom(long first) {
     SlotLog slots = storage.slots();
     List<Command> values = new ArrayList<>();
@@ -284,11 +286,11 @@ final class Replication implements LeaderReads.Leadership {
     return values;
   }
 
-  private void sendHeartbeat(Follower follower) {
+  private void sendHeartbeat(FollowerProgress follower) {
     send(follower, storage.slots().chosen() + 1, List.of());
   }
 
-  private void send(Follower follower, long first, List<Command> values) {
+  private void send(FollowerProgress follower, long first, List<Command> values) {
     Member member = follower.member();
     context.send(
         member.server(),

@@ -1,10 +1,10 @@
 package dev.faultline.protocols.multipaxos;
 
-/** What a server is. */
+/** The role of a server. */
 public enum Role {
   FOLLOWER,
   CANDIDATE,
   LEADER,
-  /** Its disk lost what it had promised to keep: it takes no part any more. */
+  /** The server's disk lost synced data, so it no longer participates. */
   HALTED
 }

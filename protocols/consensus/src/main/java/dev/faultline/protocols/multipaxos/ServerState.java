@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/** What every server knows about itself, apart from what its disk keeps. */
+/** The volatile state of a server: its role, ballot and presumed leader. */
 final class ServerState {
   private final NodeId self;
   private final MultiPaxosRules rules;
@@ -29,12 +29,12 @@ final class ServerState {
     return self;
   }
 
-  /** This server with the disk that it has. */
+  /** Returns this server's identity: its name and disk ID. */
   Member member() {
     return new Member(self, storage.disk());
   }
 
-  /** Does it decide on the next slot, or will it on a later one, as far as it knows? */
+  /** Returns whether this server is a known voter for the next slot or a later one. */
   boolean isVoter() {
     return configurations.hasVoterFrom(storage.slots().chosen() + 1, member());
   }
@@ -43,7 +43,7 @@ final class ServerState {
     return role;
   }
 
-  /** The ballot under which it leads, stands for election, or follows. */
+  /** Returns the ballot under which this server leads, campaigns or follows. */
   Ballot ballot() {
     return ballot;
   }
@@ -56,20 +56,20 @@ final class ServerState {
     return leads() && ballot.equals(one);
   }
 
-  boolean standsUnder(Ballot one) {
+  boolean isCandidateUnder(Ballot one) {
     return role == Role.CANDIDATE && ballot.equals(one);
   }
 
-  /** Who leads, as far as this server has heard. */
+  /** Returns the leader, if this server knows one. */
   Optional<NodeId> leader() {
     return Optional.ofNullable(leader);
   }
 
   /**
-   * Who may be leading. A server that is no member any more hears no leader: it knows who took the
-   * members' places, and they may know better.
+   * Returns a leader hint for a client. A removed server hears from no leader, so it names a random
+   * current member, which may know more.
    *
-   * @param random picks one of them
+   * @param random picks that member
    */
   Optional<NodeId> hint(RandomGenerator random) {
     if (configurations.membersFrom(storage.slots().chosen() + 1).contains(member())) {
@@ -92,12 +92,12 @@ final class ServerState {
     leader = leaderNow;
   }
 
-  /** There is a ballot like this. */
-  void heardOf(Ballot other) {
+  /** Records a ballot that was seen, so that this server's next ballot is higher. */
+  void observeBallot(Ballot other) {
     highest = Ballot.highest(highest, other);
   }
 
-  /** A ballot of this server's own, above all that it has heard of. */
+  /** Returns a ballot of this server that is higher than all it has seen. */
   Ballot next() {
     return rules.ballot(Ballot.highest(highest, storage.promised()).round() + 1, self);
   }

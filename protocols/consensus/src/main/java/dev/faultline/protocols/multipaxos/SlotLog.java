@@ -6,33 +6,33 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What a server holds in each slot, in memory. The first slot is 1. There may be holes. */
+/** The in-memory log of acceptances, indexed by slot from 1. It may have gaps. */
 final class SlotLog {
   private final ArrayList<@Nullable Acceptance> slots = new ArrayList<>();
   private long first = 1;
   private long chosen;
 
-  /** The first slot that is kept; the ones before it are in a snapshot. */
+  /** Returns the first retained slot; earlier ones are compacted into a snapshot. */
   long first() {
     return first;
   }
 
-  /** The last slot that holds something; when none does, the one before the first. */
+  /** Returns the last occupied slot, or {@code first() - 1} if the log is empty. */
   long last() {
     return first + slots.size() - 1;
   }
 
-  /** Up to this slot the server knows what was chosen, and holds it. */
+  /** Returns the slot up to which all values are known to be chosen. */
   long chosen() {
     return chosen;
   }
 
-  /** What a slot holds; null when it holds nothing or is in a snapshot. */
+  /** Returns the acceptance in a slot, or null if the slot is empty or compacted. */
   @Nullable Acceptance at(long slot) {
     return slot < first || slot > last() ? null : slots.get((int) (slot - first));
   }
 
-  /** The value of a slot up to {@link #chosen}, and not before {@link #first}. */
+  /** Returns the chosen value of a slot between {@link #first} and {@link #chosen}. */
   Command chosenAt(long slot) {
     Acceptance held = at(slot);
     if (held == null) {
@@ -41,7 +41,7 @@ final class SlotLog {
     return held.value();
   }
 
-  /** The values chosen from a slot on, at most so many; none when they are not kept. */
+  /** Returns up to {@code limit} chosen values from a slot on; none if the slot is compacted. */
   List<Command> chosenFrom(long slot, int limit) {
     List<Command> values = new ArrayList<>();
     if (slot >= first) {
@@ -52,7 +52,7 @@ final class SlotLog {
     return values;
   }
 
-  /** Puts something into a slot; what a snapshot covers stays there. */
+  /** Stores an acceptance, unless its slot is compacted. */
   void put(long slot, Acceptance acceptance) {
     if (slot < first) {
       return;
@@ -63,7 +63,7 @@ final class SlotLog {
     slots.set((int) (slot - first), acceptance);
   }
 
-  /** What is held from a slot on. */
+  /** Returns the acceptances from a slot on. */
   List<InSlot> heldFrom(long slot) {
     List<InSlot> held = new ArrayList<>();
     for (long each = Math.max(first, slot); each <= last(); each++) {
@@ -75,7 +75,7 @@ final class SlotLog {
     return held;
   }
 
-  /** Gives up the slots up to one, which is chosen as they are. */
+  /** Discards the slots up to and including this one, and marks them as chosen. */
   void startAfter(long slot) {
     slots.subList(0, (int) Math.min(slots.size(), Math.max(0, slot + 1 - first))).clear();
     first = Math.max(first, slot + 1);

@@ -8,15 +8,15 @@ import java.util.List;
 import org.apiguardian.api.API;
 
 /**
- * What the slots up to one came to, in their place (Live, section 5.5).
+ * A snapshot that replaces all slots up to one (Paxos Made Live, section 5.5).
  *
- * @param slot the last that it stands for; 0 for none
- * @param governing who decides on the slots after it, as far as those up to it say
- * @param items the state of the machine after it
+ * @param slot the last slot that it covers; 0 for none
+ * @param governing the configurations for later slots that were chosen up to {@code slot}
+ * @param items the contents of the state machine after {@code slot}
  */
 @API(status = API.Status.STABLE)
 public record Snapshot(long slot, List<Governing> governing, List<Item> items) {
-  /** Stands for no slot. */
+  /** The empty snapshot, which covers no slot. */
   static final Snapshot NONE = new Snapshot(0, List.of(), List.of());
 
   public Snapshot {
@@ -24,7 +24,7 @@ public record Snapshot(long slot, List<Governing> governing, List<Item> items) {
     items = List.copyOf(items);
   }
 
-  /** A hash of all: snapshots of the same slots have the same. */
+  /** Returns a hash of the contents, which is equal for all snapshots of the same slot. */
   long digest() {
     long digest = items.size();
     for (Item item : items) {

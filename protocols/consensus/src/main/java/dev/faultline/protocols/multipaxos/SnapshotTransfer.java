@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Snapshots on their way, in parts: the server that lacks one asks for each part in turn, so that
- * parts which are lost, late or there twice do no harm. A crash loses what has arrived.
+ * Transfers snapshots in chunks. The receiver requests each chunk in turn, so lost, late and
+ * duplicate chunks are harmless. A crash discards the chunks received so far.
  */
 final class SnapshotTransfer {
   private final int itemsPerMessage;
@@ -21,12 +21,12 @@ final class SnapshotTransfer {
     this.itemsPerMessage = itemsPerMessage;
   }
 
-  /** What is needed next. */
+  /** Returns the position of the next chunk to request. */
   Piece next() {
     return new Piece(slot, arrived.size());
   }
 
-  /** The part of a snapshot that another server asks for; its beginning if it wants another one. */
+  /** Returns the requested chunk, or the first one if the request is for another snapshot. */
   SnapshotPart part(Snapshot snapshot, Learn question, long chosen) {
     Piece wanted = question.from();
     List<Item> items = snapshot.items();
@@ -40,7 +40,7 @@ final class SnapshotTransfer {
         chosen);
   }
 
-  /** A part arrived; the whole snapshot, if that was the last one. */
+  /** Adds a chunk, and returns the whole snapshot if it was the last. */
   Optional<Snapshot> receive(SnapshotPart message) {
     if (message.part().slot() != slot) {
       slot = message.part().slot();

@@ -6,12 +6,12 @@ import dev.faultline.protocols.durable.WriteAheadLog;
 import dev.faultline.protocols.replicated.Command;
 import dev.faultline.protocols.replicated.Member;
 
-/** What a server must not forget: who it is, what it promised, and what it accepted. */
+/** The persistent state of a server: its disk ID, promise, acceptances and snapshot. */
 public final class Storage {
-  /** The number of a disk that belongs to nobody yet. */
+  /** The ID of a disk that has not been initialized. */
   private static final long BLANK = -1;
 
-  private final WriteAheadLog<Change> wal;
+  private final WriteAheadLog<WalRecord> wal;
   private final SlotLog slots = new SlotLog();
   private long disk = BLANK;
   private Ballot promised = Ballot.NONE;
@@ -21,7 +21,7 @@ public final class Storage {
     wal = new WriteAheadLog<>(disk);
   }
 
-  /** Prepares the disk of a member that the system starts with. */
+  /** Initializes the disk of an initial member. */
   public static void format(Disk disk) {
     new Storage(disk).identify(Member.FORMATTED);
   }
@@ -34,7 +34,7 @@ public final class Storage {
     return promised;
   }
 
-  /** What the slots go on from; of slot 0 when they go back to the first. */
+  /** Returns the latest snapshot, whose slot is 0 if nothing has been compacted. */
   Snapshot snapshot() {
     return snapshot;
   }
@@ -43,51 +43,51 @@ public final class Storage {
     return disk == BLANK;
   }
 
-  /** Which disk this is. */
+  /** Returns the disk ID. */
   long disk() {
     return disk;
   }
 
   void identify(long number) {
     disk = number;
-    wal.append(new Change.Identified(number));
+    wal.append(new WalRecord.Identified(number));
   }
 
   void promise(Ballot ballot) {
     promised = ballot;
-    wal.append(new Change.Promised(ballot));
+    wal.append(new WalRecord.Promised(ballot));
   }
 
   /** Accepts a value under a ballot that no promise forbids. */
   void accept(long slot, Ballot ballot, Command value) {
     promised = Ballot.highest(promised, ballot);
     slots.put(slot, new Acceptance(ballot, value));
-    wal.append(new Change.Accepted(slot, ballot, value, slots.chosen()));
+    wal.append(new WalRecord.Accepted(slot, ballot, value, slots.chosen()));
   }
 
-  /** Takes over what was chosen in the next slot. */
+  /** Stores the chosen value of the next slot. */
   void learn(Command value) {
     long slot = slots.chosen() + 1;
     slots.put(slot, new Acceptance(Ballot.NONE, value));
     slots.chosenTo(slot);
-    wal.append(new Change.Learned(slot, value));
+    wal.append(new WalRecord.Learned(slot, value));
   }
 
-  /** Keeps it up to where the server knows what was chosen: it may have nobody left to ask. */
-  void keepChosen() {
-    wal.append(new Change.Known(slots.chosen()));
+  /** Persists the last chosen slot, since there may be no server left to learn it from again. */
+  void persistChosen() {
+    wal.append(new WalRecord.Known(slots.chosen()));
   }
 
-  /** Gives up the slots that a snapshot stands for, known to be chosen or not. */
+  /** Stores a snapshot and discards the slots that it covers, known to be chosen or not. */
   void startFrom(Snapshot newer) {
     snapshot = newer;
     slots.startAfter(newer.slot());
     wal.startAfresh(
-        new Change.Start(disk, promised, newer, slots.chosen(), slots.heldFrom(slots.first())));
+        new WalRecord.Start(disk, promised, newer, slots.chosen(), slots.heldFrom(slots.first())));
   }
 
   /**
-   * Reads what earlier lives left.
+   * Recovers the state from the write-ahead log.
    *
    * @throws LostWriteException when the disk lost something that a sync had covered
    */
@@ -96,25 +96,25 @@ public final class Storage {
     promised = rules.recoverPromise(promised);
   }
 
-  private void replay(Change change) {
+  private void replay(WalRecord change) {
     switch (change) {
-      case Change.Identified identified -> disk = identified.disk();
-      case Change.Promised promise -> promised = promise.ballot();
-      case Change.Accepted accepted -> {
+      case WalRecord.Identified identified -> disk = identified.disk();
+      case WalRecord.Promised promise -> promised = promise.ballot();
+      case WalRecord.Accepted accepted -> {
         promised = Ballot.highest(promised, accepted.ballot());
         slots.put(accepted.slot(), new Acceptance(accepted.ballot(), accepted.value()));
         slots.chosenTo(accepted.chosen());
       }
-      case Change.Learned learned -> {
+      case WalRecord.Learned learned -> {
         slots.put(learned.slot(), new Acceptance(Ballot.NONE, learned.value()));
         slots.chosenTo(learned.slot());
       }
-      case Change.Known known -> slots.chosenTo(known.chosen());
-      case Change.Start start -> replay(start);
+      case WalRecord.Known known -> slots.chosenTo(known.chosen());
+      case WalRecord.Start start -> replay(start);
     }
   }
 
-  private void replay(Change.Start start) {
+  private void replay(WalRecord.Start start) {
     disk = start.disk();
     promised = start.promised();
     snapshot = start.snapshot();
@@ -124,7 +124,7 @@ public final class Storage {
   }
 
   /**
-   * Runs an action once everything written so far is on stable storage: now, if it is.
+   * Runs an action once everything written so far is durable, at once if it already is.
    *
    * @param action runs as a handler of its own when it has to wait
    */

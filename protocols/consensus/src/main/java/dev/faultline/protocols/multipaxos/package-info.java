@@ -2,14 +2,13 @@
  * Multi-Paxos: a sequence of consensus decisions, one for each slot, under a leader that runs the
  * first phase once for all of them, and a key-value store that executes what was chosen.
  *
- * <p>Sources, cited by section throughout: Lamport, "Paxos Made Simple" (2001): "Simple"; van
- * Renesse and Altinbuken, "Paxos Made Moderately Complex" (ACM Computing Surveys, 2015):
- * "Moderate"; Lamport, Malkhi and Zhou, "Reconfiguring a State Machine" (SIGACT News, 2010);
- * Chandra, Griesemer and Redstone, "Paxos Made Live" (PODC 2007): "Live"; Howard, Malkhi and
- * Spiegelman, "Flexible Paxos" (OPODIS 2016): "Flexible".
+ * <p>Sources, cited by section throughout: Lamport, "Paxos Made Simple" (2001); van Renesse and
+ * Altinbuken, "Paxos Made Moderately Complex" (ACM Computing Surveys, 2015); Lamport, Malkhi and
+ * Zhou, "Reconfiguring a State Machine" (SIGACT News, 2010); Chandra, Griesemer and Redstone,
+ * "Paxos Made Live" (PODC 2007); Howard, Malkhi and Spiegelman, "Flexible Paxos" (OPODIS 2016).
  *
  * <p>Read {@link dev.faultline.protocols.multipaxos.MultiPaxosRules} next to sections 2 and 3 of
- * Simple, then {@link dev.faultline.protocols.multipaxos.MultiPaxosNode}.
+ * Paxos Made Simple, then {@link dev.faultline.protocols.multipaxos.MultiPaxosNode}.
  */
 @API(status = API.Status.INTERNAL)
 @NullMarked

@@ -12,7 +12,7 @@ import dev.faultline.protocols.paxos.PaxosMessage.ToAcceptor;
 import dev.faultline.values.NodeId;
 import java.util.Optional;
 
-/** Promises and accepts: the acceptor's algorithm of section 2.2. */
+/** The acceptor role (Paxos Made Simple, section 2.2). */
 final class Acceptor {
   private final Context<?> context;
   private final PaxosRules rules;
@@ -38,7 +38,7 @@ final class Acceptor {
     }
   }
 
-  /** Phase 1b. */
+  /** Phase 1b: persists the promise, then responds. */
   private void promise(NodeId proposer, Prepare prepare, AcceptorState state) {
     String key = prepare.key();
     Ballot ballot = prepare.ballot();
@@ -52,7 +52,7 @@ final class Acceptor {
         });
   }
 
-  /** Phase 2b. */
+  /** Phase 2b: persists the acceptance, then responds. */
   private void accept(NodeId proposer, Accept accept, AcceptorState state) {
     String key = accept.key();
     Proposal proposal = accept.proposal();

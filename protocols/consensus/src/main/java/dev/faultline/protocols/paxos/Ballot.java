@@ -4,12 +4,12 @@ import dev.faultline.values.NodeId;
 import java.util.Comparator;
 
 /**
- * The number of a proposal (section 2.2). Rounds count; two proposers never issue the same ballot,
- * because each names itself, and one that restarts and has forgotten its rounds never repeats one,
- * because it has written down which life this is.
+ * A proposal number (Paxos Made Simple, section 2.2). It includes the proposer's name, so that no
+ * two proposers share a ballot, and the proposer's persisted incarnation, so that one that restarts
+ * and forgets its rounds never reuses a ballot.
  *
  * @param round from 1
- * @param life of the proposer, from 1
+ * @param life the proposer's incarnation, from 1
  */
 public record Ballot(long round, NodeId proposer, long life) implements Comparable<Ballot> {
   private static final Comparator<Ballot> ORDER =
@@ -22,7 +22,7 @@ public record Ballot(long round, NodeId proposer, long life) implements Comparab
     return ORDER.compare(this, other);
   }
 
-  /** {@code 3.n1}, and {@code 3.n1/2} in a second life. */
+  /** Returns, for example, {@code 3.n1}, or {@code 3.n1/2} in the second incarnation. */
   @Override
   public String toString() {
     return round + "." + proposer + (life == 1 ? "" : "/" + life);

@@ -5,14 +5,11 @@ import dev.faultline.values.DurationRange;
 import dev.faultline.values.NodeId;
 import java.util.Optional;
 
-/**
- * The correct rules, which compare each decision that a flawed variant may take otherwise with what
- * that variant says.
- */
+/** The correct rules, instrumented to detect when a flawed variant would decide differently. */
 public final class ComparingRules extends PaxosRules {
   private final FlawedVariants<PaxosRules> variants;
 
-  /** Compares with these. */
+  /** Creates rules that compare their decisions with these variants. */
   public ComparingRules(FlawedVariants<PaxosRules> variants) {
     this.variants = variants.comparedBy(ComparingRules.class);
   }

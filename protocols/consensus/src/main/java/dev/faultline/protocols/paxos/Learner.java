@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 
-/** Finds out what is chosen: section 2.3. */
+/** The learner role: finds out which value is chosen (Paxos Made Simple, section 2.3). */
 final class Learner {
   private final Context<?> context;
   private final PaxosRules rules;
@@ -39,7 +39,7 @@ final class Learner {
     this.decided = decided;
   }
 
-  /** What is decided for a key, as far as this server has learned. */
+  /** Returns the decided value of a key, if this server has learned it. */
   Optional<String> decision(String key) {
     return Optional.ofNullable(decisions.get(key));
   }

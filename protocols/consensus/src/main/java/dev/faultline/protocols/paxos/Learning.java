@@ -1,9 +1,9 @@
 package dev.faultline.protocols.paxos;
 
-/** From whom learners hear what is chosen (section 2.3). The proposer counts in either case. */
+/** How learners learn a chosen value (section 2.3). The proposer always counts acceptances. */
 public enum Learning {
   /** From the proposer of the ballot, as a distinguished learner: fewer messages, one step more. */
   FROM_PROPOSER,
-  /** From every acceptor: sooner, and as many messages as there are acceptors and learners. */
+  /** From every acceptor: faster, but one message for each pair of acceptor and learner. */
   FROM_ACCEPTORS
 }

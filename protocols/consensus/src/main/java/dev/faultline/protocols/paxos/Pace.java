@@ -6,19 +6,19 @@ import dev.faultline.values.Durations;
 import java.time.Duration;
 
 /**
- * How long proposers wait.
+ * The timeout and back-off of proposers.
  *
- * @param patience for a quorum of answers, before the next ballot; at least {@link #LEAST}, and
- *     doubled after each ballot that ended so, up to {@link #MOST_DOUBLINGS} times
- * @param backOff after the first refusal, before the next ballot, drawn anew each time and doubled
+ * @param patience the timeout for a quorum of responses; at least {@link #LEAST}, and doubled each
+ *     time it expires, up to {@link #MOST_DOUBLINGS} times
+ * @param backOff after the first refusal, before the next ballot, randomized each time and doubled
  *     at each further one, up to {@link #MOST_DOUBLINGS} times; its ends are at least {@link
  *     #LEAST} apart
  */
 public record Pace(Duration patience, DurationRange backOff) {
-  /** Both phases fit into this on a calm network, with room to spare; see the recovery bound. */
+  /** The minimum wait. Both phases fit well within it on a fault-free network. */
   public static final Duration LEAST = Duration.ofMillis(5);
 
-  /** How often waits double while one ballot after the other fails. */
+  /** The maximum number of times that a wait doubles after consecutive failed ballots. */
   public static final int MOST_DOUBLINGS = 3;
 
   public Pace {
@@ -26,8 +26,8 @@ public record Pace(Duration patience, DurationRange backOff) {
   }
 
   /**
-   * The same, or slower where each phase of a ballot takes so long. A ballot goes through unless
-   * another one begins meanwhile, so that proposers back off for times that differ by more.
+   * Returns a copy that is slow enough for phases of this duration. A ballot succeeds unless
+   * another starts meanwhile, so the back-off range must be wider than a ballot takes.
    */
   public Pace fitting(Duration phase) {
     Duration width = backOff.max().minus(backOff.min());
@@ -37,29 +37,27 @@ public record Pace(Duration patience, DurationRange backOff) {
   }
 
   /**
-   * How long a proposer waits for a quorum. Where answers are late because servers have too much to
-   * do, new ballots at the old pace would keep them so.
+   * Returns the timeout for a quorum. It backs off exponentially, because retries at a fixed rate
+   * would keep overloaded servers overloaded.
    *
-   * @param silences how many ballots for the key have ended because no quorum answered in time
+   * @param silences how many ballots for the key have timed out
    */
   public Duration patienceAfter(int silences) {
     return doubled(patience, silences);
   }
 
-  /**
-   * A wait that was in vain so often: each time doubles it, up to {@link #MOST_DOUBLINGS} times.
-   */
+  /** Doubles a wait the given number of times, but at most {@link #MOST_DOUBLINGS} times. */
   public static Duration doubled(Duration wait, int times) {
     return wait.multipliedBy(1L << Math.min(times, MOST_DOUBLINGS));
   }
 
-  /** The longest wait for a quorum. */
+  /** Returns the maximum timeout for a quorum. */
   public Duration longestPatience() {
     return patienceAfter(MOST_DOUBLINGS);
   }
 
   /**
-   * Complains about waits that cannot work.
+   * Validates a timeout and a back-off range.
    *
    * @throws IllegalArgumentException when one is too short
    */

@@ -17,10 +17,10 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A client: it hands its value to any proposer, stays with one that answers, and goes to the next
- * when it hears nothing, but to those that were silent before only when all were. To propose the
- * same value again does no harm, since one value is decided. A client cannot tell a lost request
- * from a lost answer, so no outcome is ever {@link Outcome.Failed}.
+ * A Paxos client. It sends its value to any proposer, sticks with one that responds, and fails over
+ * on a timeout, preferring proposers that have not timed out before. Retries are harmless, since
+ * only one value is decided. A lost request looks like a lost response, so no outcome is ever
+ * {@link Outcome.Failed}.
  */
 public final class PaxosClient implements Client<PaxosMessage, DecisionOperation, DecisionResult> {
   private final Asking<PaxosMessage> asking;
@@ -28,7 +28,7 @@ public final class PaxosClient implements Client<PaxosMessage, DecisionOperation
   private Consumer<Outcome<DecisionResult>> done = outcome -> {};
 
   /**
-   * @param patience how long to wait for an answer before another proposer is asked
+   * @param patience how long to wait for a response before trying another proposer
    */
   public PaxosClient(Context<PaxosMessage> context, List<NodeId> proposers, Duration patience) {
     this.asking = new Asking<>(context, proposers, patience);
@@ -68,10 +68,10 @@ public final class PaxosClient implements Client<PaxosMessage, DecisionOperation
   }
 
   /**
-   * A client at one moment.
+   * The observable state of a client.
    *
-   * @param waiting is an operation open?
-   * @param proposer whom it asked last
+   * @param waiting whether an operation is pending
+   * @param proposer the proposer that it contacted last
    */
   public record View(boolean waiting, NodeId proposer) {}
 }

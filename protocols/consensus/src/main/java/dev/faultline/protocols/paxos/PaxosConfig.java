@@ -10,50 +10,51 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * How a Paxos system is set up.
+ * The settings of single-decree Paxos.
  *
- * @param proposers servers that take values from clients; none stands for all
- * @param acceptors servers that promise and accept; none stands for all
- * @param learners servers that are told what is decided; none stands for all
- * @param quorum which acceptors decide
+ * @param proposers servers that take values from clients; empty means all
+ * @param acceptors servers that promise and accept; empty means all
+ * @param learners servers that are notified of decisions; empty means all
+ * @param quorum the quorum system over the acceptors
  * @param learning from whom learners hear what is chosen
- * @param thrifty do proposers ask one quorum, and the others only when it is silent?
+ * @param thrifty whether proposers contact one quorum, and the others only after a timeout
  * @param patience how long a proposer waits for a quorum before its next ballot, doubled by each of
- *     the first three ballots that end so; at least 5ms
- * @param backOff how long a proposer waits after its first refusal, drawn anew each time and
+ *     the first three timeouts; at least 5ms
+ * @param backOff how long a proposer waits after its first refusal, randomized each time and
  *     doubled at each of the next three; at least 5ms wide
- * @param clientRetry how long a client waits for an answer before it asks another proposer; above 0
+ * @param clientRetry how long a client waits for a response before it tries another proposer; above
+ *     0
  */
 public record PaxosConfig(
     @About("The servers that take values from clients; all, when the list is empty.")
         List<NodeId> proposers,
     @About("The servers that promise and accept; all, when the list is empty.")
         List<NodeId> acceptors,
-    @About("The servers that are told what is decided; all, when the list is empty.")
+    @About("The servers that are notified of decisions; all, when the list is empty.")
         List<NodeId> learners,
-    @About("Which acceptors decide.") Quorum quorum,
+    @About("The quorum system over the acceptors.") Quorum quorum,
     @About(
-            "From whom learners hear what is chosen: from-proposer takes fewer messages,"
-                + " from-acceptors a step less.")
+            "How learners learn the chosen value: from-proposer takes fewer messages,"
+                + " from-acceptors one step less.")
         Learning learning,
-    @About("Do proposers ask one quorum, and the other acceptors only when it is silent?")
+    @About("Whether proposers contact one quorum, and the others only after a timeout.")
         boolean thrifty,
     @About(
-            "How long a proposer waits for a quorum before its next ballot, at least 5ms;"
-                + " each of the first three ballots that end so doubles it. On a slow network the"
-                + " default is two round trips.")
+            "How long a proposer waits for a quorum before its next ballot; at least 5ms."
+                + " Each of the first three timeouts doubles it. On a slow network the default is"
+                + " two round trips.")
         Duration patience,
     @About(
-            "How long a proposer waits after a refusal before its next ballot, drawn anew each"
-                + " time; each of the next three refusals doubles it. A range at least 5ms wide. On"
-                + " a slow network the default is two round trips wide.")
+            "How long a proposer waits after a refusal before its next ballot, randomized"
+                + " each time; each of the next three refusals doubles it. A range at least 5ms"
+                + " wide. On a slow network the default is two round trips wide.")
         DurationRange backOff,
     @About(
-            "How long a client waits for an answer before it asks another proposer; above 0. On a"
-                + " slow network the default is four round trips.")
+            "How long a client waits for a response before it tries another proposer;"
+                + " above 0. On a slow network the default is four round trips.")
         Duration clientRetry) {
 
-  /** All servers play all roles, and majorities decide. */
+  /** The defaults: all servers play all roles, with majority quorums. */
   public static final PaxosConfig DEFAULT =
       new PaxosConfig(
           List.of(),
@@ -75,8 +76,8 @@ public record PaxosConfig(
   }
 
   /**
-   * The default on a network with such round trips. Each phase takes one, and a client hears of a
-   * decision after three.
+   * Returns the defaults for a network with this round-trip time. Each phase takes one round trip,
+   * and a client learns the decision after three.
    */
   public static PaxosConfig fitting(Duration roundTrip) {
     Pace pace = DEFAULT.pace().fitting(roundTrip);
@@ -92,7 +93,7 @@ public record PaxosConfig(
         Waits.fitting(DEFAULT.clientRetry, 4, roundTrip));
   }
 
-  /** How long proposers wait. */
+  /** Returns the timeout and back-off of proposers. */
   public Pace pace() {
     return new Pace(patience, backOff);
   }

@@ -4,12 +4,12 @@ import dev.faultline.trace.Fact;
 import dev.faultline.trace.Leadership;
 import java.util.Optional;
 
-/** What servers report. The reporting server is known to every reader and not repeated here. */
+/** The facts that Paxos servers report. The trace records which server reported each. */
 public sealed interface PaxosFact extends Fact {
   /**
-   * A server started a life.
+   * A server started or restarted.
    *
-   * @param instances how many keys its disk knew something about
+   * @param instances the number of keys that it recovered from disk
    */
   record Started(long instances) implements PaxosFact {
     @Override
@@ -19,8 +19,8 @@ public sealed interface PaxosFact extends Fact {
   }
 
   /**
-   * A server found that its disk lost a record which a sync had covered. It takes no further part:
-   * to go on without it could break a promise that the server gave.
+   * A server found that its disk lost a synced record. It halts, because continuing without the
+   * record could break a promise.
    *
    * @param position of the record in the server's write-ahead log
    */
@@ -47,14 +47,14 @@ public sealed interface PaxosFact extends Fact {
     }
   }
 
-  /** An acceptor's promise left it; {@code accepted} is what it told. */
+  /** An acceptor sent a promise, which reported {@code accepted}. */
   record Promised(String key, Ballot ballot, Optional<Proposal> accepted) implements PaxosFact {
     @Override
     public String inWords() {
       return inWords(", having accepted " + accepted.map(Proposal::toString).orElse("nothing"));
     }
 
-    /** Failures stored by early builds say nothing of a promise that told of nothing. */
+    /** Also matches the wording of early builds, which did not mention an empty acceptance. */
     @Override
     public boolean isToldBy(String words) {
       return words.equals(inWords()) || (accepted.isEmpty() && words.equals(inWords("")));
@@ -65,7 +65,7 @@ public sealed interface PaxosFact extends Fact {
     }
   }
 
-  /** A proposer has its promises and issues a value: it leads its ballot. */
+  /** A proposer has a quorum of promises and issues a value, as the leader of its ballot. */
   record Issued(String key, Proposal proposal) implements PaxosFact, Leadership {
     @Override
     public long term() {
@@ -77,14 +77,14 @@ public sealed interface PaxosFact extends Fact {
       return "proposed " + key + " = " + proposal;
     }
 
-    /** Failures stored by early builds have the word of the paper. */
+    /** Also matches the wording of early builds, which used the paper's word "issued". */
     @Override
     public boolean isToldBy(String words) {
       return words.equals(inWords()) || words.equals("issued " + key + " = " + proposal);
     }
   }
 
-  /** An acceptor's acceptance left it. */
+  /** An acceptor sent an acceptance. */
   record ProposalAccepted(String key, Proposal proposal) implements PaxosFact {
     @Override
     public String inWords() {
@@ -93,9 +93,9 @@ public sealed interface PaxosFact extends Fact {
   }
 
   /**
-   * A learner learned what is decided.
+   * A learner learned the decided value.
    *
-   * @param counted did it count acceptances? If not, another learner told it
+   * @param counted whether it counted acceptances itself, rather than hearing from another learner
    */
   record Learned(String key, Proposal proposal, boolean counted) implements PaxosFact {
     @Override

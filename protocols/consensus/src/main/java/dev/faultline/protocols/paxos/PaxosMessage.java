@@ -2,12 +2,12 @@ package dev.faultline.protocols.paxos;
 
 import java.util.Optional;
 
-/** Everything that travels between servers, and between servers and clients. */
+/** The messages between servers, and between servers and clients. */
 public sealed interface PaxosMessage {
-  /** Which instance it is about. */
+  /** Returns the key, which identifies the Paxos instance. */
   String key();
 
-  /** From a proposer. */
+  /** A request from a proposer to an acceptor. */
   sealed interface ToAcceptor extends PaxosMessage {
     /** The proposer's ballot. */
     Ballot ballot();
@@ -24,11 +24,11 @@ public sealed interface PaxosMessage {
     }
   }
 
-  /** From an acceptor. */
+  /** A response from an acceptor. */
   sealed interface FromAcceptor extends PaxosMessage {}
 
   /**
-   * Phase 1b: the acceptor takes part in no lower ballot.
+   * Phase 1b: the acceptor promises to reject lower ballots.
    *
    * @param accepted the proposal of the highest ballot that it has accepted
    */
@@ -38,10 +38,10 @@ public sealed interface PaxosMessage {
   record Accepted(String key, Proposal proposal) implements FromAcceptor {}
 
   /**
-   * The acceptor has promised to take no part in this ballot: the proposer had better abandon it
-   * (section 2.2).
+   * The acceptor has promised a higher ballot, so the proposer should abandon this one (section
+   * 2.2).
    *
-   * @param promised the ballot that stands against it
+   * @param promised the higher ballot
    */
   record Refused(String key, Ballot ballot, Ballot promised) implements FromAcceptor {}
 
@@ -52,9 +52,9 @@ public sealed interface PaxosMessage {
   record ClientRequest(String key, String value) implements PaxosMessage {}
 
   /**
-   * To a client: what was decided.
+   * Returns the decided value to a client.
    *
-   * @param proposed the client's value, which tells which of its requests is answered
+   * @param proposed the client's value, which identifies its request
    */
   record Answer(String key, String proposed, String decided) implements PaxosMessage {}
 }

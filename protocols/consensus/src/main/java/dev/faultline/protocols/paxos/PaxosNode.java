@@ -12,15 +12,15 @@ import dev.faultline.values.NodeId;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A Paxos server whose messages go straight to those they are for. */
+/** A Paxos server that sends its messages directly to their recipients. */
 public final class PaxosNode implements Node<PaxosMessage> {
   private final Synod synod;
-  private final @Nullable Thrift thrift;
+  private final @Nullable ThriftyQuorum thrift;
 
   public PaxosNode(
       Context<PaxosMessage> context, Roles roles, PaxosConfig config, PaxosRules rules) {
-    thrift = config.thrifty() ? new Thrift(roles.quorums(), context.self()) : null;
-    Wires wires = new Straight(context, roles, config.learning(), thrift);
+    thrift = config.thrifty() ? new ThriftyQuorum(roles.quorums(), context.self()) : null;
+    Wires wires = new DirectTransport(context, roles, config.learning(), thrift);
     synod = new Synod(context, roles, config.pace(), rules, wires);
   }
 
@@ -32,12 +32,12 @@ public final class PaxosNode implements Node<PaxosMessage> {
   @Override
   public void receive(NodeId from, PaxosMessage message) {
     if (thrift != null) {
-      tell(thrift, from, message);
+      observe(thrift, from, message);
     }
     synod.receive(from, message);
   }
 
-  private static void tell(Thrift thrift, NodeId from, PaxosMessage message) {
+  private static void observe(ThriftyQuorum thrift, NodeId from, PaxosMessage message) {
     switch (message) {
       case FromAcceptor answer -> thrift.heard(from, answer.key());
       case Decided decided -> thrift.end(decided.key());
@@ -52,12 +52,12 @@ public final class PaxosNode implements Node<PaxosMessage> {
     return synod.view();
   }
 
-  private record Straight(
-      Context<PaxosMessage> context, Roles roles, Learning learning, @Nullable Thrift thrift)
+  private record DirectTransport(
+      Context<PaxosMessage> context, Roles roles, Learning learning, @Nullable ThriftyQuorum thrift)
       implements Wires {
     @Override
     public void ask(ToAcceptor request) {
-      List<NodeId> asked = thrift == null ? roles.acceptors() : thrift.audience(request);
+      List<NodeId> asked = thrift == null ? roles.acceptors() : thrift.recipients(request);
       asked.forEach(acceptor -> context.send(acceptor, request));
     }
 

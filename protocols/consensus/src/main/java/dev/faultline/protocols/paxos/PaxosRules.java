@@ -19,13 +19,13 @@ public class PaxosRules {
   /**
    * An acceptor's answer says that its promise or acceptance is on stable storage (section 2.5).
    *
-   * @param action answers
+   * @param action sends the response
    */
   protected void whenDurable(Storage storage, Runnable action) {
     storage.whenDurable(action);
   }
 
-  /** An acceptor comes back with what it has promised and accepted (section 2.5). */
+  /** An acceptor recovers its promises and acceptances after a restart (section 2.5). */
   protected AcceptorState recover(AcceptorState stored) {
     return stored;
   }
@@ -39,7 +39,7 @@ public class PaxosRules {
   }
 
   /**
-   * A promise tells of the proposal with the highest ballot that the acceptor has accepted (section
+   * A promise reports the proposal with the highest ballot that the acceptor has accepted (section
    * 2.2, phase 1b).
    */
   protected Optional<Proposal> tells(AcceptorState state) {
@@ -64,7 +64,7 @@ public class PaxosRules {
     return isHighest(ballot, state);
   }
 
-  /** Who accepts a proposal takes part in no lower ballot from then on (section 2.2, P1a). */
+  /** An acceptor that accepts a proposal rejects lower ballots from then on (section 2.2, P1a). */
   protected AcceptorState accept(AcceptorState state, Proposal proposal) {
     return state.accepting(proposal);
   }
@@ -73,7 +73,7 @@ public class PaxosRules {
     return state.promised().isEmpty() || ballot.compareTo(state.promised().get()) >= 0;
   }
 
-  /** Of all proposals that promises tell of, that of the highest ballot counts (P2c). */
+  /** Of the proposals that promises report, the one with the highest ballot counts (P2c). */
   protected Optional<Proposal> higher(Optional<Proposal> one, Optional<Proposal> other) {
     boolean otherIsHigher =
         other.isPresent()
@@ -82,7 +82,7 @@ public class PaxosRules {
   }
 
   /**
-   * P2c: a proposer issues the value of the highest-numbered proposal that a quorum told of, and
+   * P2c: a proposer issues the value of the highest-numbered proposal that a quorum reported, and
    * its own only when there is none.
    */
   protected String valueToIssue(Optional<Proposal> highestAccepted, String own) {
@@ -100,9 +100,9 @@ public class PaxosRules {
   }
 
   /**
-   * How long a proposer waits before it disturbs whoever got in its way (section 2.4: two that keep
-   * issuing higher ballots keep each other from getting anything chosen). Waits double, so that
-   * ballots part however long they take; where servers are busy with ballots, that may be long.
+   * Returns the back-off after a refusal (section 2.4: dueling proposers keep each other from
+   * getting anything chosen). It doubles each time, so that ballots eventually stop overlapping
+   * even when busy servers make them slow.
    *
    * @param refusals how many ballots for the key were refused before this one
    * @param drawn a random number

@@ -10,7 +10,7 @@ import dev.faultline.values.NodeId;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Gets values decided on behalf of clients, for each key by an {@link Attempt} of its own. */
+/** The proposer role: gets clients' values decided, with one {@link KeyProposer} for each key. */
 final class Proposer {
   private final Context<?> context;
   private final PaxosRules rules;
@@ -18,7 +18,7 @@ final class Proposer {
   private final Pace pace;
   private final Storage storage;
   private final Wires wires;
-  private final Map<String, Attempt> attempts = new HashMap<>();
+  private final Map<String, KeyProposer> attempts = new HashMap<>();
 
   Proposer(
       Context<?> context,
@@ -39,32 +39,32 @@ final class Proposer {
     return attempts.size();
   }
 
-  /** A client asks for a decision that is not known here. */
+  /** Handles a client request for a key that this server does not know to be decided. */
   void receive(NodeId client, ClientRequest request) {
     context.report(new Proposed(request.key(), request.value()));
     attempts.computeIfAbsent(request.key(), key -> attempt(request)).ask(client, request.value());
   }
 
-  private Attempt attempt(ClientRequest first) {
-    return new Attempt(context, rules, quorums, pace, storage, wires, first);
+  private KeyProposer attempt(ClientRequest first) {
+    return new KeyProposer(context, rules, quorums, pace, storage, wires, first);
   }
 
   void receive(NodeId acceptor, Promise promise) {
-    Attempt attempt = attempts.get(promise.key());
+    KeyProposer attempt = attempts.get(promise.key());
     if (attempt != null) {
       attempt.receive(acceptor, promise);
     }
   }
 
   void receive(Refused refused) {
-    Attempt attempt = attempts.get(refused.key());
+    KeyProposer attempt = attempts.get(refused.key());
     if (attempt != null) {
       attempt.receive(refused);
     }
   }
 
   void decided(String key, String value) {
-    Attempt attempt = attempts.remove(key);
+    KeyProposer attempt = attempts.remove(key);
     if (attempt != null) {
       attempt.end(value);
     }

@@ -6,7 +6,7 @@ import dev.faultline.values.NodeId;
 import java.util.List;
 
 /**
- * Who plays which role (section 2.1); a server may play several.
+ * The assignment of Paxos roles to servers (section 2.1); a server may play several.
  *
  * @param proposers take the values of clients
  * @param quorums of the acceptors
@@ -19,14 +19,14 @@ public record Roles(List<NodeId> proposers, QuorumSystem quorums, List<NodeId> l
   }
 
   /**
-   * Distributes the roles of a configuration.
+   * Assigns the roles as the configuration specifies.
    *
    * @throws IllegalArgumentException when the configuration does not fit the servers
    */
   public static Roles of(PaxosConfig config, List<NodeId> servers) {
-    List<NodeId> proposers = players("proposers", config.proposers(), servers);
-    List<NodeId> acceptors = players("acceptors", config.acceptors(), servers);
-    List<NodeId> learners = players("learners", config.learners(), servers);
+    List<NodeId> proposers = serversInRole("proposers", config.proposers(), servers);
+    List<NodeId> acceptors = serversInRole("acceptors", config.acceptors(), servers);
+    List<NodeId> learners = serversInRole("learners", config.learners(), servers);
     return new Roles(proposers, config.quorum().over(acceptors), learners);
   }
 
@@ -35,7 +35,7 @@ public record Roles(List<NodeId> proposers, QuorumSystem quorums, List<NodeId> l
     return new Roles(servers, quorum.over(servers), servers);
   }
 
-  private static List<NodeId> players(String role, List<NodeId> named, List<NodeId> servers) {
+  private static List<NodeId> serversInRole(String role, List<NodeId> named, List<NodeId> servers) {
     for (NodeId one : named) {
       if (!servers.contains(one)) {
         throw new IllegalArgumentException(role + " name " + one + ", which is none of " + servers);

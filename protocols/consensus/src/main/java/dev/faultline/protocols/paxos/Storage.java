@@ -3,14 +3,14 @@ package dev.faultline.protocols.paxos;
 import dev.faultline.disk.Disk;
 import dev.faultline.protocols.durable.LostWriteException;
 import dev.faultline.protocols.durable.WriteAheadLog;
-import dev.faultline.protocols.paxos.Change.NewLife;
-import dev.faultline.protocols.paxos.Change.NewState;
+import dev.faultline.protocols.paxos.WalRecord.NewLife;
+import dev.faultline.protocols.paxos.WalRecord.NewState;
 import java.util.HashMap;
 import java.util.Map;
 
-/** What a server must not forget: as a proposer its lives, as an acceptor its state by key. */
+/** The persistent state of a server: the proposer's incarnation and the acceptor's state by key. */
 public final class Storage {
-  private final WriteAheadLog<Change> wal;
+  private final WriteAheadLog<WalRecord> wal;
   private final Map<String, AcceptorState> states = new HashMap<>();
   private long life;
 
@@ -18,7 +18,7 @@ public final class Storage {
     wal = new WriteAheadLog<>(disk);
   }
 
-  /** Which life of a proposer this is, from 1; 0 on a server that is none. */
+  /** Returns the proposer's incarnation, from 1, or 0 if this server has never been a proposer. */
   long life() {
     return life;
   }
@@ -27,7 +27,7 @@ public final class Storage {
     return states.getOrDefault(key, AcceptorState.NEW);
   }
 
-  /** How many keys there is something to remember about. */
+  /** Returns the number of keys that have acceptor state. */
   long instances() {
     return states.size();
   }
@@ -37,13 +37,13 @@ public final class Storage {
     wal.append(new NewState(key, newer));
   }
 
-  void startLife() {
+  void startIncarnation() {
     life++;
     wal.append(new NewLife(life));
   }
 
   /**
-   * Reads what earlier lives left.
+   * Recovers the state from the write-ahead log.
    *
    * @throws LostWriteException when the disk lost something that a sync had covered
    */
@@ -52,7 +52,7 @@ public final class Storage {
     states.replaceAll((key, stored) -> rules.recover(stored));
   }
 
-  private void replay(Change change) {
+  private void replay(WalRecord change) {
     switch (change) {
       case NewLife newer -> life = newer.life();
       case NewState newer -> states.put(newer.key(), newer.state());
@@ -60,7 +60,7 @@ public final class Storage {
   }
 
   /**
-   * Runs an action once everything written so far is on stable storage: now, if it is.
+   * Runs an action once everything written so far is durable, at once if it already is.
    *
    * @param action runs as a handler of its own when it has to wait
    */

@@ -15,9 +15,9 @@ import dev.faultline.values.NodeId;
 import java.util.Optional;
 
 /**
- * The roles of one server under the same {@link PaxosRules}, however its messages travel. A server
- * is asked only for the roles that it plays, but for a proposer that an upgrade took its role from:
- * clients do not know, and go on asking it.
+ * The proposer, acceptor and learner of one server, independent of the transport and sharing one
+ * {@link PaxosRules}. A server gets requests only for its own roles, except that clients keep
+ * contacting a proposer that lost its role in an upgrade.
  */
 public final class Synod {
   private final Context<?> context;
@@ -31,10 +31,10 @@ public final class Synod {
   private State state = State.RUNNING;
 
   private enum State {
-    /** A proposer has not written down yet which life this is. */
+    /** The proposer's new incarnation number is not durable yet. */
     STARTING,
     RUNNING,
-    /** The disk lost what it had promised to keep: the server takes no part any more. */
+    /** The disk lost synced data, so the server no longer participates. */
     HALTED
   }
 
@@ -60,18 +60,18 @@ public final class Synod {
     }
     context.report(new Started(storage.instances()));
     if (proposes) {
-      startLife();
+      startIncarnation();
     }
   }
 
-  /** A ballot names the life, which therefore no other life may take for its own. */
-  private void startLife() {
+  /** Persists a new incarnation number before proposing, so that no ballot is ever reused. */
+  private void startIncarnation() {
     state = State.STARTING;
-    storage.startLife();
+    storage.startIncarnation();
     storage.whenDurable(() -> state = State.RUNNING);
   }
 
-  /** Does this server take no part any more? */
+  /** Returns whether this server has halted because of disk damage. */
   public boolean isHalted() {
     return state == State.HALTED;
   }
@@ -92,20 +92,20 @@ public final class Synod {
     }
   }
 
-  /** What is decided is answered from memory; a client asks again where nobody answers. */
+  /** Answers a decided key from memory. Drops requests during startup; the client retries. */
   private void receive(NodeId client, ClientRequest request) {
     Optional<String> decision = learner.decision(request.key());
     if (decision.isPresent()) {
       wires.answer(client, new Answer(request.key(), request.value(), decision.get()));
     } else if (!proposes) {
       proposes = true;
-      startLife();
+      startIncarnation();
     } else if (state == State.RUNNING) {
       proposer.receive(client, request);
     }
   }
 
-  /** The server at this moment. */
+  /** Returns the observable state of the server. */
   public SynodView view() {
     return new SynodView(
         storage.life(), storage.instances(), proposer.attempts(), learner.decisions(), isHalted());

@@ -4,20 +4,20 @@ import dev.faultline.protocols.paxos.PaxosMessage.FromAcceptor;
 import dev.faultline.protocols.paxos.PaxosMessage.ToAcceptor;
 import dev.faultline.values.NodeId;
 
-/** How the parts of a server reach those of others. What is sent may be lost. */
+/** The transport between the Paxos roles of different servers. It may lose messages. */
 public interface Wires {
-  /** A proposer asks the acceptors. */
+  /** Sends a proposer's request to the acceptors. */
   void ask(ToAcceptor request);
 
-  /** A proposer has run out of patience with its last request about a key. */
+  /** Called when a proposer's last request for a key times out. */
   void silent(String key);
 
-  /** An acceptor answers a request of a proposer. */
+  /** Sends an acceptor's response to a proposer. */
   void answer(NodeId proposer, ToAcceptor request, FromAcceptor answer);
 
-  /** This server counted that a proposal is chosen. */
+  /** Called when this server has counted a quorum of acceptances for a proposal. */
   void chosen(String key, Proposal proposal);
 
-  /** A proposer answers a client. */
+  /** Sends the decided value to a client. */
   void answer(NodeId client, PaxosMessage.Answer answer);
 }

@@ -1,14 +1,14 @@
 package dev.faultline.protocols.raft;
 
 /**
- * How a learner gets what it missed: in rounds, each of which ends with what the log held when the
- * round began (dissertation, section 4.2.1). A round shorter than an election timeout says that the
- * system would not have to wait for it long.
+ * Tracks how a learner catches up, in rounds that each replicate what the log held when the round
+ * began (dissertation, section 4.2.1). The learner has caught up once a round takes less than an
+ * election timeout.
  */
 final class CatchUp {
-  private static final int MOST_ROUNDS = 10;
+  private static final int MAX_ROUNDS = 10;
 
-  private final long shortEnough;
+  private final long maxRoundNanos;
   private int round;
   private long target;
   private long startedAt;
@@ -21,11 +21,11 @@ final class CatchUp {
   }
 
   /**
-   * @param shortEnough length of a round that suffices, in nanoseconds
-   * @param now nanoseconds
+   * @param maxRoundNanos the round duration below which the learner has caught up, in nanoseconds
+   * @param now the current time in nanoseconds
    */
-  CatchUp(long shortEnough, long lastIndex, long now) {
-    this.shortEnough = shortEnough;
+  CatchUp(long maxRoundNanos, long lastIndex, long now) {
+    this.maxRoundNanos = maxRoundNanos;
     begin(lastIndex, now);
   }
 
@@ -35,12 +35,12 @@ final class CatchUp {
     startedAt = now;
   }
 
-  /** The learner holds the log up to an index; says how it stands with it now. */
+  /** Records the learner's match index and returns its catch-up state. */
   State reached(long matchIndex, long lastIndex, long now) {
     if (state == State.BEHIND && matchIndex >= target) {
-      if (now - startedAt < shortEnough) {
+      if (now - startedAt < maxRoundNanos) {
         state = State.CAUGHT_UP;
-      } else if (round == MOST_ROUNDS) {
+      } else if (round == MAX_ROUNDS) {
         state = State.TOO_SLOW;
       } else {
         begin(lastIndex, now);

@@ -14,87 +14,87 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * The members of the system as one server sees them: the newest configuration in its log, committed
- * or not (dissertation, section 4.1). While it is joint, the electorates are two, and each decides
- * by a majority of its own (paper, section 6).
+ * A server's view of the cluster membership: the newest configuration in its log, committed or not
+ * (dissertation, section 4.1). A joint configuration has two voter sets, called electorates, and
+ * needs a majority of each (paper, section 6).
  */
 final class Cluster {
-  /** This server with its disk: with another one it would be another member. */
+  /** This server's identity. It includes the disk ID: a new disk makes a different member. */
   private Member self;
 
   private final RaftRules rules;
   private final Consumer<Fact> report;
 
-  /** By index; the first is the one that the log goes on from. */
-  private final List<Placed> configurations = new ArrayList<>();
+  /** The configurations in log order; the first is from the snapshot, or the initial one. */
+  private final List<IndexedConfiguration> configurations = new ArrayList<>();
 
-  private Placed inForce = new Placed(0, Configuration.NONE);
+  private IndexedConfiguration active = new IndexedConfiguration(0, Configuration.NONE);
   private List<Member> peers = List.of();
   private boolean recovered;
 
-  /** Of the newest configuration that is known to be committed; the first always is. */
+  /** The index of the newest configuration known to be committed; the first always is. */
   private long committedIndex;
 
-  /** The newest committed configuration that others told of. */
-  private Placed heardOf = inForce;
+  /** The newest committed configuration that other servers have reported. */
+  private IndexedConfiguration reportedCommitted = active;
 
   private int turn;
 
-  /** A configuration and where in the log it stands; 0 for the one that the system started with. */
-  record Placed(long index, Configuration configuration) {}
+  /** A configuration and its log index, which is 0 for the initial configuration. */
+  record IndexedConfiguration(long index, Configuration configuration) {}
 
   Cluster(NodeId self, RaftRules rules, Consumer<Fact> report) {
     this.self = Member.initial(self);
     this.rules = rules;
     this.report = report;
-    configurations.add(inForce);
+    configurations.add(active);
   }
 
-  // What the log says.
+  // Updates from the log.
 
-  /** A life begins: the log starts with what the disk was when it was new. */
+  /** Resets to the initial configuration stored on the disk, at the start of an incarnation. */
   void startFrom(Identity identity) {
     self = new Member(self.server(), identity.disk());
     configurations.clear();
-    configurations.add(new Placed(0, identity.initial()));
+    configurations.add(new IndexedConfiguration(0, identity.initial()));
     update();
   }
 
   /**
-   * A snapshot took the place of the log.
+   * Adopts the configuration of a snapshot that replaced the log.
    *
-   * @param index of the last entry that it stands for
-   * @param placed the configuration that it knows of
+   * @param index the last index that the snapshot covers
+   * @param placed the snapshot's configuration
    */
-  void replaceBy(long index, Placed placed) {
+  void replaceBy(long index, IndexedConfiguration placed) {
     configurations.removeIf(old -> rules.replacesMembers() || old.index() <= index);
     configurations.add(0, placed);
     update();
   }
 
-  /** The log gave up its entries up to an index, all of them committed. */
+  /** Drops the configurations that log compaction up to this committed index made obsolete. */
   void compact(long index) {
     while (configurations.size() > 1 && configurations.get(1).index() <= index) {
       configurations.remove(0);
     }
   }
 
-  /** The newest configuration up to a committed index. */
-  Placed at(long index) {
-    Placed newest = configurations.get(0);
-    for (Placed placed : configurations) {
+  /** Returns the newest configuration at or before a committed index. */
+  IndexedConfiguration at(long index) {
+    IndexedConfiguration newest = configurations.get(0);
+    for (IndexedConfiguration placed : configurations) {
       newest = placed.index() <= index ? placed : newest;
     }
     return newest;
   }
 
-  /** The log got an entry. */
+  /** Records a configuration entry that was appended to the log. */
   void append(long index, Configuration configuration) {
-    configurations.add(new Placed(index, configuration));
+    configurations.add(new IndexedConfiguration(index, configuration));
     update();
   }
 
-  /** An entry of the log is known to be committed. */
+  /** Records that a configuration entry is committed. */
   void committed(long index, Configuration configuration) {
     committedIndex = index;
     update();
@@ -105,7 +105,7 @@ final class Cluster {
     }
   }
 
-  /** The log lost its entries from an index on. */
+  /** Drops the configurations at or after the index at which the log was truncated. */
   void truncateFrom(long index) {
     if (newestIndex() >= index) {
       configurations.removeIf(placed -> placed.index() >= index);
@@ -114,11 +114,11 @@ final class Cluster {
   }
 
   private void update() {
-    Placed next = newestInForce();
-    if (next.equals(inForce)) {
+    IndexedConfiguration next = newestActive();
+    if (next.equals(active)) {
       return;
     }
-    inForce = next;
+    active = next;
     peers =
         next.configuration().members().stream()
             .filter(member -> !member.server().equals(self.server()))
@@ -128,7 +128,7 @@ final class Cluster {
     }
   }
 
-  private Placed newestInForce() {
+  private IndexedConfiguration newestActive() {
     int place = configurations.size() - 1;
     while (place > 0 && !rules.isInForce(configurations.get(place).index() <= committedIndex)) {
       place--;
@@ -136,64 +136,64 @@ final class Cluster {
     return configurations.get(place);
   }
 
-  /** The log is what the disk had kept; what comes now is news. */
+  /** Marks the end of log replay; from now on configuration changes are reported as facts. */
   void recovered() {
     recovered = true;
-    if (inForce.index() > 0) {
-      report.accept(new Configured(inForce.index(), inForce.configuration()));
+    if (active.index() > 0) {
+      report.accept(new Configured(active.index(), active.configuration()));
     }
   }
 
-  /** A member told which configuration is committed; the log may not have it, or never will. */
-  void hearOf(Placed committed) {
-    heardOf = committed.index() > heardOf.index() ? committed : heardOf;
+  /** Records a committed configuration that a member reported and this log may never get. */
+  void recordReported(IndexedConfiguration committed) {
+    reportedCommitted =
+        committed.index() > reportedCommitted.index() ? committed : reportedCommitted;
   }
 
-  // Who is who.
+  // Membership queries.
 
   Member self() {
     return self;
   }
 
-  /** Is this server, with the disk that it has, a member? */
+  /** Returns whether this server, with its current disk ID, is a member. */
   boolean isMember() {
     return configuration().members().contains(self);
   }
 
   Configuration configuration() {
-    return inForce.configuration();
+    return active.configuration();
   }
 
-  /** Where in the log the configuration stands; 0 for the one that the system started with. */
+  /** Returns the log index of the active configuration; 0 for the initial one. */
   long index() {
-    return inForce.index();
+    return active.index();
   }
 
-  /** Where in the log the newest one stands. */
+  /** Returns the log index of the newest configuration. */
   long newestIndex() {
     return configurations.get(configurations.size() - 1).index();
   }
 
-  /** The other members, learners included. */
+  /** Returns the other members, including learners. */
   List<Member> peers() {
     return peers;
   }
 
   /**
-   * When this server has no vote by the newest configuration that it knows of, one of those who
-   * have, each in turn: they know more, and one may be down.
+   * If this server is not a voter in the newest configuration that it knows, returns a voter to
+   * redirect to. It rotates through the voters, since any of them may be down.
    */
-  Optional<NodeId> successor() {
-    Configuration newest = (heardOf.index() > index() ? heardOf : inForce).configuration();
+  Optional<NodeId> redirectTarget() {
+    Configuration newest =
+        (reportedCommitted.index() > index() ? reportedCommitted : active).configuration();
     List<NodeId> voters = newest.servers();
     return newest.isVoter(self) || voters.isEmpty()
         ? Optional.empty()
         : Optional.of(voters.get(turn++ % voters.size()));
   }
 
-  /**
-   * May this server stand for election? The vote of a disk that it lost is not its own (KIP-853).
-   */
+  /** Returns whether this server may campaign. A new disk does not inherit a vote (KIP-853). */
   boolean mayStand(long commitIndex) {
     boolean votedBefore =
         index() > commitIndex
@@ -202,7 +202,7 @@ final class Cluster {
     return rules.mayStand(configuration().isVoter(self), votedBefore);
   }
 
-  // Electorates, by number from 0.
+  // Electorates: 0 is the incoming voters, 1 the outgoing voters of a joint configuration.
 
   int electorates() {
     return rules.electorates(configuration().isJoint());
@@ -212,14 +212,14 @@ final class Cluster {
     return electorate == 0 ? configuration().voters() : configuration().outgoing();
   }
 
-  /** Has this server a vote there? */
+  /** Returns whether this server is a voter in an electorate. */
   boolean selfVotes(int electorate) {
     return voters(electorate).contains(self);
   }
 
   /**
-   * Do these votes decide? Those of servers that have none do not count. Others answered a request
-   * that named their disk.
+   * Returns whether these servers form a majority of each electorate; non-voters do not count.
+   * Peers are matched by name, since they answered a request that named their disk ID.
    */
   boolean isMajority(Collection<NodeId> votes) {
     for (int electorate = 0; electorate < electorates(); electorate++) {

@@ -11,14 +11,11 @@ import java.util.Collection;
 import java.util.function.Consumer;
 import java.util.function.LongUnaryOperator;
 
-/**
- * The correct rules, which compare each decision that a flawed variant may take otherwise with what
- * that variant says.
- */
+/** The correct rules, instrumented to detect when a flawed variant would decide differently. */
 public final class ComparingRules extends RaftRules {
   private final FlawedVariants<RaftRules> variants;
 
-  /** Compares with these. */
+  /** Creates rules that compare their decisions with these variants. */
   public ComparingRules(FlawedVariants<RaftRules> variants) {
     this.variants = variants.comparedBy(ComparingRules.class);
   }

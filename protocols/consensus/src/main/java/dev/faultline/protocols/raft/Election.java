@@ -58,59 +58,59 @@ final class Election {
     this.state = state;
     this.sightings = new LeaderSightings<>(context, rules.leases(), config.elections().leases());
     this.won = won;
-    this.timer = context.timer("election timeout", this::stand);
+    this.timer = context.timer("election timeout", this::onElectionTimeout);
   }
 
-  /** A life begins. */
+  /** Starts the election timer of a new incarnation. */
   void start() {
     sightings.start();
-    awaitLeader();
+    resetTimer();
   }
 
-  /** Gives a leader, or a candidate, a new chance to be heard. */
-  void awaitLeader() {
+  /** Resets the election timer to a new random timeout. */
+  void resetTimer() {
     timer.restart(timeout.draw(context.random().nextLong()));
   }
 
-  /** The leader of the current term has made itself heard. */
-  void hearLeader() {
+  /** Records contact with the current leader and resets the election timer. */
+  void recordLeaderContact() {
     sightings.add(state.term());
-    awaitLeader();
+    resetTimer();
   }
 
-  /** A leader waits for nobody. */
-  void rest() {
+  /** Stops the election timer because this server has become leader. */
+  void stopTimer() {
     timer.cancel();
   }
 
-  private void stand() {
+  private void onElectionTimeout() {
     if (!cluster.mayStand(state.commitIndex())) {
       state.become(Role.FOLLOWER, null);
       return;
     }
     if (asksFirst) {
-      askFirst();
+      startPreVote();
     } else {
       campaign(false);
     }
   }
 
-  /** The leader wants this server to take its place (dissertation, section 3.10). */
-  void takeOver(long term) {
+  /** Handles TimeoutNow: campaigns at once for a leadership transfer (dissertation, 3.10). */
+  void campaignNow(long term) {
     if (isIn(Role.FOLLOWER, term) && cluster.mayStand(state.commitIndex())) {
       campaign(true);
     }
   }
 
-  // As candidate.
+  // Candidate side.
 
-  /** Asks whether a majority would vote for this server, without raising the term. */
-  private void askFirst() {
+  /** Starts a pre-vote: asks whether a majority would vote, without raising the term. */
+  private void startPreVote() {
     long term = state.term();
     state.become(Role.PRE_CANDIDATE, null);
     votes.clear();
     context.report(new BecamePreCandidate(term));
-    awaitLeader();
+    resetTimer();
     rules.whenDurable(storage, () -> askForPreVotes(term));
   }
 
@@ -123,7 +123,7 @@ final class Election {
     countPreVote(context.self());
   }
 
-  /** The answer of a server that would vote, or not; its term is no newer than ours. */
+  /** Handles a pre-vote response whose term is not newer than this server's. */
   void receive(NodeId voter, PreVote vote) {
     if (vote.granted() && isIn(Role.PRE_CANDIDATE, vote.term())) {
       countPreVote(voter);
@@ -136,14 +136,14 @@ final class Election {
     }
   }
 
-  /** Stands for election in a new term. */
+  /** Starts an election in a new term. */
   private void campaign(boolean transfer) {
     long term = state.term() + 1;
     state.voteIn(term, context.self());
     state.become(Role.CANDIDATE, null);
     votes.clear();
     context.report(new BecameCandidate(term));
-    awaitLeader();
+    resetTimer();
     rules.whenCandidacyDurable(storage, () -> askForVotes(term, transfer));
   }
 
@@ -157,7 +157,7 @@ final class Election {
     countVote(context.self());
   }
 
-  /** The answer of a voter. */
+  /** Handles a vote response. */
   void receive(NodeId voter, Vote vote) {
     if (state.role() == Role.CANDIDATE
         && vote.granted()
@@ -192,11 +192,11 @@ final class Election {
     return state.role() == role && state.term() == term;
   }
 
-  // As voter.
+  // Voter side.
 
-  /** A candidate that is no member, as far as this server knows, is told who the members are. */
-  void tellOfRemoval(NodeId candidate) {
-    Cluster.Placed members = cluster.at(state.commitIndex());
+  /** Sends the committed configuration to a candidate that is not a member of it. */
+  void notifyIfRemoved(NodeId candidate) {
+    Cluster.IndexedConfiguration members = cluster.at(state.commitIndex());
     boolean isKnown = !members.configuration().voters().isEmpty();
     if (isKnown && members.configuration().member(candidate).isEmpty()) {
       long term = state.term();
@@ -205,35 +205,33 @@ final class Election {
     }
   }
 
-  /**
-   * Is a candidate not even heard, so that its term changes nothing (dissertation, section 4.2.3)?
-   */
+  /** Returns whether to ignore a vote request, including its term (dissertation, section 4.2.3). */
   boolean ignores(NodeId candidate, RequestVote request) {
     boolean ignored = rules.ignoresCandidate(hearsLeaderAgainst(candidate), request.transfer());
-    if (!ignored && isLed() && heedsLeaderAgainst(candidate)) {
+    if (!ignored && hasActiveLeader() && isStickyAgainst(candidate)) {
       context.report(new HeededRival(state.term(), candidate, request.transfer()));
     }
     return ignored;
   }
 
-  private boolean isLed() {
+  private boolean hasActiveLeader() {
     return state.leads() || sightings.areRecent();
   }
 
   /**
-   * With pre-vote, check-quorum or leases, a leader is heeded against every candidate; else only
-   * against those that are no members: servers that were removed, and do not know (section 6, end).
+   * Returns whether leader stickiness applies: to all candidates with pre-vote, check-quorum or
+   * leases, and otherwise only to non-voters, such as removed servers (section 6, end).
    */
-  private boolean heedsLeaderAgainst(NodeId candidate) {
+  private boolean isStickyAgainst(NodeId candidate) {
     return heedsLeader || !cluster.configuration().hasVoter(candidate);
   }
 
   private boolean hearsLeaderAgainst(NodeId candidate) {
-    return heedsLeaderAgainst(candidate)
+    return isStickyAgainst(candidate)
         && ((state.leads() && rules.hearsItself()) || sightings.areRecent());
   }
 
-  /** Would this server vote for another? Saying so binds it to nothing (dissertation, 9.6). */
+  /** Answers a pre-vote request. The response is not binding (dissertation, 9.6). */
   void answer(NodeId candidate, RequestPreVote request) {
     long term = state.term();
     boolean granted =
@@ -244,24 +242,24 @@ final class Election {
     rules.whenDurable(storage, () -> context.send(candidate, answer));
   }
 
-  /** Receiver of RequestVote (figure 2); the request's term is no newer than ours. */
+  /** Handles RequestVote (figure 2). The request's term is not newer than this server's. */
   void answer(NodeId candidate, RequestVote request) {
     long term = state.term();
     if (!mayVoteFor(candidate, request)) {
       rules.whenDurable(storage, () -> context.send(candidate, new Vote(term, false)));
-      awaitIfDue(false);
+      maybeResetTimer(false);
       return;
     }
     if (state.votedFor().isEmpty()) {
       state.voteIn(term, candidate);
     }
-    awaitIfDue(true);
+    maybeResetTimer(true);
     rules.whenDurable(storage, () -> giveVote(term, candidate));
   }
 
-  private void awaitIfDue(boolean granted) {
+  private void maybeResetTimer(boolean granted) {
     if (rules.restartsTimeout(granted)) {
-      awaitLeader();
+      resetTimer();
     }
   }
 

@@ -5,7 +5,7 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.Optional;
 
-/** The rules by which Raft elects its leaders: section 5.2 and what belongs to it. */
+/** Raft's rules for leader election (section 5.2 and related sections). */
 abstract class ElectionRules {
   /** A server asks whether it could win before it raises its term (dissertation, section 9.6). */
   protected boolean asksFirst(RaftConfig config) {
@@ -13,56 +13,56 @@ abstract class ElectionRules {
   }
 
   /**
-   * A server would vote for a candidate whose next term is newer than its own (dissertation,
-   * section 9.6).
+   * A server grants a pre-vote only if the candidate's next term is newer than its own
+   * (dissertation, section 9.6).
    */
   protected boolean mayGrantPreVote(long candidateTerm, long currentTerm) {
     return candidateTerm >= currentTerm;
   }
 
   /**
-   * A server that has a vote stands for election, and one whose removal is not committed yet: the
-   * others may not know of it, and need this server's log (dissertation, section 4.2.2).
+   * A voter may campaign, and so may a server whose removal is not committed yet: the others may
+   * not know of it and may need this server's log (dissertation, section 4.2.2).
    *
-   * @param votes has it a vote by the newest configuration in its log?
-   * @param votedBefore is that not committed, and had it one by the configuration before?
+   * @param votes whether it is a voter in the newest configuration in its log
+   * @param votedBefore whether that one is uncommitted and it was a voter in the previous one
    */
   protected boolean mayStand(boolean votes, boolean votedBefore) {
     return votes || votedBefore;
   }
 
   /**
-   * While a server hears a leader, it helps nobody to replace it, unless the leader wants that
+   * A server that hears from a leader ignores candidates, except in a leadership transfer
    * (dissertation, sections 4.2.3 and 9.6).
    *
-   * @param transfer did the leader tell the candidate to stand?
+   * @param transfer whether the leader asked the candidate to campaign
    */
   protected boolean ignoresCandidate(boolean hearsLeader, boolean transfer) {
     return hearsLeader && !transfer;
   }
 
   /**
-   * A leader knows that there is one, however long ago it made itself heard, and helps nobody to
-   * replace it (dissertation, section 9.6).
+   * A leader ignores candidates however long ago it sent its last heartbeat (dissertation, section
+   * 9.6).
    */
   protected boolean hearsItself() {
     return true;
   }
 
-  /** A newer term makes anyone a follower (figure 2, "Rules for Servers, All Servers"). */
+  /** A server that sees a newer term becomes a follower (figure 2, "All Servers"). */
   protected boolean entersTerm(long heardTerm, long currentTerm) {
     return heardTerm > currentTerm;
   }
 
   /**
-   * A request of an older term is refused: its leader, or its candidate, was replaced (figure 2,
+   * A request from an older term is rejected, since its sender has been superseded (figure 2,
    * receivers, step 1).
    */
   protected boolean isOutdated(long requestTerm, long currentTerm) {
     return requestTerm < currentTerm;
   }
 
-  /** A server that is behind learns of the newer term from every answer (section 5.1). */
+  /** A server answers requests from older terms, so that the sender learns the new one (5.1). */
   protected boolean answersOldTerm() {
     return true;
   }
@@ -71,8 +71,8 @@ abstract class ElectionRules {
    * A server that has lost its disk is not the member that it was, and does not answer for it
    * (Kafka, KIP-853; Vanlightly's specification of Raft with reconfiguration).
    *
-   * @param meant the disk of the member that is asked
-   * @param own the server's present disk
+   * @param meant the disk ID in the request
+   * @param own the server's current disk ID
    */
   protected boolean isForThisDisk(long meant, long own) {
     return meant == own;
@@ -91,8 +91,8 @@ abstract class ElectionRules {
   }
 
   /**
-   * A server gives a candidate time to win when it has voted for it, and not when it was merely
-   * asked (section 5.2; figure 2, "Followers").
+   * A server resets its election timer when it grants a vote, not when it merely receives a request
+   * (section 5.2; figure 2, "Followers").
    */
   protected boolean restartsTimeout(boolean granted) {
     return granted;
@@ -103,41 +103,41 @@ abstract class ElectionRules {
     return voteTerm == currentTerm;
   }
 
-  /** A server has one vote, however often its answer arrives (section 5.2). */
+  /** Each server's vote counts once, even if its response is duplicated (section 5.2). */
   protected boolean isFirstVote(Collection<NodeId> counted, NodeId voter) {
     return !counted.contains(voter);
   }
 
-  /** How many servers decide: any two majorities share a server (section 5.2). */
+  /** Returns the quorum size. Any two majorities share a server (section 5.2). */
   protected int majority(int servers) {
     return servers / 2 + 1;
   }
 
   /**
-   * A new leader puts an empty entry into its log, by which it learns what is committed
-   * (dissertation, section 6.4).
+   * A new leader appends a no-op entry to find out which entries are committed (dissertation,
+   * section 6.4).
    */
   protected boolean startsWithNoOp() {
     return true;
   }
 
-  /** A leader makes itself heard before any follower's patience ends (section 5.6). */
+  /** A leader sends heartbeats more often than any election timeout expires (section 5.6). */
   protected Duration heartbeat(RaftConfig config) {
     return config.heartbeat();
   }
 
   /**
-   * A leader gives up when an election timeout passes without word from a majority (dissertation,
-   * section 6.2).
+   * Returns whether a leader checks once per election timeout that a majority responds
+   * (dissertation, section 6.2).
    */
   protected boolean checksQuorum(RaftConfig config) {
     return config.checkQuorum();
   }
 
   /**
-   * A leader that looks for its majority stays only if it finds one (dissertation, section 6.2).
+   * Check-quorum: a leader steps down unless a majority has responded (dissertation, section 6.2).
    *
-   * @param heardMajority has a majority answered since it last looked?
+   * @param heardMajority whether a majority has responded since the last check
    */
   protected boolean mayStayLeader(boolean heardMajority) {
     return heardMajority;

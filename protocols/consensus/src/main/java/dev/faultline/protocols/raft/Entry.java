@@ -4,9 +4,9 @@ import dev.faultline.protocols.replicated.Command;
 import org.apiguardian.api.API;
 
 /**
- * A log entry. Its index is its place in the log, from 1.
+ * A log entry. Its index is its position in the log, from 1.
  *
- * @param term when the leader that created it led
+ * @param term the term of the leader that created it
  */
 @API(status = API.Status.STABLE)
 public record Entry(long term, Command command) {}

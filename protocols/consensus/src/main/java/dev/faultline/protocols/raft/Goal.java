@@ -6,21 +6,21 @@ import java.util.List;
 import org.apiguardian.api.API;
 
 /**
- * What an operator wants of the members. It states how they shall be, not what to do, so that to
- * ask again does no harm, as long as nobody has changed them since.
+ * A desired membership state. It is declarative, so a retry is idempotent as long as the membership
+ * has not changed in between.
  */
 @API(status = API.Status.STABLE)
 public sealed interface Goal {
-  /** The member has a vote, and no other disk of its server has one. */
+  /** The member is a voter, and its server is not a voter under any other disk ID. */
   record Voting(Member member) implements Goal {}
 
-  /** The member gets the log, with a vote or without. */
+  /** The member receives the log, as a learner or as a voter. */
   record Learning(Member member) implements Goal {}
 
-  /** The server is no member. */
+  /** The server is not a member. */
   record Gone(NodeId server) implements Goal {}
 
-  /** Exactly these members have a vote. */
+  /** Exactly these members are voters. */
   record VotersOnly(List<Member> members) implements Goal {
     public VotersOnly {
       members = List.copyOf(members);

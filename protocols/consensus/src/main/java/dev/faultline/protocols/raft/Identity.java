@@ -7,16 +7,15 @@ import dev.faultline.protocols.replicated.Member;
 import java.util.random.RandomGenerator;
 
 /**
- * What a disk was when it was new.
+ * The identity that is written to a disk when it is initialized.
  *
- * @param disk tells it from other disks of the same server: see {@link Member}
- * @param initial the members that the system started with; {@link Configuration#NONE} on a disk
- *     that was blank
+ * @param disk the ID that distinguishes it from other disks of the server; see {@link Member}
+ * @param initial the initial configuration, or {@link Configuration#NONE} if the disk was blank
  */
 public record Identity(long disk, Configuration initial) {
-  private static final long MOST = 1L << 32;
+  private static final long DISK_ID_BOUND = 1L << 32;
 
-  /** Where a disk keeps it. */
+  /** Returns the disk cell that stores the identity. */
   static Cell<Identity> cell(Disk disk) {
     return disk.cell("identity");
   }
@@ -26,8 +25,8 @@ public record Identity(long disk, Configuration initial) {
     cell(disk).write(new Identity(Member.FORMATTED, initial));
   }
 
-  /** Of a disk that nobody has formatted. */
+  /** Returns a random identity for an unformatted disk. */
   static Identity ofBlankDisk(RandomGenerator random) {
-    return new Identity(random.nextLong(1, MOST), Configuration.NONE);
+    return new Identity(random.nextLong(1, DISK_ID_BOUND), Configuration.NONE);
   }
 }

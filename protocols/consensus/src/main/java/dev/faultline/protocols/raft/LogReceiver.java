@@ -21,15 +21,15 @@ final class LogReceiver {
     this.state = state;
   }
 
-  /** Tells the leader of an older term that its time is over (receiver, step 1). */
+  /** Rejects a request from an older term, so that its leader steps down (receiver, step 1). */
   void refuseOldTerm(NodeId leader, AppendEntries request) {
     reject(leader, request, 0, storage.log().lastIndex() + 1, RaftMessage.NO_ROUND);
   }
 
   /**
-   * Takes over the entries of the current leader (steps 2 to 4).
+   * Appends the entries of the current leader (steps 2 to 4).
    *
-   * @return up to which index the log now agrees with the leader's; 0 when it does not yet
+   * @return the index up to which the log now matches the leader's; 0 if the request was rejected
    */
   long receive(NodeId leader, AppendEntries request) {
     RaftLog log = storage.log();
@@ -44,7 +44,7 @@ final class LogReceiver {
       reject(leader, request, log.termAt(previous), first, request.round());
       return 0;
     }
-    takeOver(previous, request.entries());
+    appendEntries(previous, request.entries());
     long agreed = previous + request.entries().size();
     AppendAccepted answer = new AppendAccepted(state.term(), agreed, request.round());
     rules.whenAppended(storage, () -> context.send(leader, answer));
@@ -52,10 +52,10 @@ final class LogReceiver {
   }
 
   /**
-   * Entries that are there already, or in the snapshot, stay: a late request must not cut off newer
-   * ones.
+   * Appends entries, skipping those already in the log or snapshot, so that a delayed request does
+   * not truncate newer ones.
    */
-  private void takeOver(long previous, List<Entry> entries) {
+  private void appendEntries(long previous, List<Entry> entries) {
     RaftLog log = storage.log();
     for (int i = 0; i < entries.size(); i++) {
       long index = previous + 1 + i;

@@ -2,34 +2,34 @@ package dev.faultline.protocols.raft;
 
 import java.util.function.LongUnaryOperator;
 
-/** The rules by which logs become the same and their entries committed: sections 5.3, 5.4 and 7. */
+/** Raft's rules for log replication, commitment and snapshots (sections 5.3, 5.4 and 7). */
 abstract class LogRules extends ElectionRules {
-  /** A new leader forgets what it knew of followers before it sends anything (figure 2). */
+  /** A new leader resets its followers' progress before it sends anything (figure 2). */
   protected void beginTerm(Storage storage, Runnable forget) {
     forget.run();
   }
 
-  /** A leader tells which entry comes before those it sends (section 5.3). */
+  /** AppendEntries names the index just before the entries that it carries (section 5.3). */
   protected long previousIndex(long nextIndex) {
     return nextIndex - 1;
   }
 
-  /** An entry goes where the follower's log agrees with the leader's before it (section 5.3). */
+  /** A follower appends only if its previous entry matches the leader's (section 5.3). */
   protected boolean mayAppend(long ownTermAtPrevious, long previousTerm) {
     return ownTermAtPrevious == previousTerm;
   }
 
-  /** An entry that differs from the leader's goes, and all after it (section 5.3). */
+  /** An entry that conflicts with the leader's is removed, with all that follow (section 5.3). */
   protected boolean conflicts(long ownTerm, long leadersTerm) {
     return ownTerm != leadersTerm;
   }
 
-  /** An answer tells a leader something of the term that it was given in (section 5.3). */
+  /** A leader counts only responses from its current term (section 5.3). */
   protected boolean mayCountAnswer(long answerTerm, long currentTerm) {
     return answerTerm == currentTerm;
   }
 
-  /** Answers that overtake each other never lower what a leader knows (figure 2, matchIndex). */
+  /** Reordered responses never lower a match index (figure 2, matchIndex). */
   protected long raiseMatch(long matchIndex, long reported) {
     return Math.max(matchIndex, reported);
   }
@@ -38,25 +38,25 @@ abstract class LogRules extends ElectionRules {
    * A leader sends entries before they are on its own stable storage, but counts itself only once
    * they are (dissertation, section 10.2.1).
    *
-   * @return up to where the leader itself counts as holding its log
+   * @return the leader's own match index
    */
   protected long ownMatch(long durableIndex, long lastIndex) {
     return durableIndex;
   }
 
   /**
-   * A sync says nothing of entries that took the place of those it covered (etcd's raft, "append
-   * ABA race").
+   * A sync does not cover entries that replaced others after it began (etcd's raft, "append ABA
+   * race").
    *
-   * @param truncationsThen how often the log had been cut when the sync began
+   * @param truncationsThen how often the log had been truncated when the sync began
    */
   protected boolean isStillThere(long truncationsThen, long truncationsNow) {
     return truncationsThen == truncationsNow;
   }
 
   /**
-   * How far a leader commits by counting: up to an entry of its own term, and with it all that come
-   * before (figure 2, "Leaders"; section 5.4.2).
+   * A leader commits by counting replicas only up to an entry of its own term, which also commits
+   * all earlier entries (figure 2, "Leaders"; section 5.4.2).
    *
    * @param indexOnMajority the last index that a majority holds, above the commit index
    * @param termAt the term of the entry at an index
@@ -75,24 +75,24 @@ abstract class LogRules extends ElectionRules {
   }
 
   /**
-   * A follower commits no further than it knows to agree with the leader (section 5.3).
+   * A follower commits only entries that it knows to match the leader's (section 5.3).
    *
-   * @param lastIndex where its log ends
+   * @param lastIndex the last index of the follower's log
    */
   protected long followCommit(long leaderCommit, long lastAgreedIndex, long lastIndex) {
     return Math.min(leaderCommit, lastAgreedIndex);
   }
 
   /**
-   * A snapshot stands for the entries that were applied, and for no others (section 7).
+   * A snapshot covers exactly the applied entries (section 7).
    *
-   * @param lastIndex where the log ends
+   * @param lastIndex the last index of the log
    */
   protected long snapshotIndex(long lastApplied, long lastIndex) {
     return lastApplied;
   }
 
-  /** A follower that needs an entry which the leader gave up gets the snapshot (section 7). */
+  /** A follower that needs a compacted entry gets the snapshot (section 7). */
   protected boolean needsSnapshot(long nextIndex, long snapshotIndex) {
     return nextIndex <= snapshotIndex;
   }
@@ -103,20 +103,20 @@ abstract class LogRules extends ElectionRules {
   }
 
   /**
-   * The pieces of a snapshot are put together in their order, each once (figure 13, steps 2 to 4).
+   * Snapshot chunks are assembled in order, each once (figure 13, steps 2 to 4).
    *
-   * @param offset where the piece belongs
-   * @param received how much of the snapshot is here
+   * @param offset the offset of the chunk
+   * @param received the number of items received so far
    */
   protected boolean isNextPiece(long offset, long received) {
     return offset == received;
   }
 
   /**
-   * A log that reaches as far as a snapshot, with the same entry there, keeps all it has (figure
-   * 13, step 6).
+   * A follower whose log already contains a snapshot's last entry keeps its log (figure 13, step
+   * 6).
    *
-   * @param ownSnapshotIndex what the server's own snapshot reaches to
+   * @param ownSnapshotIndex the last index of the server's own snapshot
    * @param ownTerm of the server's entry at {@code lastIncluded}; 0 when it has none
    */
   protected boolean covers(
@@ -125,8 +125,8 @@ abstract class LogRules extends ElectionRules {
   }
 
   /**
-   * A snapshot takes the place of a log that differs, its entry at the snapshot's end included
-   * (figure 13, step 7).
+   * A snapshot replaces a conflicting log, including the entry at the snapshot's last index (figure
+   * 13, step 7).
    *
    * @param ownTerm of the entry that was there; 0 for none
    * @return the term before the first entry after the snapshot
@@ -135,7 +135,7 @@ abstract class LogRules extends ElectionRules {
     return snapshotTerm;
   }
 
-  /** What a follower's snapshot stands for, it has, and more than that (section 7). */
+  /** A follower skips entries that its snapshot already covers (section 7). */
   protected boolean isInSnapshot(long index, long snapshotIndex) {
     return index <= snapshotIndex;
   }

@@ -23,9 +23,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A leader's way from the members that there are to those that an operator wants, one configuration
- * at a time: dissertation, chapter 4. Single servers come and go with a configuration each; any
- * other change passes through joint consensus (paper, section 6).
+ * Moves the cluster toward a requested membership, one configuration at a time (dissertation,
+ * chapter 4). A single server is added or removed with one configuration; any other change uses
+ * joint consensus (paper, section 6).
  */
 final class MembershipChange {
   private final Context<RaftMessage> context;
@@ -35,21 +35,19 @@ final class MembershipChange {
   private final ServerState state;
   private final Replication replication;
   private final Reads reads;
-  private final Transfer transfer;
-  private final long shortRound;
+  private final LeadershipTransfer transfer;
+  private final long maxRoundNanos;
   private final Consumer<Configuration> propose;
   private final Runnable stepDown;
   private final Map<Member, CatchUp> catchUps = new HashMap<>();
   private @Nullable Pending pending;
 
-  /**
-   * Did what is wanted go by the members that there were? From then on this server changes them.
-   */
+  /** Whether the pending request passed the check of its base configuration, which is done once. */
   private boolean begun;
 
   private boolean awaitsCommit;
 
-  /** The configuration whose voters are asked whether they are there, and the round that asks. */
+  /** The configuration whose voters are being probed for liveness, in round {@code probe}. */
   private @Nullable Configuration probed;
 
   private long probe;
@@ -57,8 +55,8 @@ final class MembershipChange {
   private record Pending(NodeId operator, ChangeMembers request) {}
 
   /**
-   * @param propose puts a configuration into the log of this server, which leads
-   * @param stepDown called when this leader is no member any more
+   * @param propose appends a configuration to this leader's log
+   * @param stepDown called when this leader is no longer a voter
    */
   MembershipChange(
       Context<RaftMessage> context,
@@ -69,7 +67,7 @@ final class MembershipChange {
       ServerState state,
       Replication replication,
       Reads reads,
-      Transfer transfer,
+      LeadershipTransfer transfer,
       Consumer<Configuration> propose,
       Runnable stepDown) {
     this.context = context;
@@ -80,12 +78,12 @@ final class MembershipChange {
     this.replication = replication;
     this.reads = reads;
     this.transfer = transfer;
-    this.shortRound = config.electionTimeout().min().toNanos();
+    this.maxRoundNanos = config.electionTimeout().min().toNanos();
     this.propose = propose;
     this.stepDown = stepDown;
   }
 
-  /** A term as leader begins. */
+  /** Resets the state at the start of a term as leader. */
   void start() {
     pending = null;
     catchUps.clear();
@@ -93,7 +91,7 @@ final class MembershipChange {
     awaitsCommit = true;
   }
 
-  /** An operator wants something; what was wanted before is given up. */
+  /** Handles a membership request, which replaces any different pending one. */
   void receive(NodeId operator, ChangeMembers request) {
     if (pending == null || !pending.request().equals(request)) {
       pending = new Pending(operator, request);
@@ -104,7 +102,7 @@ final class MembershipChange {
     proceed();
   }
 
-  /** Takes the next step, if it may be taken; call it after any news while this server leads. */
+  /** Takes the next step if it is allowed. Call after any state change while leading. */
   void proceed() {
     if (!awaitsCommit && pending == null) {
       return;
@@ -121,18 +119,18 @@ final class MembershipChange {
     Configuration present = cluster.configuration();
     if (rules.leavesOffice(present.isVoter(cluster.self()))) {
       leave(present);
-    } else if (transfer.isUnderWay()) {
+    } else if (transfer.isInProgress()) {
       return; // the successor would lack the entry (dissertation, section 3.10)
     } else if (present.isJoint()) {
       begin(present.settled());
     } else if (pending != null) {
-      pursue(pending, present);
+      advance(pending, present);
     }
   }
 
   /**
-   * A leader that is no member any more has nothing left to do (dissertation, section 4.2.2). That
-   * its going is committed is news of this moment, and needs nobody's confirmation.
+   * Steps down once this leader's removal is committed (dissertation, section 4.2.2). It has just
+   * committed that entry, so it responds without confirming its leadership.
    */
   private void leave(Configuration present) {
     if (pending != null && isReached(pending.request().goal(), present)) {
@@ -142,7 +140,7 @@ final class MembershipChange {
     stepDown.run();
   }
 
-  private void pursue(Pending wanted, Configuration present) {
+  private void advance(Pending wanted, Configuration present) {
     Goal goal = wanted.request().goal();
     if (isReached(goal, present)) {
       answer(wanted, new OrderDone(wanted.request().number()));
@@ -154,10 +152,10 @@ final class MembershipChange {
     }
     begun = true;
     switch (goal) {
-      case Voting(Member member) -> letVote(List.of(member), wanted, present);
+      case Voting(Member member) -> promote(List.of(member), wanted, present);
       case Learning(Member member) -> begin(withLearners(List.of(member), present));
       case Gone(NodeId server) -> remove(server, wanted, present);
-      case VotersOnly(List<Member> members) -> letVote(members, wanted, present);
+      case VotersOnly(List<Member> members) -> promote(members, wanted, present);
     }
   }
 
@@ -171,8 +169,8 @@ final class MembershipChange {
     };
   }
 
-  /** New voters learn first, so that nobody has to wait for them (dissertation, section 4.2.1). */
-  private void letVote(List<Member> members, Pending wanted, Configuration present) {
+  /** Adds new voters as learners first, so that they delay no commit (dissertation, 4.2.1). */
+  private void promote(List<Member> members, Pending wanted, Configuration present) {
     List<Member> unknown =
         members.stream().filter(member -> !present.members().contains(member)).toList();
     if (!unknown.isEmpty()) {
@@ -181,11 +179,13 @@ final class MembershipChange {
     }
     List<Member> learners = members.stream().filter(present.learners()::contains).toList();
     Optional<Member> tooSlow =
-        learners.stream().filter(learner -> stand(learner) == CatchUp.State.TOO_SLOW).findFirst();
+        learners.stream()
+            .filter(learner -> catchUpState(learner) == CatchUp.State.TOO_SLOW)
+            .findFirst();
     if (tooSlow.isPresent()) {
       refuse(wanted, tooSlow.get().server() + " does not keep up with the log");
     } else if (learners.stream().allMatch(this::mayLetVote)) {
-      beginIfReached(
+      proposeIfReachable(
           wanted.request().goal() instanceof VotersOnly
               ? towards(members, present)
               : present.promoting(learners.get(0)));
@@ -193,7 +193,7 @@ final class MembershipChange {
   }
 
   private boolean mayLetVote(Member learner) {
-    return rules.mayLetVote(stand(learner) == CatchUp.State.CAUGHT_UP);
+    return rules.mayLetVote(catchUpState(learner) == CatchUp.State.CAUGHT_UP);
   }
 
   private Configuration towards(List<Member> voters, Configuration present) {
@@ -201,7 +201,7 @@ final class MembershipChange {
     return rules.changesJointly() ? joint : joint.settled();
   }
 
-  /** A server that has another disk by now is another member: the earlier one goes first. */
+  /** Adds learners, but first removes a server that is still a member under an old disk ID. */
   private static Configuration withLearners(List<Member> members, Configuration present) {
     for (Member member : members) {
       if (present.member(member.server()).isPresent()) {
@@ -211,10 +211,10 @@ final class MembershipChange {
     return present.withLearners(members);
   }
 
-  private CatchUp.State stand(Member learner) {
+  private CatchUp.State catchUpState(Member learner) {
     CatchUp catchUp =
         catchUps.computeIfAbsent(
-            learner, key -> new CatchUp(shortRound, log.lastIndex(), context.nanoTime()));
+            learner, key -> new CatchUp(maxRoundNanos, log.lastIndex(), context.nanoTime()));
     return catchUp.reached(
         replication.matchIndex(learner.server()), log.lastIndex(), context.nanoTime());
   }
@@ -224,16 +224,16 @@ final class MembershipChange {
     if (without.voters().isEmpty()) {
       refuse(wanted, server + " is the last voter");
     } else {
-      beginIfReached(without);
+      proposeIfReachable(without);
     }
   }
 
   /**
-   * Begins as soon as a majority of the voters to be has answered a round of heartbeats: members
-   * that cannot commit their own configuration would be stuck in it (etcd, {@code
+   * Proposes a configuration once a majority of its voters has answered a heartbeat round.
+   * Otherwise the cluster could be stuck, unable to commit it (etcd, {@code
    * --strict-reconfig-check}).
    */
-  private void beginIfReached(Configuration next) {
+  private void proposeIfReachable(Configuration next) {
     if (!next.equals(probed)) {
       probed = next;
       probe = replication.startRound();
@@ -259,7 +259,7 @@ final class MembershipChange {
     answer(wanted, new OrderRefused(wanted.request().number(), rule));
   }
 
-  /** Answers for good, once it is sure that no newer leader knows better. */
+  /** Sends the final response after confirming that this server is still leader. */
   private void answer(Pending wanted, ToOperator answer) {
     pending = null;
     reads.add(new Read.OfOperator(() -> context.send(wanted.operator(), answer)));

@@ -6,49 +6,49 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a leader knows of one follower: figure 2's {@code nextIndex[]} and {@code matchIndex[]}, and
- * what is under way to it.
+ * The leader's view of one follower: figure 2's {@code nextIndex[]} and {@code matchIndex[]}, and
+ * the messages in flight.
  *
- * <p>It is in one of three states. While the leader looks for the place where their logs agree, one
- * batch of entries is under way at most: it probes. Once the follower has agreed, several may be
- * under way: it replicates (dissertation, section 10.2.1). A follower that is behind the start of
- * the leader's log gets its snapshot, piece by piece.
+ * <p>It is in one of three states. While the leader probes for the point where their logs match, at
+ * most one batch is in flight. Once the follower matches, the leader replicates with several
+ * batches in flight (dissertation, section 10.2.1). A follower that is behind the start of the
+ * leader's log gets its snapshot, in chunks.
  */
 final class Progress {
   private final Member member;
 
-  /** Answers to earlier rounds were given to an earlier member on the same server. */
+  /** Responses to rounds before this one came from an earlier member on the same server. */
   private final long joinedInRound;
 
   private final int pipeline;
 
   /**
-   * The last indexes of the batches under way, in order; {@link #inFlight} of them. It grows on
-   * demand, since a pipeline may be longer than memory holds.
+   * The last index of each of the {@link #inFlight} batches, in order. The array grows on demand,
+   * since the configured pipeline may be too large to allocate.
    */
-  private long[] sentTo = new long[1];
+  private long[] inFlightLastIndexes = new long[1];
 
   private int inFlight;
 
-  /** How often a batch was refused for overtaking since the follower last came further. */
-  private int overtakings;
+  /** The number of batches rejected for arriving out of order since the match index last rose. */
+  private int reorderedRejections;
 
-  private boolean agrees;
-  private boolean named;
+  private boolean replicating;
+  private boolean inConfiguration;
   private boolean votes;
   private boolean votesOutgoing;
   private long nextIndex;
   private long matchIndex;
   private long round;
-  private boolean heard;
+  private boolean recentActive;
   private @Nullable Snapshot snapshot;
   private long offset;
 
   /**
-   * Nothing is known of the follower. The leader guesses that it has everything (section 5.3).
+   * Starts with the optimistic guess that the follower has the whole log (section 5.3).
    *
    * @param joinedInRound the first round of this member
-   * @param pipeline the most batches under way, at least 1
+   * @param pipeline the most batches in flight, at least 1
    */
   Progress(Member member, long lastIndex, long joinedInRound, int pipeline) {
     this.member = member;
@@ -65,116 +65,116 @@ final class Progress {
     return member.server();
   }
 
-  /** Says what the configuration in force makes of the follower. */
-  void seat(boolean isMember, boolean votesNow, boolean votesAmongOutgoing) {
-    named = isMember;
+  /** Records the follower's status in the active configuration. */
+  void setMembership(boolean isMember, boolean votesNow, boolean votesAmongOutgoing) {
+    inConfiguration = isMember;
     votes = votesNow;
     votesOutgoing = votesAmongOutgoing;
   }
 
-  /** Does the configuration in force name the follower? One that it left out has to learn of it. */
+  /** Returns whether the follower is in the active configuration, rather than being removed. */
   boolean isMember() {
-    return named;
+    return inConfiguration;
   }
 
   boolean votesIn(int electorate) {
     return electorate == 0 ? votes : votesOutgoing;
   }
 
-  /** Was a request of this round sent to this member, not to an earlier one? */
+  /** Returns whether a response of this round is from this member rather than an earlier one. */
   boolean answers(long answeredRound) {
     return answeredRound >= joinedInRound;
   }
 
-  /** The first entry that the follower may not have. */
+  /** Returns the first index that the follower may lack. */
   long nextIndex() {
     return nextIndex;
   }
 
-  /** The first entry that is not under way either. */
+  /** Returns the first index that is neither acknowledged nor in flight. */
   long nextUnsent() {
-    return inFlight == 0 ? nextIndex : sentTo[inFlight - 1] + 1;
+    return inFlight == 0 ? nextIndex : inFlightLastIndexes[inFlight - 1] + 1;
   }
 
-  /** Up to here the follower's log is known to be the leader's, durably. */
+  /** Returns the highest index known to be durably replicated on the follower. */
   long matchIndex() {
     return matchIndex;
   }
 
-  /** Are entries, or a piece of a snapshot, under way? */
-  boolean hasUnderWay() {
+  /** Returns whether entries or a snapshot chunk are in flight. */
+  boolean hasInFlight() {
     return inFlight > 0 || snapshot != null;
   }
 
-  /** Is as much under way as may be? */
-  boolean isBusy() {
-    return snapshot != null || inFlight >= (agrees ? pipeline : 1);
+  /** Returns whether flow control forbids sending more. */
+  boolean isPaused() {
+    return snapshot != null || inFlight >= (replicating ? pipeline : 1);
   }
 
-  /** The newest round of heartbeats that the follower answered. */
+  /** Returns the latest heartbeat round that the follower acknowledged. */
   long round() {
     return round;
   }
 
   private void probe() {
-    agrees = false;
-    nothingUnderWay();
+    replicating = false;
+    resetInFlight();
     snapshot = null;
   }
 
-  /** What was under way counts as lost. */
-  void nothingUnderWay() {
+  /** Treats all batches in flight as lost. */
+  void resetInFlight() {
     inFlight = 0;
   }
 
-  /** Entries up to here are under way, after those that were; there is room for them. */
+  /** Records a sent batch that ends at this index. The pipeline must have room for it. */
   void sent(long lastIndex) {
-    if (inFlight == sentTo.length) {
-      sentTo = Arrays.copyOf(sentTo, 2 * inFlight);
+    if (inFlight == inFlightLastIndexes.length) {
+      inFlightLastIndexes = Arrays.copyOf(inFlightLastIndexes, 2 * inFlight);
     }
-    sentTo[inFlight++] = lastIndex;
+    inFlightLastIndexes[inFlight++] = lastIndex;
   }
 
   void answered(long answeredRound) {
     round = Math.max(round, answeredRound);
-    heard = true;
+    recentActive = true;
   }
 
-  /** Has the follower answered since {@link #forgetHeard}? */
-  boolean isHeard() {
-    return heard;
+  /** Returns whether the follower has responded since {@link #clearRecentActive}. */
+  boolean isRecentActive() {
+    return recentActive;
   }
 
-  void forgetHeard() {
-    heard = false;
+  void clearRecentActive() {
+    recentActive = false;
   }
 
   void matched(long index) {
     if (index > matchIndex) {
-      overtakings = 0;
+      reorderedRejections = 0;
     }
     matchIndex = index;
     nextIndex = Math.max(nextIndex, index + 1);
-    agrees = true;
-    arrived(index);
+    replicating = true;
+    freeInFlightUpTo(index);
     if (snapshot != null && index >= snapshot.lastIndex()) {
       snapshot = null;
     }
   }
 
-  private void arrived(long index) {
+  private void freeInFlightUpTo(long index) {
     int batches = 0;
-    while (batches < inFlight && sentTo[batches] <= index) {
+    while (batches < inFlight && inFlightLastIndexes[batches] <= index) {
       batches++;
     }
     inFlight -= batches;
-    System.arraycopy(sentTo, batches, sentTo, 0, inFlight);
+    System.arraycopy(inFlightLastIndexes, batches, inFlightLastIndexes, 0, inFlight);
   }
 
   /**
-   * The follower's log differs before the next index.
+   * Lowers the next index after a rejection.
    *
-   * @return is there an earlier index to try? Not when the refusal is old news
+   * @return false if the rejection is stale, so that there is no earlier index to try
    */
   boolean retryFrom(long index) {
     long earlier = Math.max(index, matchIndex + 1);
@@ -187,50 +187,50 @@ final class Progress {
   }
 
   /**
-   * The follower refused a batch that overtook an earlier one. It has to be sent again, with all
-   * that followed it. After more such refusals than batches can be under way, the earlier one is
-   * taken for lost and the leader probes: each copy would be refused again, at once, and each
-   * refusal that the network doubles would double the copies.
+   * Handles the rejection of a batch that arrived before an earlier one: it and all later batches
+   * must be resent. After more such rejections than the pipeline holds, the leader assumes that the
+   * earlier batch is lost and probes. Otherwise each resend would be rejected at once, and each
+   * duplicated rejection would double the traffic.
    *
-   * @param previousIndex of the entry before the batch
-   * @return was it under way?
+   * @param previousIndex the index before the batch
+   * @return whether the batch was in flight
    */
-  boolean overtook(long previousIndex) {
+  boolean rejectedOutOfOrder(long previousIndex) {
     int before = inFlight;
-    if (agrees && previousIndex >= matchIndex) {
-      while (inFlight > 0 && sentTo[inFlight - 1] > previousIndex) {
+    if (replicating && previousIndex >= matchIndex) {
+      while (inFlight > 0 && inFlightLastIndexes[inFlight - 1] > previousIndex) {
         inFlight--;
       }
     }
-    if (inFlight < before && ++overtakings > pipeline) {
+    if (inFlight < before && ++reorderedRejections > pipeline) {
       probe();
     }
     return inFlight < before;
   }
 
-  /** The snapshot that is on its way; null for none. */
+  /** Returns the snapshot being sent, or null. */
   @Nullable Snapshot snapshot() {
     return snapshot;
   }
 
-  /** The place of the snapshot's item to send next. */
+  /** Returns the offset of the next snapshot item to send. */
   long offset() {
     return offset;
   }
 
-  /** A snapshot sets out. */
+  /** Starts sending a snapshot. */
   void begin(Snapshot latest) {
-    nothingUnderWay();
+    resetInFlight();
     snapshot = latest;
     offset = 0;
   }
 
   /**
-   * The follower tells how far it got with a snapshot.
+   * Records the snapshot offset that the follower asks for.
    *
-   * @return does it need another piece than it was sent?
+   * @return whether it needs a different chunk from the last one sent
    */
-  boolean goOn(long lastIndex, long wanted) {
+  boolean resumeSnapshot(long lastIndex, long wanted) {
     boolean news = snapshot != null && snapshot.lastIndex() == lastIndex && wanted != offset;
     if (news) {
       offset = wanted;

@@ -30,57 +30,56 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Carries out an operator's orders on a Raft system. It asks the leader who the members are and the
- * servers that shall become members which disks they have, and then asks the leader, again and
- * again, for what is wanted, until it is so.
+ * The admin client of Raft. It asks the leader for the membership and joining servers for their
+ * disk IDs, and then retries the change at the leader until it is done or refused.
  */
 public final class RaftAdministrator implements Administrator<RaftMessage> {
   private final Context<RaftMessage> context;
-  private final Duration patience;
+  private final Duration timeout;
   private final Timer retry;
 
-  /** Who may lead: every server that was ever a member, as far as this node knows. */
+  /** The possible leaders: every server that this node has ever known as a member. */
   private final List<NodeId> servers;
 
   private NodeId server;
 
-  /** Whose turn it was; hints are followed out of turn, or stale ones could hide a server. */
-  private NodeId inTurn;
+  /** The round-robin position. Hints do not move it, or stale ones could hide a server. */
+  private NodeId roundRobin;
 
   private boolean followsHints = true;
   private long number;
-  private @Nullable Errand open;
+  private @Nullable PendingCommand pending;
   private @Nullable FromOperator request;
 
-  /** An order on its way. */
-  private static final class Errand {
+  /** The state of the admin command in progress. */
+  private static final class PendingCommand {
     private final Order order;
     private final Consumer<OrderOutcome> done;
     private final Deque<NodeId> toIdentify = new ArrayDeque<>();
     private final TreeMap<NodeId, Long> disks = new TreeMap<>();
     private final Deque<Goal> goals = new ArrayDeque<>();
 
-    /** Null while they have to be asked for. */
+    /** The leader's last membership response, or null if it must be fetched. */
     private @Nullable MembersAre members;
 
-    /** Do the members, if they are as they seem, make the order senseless? */
-    private boolean refusesIfSo;
+    /** Whether the command looks invalid, pending confirmation of the membership. */
+    private boolean confirmingRefusal;
 
-    Errand(Order order, Consumer<OrderOutcome> done) {
+    PendingCommand(Order order, Consumer<OrderOutcome> done) {
       this.order = order;
       this.done = done;
     }
   }
 
   /**
-   * @param servers the members that the system starts with
+   * @param servers the initial members
    */
   public RaftAdministrator(Context<RaftMessage> context, List<NodeId> servers, RaftConfig config) {
     this.context = context;
     this.servers = new ArrayList<>(servers);
-    this.inTurn = servers.get(0);
-    this.server = inTurn;
-    this.patience = config.clientRetry();
+    this.roundRobin = servers.get(0);
+    this.server = roundRobin;
+    this.timeout = config.clientRetry();
     this.retry = context.timer("retry", this::retry);
   }
 
@@ -89,134 +88,135 @@ public final class RaftAdministrator implements Administrator<RaftMessage> {
 
   @Override
   public void carryOut(Order order, Consumer<OrderOutcome> done) {
-    open = new Errand(order, done);
-    askNext(open);
+    pending = new PendingCommand(order, done);
+    askNext(pending);
   }
 
   @Override
   public void giveUp() {
-    open = null;
+    pending = null;
     request = null;
     retry.cancel();
   }
 
-  private void askNext(Errand errand) {
+  private void askNext(PendingCommand command) {
     number++;
-    request = nextRequest(errand);
+    request = nextRequest(command);
     followsHints = true;
-    send(errand, request);
+    send(command, request);
   }
 
-  private FromOperator nextRequest(Errand errand) {
-    if (errand.order instanceof Order.Transfer(NodeId to)) {
+  private FromOperator nextRequest(PendingCommand command) {
+    if (command.order instanceof Order.Transfer(NodeId to)) {
       return new TransferLead(number, to);
     }
-    if (errand.members == null) {
-      return new AskMembers(number, errand.refusesIfSo);
+    if (command.members == null) {
+      return new AskMembers(number, command.confirmingRefusal);
     }
-    return errand.toIdentify.isEmpty()
-        ? new ChangeMembers(number, errand.goals.element(), errand.members.index())
+    return command.toIdentify.isEmpty()
+        ? new ChangeMembers(number, command.goals.element(), command.members.index())
         : new AskDisk(number);
   }
 
-  private void send(Errand errand, FromOperator message) {
-    NodeId to = message instanceof AskDisk ? errand.toIdentify.element() : server;
+  private void send(PendingCommand command, FromOperator message) {
+    NodeId to = message instanceof AskDisk ? command.toIdentify.element() : server;
     context.send(to, message);
-    retry.restart(patience);
+    retry.restart(timeout);
   }
 
   private void retry() {
-    if (open != null && request != null) {
+    if (pending != null && request != null) {
       followsHints = true;
-      inTurn = servers.get((servers.indexOf(inTurn) + 1) % servers.size());
-      server = inTurn;
-      send(open, request);
+      roundRobin = servers.get((servers.indexOf(roundRobin) + 1) % servers.size());
+      server = roundRobin;
+      send(pending, request);
     }
   }
 
   @Override
   public void receive(NodeId from, RaftMessage message) {
-    if (open != null
+    if (pending != null
         && request != null
         && message instanceof ToOperator answer
         && answer.number() == request.number()) {
-      receive(open, from, answer);
+      receive(pending, from, answer);
     }
   }
 
-  private void receive(Errand errand, NodeId from, ToOperator answer) {
+  private void receive(PendingCommand command, NodeId from, ToOperator answer) {
     switch (answer) {
       case DiskIs(long asked, long disk) -> {
-        errand.disks.put(errand.toIdentify.remove(), disk);
-        goOn(errand);
+        command.disks.put(command.toIdentify.remove(), disk);
+        planAndContinue(command);
       }
       case MembersAre members -> {
-        learnFrom(errand, members);
-        goOn(errand);
+        learnFrom(command, members);
+        planAndContinue(command);
       }
-      case MembersChanged changed -> askForMembers(errand);
+      case MembersChanged changed -> askForMembers(command);
       case OrderDone reached -> {
-        errand.goals.poll();
-        if (errand.goals.isEmpty()) {
-          finish(errand, new OrderOutcome.Done());
+        command.goals.poll();
+        if (command.goals.isEmpty()) {
+          finish(command, new OrderOutcome.Done());
         } else {
-          askForMembers(errand);
+          askForMembers(command);
         }
       }
-      case OrderRefused(long asked, String why) -> finish(errand, new OrderOutcome.Refused(why));
-      case AskElsewhere(long asked, Optional<NodeId> hint) -> lookElsewhere(errand, from, hint);
+      case OrderRefused(long asked, String why) -> finish(command, new OrderOutcome.Refused(why));
+      case AskElsewhere(long asked, Optional<NodeId> hint) -> followRedirect(command, from, hint);
     }
   }
 
-  private void askForMembers(Errand errand) {
-    errand.members = null;
-    askNext(errand);
+  private void askForMembers(PendingCommand command) {
+    command.members = null;
+    askNext(command);
   }
 
-  private void learnFrom(Errand errand, MembersAre members) {
+  private void learnFrom(PendingCommand command, MembersAre members) {
     members.configuration().members().forEach(member -> learnOf(member.server()));
-    errand.members = members;
-    if (errand.goals.isEmpty()) {
-      errand.toIdentify.addAll(MembershipOrders.newcomers(errand.order, members.configuration()));
+    command.members = members;
+    if (command.goals.isEmpty()) {
+      command.toIdentify.addAll(
+          MembershipCommands.newcomers(command.order, members.configuration()));
     }
   }
 
-  /** Makes a plan, once, when everything is known that it needs. */
-  private void goOn(Errand errand) {
-    if (errand.members != null && errand.toIdentify.isEmpty() && errand.goals.isEmpty()) {
-      Configuration members = errand.members.configuration();
-      Optional<String> refusal = MembershipOrders.refusal(errand.order, members, errand.disks);
+  /** Computes the goals once the membership and disk IDs are known, and sends the next request. */
+  private void planAndContinue(PendingCommand command) {
+    if (command.members != null && command.toIdentify.isEmpty() && command.goals.isEmpty()) {
+      Configuration members = command.members.configuration();
+      Optional<String> refusal = MembershipCommands.refusal(command.order, members, command.disks);
       if (refusal.isPresent()) {
-        refuse(errand, refusal.get());
+        refuse(command, refusal.get());
         return;
       }
-      errand.goals.addAll(MembershipOrders.goals(errand.order, members, errand.disks));
+      command.goals.addAll(MembershipCommands.goals(command.order, members, command.disks));
     }
-    askNext(errand);
+    askNext(command);
   }
 
-  /** Refuses what makes no sense, but only on the word of a leader that is certain to be one. */
-  private void refuse(Errand errand, String why) {
-    if (errand.refusesIfSo) {
-      finish(errand, new OrderOutcome.Refused(why));
+  /** Refuses an invalid command, but only once a confirmed leader has reported the membership. */
+  private void refuse(PendingCommand command, String why) {
+    if (command.confirmingRefusal) {
+      finish(command, new OrderOutcome.Refused(why));
     } else {
-      errand.refusesIfSo = true;
-      askForMembers(errand);
+      command.confirmingRefusal = true;
+      askForMembers(command);
     }
   }
 
-  private void finish(Errand errand, OrderOutcome outcome) {
+  private void finish(PendingCommand command, OrderOutcome outcome) {
     giveUp();
-    errand.done.accept(outcome);
+    command.done.accept(outcome);
   }
 
-  /** Follows one hint; the next one has to wait, lest two servers send it back and forth. */
-  private void lookElsewhere(Errand errand, NodeId from, Optional<NodeId> hint) {
+  /** Follows at most one redirect per attempt, so that two servers cannot cause a loop. */
+  private void followRedirect(PendingCommand command, NodeId from, Optional<NodeId> hint) {
     if (request != null && from.equals(server) && hint.isPresent() && followsHints) {
       followsHints = false;
       learnOf(hint.get());
       server = hint.get();
-      send(errand, request);
+      send(command, request);
     }
   }
 
@@ -228,14 +228,14 @@ public final class RaftAdministrator implements Administrator<RaftMessage> {
 
   @Override
   public View view() {
-    return new View(Optional.ofNullable(open).map(errand -> errand.order), server);
+    return new View(Optional.ofNullable(pending).map(command -> command.order), server);
   }
 
   /**
-   * The administrator at one moment.
+   * The observable state of the admin client.
    *
-   * @param order what it is about
-   * @param server whom it takes for the leader
+   * @param order the pending admin command
+   * @param server the presumed leader
    */
   public record View(Optional<Order> order, NodeId server) {}
 }

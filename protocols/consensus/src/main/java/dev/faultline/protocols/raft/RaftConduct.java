@@ -6,15 +6,14 @@ import dev.faultline.values.NodeId;
 import java.time.Duration;
 
 /**
- * What servers report of how they treat clients and each other, where that matters: few of these
- * facts are ever seen, and some only of a server that breaks a rule.
+ * Diagnostic facts about how servers treat clients and each other. Most are rare, and some are
+ * reported only by a server that breaks a rule.
  */
 public interface RaftConduct extends Fact {
   /**
-   * A leader begins to answer reads, or tells a follower how far it has to be for them, for the
-   * first time in its term.
+   * A leader serves its first read, or ReadIndex request, in its term.
    *
-   * @param alone is that without a lease, and without an answer from anyone?
+   * @param alone whether it has neither a lease nor a response from any other server
    */
   record ReadsBegan(long term, boolean alone) implements RaftConduct {
     @Override
@@ -24,10 +23,10 @@ public interface RaftConduct extends Fact {
   }
 
   /**
-   * A leader answers reads by a lease that it gave up, or that is about to end.
+   * A leader serves reads under a lease that it has given up or that is about to expire.
    *
    * @param age of the lease on the leader's clock, in nanoseconds
-   * @param handedOver has it told another server to take over?
+   * @param handedOver whether it has started a leadership transfer
    */
   record ReadByLateLease(long term, long age, boolean handedOver) implements RaftConduct {
     @Override
@@ -42,9 +41,9 @@ public interface RaftConduct extends Fact {
   }
 
   /**
-   * A server heeds a candidate although it leads, or hears a leader.
+   * A server considers a candidate although it leads or hears from a leader.
    *
-   * @param transfer does that leader want it?
+   * @param transfer whether the election is part of a leadership transfer
    */
   record HeededRival(long term, NodeId candidate, boolean transfer) implements RaftConduct {
     @Override
@@ -53,7 +52,7 @@ public interface RaftConduct extends Fact {
     }
   }
 
-  /** A leader has nothing to send to a follower that needs an entry which is only in snapshots. */
+  /** A leader sends nothing to a follower that needs a compacted entry. */
   record LeftBehind(long term, NodeId follower, long nextIndex) implements RaftConduct {
     @Override
     public String inWords() {
@@ -66,7 +65,7 @@ public interface RaftConduct extends Fact {
           + ", which it needs, is only in a snapshot";
     }
 
-    /** Failures stored by early builds have shorter words. */
+    /** Also matches the shorter wording of early builds. */
     @Override
     public boolean isToldBy(String words) {
       String earlier = "as leader of term " + term + " had no entry " + nextIndex;
@@ -75,7 +74,7 @@ public interface RaftConduct extends Fact {
   }
 
   /**
-   * A follower keeps an entry of its own at the end of a snapshot, which has another there.
+   * A follower keeps its own conflicting entry at the last index of an installed snapshot.
    *
    * @param term of its own entry
    */

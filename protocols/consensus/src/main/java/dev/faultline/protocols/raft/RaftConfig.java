@@ -13,19 +13,18 @@ import java.util.function.Consumer;
 import org.apiguardian.api.API;
 
 /**
- * How a Raft system is set up.
+ * The settings of Raft.
  *
  * @param electionTimeout how long a follower hears no leader, or a candidate wins no election,
- *     before it starts the next one; drawn anew each time
- * @param heartbeat how often a leader makes itself heard; above 0, and below the shortest election
- *     timeout
+ *     before it starts the next one; randomized each time
+ * @param heartbeat the heartbeat interval; above 0, and below the minimum election timeout
  * @param entriesPerAppend the most log entries in one message; at least 1
- * @param clientRetry how long a client waits for an answer before it asks another server; above 0
- * @param preVote does a server ask whether it could win before it stands for election
- *     (dissertation, section 9.6)?
- * @param checkQuorum does a leader step down when it hears from no majority for an election timeout
- *     (dissertation, section 6.2)?
- * @param pipeline the most messages with new entries under way to a follower whose log is known to
+ * @param clientRetry how long a client waits for a response before it tries another server; above 0
+ * @param preVote whether a server asks if it could win before it campaigns (dissertation, section
+ *     9.6)
+ * @param checkQuorum whether a leader steps down when it hears from no majority for an election
+ *     timeout (dissertation, section 6.2)
+ * @param pipeline the most messages with new entries in flight to a follower whose log is known to
  *     agree; at least 1 (dissertation, section 10.2.1)
  * @param snapshotEvery how many entries a server applies from one snapshot to the next; 0 for no
  *     snapshots (paper, section 7)
@@ -35,55 +34,55 @@ import org.apiguardian.api.API;
  * @param reads how a leader makes sure that it still leads before it answers a read
  * @param clockError how much faster or slower than true time a clock runs at most, as far as leases
  *     rely on it; at least 0 and below 100 % (dissertation, section 6.4.1)
- * @param followerReads do clients read from any server, which asks the leader how far it has to be
- *     (dissertation, section 6.4)?
+ * @param followerReads whether any server serves reads, after asking the leader for a read index
+ *     (dissertation, section 6.4)
  */
 @API(status = API.Status.STABLE)
 public record RaftConfig(
     @About(
-            "How long a follower hears no leader, or a candidate wins no election, before it starts"
-                + " the next one; drawn anew each time.")
+            "How long a follower waits for a leader, or a candidate for votes, before it"
+                + " starts an election; randomized each time.")
         DurationRange electionTimeout,
     @About(
-            "How often a leader makes itself heard; above 0 and below the shortest election"
-                + " timeout.")
+            "The interval between a leader's heartbeats; above 0 and below the minimum"
+                + " election timeout.")
         Duration heartbeat,
     @About("The most log entries in one message; at least 1.") int entriesPerAppend,
     @About(
-            "How long a client waits for an answer before it asks another server; above 0. On a"
-                + " slow network the default is three round trips.")
+            "How long a client waits for a response before it tries another server; above"
+                + " 0. On a slow network the default is three round trips.")
         Duration clientRetry,
-    @About("Does a server ask whether it could win before it stands for election?") boolean preVote,
-    @About("Does a leader step down when it hears from no majority for an election timeout?")
+    @About("Whether a server asks if it could win before it starts an election.") boolean preVote,
+    @About("Whether a leader steps down after an election timeout without a majority.")
         boolean checkQuorum,
-    @About("The most messages with new entries under way to a follower; at least 1.") int pipeline,
+    @About("The most messages with new entries in flight to a follower; at least 1.") int pipeline,
     @About(
-            "How many entries a server applies from one snapshot to the next, which takes the place"
-                + " of the log so far; 0 for no snapshots.")
+            "The number of entries that a server applies between snapshots, each of which"
+                + " compacts the log; 0 for no snapshots.")
         int snapshotEvery,
     @About("The most keys and sessions of a snapshot in one message; at least 1.")
         int snapshotChunk,
     @About(
-            "The most sessions of clients that are kept; the one that was not used for longest"
-                + " expires; 0 for all.")
+            "The most client sessions that are kept; the least recently used one expires."
+                + " 0 for no limit.")
         int sessions,
     @About(
-            "How a leader makes sure that it still leads before it answers a read: index hears"
-                + " from a quorum first, lease relies on clocks that run at nearly the same rate.")
+            "How a leader confirms its leadership before it serves a read: index waits for"
+                + " a quorum, lease relies on bounded clock drift.")
         ReadMode reads,
-    @About(
-            "How much faster or slower a clock runs at most, as far as leases rely on it; at least"
-                + " 0% and below 100%.")
+    @About("The maximum clock drift that leases allow for; at least 0% and below 100%.")
         Drift clockError,
-    @About("Do clients read from any server, which asks the leader how far it has to be?")
+    @About("Whether any server serves reads, after asking the leader for a read index.")
         boolean followerReads) {
 
-  /** The paper's timeouts (section 9.3), and a heartbeat of a third of the shortest. */
+  /**
+   * The defaults: the paper's timeouts (section 9.3), and a heartbeat of a third of the minimum.
+   */
   public static final RaftConfig DEFAULT =
       new RaftConfig(
           DurationRange.parse("150ms..300ms"), Duration.ofMillis(50), 64, Duration.ofMillis(200));
 
-  /** Raft as in the paper, with one message at a time to each follower, and no snapshots. */
+  /** Configures Raft as in the paper, without pipelining or snapshots. */
   public RaftConfig(
       DurationRange electionTimeout,
       Duration heartbeat,
@@ -117,45 +116,45 @@ public record RaftConfig(
   }
 
   /**
-   * Makes sure that the settings work together.
+   * Validates the combination of settings.
    *
-   * @throws IllegalArgumentException when they do not, saying which rule they break
+   * @throws IllegalArgumentException naming the constraint that is violated
    */
   public void check() {
     elections().check();
   }
 
-  /** What it says of elections, and of leases. */
+  /** Returns the settings for elections and leases. */
   public ElectionSettings elections() {
     Lease.Settings leases = new Lease.Settings(reads, electionTimeout, clockError);
     return new ElectionSettings(leases, heartbeat, preVote, checkQuorum);
   }
 
   /**
-   * The default on a network with such round trips. A client hears of a write after two: its own,
-   * and the leader's to a majority.
+   * Returns the defaults for a network with this round-trip time. A write takes two round trips:
+   * from the client to the leader, and from the leader to a majority.
    */
   public static RaftConfig fitting(Duration roundTrip) {
     return DEFAULT.with(
         draft -> draft.clientRetry = Waits.fitting(draft.clientRetry, 3, roundTrip));
   }
 
-  /** The same, with another {@code preVote}. */
+  /** Returns a copy with the given {@code preVote}. */
   public RaftConfig withPreVote(boolean value) {
     return with(draft -> draft.preVote = value);
   }
 
-  /** The same, with another {@code checkQuorum}. */
+  /** Returns a copy with the given {@code checkQuorum}. */
   public RaftConfig withCheckQuorum(boolean value) {
     return with(draft -> draft.checkQuorum = value);
   }
 
-  /** The same, with another {@code pipeline}. */
+  /** Returns a copy with the given {@code pipeline}. */
   public RaftConfig withPipeline(int value) {
     return with(draft -> draft.pipeline = value);
   }
 
-  /** The same, with other snapshots: {@code snapshotEvery} and {@code snapshotChunk}. */
+  /** Returns a copy with the given {@code snapshotEvery} and {@code snapshotChunk}. */
   public RaftConfig withSnapshots(int every, int chunk) {
     return with(draft -> {
       draft.snapshotEvery = every;
@@ -163,12 +162,12 @@ public record RaftConfig(
     });
   }
 
-  /** The same, with another {@code sessions}. */
+  /** Returns a copy with the given {@code sessions}. */
   public RaftConfig withSessions(int most) {
     return with(draft -> draft.sessions = most);
   }
 
-  /** The same, with reads by leases under which clocks are off by at most so much. */
+  /** Returns a copy that uses lease reads, assuming at most this clock drift. */
   public RaftConfig withLeases(Drift error) {
     return with(draft -> {
       draft.reads = ReadMode.LEASE;
@@ -176,7 +175,7 @@ public record RaftConfig(
     });
   }
 
-  /** The same, with another {@code followerReads}. */
+  /** Returns a copy with the given {@code followerReads}. */
   public RaftConfig withFollowerReads(boolean value) {
     return with(draft -> draft.followerReads = value);
   }
@@ -200,7 +199,7 @@ public record RaftConfig(
         draft.followerReads);
   }
 
-  /** What may become different. */
+  /** A mutable copy of the settings that the {@code with} methods can change. */
   private static final class Draft {
     private Duration clientRetry;
     private boolean preVote;

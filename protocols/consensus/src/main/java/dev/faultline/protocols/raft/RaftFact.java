@@ -12,9 +12,9 @@ import dev.faultline.values.NodeId;
 import java.util.List;
 import java.util.Optional;
 
-/** What servers report. The reporting server is known to every reader and not repeated here. */
+/** The facts that Raft servers report. The trace records which server reported each. */
 public sealed interface RaftFact extends Fact {
-  /** A server started a life with what its disk had kept. */
+  /** A server started and recovered its state from disk. */
   record Recovered(long term, Optional<NodeId> votedFor, long lastIndex, long lastTerm)
       implements RaftFact {
     @Override
@@ -23,7 +23,7 @@ public sealed interface RaftFact extends Fact {
           term == 0 ? "" : ", having voted for " + votedFor.map(NodeId::toString).orElse("nobody"));
     }
 
-    /** Failures stored by early builds say nothing of a vote that was given to nobody. */
+    /** Also matches the wording of early builds, which did not mention a missing vote. */
     @Override
     public boolean isToldBy(String words) {
       return words.equals(inWords()) || (votedFor.isEmpty() && words.equals(inWords("")));
@@ -37,9 +37,9 @@ public sealed interface RaftFact extends Fact {
   }
 
   /**
-   * A server found its disk blank. Whatever it was a member of, it is so no more.
+   * A server found its disk blank, so it has lost any earlier membership.
    *
-   * @param disk the number that it gave the disk
+   * @param disk the ID that it gave the disk
    */
   record FoundBlankDisk(long disk) implements RaftFact {
     @Override
@@ -49,8 +49,8 @@ public sealed interface RaftFact extends Fact {
   }
 
   /**
-   * A server found that its disk lost a record which a sync had covered. It takes no further part:
-   * to go on without it could break a promise that the server gave.
+   * A server found that its disk lost a synced record. It halts, because continuing without the
+   * record could break a promise.
    *
    * @param position of the record in the server's write-ahead log
    */
@@ -61,7 +61,7 @@ public sealed interface RaftFact extends Fact {
     }
   }
 
-  /** A server entered a newer term, or gave up being a candidate or leader. */
+  /** A server entered a newer term, or stepped down as candidate or leader. */
   record BecameFollower(long term) implements RaftFact, Following {
     @Override
     public String inWords() {
@@ -85,7 +85,7 @@ public sealed interface RaftFact extends Fact {
     }
   }
 
-  /** A server won an election; {@code lastIndex} and {@code lastTerm} are its log's then. */
+  /** A server won an election; {@code lastIndex} and {@code lastTerm} describe its log. */
   record BecameLeader(long term, long lastIndex, long lastTerm) implements RaftFact, Leadership {
     @Override
     public String inWords() {
@@ -101,7 +101,7 @@ public sealed interface RaftFact extends Fact {
     }
   }
 
-  /** A leader answers reads by its lease, for the first time in its term. */
+  /** A leader served its first lease read in its term. */
   record ReadByLease(long term) implements RaftFact {
     @Override
     public String inWords() {
@@ -109,7 +109,7 @@ public sealed interface RaftFact extends Fact {
     }
   }
 
-  /** A leader began to hand over to another server. */
+  /** A leader started a leadership transfer. */
   record TransferStarted(long term, NodeId to) implements RaftFact {
     @Override
     public String inWords() {
@@ -117,7 +117,7 @@ public sealed interface RaftFact extends Fact {
     }
   }
 
-  /** A leader goes on as such, because the other server did not take over in time. */
+  /** A leader aborted a transfer because the target did not take over in time. */
   record TransferGivenUp(long term, NodeId to) implements RaftFact {
     @Override
     public String inWords() {
@@ -125,7 +125,7 @@ public sealed interface RaftFact extends Fact {
     }
   }
 
-  /** A server's vote left it; a candidate's own vote counts from here too. */
+  /** A server sent its vote, or a candidate began to count its own. */
   record Voted(long term, NodeId candidate) implements RaftFact {
     @Override
     public String inWords() {
@@ -150,9 +150,9 @@ public sealed interface RaftFact extends Fact {
   }
 
   /**
-   * A server goes by another configuration: the newest in its log, committed or not.
+   * A server switched to the newest configuration in its log, committed or not.
    *
-   * @param index where it stands; 0 for the one that the system started with
+   * @param index its log index; 0 for the initial configuration
    */
   record Configured(long index, Configuration configuration) implements RaftFact {
     @Override
@@ -162,7 +162,7 @@ public sealed interface RaftFact extends Fact {
   }
 
   /**
-   * A server knows of a configuration that it is committed.
+   * A server learned that a configuration is committed.
    *
    * @param position of its entry in the log
    */
@@ -187,7 +187,7 @@ public sealed interface RaftFact extends Fact {
     }
   }
 
-  /** A server learned that it is a member no more. */
+  /** A server learned that it has been removed from the cluster. */
   record Removed(long index) implements RaftFact {
     @Override
     public String inWords() {
@@ -195,7 +195,7 @@ public sealed interface RaftFact extends Fact {
     }
   }
 
-  /** A leader learned that a follower's log matches its own further than it knew. */
+  /** A leader raised its match index for a follower. */
   record Matched(long term, NodeId follower, long index) implements RaftFact {
     @Override
     public String inWords() {
@@ -206,10 +206,10 @@ public sealed interface RaftFact extends Fact {
   /**
    * A server's commit index rose.
    *
-   * @param index to here
+   * @param index the new commit index
    * @param entryTerm the term of the entry there
-   * @param term the server's own
-   * @param counted did a leader count replicas? If not, a follower was told
+   * @param term the server's current term
+   * @param counted true for a leader that counted replicas, false for a follower
    */
   record Committed(long index, long entryTerm, long term, boolean counted) implements RaftFact {
     @Override
@@ -218,7 +218,7 @@ public sealed interface RaftFact extends Fact {
     }
   }
 
-  /** A server gave a committed entry to its state machine. */
+  /** A server applied a committed entry to its state machine. */
   record Applied(long index, long term, Command command) implements RaftFact {
     @Override
     public String inWords() {
@@ -226,7 +226,7 @@ public sealed interface RaftFact extends Fact {
     }
   }
 
-  /** A leader told a client that its write took effect, as the entry at {@code index}. */
+  /** A leader acknowledged to a client that its write took effect at {@code index}. */
   record Acknowledged(Session session, long sequence, long index) implements RaftFact {
     @Override
     public String inWords() {
@@ -234,19 +234,19 @@ public sealed interface RaftFact extends Fact {
     }
   }
 
-  /** About a snapshot: what a server's state was after an entry. */
+  /** A fact about a snapshot. */
   sealed interface OfSnapshot extends RaftFact {
-    /** Of the last entry that the snapshot stands for. */
+    /** Returns the index of the last entry that the snapshot covers. */
     long index();
 
-    /** Of that entry. */
+    /** Returns the term of the last entry that the snapshot covers. */
     long term();
 
-    /** A hash of the state. */
+    /** Returns a hash of the snapshot's contents. */
     long digest();
   }
 
-  /** A server wrote a snapshot of its own state and gave up the log to there. */
+  /** A server took a snapshot and compacted its log. */
   record SnapshotTaken(long index, long term, long digest) implements OfSnapshot {
     @Override
     public String inWords() {
@@ -254,7 +254,7 @@ public sealed interface RaftFact extends Fact {
     }
   }
 
-  /** A server took over a leader's snapshot instead of its own log. */
+  /** A server replaced its log with a leader's snapshot. */
   record SnapshotInstalled(long index, long term, long digest) implements OfSnapshot {
     @Override
     public String inWords() {
@@ -262,7 +262,7 @@ public sealed interface RaftFact extends Fact {
     }
   }
 
-  /** A server came back with a snapshot; its log goes on from there. */
+  /** A server loaded a snapshot from disk after a restart. */
   record SnapshotLoaded(long index, long term, long digest) implements OfSnapshot {
     @Override
     public String inWords() {

@@ -1,9 +1,9 @@
 package dev.faultline.protocols.raft;
 
 import dev.faultline.protocols.durable.WriteAheadLog;
-import dev.faultline.protocols.raft.Change.NewEntry;
 import dev.faultline.protocols.raft.RaftFact.Appended;
 import dev.faultline.protocols.raft.RaftFact.Truncated;
+import dev.faultline.protocols.raft.WalRecord.NewEntry;
 import dev.faultline.protocols.replicated.Configuration;
 import dev.faultline.trace.Fact;
 import java.util.ArrayList;
@@ -12,15 +12,15 @@ import java.util.function.Consumer;
 
 /**
  * Figure 2's {@code log[]}: in memory, and written through to disk. The first index is 1, until a
- * snapshot takes the place of the beginning (section 7).
+ * snapshot replaces a prefix (section 7).
  */
 final class RaftLog {
-  private final WriteAheadLog<Change> wal;
+  private final WriteAheadLog<WalRecord> wal;
   private final Cluster cluster;
   private final RaftRules rules;
   private final Consumer<Fact> report;
 
-  /** Those after {@link #snapshotIndex}. */
+  /** The entries after {@link #snapshotIndex}. */
   private final ArrayList<Entry> entries = new ArrayList<>();
 
   private long snapshotIndex;
@@ -31,7 +31,7 @@ final class RaftLog {
   /**
    * @param cluster learns of the configurations in the log
    */
-  RaftLog(WriteAheadLog<Change> wal, Cluster cluster, RaftRules rules, Consumer<Fact> report) {
+  RaftLog(WriteAheadLog<WalRecord> wal, Cluster cluster, RaftRules rules, Consumer<Fact> report) {
     this.wal = wal;
     this.cluster = cluster;
     this.rules = rules;
@@ -39,13 +39,13 @@ final class RaftLog {
   }
 
   /**
-   * The log's end at some moment.
+   * The last index of the log at the start of a sync.
    *
-   * @param truncations how often the log had been cut by then
+   * @param truncations how often the log had been truncated by then
    */
   record Mark(long index, long truncations) {}
 
-  /** Entries up to here are in the snapshot and not in the log; 0 without a snapshot. */
+  /** Returns the last index that the snapshot covers; 0 without a snapshot. */
   long snapshotIndex() {
     return snapshotIndex;
   }
@@ -54,17 +54,17 @@ final class RaftLog {
     return snapshotIndex + entries.size();
   }
 
-  /** The term of the last entry; 0 when there is none. */
+  /** Returns the term of the last entry; 0 if there is none. */
   long lastTerm() {
     return termAt(lastIndex());
   }
 
-  /** Is there an entry at an index, outside the snapshot? */
+  /** Returns whether the log has an uncompacted entry at an index. */
   boolean holds(long index) {
     return index > snapshotIndex && index <= lastIndex();
   }
 
-  /** The term of the entry at an index; 0 when there is none, or none any more. */
+  /** Returns the term of the entry at an index; 0 if the entry is absent or compacted. */
   long termAt(long index) {
     if (index == snapshotIndex) {
       return snapshotTerm;
@@ -73,30 +73,30 @@ final class RaftLog {
   }
 
   Entry entry(long index) {
-    return entries.get(place(index));
+    return entries.get(offsetOf(index));
   }
 
-  private int place(long index) {
+  private int offsetOf(long index) {
     return (int) (index - snapshotIndex) - 1;
   }
 
-  /** Entries up to here are known to be on stable storage. */
+  /** Returns the last index known to be on stable storage. */
   long durableIndex() {
     return durableIndex;
   }
 
   /**
-   * Up to {@code limit} entries from an index on; none when the log ends before it.
+   * Returns up to {@code limit} entries from an index on; none if the log ends before it.
    *
-   * @param index none either when this one is in the snapshot
+   * @param index the first index; the result is also empty if it is compacted
    */
   List<Entry> from(long index, int limit) {
-    int start = place(index);
+    int start = offsetOf(index);
     int end = Math.min(entries.size(), start + limit);
     return start < 0 || start >= end ? List.of() : List.copyOf(entries.subList(start, end));
   }
 
-  /** The first index after the snapshot that holds the same term as this one. */
+  /** Returns the first uncompacted index that has the same term as the given index. */
   long firstIndexOfTermAt(long index) {
     long first = index;
     while (holds(first - 1) && termAt(first - 1) == termAt(index)) {
@@ -106,8 +106,8 @@ final class RaftLog {
   }
 
   /**
-   * The last index below a limit that holds no newer term than this, as far as the log goes back; 0
-   * when there is none.
+   * Returns the last index below a limit whose term is at most the given one, searching no further
+   * back than the snapshot; 0 if there is none.
    */
   long lastIndexNotNewer(long term, long limit) {
     long last = Math.min(limit - 1, lastIndex());
@@ -125,7 +125,7 @@ final class RaftLog {
     noteConfiguration(entry);
   }
 
-  /** Removes entries to make room for others; the disk learns of it from the next one. */
+  /** Removes the entries from an index on. The next append makes the truncation persistent. */
   void truncateFrom(long index) {
     cut(index);
     truncations++;
@@ -135,22 +135,22 @@ final class RaftLog {
   }
 
   /**
-   * A snapshot takes the place of the beginning. What the log holds after it stays.
+   * Discards the entries up to and including an index.
    *
-   * @return those entries
+   * @return the remaining entries
    */
   List<Entry> compact(long index) {
     snapshotTerm = termAt(index);
-    entries.subList(0, place(index) + 1).clear();
+    entries.subList(0, offsetOf(index) + 1).clear();
     snapshotIndex = index;
     cluster.compact(index);
     return List.copyOf(entries);
   }
 
   /**
-   * A snapshot takes the place of everything.
+   * Replaces the whole log with a snapshot.
    *
-   * @param term before the next entry
+   * @param term the term that precedes the next entry
    */
   void replaceBy(Snapshot snapshot, long term) {
     entries.clear();
@@ -160,15 +160,15 @@ final class RaftLog {
     snapshotTerm = term;
     cluster.replaceBy(
         snapshot.lastIndex(),
-        new Cluster.Placed(snapshot.configurationIndex(), snapshot.configuration()));
+        new Cluster.IndexedConfiguration(snapshot.configurationIndex(), snapshot.configuration()));
   }
 
-  /** So many entries, or fewer, come back from the disk. */
+  /** Reserves capacity for at most this many entries that are about to be replayed. */
   void expect(long count) {
     entries.ensureCapacity(Math.toIntExact(count));
   }
 
-  /** Takes an entry back from the disk. */
+  /** Restores an entry from the write-ahead log. */
   void replay(long index, Entry entry) {
     cut(index);
     cluster.truncateFrom(index);
@@ -184,7 +184,7 @@ final class RaftLog {
 
   private void cut(long index) {
     if (index <= lastIndex()) {
-      entries.subList(place(index), entries.size()).clear();
+      entries.subList(offsetOf(index), entries.size()).clear();
     }
   }
 
@@ -192,7 +192,7 @@ final class RaftLog {
     return new Mark(lastIndex(), truncations);
   }
 
-  /** Everything up to a mark became durable. */
+  /** Advances the durable index to a mark, unless the log was truncated since. */
   void durableTo(Mark mark) {
     if (rules.isStillThere(mark.truncations(), truncations)) {
       durableIndex = Math.max(durableIndex, mark.index());

@@ -8,46 +8,45 @@ import java.util.List;
 import java.util.Optional;
 import org.apiguardian.api.API;
 
-/** Everything that travels between servers, and between servers and clients. */
+/** The messages between servers, and between servers and clients. */
 @API(status = API.Status.STABLE)
 public sealed interface RaftMessage {
   /**
-   * The round of an answer to a request of an older term. It confirms nothing: the leader of that
-   * term may lead again by now, and counts its rounds anew.
+   * The round in a response to a request from an older term. It confirms nothing, because the
+   * sender may be leader again by now, with a new round counter.
    */
   long NO_ROUND = 0;
 
-  /** Between servers. */
+  /** A message between servers. */
   sealed interface Internal extends RaftMessage {
     /** The term the sender was in. */
     long term();
   }
 
-  /** Asks something of a member. */
+  /** A request to a member. */
   sealed interface Request extends Internal {
-    /** The disk of the member that is meant. A server with another disk is not that member. */
+    /** Returns the disk ID of the intended recipient. A server with another disk ignores it. */
     long disk();
   }
 
   /**
-   * A server asks whether it would be voted for in the term after its own (dissertation, section
-   * 9.6). Nobody changes its term for this.
+   * A pre-vote request: asks whether the sender would get a vote in its next term (dissertation,
+   * section 9.6). It changes no server's term.
    */
   record RequestPreVote(long term, long disk, long lastLogIndex, long lastLogTerm)
       implements Request {}
 
   /**
-   * The answer to a server that asked for a pre-vote.
+   * A pre-vote response.
    *
-   * @param term the asking server's when the vote would be granted, else the answering server's
+   * @param term the requester's term if granted, otherwise the responder's
    */
   record PreVote(long term, boolean granted) implements Internal {}
 
   /**
    * A candidate asks for a vote (section 5.2). The sender is the candidate.
    *
-   * @param transfer did the leader itself tell the candidate to stand (dissertation, section
-   *     4.2.3)?
+   * @param transfer whether the leader asked it to campaign (dissertation, section 4.2.3)
    */
   record RequestVote(long term, long disk, long lastLogIndex, long lastLogTerm, boolean transfer)
       implements Request {}
@@ -59,14 +58,14 @@ public sealed interface RaftMessage {
   record TimeoutNow(long term, long disk) implements Request {}
 
   /**
-   * A candidate is no member, and may not have learned it: the leader that removed it could not
-   * reach it any more. This gives it no entry of the log; it tells whom clients may ask instead.
+   * Notifies a candidate that it was removed, in case the removing leader could not reach it. The
+   * message carries no log entry; it only lets the server redirect clients.
    *
-   * @param index where in the log the committed configuration stands
+   * @param index the log index of the committed configuration
    */
   record Superseded(long term, Configuration members, long index) implements Internal {}
 
-  /** The answer to a candidate. */
+  /** The response to {@link RequestVote}. */
   record Vote(long term, boolean granted) implements Internal {}
 
   /**
@@ -74,9 +73,8 @@ public sealed interface RaftMessage {
    *
    * @param previousIndex index of the entry before the new ones; 0 for none
    * @param previousTerm its term; 0 for none
-   * @param commitIndex the leader's
-   * @param round counts the leader's rounds of heartbeats; the answer repeats it (dissertation,
-   *     section 6.4)
+   * @param commitIndex the leader's commit index
+   * @param round the leader's heartbeat round; echoed in the response (dissertation, section 6.4)
    */
   record AppendEntries(
       long term,
@@ -93,15 +91,15 @@ public sealed interface RaftMessage {
   }
 
   /**
-   * The follower's log now agrees with the leader's.
+   * A successful response: the follower's log now matches the leader's.
    *
-   * @param matchIndex up to this index, durably
+   * @param matchIndex the index up to which it matches, durably
    */
   record AppendAccepted(long term, long matchIndex, long round) implements Internal {}
 
   /**
-   * The follower's log differs from the leader's before the new entries, or the leader's term is
-   * over.
+   * A rejection: the follower's log does not match the leader's before the new entries, or the
+   * request's term is stale.
    *
    * @param previousIndex of the refused request
    * @param conflictTerm the term of the follower's own entry there; 0 when its log ends before
@@ -113,16 +111,16 @@ public sealed interface RaftMessage {
       implements Internal {}
 
   /**
-   * A piece of a leader's snapshot, for a follower that needs entries which the leader gave up
-   * (section 7, figure 13). The sender is the leader. The answer is {@link SnapshotWanted}, and
-   * {@link AppendAccepted} once the follower has what the snapshot stands for.
+   * A snapshot chunk, for a follower that needs compacted entries (section 7, figure 13). The
+   * sender is the leader. The response is {@link SnapshotWanted}, or {@link AppendAccepted} once
+   * the follower has all that the snapshot covers.
    *
-   * @param lastIndex of the last entry that the snapshot stands for
+   * @param lastIndex of the last entry that the snapshot covers
    * @param lastTerm the term of that entry
    * @param configuration the newest one up to that entry
-   * @param configurationIndex where in the log that stood
-   * @param offset the place of the first of these items in the snapshot, from 0
-   * @param last are these the snapshot's last items?
+   * @param configurationIndex the log index of that configuration
+   * @param offset the position of the first of these items in the snapshot, from 0
+   * @param last whether this is the last chunk
    */
   record InstallSnapshot(
       long term,
@@ -142,125 +140,124 @@ public sealed interface RaftMessage {
   }
 
   /**
-   * How far a follower got with a snapshot, or the leader's term is over.
+   * Requests the next snapshot chunk, or rejects a chunk from a stale term.
    *
-   * @param lastIndex tells which snapshot
-   * @param offset the place of the next item that the follower needs
+   * @param lastIndex identifies the snapshot
+   * @param offset the position of the next item that the follower needs
    */
   record SnapshotWanted(long term, long lastIndex, long offset, long round) implements Internal {}
 
   /**
-   * A follower wants to answer reads, and asks from which index on it may (dissertation, section
-   * 6.4).
+   * A follower asks the leader for a read index (dissertation, section 6.4).
    *
-   * @param number of the question; the answer repeats it
+   * @param number the request ID, echoed in the response
    */
   record AskReadIndex(long term, long disk, long number) implements Request {}
 
   /**
-   * Once it has applied the entries up to an index, a follower may answer the reads that it asked
-   * for.
+   * The leader's read index. The follower serves its reads once it has applied this index.
    *
-   * @param number of the question
+   * @param number the request ID
    */
   record ReadIndex(long term, long number, long index) implements Internal {}
 
   /**
    * A client asks for an operation.
    *
-   * @param sequence number of the operation in its session; the answer repeats it
+   * @param sequence the number of the operation in its session; echoed in the response
    */
   record ClientRequest(Session session, long sequence, Object operation) implements RaftMessage {}
 
   /**
    * A client asks for a session.
    *
-   * @param session the client's own, which the answer repeats
-   * @param sequence number of the operation that waits for it; the answer repeats that too
+   * @param session the client's provisional session, echoed in the response
+   * @param sequence the number of the waiting operation, also echoed
    */
   record SessionRequest(Session session, long sequence) implements RaftMessage {}
 
-  /** To a client. */
+  /** A response to a client. */
   sealed interface Reply extends RaftMessage {
-    /** Whose operation it is about: an earlier life of a client numbered its own from 1, too. */
+    /** Returns the client's session, which is needed because each incarnation numbers from 1. */
     Session session();
 
-    /** Which of the client's operations it is about. */
+    /** Returns the sequence number of the operation. */
     long sequence();
   }
 
   /** The operation took effect. */
   record Answer(Session session, long sequence, Object result) implements Reply {}
 
-  /** The log opened a session. */
+  /** The requested session was opened. */
   record SessionOpened(Session session, long sequence, Session opened) implements Reply {}
 
-  /** The session has expired; whether the operation took effect before, nobody knows. */
+  /** The session has expired. It is unknown whether the operation took effect earlier. */
   record SessionExpired(Session session, long sequence) implements Reply {}
 
   /**
-   * The server does not lead, or no longer; whether the operation takes effect is open.
+   * The server is not the leader, or no longer. The operation may still take effect.
    *
-   * @param hint who may be leading
+   * @param hint the presumed leader
    */
   record NotLeader(Session session, long sequence, Optional<NodeId> hint) implements Reply {}
 
-  /** The operator of the system asks something of a server. */
+  /** A request from the admin client to a server. */
   sealed interface FromOperator extends RaftMessage {
-    /** Of the request; the answer repeats it. */
+    /** Returns the request ID, which the response echoes. */
     long number();
   }
 
-  /** Which disk the server has. */
+  /** Asks for the server's disk ID. */
   record AskDisk(long number) implements FromOperator {}
 
   /**
-   * Who the members are, by the newest configuration that is committed.
+   * Asks for the newest committed configuration.
    *
-   * @param certain does a majority have to confirm first that the server leads? A request that goes
-   *     by the answer names it, and needs no more; to refuse an order takes certainty
+   * @param certain whether a majority must first confirm the server's leadership. Refusing a
+   *     command needs this; a change does not, because it names the configuration that it is based
+   *     on
    */
   record AskMembers(long number, boolean certain) implements FromOperator {}
 
   /**
-   * The leader shall see to it that the members are as wanted.
+   * Asks the leader to reach a membership goal.
    *
-   * @param basis where in the log the configuration stands that the operator saw; a leader that has
-   *     another by now changes nothing, so that late copies of a request do no harm
+   * @param basis the log index of the configuration that the admin client saw; a leader with a
+   *     different one changes nothing, so that delayed duplicates are harmless
    */
   record ChangeMembers(long number, Goal goal, long basis) implements FromOperator {}
 
-  /** A voter shall take the lead. */
+  /** Asks the leader to transfer leadership to a voter. */
   record TransferLead(long number, NodeId to) implements FromOperator {}
 
-  /** A server answers the operator. */
+  /** A response from a server to the admin client. */
   sealed interface ToOperator extends RaftMessage {
-    /** Of the request. */
+    /** Returns the request ID. */
     long number();
   }
 
   record DiskIs(long number, long disk) implements ToOperator {}
 
   /**
-   * The members, when they were asked for.
+   * The response to {@link AskMembers}.
    *
-   * @param index where in the log the configuration stands
+   * @param index the log index of the configuration
    */
   record MembersAre(long number, Configuration configuration, long index) implements ToOperator {}
 
-  /** The members are others than those that the request goes by. */
+  /** The membership has changed since the configuration that the request is based on. */
   record MembersChanged(long number) implements ToOperator {}
 
-  /** What was wanted is so, and committed. */
+  /** The requested change is done and committed. */
   record OrderDone(long number) implements ToOperator {}
 
-  /** What was wanted cannot be. */
+  /** The requested change was refused. */
   record OrderRefused(long number, String why) implements ToOperator {}
 
   /**
-   * The server does not lead.
+   * Redirects the admin client, because the server is not the leader.
    *
-   * @param hint who may be leading
+   * @param hint the presumed leader
    */
   record AskElsewhere(long number, Optional<NodeId> hint) implements ToOperator {}
 }

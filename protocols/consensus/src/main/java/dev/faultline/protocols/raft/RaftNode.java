@@ -45,10 +45,10 @@ import dev.faultline.values.NodeId;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A Raft server: figure 2 of the paper. This class decides who the server is and which part handles
- * what; {@link Election}, {@link Replication}, {@link LogReceiver}, {@link SnapshotReceiver},
- * {@link Commits}, {@link Reads}, {@link FollowerReads} and {@link Requests} do the work, all under
- * the same {@link RaftRules}.
+ * A Raft server: figure 2 of the paper. This class tracks the role and dispatches messages; {@link
+ * Election}, {@link Replication}, {@link LogReceiver}, {@link SnapshotReceiver}, {@link
+ * CommitApplier}, {@link Reads}, {@link FollowerReads} and {@link ClientRequestHandler} do the
+ * work, all under the same {@link RaftRules}.
  */
 public final class RaftNode implements LogServer<RaftMessage> {
   private final Context<RaftMessage> context;
@@ -63,26 +63,26 @@ public final class RaftNode implements LogServer<RaftMessage> {
   private final QuorumCheck quorumCheck;
   private final Reads reads;
   private final FollowerReads<Long, ClientRequest> followerReads;
-  private final Requests requests;
-  private final Commits commits;
-  private final Transfer transfer;
+  private final ClientRequestHandler requests;
+  private final CommitApplier commits;
+  private final LeadershipTransfer transfer;
   private final MembershipChange change;
-  private final Administration administration;
+  private final AdminHandler administration;
   private final LeaderProgram program;
 
-  /** How many commands the program has proposed in this life. */
+  /** The number of commands that the leader program has proposed in this incarnation. */
   private long ownCommands;
 
-  /** A server of a key-value store. */
+  /** Creates a server with a key-value store. */
   public RaftNode(Context<RaftMessage> context, RaftConfig config, RaftRules rules) {
     this(context, config, rules, new KvStore(), LeaderProgram.NONE);
   }
 
   /**
-   * A server whose disk says what it is a member of: see {@link Identity#format}.
+   * Creates a server that reads its initial configuration from disk; see {@link Identity#format}.
    *
    * @param stateMachine applies what is committed
-   * @param program acts while this server leads
+   * @param program runs while this server is leader
    */
   public RaftNode(
       Context<RaftMessage> context,
@@ -97,7 +97,7 @@ public final class RaftNode implements LogServer<RaftMessage> {
     storage = new Storage(context.disk(), cluster, rules, context::report);
     state = new ServerState(storage, cluster);
     RaftLog log = storage.log();
-    election = new Election(context, cluster, rules, config, storage, state, this::lead);
+    election = new Election(context, cluster, rules, config, storage, state, this::becomeLeader);
     receiver = new LogReceiver(context, rules, storage, state);
     replication = new Replication(context, cluster, rules, config, storage, state);
     quorumCheck =
@@ -107,7 +107,7 @@ public final class RaftNode implements LogServer<RaftMessage> {
             config.electionTimeout(),
             replication::mayStayLeader,
             this::stepDown);
-    transfer = new Transfer(context, config, log, state, replication);
+    transfer = new LeadershipTransfer(context, config, log, state, replication);
     Sessions machine = new Sessions(rules.sessions(), stateMachine);
     Openings openings = new Openings(context, config.sessions(), config.clientRetry(), machine);
     Answers<RaftMessage> answers =
@@ -120,19 +120,19 @@ public final class RaftNode implements LogServer<RaftMessage> {
             config.followerReads(),
             config.heartbeat(),
             config.electionTimeout(),
-            new ReadHost(context, cluster, rules, state, answers));
+            new FollowerReadHost(context, cluster, rules, state, answers));
     requests =
-        new Requests(
+        new ClientRequestHandler(
             answers,
             openings,
             log,
             state,
             reads,
             followerReads,
-            transfer::isUnderWay,
+            transfer::isInProgress,
             this::propose);
     commits =
-        new Commits(
+        new CommitApplier(
             context, rules, config.snapshotEvery(), cluster, storage, state, machine, requests);
     snapshots = new SnapshotReceiver(context, rules, storage, state, commits);
     change =
@@ -148,7 +148,7 @@ public final class RaftNode implements LogServer<RaftMessage> {
             transfer,
             this::adopt,
             this::stepDown);
-    administration = new Administration(context, cluster, storage, state, change, transfer, reads);
+    administration = new AdminHandler(context, cluster, storage, state, change, transfer, reads);
   }
 
   @Override
@@ -178,7 +178,7 @@ public final class RaftNode implements LogServer<RaftMessage> {
     }
     switch (message) {
       case Internal internal -> {
-        if (isHeard(from, internal)) {
+        if (admit(from, internal)) {
           receiveInternal(from, internal);
         }
       }
@@ -186,13 +186,13 @@ public final class RaftNode implements LogServer<RaftMessage> {
       case SessionRequest request -> requests.receive(request);
       case Reply reply -> {} // for clients
       case FromOperator request -> administration.receive(from, request);
-      case ToOperator answer -> {} // for the operator
+      case ToOperator answer -> {} // for the admin client
     }
   }
 
-  /** Is a message to be handled? If so, its term is ours from now on, if it is newer. */
-  private boolean isHeard(NodeId from, Internal message) {
-    if (isNewsOfStranger(from, message)) {
+  /** Returns whether to handle a message. If so, adopts its term if that is newer. */
+  private boolean admit(NodeId from, Internal message) {
+    if (isNewerTermFromNonMember(from, message)) {
       return false;
     }
     if (message instanceof Request request
@@ -200,10 +200,10 @@ public final class RaftNode implements LogServer<RaftMessage> {
       return false;
     }
     if (message instanceof RequestVote || message instanceof RequestPreVote) {
-      election.tellOfRemoval(from);
+      election.notifyIfRemoved(from);
     }
     if (message.term() < state.term()) {
-      return isAnswered(from, message);
+      return answersStaleTerm(from, message);
     }
     if (message instanceof RequestVote request && election.ignores(from, request)) {
       return false;
@@ -214,7 +214,7 @@ public final class RaftNode implements LogServer<RaftMessage> {
     return true;
   }
 
-  private boolean isAnswered(NodeId from, Internal outdated) {
+  private boolean answersStaleTerm(NodeId from, Internal outdated) {
     boolean answers = rules.answersOldTerm();
     if (!answers && outdated instanceof Request) {
       context.report(new LeftUnanswered(state.term(), from, outdated.term()));
@@ -223,11 +223,11 @@ public final class RaftNode implements LogServer<RaftMessage> {
   }
 
   /**
-   * A server that was removed, and answers what it was asked as a member or as its news, cannot
-   * make anyone leave a term (dissertation, section 4.2.3). Nor does a member's answer to a server
-   * that has lost its disk and belongs to nothing.
+   * Returns whether this is a response with a newer term from a non-member. A removed server must
+   * not force a term change that way (dissertation, section 4.2.3), and a server with a blank disk
+   * must not adopt a term from a response to its earlier incarnation.
    */
-  private boolean isNewsOfStranger(NodeId from, Internal message) {
+  private boolean isNewerTermFromNonMember(NodeId from, Internal message) {
     return message.term() > state.term()
         && !(message instanceof Request)
         && cluster.configuration().member(from).isEmpty();
@@ -239,14 +239,15 @@ public final class RaftNode implements LogServer<RaftMessage> {
       case PreVote vote -> election.receive(from, vote);
       case RequestVote request -> election.answer(from, request);
       case Vote vote -> election.receive(from, vote);
-      case Superseded news -> cluster.hearOf(new Cluster.Placed(news.index(), news.members()));
-      case TimeoutNow order -> election.takeOver(order.term());
+      case Superseded news ->
+          cluster.recordReported(new Cluster.IndexedConfiguration(news.index(), news.members()));
+      case TimeoutNow order -> election.campaignNow(order.term());
       case AppendEntries request -> receiveEntries(from, request);
       case AppendAccepted answer -> {
         if (mayCount(answer.term())) {
           replication.receive(from, answer);
           transfer.proceed();
-          commitWhatMajorityHas();
+          maybeCommit();
           sendNewEntries();
         }
       }
@@ -273,7 +274,7 @@ public final class RaftNode implements LogServer<RaftMessage> {
     }
   }
 
-  /** A newer term makes anyone a follower (figure 2, "Rules for Servers, All Servers"). */
+  /** Becomes a follower on seeing a newer term (figure 2, "Rules for Servers, All Servers"). */
   private void adoptNewerTerm(long term) {
     if (rules.entersTerm(term, state.term())) {
       long left = state.term();
@@ -287,9 +288,9 @@ public final class RaftNode implements LogServer<RaftMessage> {
       receiver.refuseOldTerm(leader, request);
       return;
     }
-    hear(leader);
+    onLeaderContact(leader);
     long agreed = receiver.receive(leader, request);
-    commits.commitAsTold(request.commitIndex(), agreed);
+    commits.commitAsFollower(request.commitIndex(), agreed);
   }
 
   private void receiveSnapshot(NodeId leader, InstallSnapshot request) {
@@ -297,24 +298,24 @@ public final class RaftNode implements LogServer<RaftMessage> {
       snapshots.refuseOldTerm(leader, request);
       return;
     }
-    hear(leader);
+    onLeaderContact(leader);
     snapshots.receive(leader, request);
   }
 
-  /** The leader of the current term made itself heard. */
-  private void hear(NodeId leader) {
+  /** Handles contact from the leader of the current term. */
+  private void onLeaderContact(NodeId leader) {
     if (!state.follows(leader)) {
       follow(leader, state.term());
       administration.follow(leader);
     }
-    election.hearLeader();
+    election.recordLeaderContact();
   }
 
   /**
-   * Becomes a follower, if it is not, and notes whom it follows.
+   * Becomes or stays a follower and records the leader.
    *
-   * @param leader null when nobody has made itself heard in this term yet
-   * @param leftTerm the term that a leader led until now
+   * @param leader null if no leader is known in this term yet
+   * @param leftTerm the term that this server led until now, if it was leader
    */
   private void follow(@Nullable NodeId leader, long leftTerm) {
     Role before = state.role();
@@ -327,17 +328,17 @@ public final class RaftNode implements LogServer<RaftMessage> {
       quorumCheck.stop();
       transfer.stop();
       requests.giveUp(leftTerm);
-      election.awaitLeader();
+      election.resetTimer();
       program.end();
     }
   }
 
-  /** Wins an election (figure 2, "Leaders"; the empty entry: dissertation, section 6.4). */
-  private void lead() {
+  /** Becomes leader (figure 2, "Leaders") and appends a no-op (dissertation, section 6.4). */
+  private void becomeLeader() {
     RaftLog log = storage.log();
     state.become(Role.LEADER, context.self());
     context.report(new BecameLeader(state.term(), log.lastIndex(), log.lastTerm()));
-    election.rest();
+    election.stopTimer();
     rules.beginTerm(storage, replication::start);
     quorumCheck.start();
     requests.start();
@@ -356,7 +357,7 @@ public final class RaftNode implements LogServer<RaftMessage> {
     return state.leads();
   }
 
-  /** Leads no more: no majority answers (dissertation, 6.2), or it is no member (4.2.2). */
+  /** Steps down after losing the majority (dissertation, 6.2) or being removed (4.2.2). */
   private void stepDown() {
     follow(null, state.term());
   }
@@ -365,10 +366,10 @@ public final class RaftNode implements LogServer<RaftMessage> {
   private void propose(Command command) {
     storage.log().append(new Entry(state.term(), command));
     replication.sendNewEntries();
-    rules.whenDurable(storage, this::commitWhatMajorityHas);
+    rules.whenDurable(storage, this::maybeCommit);
   }
 
-  private void commitWhatMajorityHas() {
+  private void maybeCommit() {
     if (state.leads()) {
       commits.commitByCounting(replication.indexOnMajority());
       change.proceed();
@@ -376,12 +377,12 @@ public final class RaftNode implements LogServer<RaftMessage> {
     }
   }
 
-  /** Goes by other members from the moment that they are in the log (dissertation, section 4.1). */
+  /** Appends a configuration and switches to it at once (dissertation, section 4.1). */
   private void adopt(Configuration configuration) {
     propose(configuration);
     replication.adoptMembers();
     replication.sendNewEntries();
-    commitWhatMajorityHas();
+    maybeCommit();
   }
 
   private void sendNewEntries() {

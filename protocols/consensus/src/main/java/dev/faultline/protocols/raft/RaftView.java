@@ -5,11 +5,11 @@ import dev.faultline.values.NodeId;
 import java.util.Optional;
 
 /**
- * A server at one moment.
+ * The observable state of a server.
  *
- * @param leader whom it believes to lead the current term
- * @param members in force: the newest configuration in its log, committed or not
- * @param durableIndex how far it knows its log to be on stable storage
+ * @param leader the presumed leader of the current term
+ * @param members the active configuration: the newest in its log, committed or not
+ * @param durableIndex the last index that it knows to be on stable storage
  */
 public record RaftView(
     Role role,

@@ -16,7 +16,7 @@ import dev.faultline.protocols.replicated.Wire;
 import dev.faultline.service.KvOperation;
 import org.jspecify.annotations.Nullable;
 
-/** Clients' requests and the replies to them as messages of Raft. */
+/** Converts client requests and replies to and from Raft messages. */
 public final class RaftWire implements Wire<RaftMessage> {
   private final boolean opensSessions;
 
@@ -24,7 +24,7 @@ public final class RaftWire implements Wire<RaftMessage> {
     this.opensSessions = config.sessions() > 0;
   }
 
-  /** How long clients of a Raft system wait. A refusal without a hint is worth a heartbeat. */
+  /** Returns the client timeouts. After a refusal without a hint a client waits one heartbeat. */
   public static KvClient.Patience patience(RaftConfig config) {
     return new KvClient.Patience(config.clientRetry(), config.heartbeat());
   }
@@ -57,7 +57,7 @@ public final class RaftWire implements Wire<RaftMessage> {
     };
   }
 
-  /** What a server tells a client. */
+  /** Converts a reply to the message that a server sends. */
   static RaftMessage message(Reply reply) {
     return switch (reply) {
       case Reply.Done(var session, var sequence, var result) ->

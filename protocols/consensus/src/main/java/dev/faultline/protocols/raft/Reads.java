@@ -9,8 +9,8 @@ import dev.faultline.protocols.replicated.LeaderReads;
 import dev.faultline.values.NodeId;
 
 /**
- * A leader's reads, by read index or by lease, once it has committed an entry of its own term:
- * dissertation, sections 6.4 and 6.4.1.
+ * Serves a leader's reads, by read index or by lease, once it has committed an entry of its own
+ * term: dissertation, sections 6.4 and 6.4.1.
  */
 final class Reads extends LeaderReads<Reads.Read> {
   private final Context<RaftMessage> context;
@@ -22,15 +22,15 @@ final class Reads extends LeaderReads<Reads.Read> {
   /** The last term in which this server, as leader, answered reads. */
   private long begunIn;
 
-  /** Who wants to know. */
+  /** A pending read request. */
   sealed interface Read {
-    /** A client wants the value. */
+    /** A client's read. */
     record OfClient(ClientRequest request) implements Read {}
 
-    /** A follower wants the index from which on it may answer itself; the answer repeats number. */
+    /** A follower's request for a read index; the response echoes {@code number}. */
     record OfFollower(NodeId follower, long number) implements Read {}
 
-    /** The operator wants to know how things are; the action tells it, and does nothing else. */
+    /** An admin request that needs confirmed leadership; the action only sends the response. */
     record OfOperator(Runnable answer) implements Read {}
   }
 
@@ -68,8 +68,8 @@ final class Reads extends LeaderReads<Reads.Read> {
   }
 
   /**
-   * What is committed is applied in the same handler, so the state here is never behind the commit
-   * index, and the commit index of a later moment serves as well as that of the read's arrival.
+   * Serves a read. Entries are applied in the handler that commits them, so the state is never
+   * behind the commit index, and a later commit index is as good as the one at the read's arrival.
    */
   @Override
   protected void answer(Read read) {
@@ -82,7 +82,7 @@ final class Reads extends LeaderReads<Reads.Read> {
     }
   }
 
-  /** A follower learns by itself that there is another leader, and the operator asks again. */
+  /** Redirects a client. Followers notice a leader change themselves; the admin client retries. */
   @Override
   protected void refuse(Read read) {
     if (read instanceof Read.OfClient(ClientRequest request)) {

@@ -24,13 +24,13 @@ import java.util.List;
 /**
  * A leader's side of log replication: section 5.3.
  *
- * <p>A follower has at most so many batches of new entries under way. It gets the next as soon as
- * it has answered one, and all of them again from the next heartbeat on if it has not. A follower
- * that needs entries from before the log's start gets the snapshot first (section 7).
+ * <p>A follower has a limited number of batches of new entries in flight. It gets the next as soon
+ * as it has answered one, and all of them again from the next heartbeat on if it has not. A
+ * follower that needs entries that are compacted gets the snapshot first (section 7).
  */
 final class Replication implements LeaderReads.Leadership {
-  /** No log is longer, and adding this to a place in the log does not overflow. */
-  private static final int MOST_ENTRIES = Integer.MAX_VALUE / 2;
+  /** A cap on the batch size that exceeds any log and cannot overflow when added to a position. */
+  private static final int MAX_ENTRIES = Integer.MAX_VALUE / 2;
 
   private final Context<RaftMessage> context;
   private final RaftRules rules;
@@ -41,19 +41,19 @@ final class Replication implements LeaderReads.Leadership {
   private final int entriesPerAppend;
   private final int snapshotChunk;
   private final Timer heartbeat;
-  private final Followers followers;
+  private final ProgressTracker followers;
   private final Lease lease;
   private long round;
 
-  /** Followers that are no members, and answer this round or a later one, know. */
-  private long farewell = Long.MAX_VALUE;
+  /** The round from which a response shows that a removed follower knows of its removal. */
+  private long removalRound = Long.MAX_VALUE;
 
-  private long farewellIndex;
+  private long removalIndex;
 
-  /** When the farewell ends, on this server's own clock. */
-  private long farewellEnds;
+  /** When this leader stops notifying removed followers, on its own clock. */
+  private long removalDeadline;
 
-  private final long farewellLasts;
+  private final long removalTimeoutNanos;
 
   Replication(
       Context<RaftMessage> context,
@@ -70,12 +70,12 @@ final class Replication implements LeaderReads.Leadership {
     this.interval = rules.heartbeat(config);
     this.entriesPerAppend =
         context.semantics().isAtLeast(Semantics.V3)
-            ? Math.min(config.entriesPerAppend(), MOST_ENTRIES)
+            ? Math.min(config.entriesPerAppend(), MAX_ENTRIES)
             : config.entriesPerAppend();
     this.snapshotChunk = config.snapshotChunk();
-    this.farewellLasts = config.electionTimeout().max().toNanos();
-    this.heartbeat = context.timer("heartbeat", this::beat);
-    this.followers = new Followers(cluster, rules, config.pipeline());
+    this.removalTimeoutNanos = config.electionTimeout().max().toNanos();
+    this.heartbeat = context.timer("heartbeat", this::onHeartbeatTimer);
+    this.followers = new ProgressTracker(cluster, rules, config.pipeline());
     this.lease =
         new Lease(
             context,
@@ -86,12 +86,12 @@ final class Replication implements LeaderReads.Leadership {
                 context.report(new ReadByLateLease(state.term(), age, handedOver)));
   }
 
-  /** Starts a term as leader; nothing is known of the followers. */
+  /** Resets all progress at the start of a term as leader. */
   void start() {
     round = 0;
     lease.start();
     followers.start(log.lastIndex());
-    farewell = Long.MAX_VALUE;
+    removalRound = Long.MAX_VALUE;
     heartbeat.restart(interval);
   }
 
@@ -99,35 +99,35 @@ final class Replication implements LeaderReads.Leadership {
     heartbeat.cancel();
   }
 
-  /** Goes by another configuration from now on. */
+  /** Switches the followers to the active configuration. */
   void adoptMembers() {
     round++;
     followers.adopt(log.lastIndex(), round);
-    farewell = Long.MAX_VALUE;
+    removalRound = Long.MAX_VALUE;
   }
 
   /**
-   * A configuration is committed: those that it left out are told, and sent nothing more once they
-   * know or an election timeout is over.
+   * Notifies the servers that a committed configuration removed. Replication to them stops once
+   * they acknowledge or an election timeout has passed.
    *
-   * @param index of the configuration
+   * @param index the log index of the configuration
    */
   void releaseRemoved(long index) {
-    if (!followers.includeRemoved()) {
+    if (!followers.hasRemoved()) {
       return;
     }
     round++;
-    farewell = round;
-    farewellIndex = index;
-    farewellEnds = context.nanoTime() + farewellLasts;
+    removalRound = round;
+    removalIndex = index;
+    removalDeadline = context.nanoTime() + removalTimeoutNanos;
     for (Progress follower : followers.all()) {
-      if (!follower.isMember() && !follower.isBusy()) {
+      if (!follower.isMember() && !follower.isPaused()) {
         sendBatch(follower);
       }
     }
   }
 
-  /** How far a follower's log is known to be the same as this server's, durably. */
+  /** Returns a follower's match index, or 0 if the server is not a follower. */
   long matchIndex(NodeId server) {
     Progress follower = followers.get(server);
     return follower == null ? 0 : follower.matchIndex();
@@ -137,7 +137,7 @@ final class Replication implements LeaderReads.Leadership {
   void sendNewEntries() {
     for (Progress follower : followers.all()) {
       boolean sends = true;
-      while (sends && !follower.isBusy() && follower.nextUnsent() <= log.lastIndex()) {
+      while (sends && !follower.isPaused() && follower.nextUnsent() <= log.lastIndex()) {
         sends = sendNext(follower);
       }
     }
@@ -147,10 +147,10 @@ final class Replication implements LeaderReads.Leadership {
   public long startRound() {
     beginRound();
     for (Progress follower : followers.all()) {
-      if (follower.hasUnderWay() && follower.snapshot() == null) {
+      if (follower.hasInFlight() && follower.snapshot() == null) {
         send(follower, follower.nextIndex(), List.of());
       } else {
-        sendAgain(follower);
+        resend(follower);
       }
     }
     return round;
@@ -166,32 +166,32 @@ final class Replication implements LeaderReads.Leadership {
     return lease.holds(followers::haveConfirmed);
   }
 
-  /** Another server was told to take the lead at once. */
+  /** Gives up the lease, because a transfer target has been asked to campaign. */
   void handOver() {
     lease.handOver();
   }
 
-  /** Did a majority, this server included, confirm a round or a later one? */
+  /** Returns whether a majority, including this server, acknowledged this round or a later one. */
   @Override
   public boolean isConfirmed(long confirmedRound) {
     return followers.haveConfirmed(confirmedRound);
   }
 
-  /** Did a majority of these confirm a round or a later one? */
+  /** Returns whether a majority of the given voters acknowledged this round or a later one. */
   boolean isConfirmedBy(List<Member> voters, long confirmedRound) {
     return followers.haveConfirmed(voters, confirmedRound);
   }
 
-  /** Does it lead on, by who has answered since this was last asked? */
+  /** Check-quorum: returns whether enough servers responded since the previous call. */
   boolean mayStayLeader() {
-    boolean heardMajority = followers.takeHeard();
+    boolean heardMajority = followers.pollRecentActive();
     if (!heardMajority) {
       context.report(new LostQuorum(state.term()));
     }
     return rules.mayStayLeader(heardMajority);
   }
 
-  /** A follower agrees up to an index. */
+  /** Handles a successful response and advances the follower's match index. */
   void receive(NodeId from, AppendAccepted answer) {
     Progress follower = followers.get(from);
     if (follower == null || !follower.answers(answer.round())) {
@@ -203,17 +203,19 @@ final class Replication implements LeaderReads.Leadership {
       context.report(new Matched(state.term(), from, match));
     }
     follower.matched(match);
-    if (!follower.isMember() && knowsFarewell(answer)) {
+    if (!follower.isMember() && knowsRemoval(answer)) {
       followers.release(follower);
     }
   }
 
-  /** A request without the configuration's entry tells nobody that this is committed. */
-  private boolean knowsFarewell(AppendAccepted answer) {
-    return answer.round() >= farewell && answer.matchIndex() >= farewellIndex;
+  /**
+   * A follower learns that its removal is committed only if it also has the configuration entry.
+   */
+  private boolean knowsRemoval(AppendAccepted answer) {
+    return answer.round() >= removalRound && answer.matchIndex() >= removalIndex;
   }
 
-  /** A follower's log differs: go back and try again (section 5.3). */
+  /** Handles a rejection by retrying from an earlier index (section 5.3). */
   void receive(NodeId from, AppendRejected answer) {
     Progress follower = followers.get(from);
     if (follower == null || !follower.answers(answer.round())) {
@@ -221,25 +223,25 @@ final class Replication implements LeaderReads.Leadership {
     }
     follower.answered(answer.round());
     if (follower.retryFrom(earlierIndex(answer))) {
-      sendAgain(follower);
-    } else if (follower.overtook(answer.previousIndex())) {
+      resend(follower);
+    } else if (follower.rejectedOutOfOrder(answer.previousIndex())) {
       sendNext(follower);
     }
   }
 
-  /** A follower needs the next piece of a snapshot. */
+  /** Handles a follower's request for the next snapshot chunk. */
   void receive(NodeId from, SnapshotWanted answer) {
     Progress follower = followers.get(from);
     if (follower == null || !follower.answers(answer.round())) {
       return;
     }
     follower.answered(answer.round());
-    if (follower.goOn(answer.lastIndex(), answer.offset())) {
-      sendAgain(follower);
+    if (follower.resumeSnapshot(answer.lastIndex(), answer.offset())) {
+      resend(follower);
     }
   }
 
-  /** Skips all of a conflicting term at once: at most one more try per term (section 5.3, end). */
+  /** Returns the index to retry from, skipping a whole conflicting term (section 5.3, end). */
   private long earlierIndex(AppendRejected answer) {
     if (answer.conflictTerm() == 0) {
       return answer.firstIndex();
@@ -250,35 +252,35 @@ final class Replication implements LeaderReads.Leadership {
         : Math.min(last + 1, answer.firstIndex());
   }
 
-  /** The highest index that a majority holds on stable storage. */
+  /** Returns the highest index that a majority holds on stable storage. */
   long indexOnMajority() {
     return followers.indexOnMajority(rules.ownMatch(log.durableIndex(), log.lastIndex()));
   }
 
-  private void beat() {
-    if (farewell != Long.MAX_VALUE && context.nanoTime() - farewellEnds >= 0) {
+  private void onHeartbeatTimer() {
+    if (removalRound != Long.MAX_VALUE && context.nanoTime() - removalDeadline >= 0) {
       followers.releaseRemoved();
-      farewell = Long.MAX_VALUE;
+      removalRound = Long.MAX_VALUE;
     }
     if (lease.wantsRound(followers::haveConfirmed)) {
       beginRound();
     }
     for (Progress follower : followers.all()) {
-      sendAgain(follower);
+      resend(follower);
     }
     heartbeat.restart(interval);
   }
 
-  /** Starts from the first entry that the follower may not have: what was sent may be lost. */
-  private void sendAgain(Progress follower) {
-    follower.nothingUnderWay();
+  /** Resends from the follower's next index, assuming that the batches in flight are lost. */
+  private void resend(Progress follower) {
+    follower.resetInFlight();
     sendNext(follower);
   }
 
-  /** Sends what comes next: news or, where there are none, a heartbeat; was it news? */
+  /** Sends the next chunk or batch, or else a heartbeat. Returns whether it sent any data. */
   private boolean sendNext(Progress follower) {
     return (follower.snapshot() != null || isBehindLog(follower))
-        ? sendPiece(follower)
+        ? sendSnapshotChunk(follower)
         : sendBatch(follower);
   }
 
@@ -310,15 +312,15 @@ final class Replication implements LeaderReads.Leadership {
             round));
   }
 
-  /** Sends the snapshot that is on its way already, if there is one, and else the latest. */
-  private boolean sendPiece(Progress follower) {
-    Snapshot underWay = follower.snapshot();
-    Snapshot snapshot = underWay == null ? storage.snapshot() : underWay;
+  /** Sends the next chunk of the snapshot in progress, or starts on the latest snapshot. */
+  private boolean sendSnapshotChunk(Progress follower) {
+    Snapshot inProgress = follower.snapshot();
+    Snapshot snapshot = inProgress == null ? storage.snapshot() : inProgress;
     if (!rules.mayServe(snapshot, state.term())) {
       context.report(new LeftBehind(state.term(), follower.follower(), follower.nextIndex()));
       return false;
     }
-    if (underWay == null) {
+    if (inProgress == null) {
       follower.begin(snapshot);
     }
     List<Item> items = snapshot.items();

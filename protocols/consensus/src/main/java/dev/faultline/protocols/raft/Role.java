@@ -1,12 +1,12 @@
 package dev.faultline.protocols.raft;
 
-/** What a server is (figure 4 of the paper). */
+/** The role of a server (figure 4 of the paper). */
 public enum Role {
   FOLLOWER,
-  /** Asks whether it would be elected (dissertation, section 9.6). */
+  /** The server is running a pre-vote (dissertation, section 9.6). */
   PRE_CANDIDATE,
   CANDIDATE,
   LEADER,
-  /** Its disk lost what it had promised to keep: it takes no part any more. */
+  /** The server's disk lost synced data, so it no longer participates. */
   HALTED
 }

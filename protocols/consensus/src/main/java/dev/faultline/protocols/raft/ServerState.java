@@ -4,7 +4,7 @@ import dev.faultline.values.NodeId;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** What every server knows about itself: the state of figure 2 that all its parts read. */
+/** The server state of figure 2 that all components share: role, term, vote and commit index. */
 final class ServerState {
   private final Storage storage;
   private final Cluster cluster;
@@ -33,17 +33,17 @@ final class ServerState {
     return role == Role.LEADER;
   }
 
-  /** Who leads the current term, as far as this server has heard. */
+  /** Returns the leader of the current term, if this server knows it. */
   Optional<NodeId> leader() {
     return Optional.ofNullable(leader);
   }
 
   /**
-   * Whom to ask instead of this server: the leader, or, by a server that is no voter and hears of
-   * none, a voter by the newest configuration that it knows of.
+   * Returns the server to redirect to: the leader or, if this is a non-voter that knows no leader,
+   * a voter of the newest known configuration.
    */
   Optional<NodeId> hint() {
-    return leader().or(cluster::successor);
+    return leader().or(cluster::redirectTarget);
   }
 
   boolean follows(NodeId server) {

@@ -7,12 +7,12 @@ import dev.faultline.values.Hash;
 import java.util.List;
 
 /**
- * What a log prefix came to, in its place: section 7 of the paper, chapter 5 of the dissertation.
+ * A snapshot that replaces a log prefix (paper, section 7; dissertation, chapter 5).
  *
- * @param lastIndex of the last entry that it stands for; 0 for none
+ * @param lastIndex of the last entry that it covers; 0 for none
  * @param lastTerm the term of that entry; 0 for none
  * @param configuration the newest one up to that entry
- * @param configurationIndex where in the log that stood
+ * @param configurationIndex the log index of that configuration
  * @param items the state of the machine after that entry
  */
 public record Snapshot(
@@ -21,21 +21,21 @@ public record Snapshot(
     Configuration configuration,
     long configurationIndex,
     List<Item> items) {
-  /** Stands for no entry. */
+  /** The empty snapshot, which covers no entry. */
   static final Snapshot NONE = new Snapshot(0, 0, Configuration.NONE, 0, List.of());
 
   public Snapshot {
     items = List.copyOf(items);
   }
 
-  /** The same index with the state of another. */
+  /** Returns a copy with the state machine contents of another snapshot. */
   public Snapshot withItemsOf(Snapshot other) {
     return new Snapshot(lastIndex, lastTerm, configuration, configurationIndex, other.items);
   }
 
   /**
-   * A hash of the state and the members: snapshots of the same entries have the same. The members
-   * that a system starts with stand in no entry, and servers that join later do not know them.
+   * Returns a hash of the state and membership, equal for all snapshots of the same entries. It
+   * omits the initial configuration, which is in no log entry and unknown to later members.
    */
   long digest() {
     Configuration fromLog = configurationIndex == 0 ? Configuration.NONE : configuration;

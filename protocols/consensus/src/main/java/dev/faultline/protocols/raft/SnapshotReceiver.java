@@ -10,24 +10,24 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A follower's side of a snapshot's way: figure 13, "InstallSnapshot, receiver". Pieces arrive in
- * any order, more than once or not at all; the answers tell the leader where to go on. What is here
- * of a snapshot serves its next leader, too: snapshots of the same entries are the same.
+ * A follower's side of a snapshot transfer: figure 13, "InstallSnapshot, receiver". Chunks may be
+ * reordered, duplicated or lost, so each response names the offset to resume from. A partial
+ * snapshot survives a leader change, since snapshots of the same entries are identical.
  */
 final class SnapshotReceiver {
   private final Context<RaftMessage> context;
   private final RaftRules rules;
   private final Storage storage;
   private final ServerState state;
-  private final Commits commits;
+  private final CommitApplier commits;
 
-  /** The beginning of the snapshot that is on its way. A crash loses it. */
+  /** The snapshot items received so far. A crash discards them. */
   private final List<Item> items = new ArrayList<>();
 
   private long lastIndex;
   private long lastTerm;
 
-  /** The term of the leader that sent it. */
+  /** The term of the leader that sent the latest chunk. */
   private long sentIn;
 
   SnapshotReceiver(
@@ -35,7 +35,7 @@ final class SnapshotReceiver {
       RaftRules rules,
       Storage storage,
       ServerState state,
-      Commits commits) {
+      CommitApplier commits) {
     this.context = context;
     this.rules = rules;
     this.storage = storage;
@@ -43,17 +43,17 @@ final class SnapshotReceiver {
     this.commits = commits;
   }
 
-  /** Tells the leader of an older term that its time is over (receiver, step 1). */
+  /** Rejects a chunk from an older term, so that its leader steps down (receiver, step 1). */
   void refuseOldTerm(NodeId leader, InstallSnapshot request) {
     ask(leader, request, 0, RaftMessage.NO_ROUND);
   }
 
-  /** Takes a piece from the current leader. */
+  /** Handles a chunk from the current leader. */
   void receive(NodeId leader, InstallSnapshot request) {
     RaftLog log = storage.log();
     long ownTerm = log.termAt(request.lastIndex());
     if (rules.covers(log.snapshotIndex(), ownTerm, request.lastIndex(), request.lastTerm())) {
-      commits.commitAsTold(request.lastIndex(), request.lastIndex());
+      commits.commitAsFollower(request.lastIndex(), request.lastIndex());
       accept(leader, request);
     } else if (collect(request) && request.last()) {
       commits.install(
@@ -67,13 +67,13 @@ final class SnapshotReceiver {
   }
 
   /**
-   * Keeps a piece that comes next (receiver, steps 2 to 4).
+   * Stores a chunk if it is the next one (receiver, steps 2 to 4).
    *
-   * @return was it the one?
+   * @return whether it was stored
    */
   private boolean collect(InstallSnapshot request) {
     if (request.term() == sentIn && request.lastIndex() < lastIndex) {
-      return false; // late: the leader has gone on to a newer one
+      return false; // stale: the leader has moved on to a newer snapshot
     }
     sentIn = request.term();
     if (request.lastIndex() != lastIndex || request.lastTerm() != lastTerm) {

@@ -5,9 +5,9 @@ import dev.faultline.disk.Disk;
 import dev.faultline.disk.Stored;
 import dev.faultline.protocols.durable.LostWriteException;
 import dev.faultline.protocols.durable.WriteAheadLog;
-import dev.faultline.protocols.raft.Change.NewEntry;
-import dev.faultline.protocols.raft.Change.NewStart;
-import dev.faultline.protocols.raft.Change.NewTermOrVote;
+import dev.faultline.protocols.raft.WalRecord.NewEntry;
+import dev.faultline.protocols.raft.WalRecord.NewStart;
+import dev.faultline.protocols.raft.WalRecord.NewTermOrVote;
 import dev.faultline.protocols.replicated.Configuration;
 import dev.faultline.protocols.replicated.Item;
 import dev.faultline.protocols.replicated.Member;
@@ -18,12 +18,12 @@ import java.util.function.LongConsumer;
 import java.util.random.RandomGenerator;
 
 /**
- * Figure 2's persistent state: term, vote and log, and the snapshot that the log goes on from
- * (section 7), with what of them is on stable storage.
+ * The persistent state of figure 2 (term, vote and log) and the latest snapshot (section 7). It
+ * also tracks how much of the log is durable.
  */
 public final class Storage {
   private final RaftRules rules;
-  private final WriteAheadLog<Change> wal;
+  private final WriteAheadLog<WalRecord> wal;
   private final RaftLog log;
   private final Cluster cluster;
   private final Disk disk;
@@ -45,12 +45,11 @@ public final class Storage {
     identityCell = Identity.cell(disk);
   }
 
-  /** Did this life find the disk blank? */
+  /** Returns whether the disk was blank when this incarnation started. */
   boolean isNew() {
     return isNew;
   }
 
-  /** Which disk this is. */
   long diskId() {
     return identity.disk();
   }
@@ -59,32 +58,32 @@ public final class Storage {
     return log;
   }
 
-  /** The newest. */
+  /** Returns the latest term and vote, which may not be durable yet. */
   public TermAndVote termAndVote() {
     return termAndVote;
   }
 
-  /** What the log goes on from; of index 0 when it goes back to its first entry. */
+  /** Returns the latest snapshot, whose index is 0 if nothing has been compacted. */
   Snapshot snapshot() {
     return snapshot;
   }
 
-  /** Writes a newer one; durable after the next sync. */
+  /** Writes a new term and vote, which are durable after the next sync. */
   public void save(TermAndVote newer) {
     termAndVote = newer;
     wal.append(new NewTermOrVote(newer));
   }
 
-  /** Gives up the entries up to an index for the state that they came to. */
+  /** Replaces the entries up to an index with a snapshot of the given state. */
   Snapshot compact(long index, List<Item> items) {
-    Cluster.Placed placed = cluster.at(index);
+    Cluster.IndexedConfiguration placed = cluster.at(index);
     Snapshot newer =
         new Snapshot(index, log.termAt(index), placed.configuration(), placed.index(), items);
     startFrom(newer, log.compact(index));
     return newer;
   }
 
-  /** Gives up the whole log for a snapshot of a server that knows better. */
+  /** Replaces the whole log with a snapshot from the leader. */
   void install(Snapshot newer) {
     long ownTerm = log.termAt(newer.lastIndex());
     log.replaceBy(newer, rules.termAtSnapshot(ownTerm, newer.lastTerm()));
@@ -99,9 +98,9 @@ public final class Storage {
   }
 
   /**
-   * Reads what earlier lives left.
+   * Recovers the state from disk.
    *
-   * @param random draws the number of a blank disk
+   * @param random draws the ID of a blank disk
    * @throws LostWriteException when the disk lost something that a sync had covered
    */
   void recover(RandomGenerator random) throws LostWriteException {
@@ -113,9 +112,9 @@ public final class Storage {
   }
 
   /**
-   * A disk without a record has promised nothing, and may as well be another. On any other, the
-   * number was durable before the first record was written: requests name it, nobody knows it
-   * before {@link #whenIdentified}, and answers to an earlier life are not heard.
+   * Reads the disk's identity, or creates one if the log is empty and so has promised nothing.
+   * Otherwise the ID was durable before the first record: requests must name it, it is only
+   * revealed by {@link #whenIdentified}, and responses to an earlier incarnation are ignored.
    */
   private Identity recoverIdentity(RandomGenerator random) throws LostWriteException {
     if (identityCell.read() instanceof Stored.Value<Identity>(Identity found)) {
@@ -130,7 +129,7 @@ public final class Storage {
     return drawn;
   }
 
-  private void replay(Change change) {
+  private void replay(WalRecord change) {
     switch (change) {
       case NewTermOrVote newer -> termAndVote = newer.value();
       case NewEntry newer -> log.replay(newer.index(), newer.entry());
@@ -147,13 +146,13 @@ public final class Storage {
     }
   }
 
-  /** Tells which disk this is, in a handler of its own, once the disk can never be another. */
+  /** Passes the disk ID to an action, in a separate handler, once the ID is durable. */
   void whenIdentified(LongConsumer action) {
     disk.sync(() -> action.accept(identity.disk()));
   }
 
   /**
-   * Runs an action once everything written so far is on stable storage: now, if it is.
+   * Runs an action once everything written so far is durable, at once if it already is.
    *
    * @param action runs as a handler of its own when it has to wait
    */

@@ -73,14 +73,14 @@ class FollowerReadsTest {
   @Test
   @DisplayName("a new leader tells no slot before it has executed what others had accepted")
   void newLeader() {
-    server.stand();
+    server.onElectionTimeout();
     server.promise("n2", 0, 0, new InSlot(1, new Acceptance(FIRST, A)));
     server.receive("n2", new AskReadSlot(OWN, 7));
     server.confirm("n2", 1);
-    assertThat(told()).isEmpty();
+    assertThat(onLeaderCommit()).isEmpty();
 
     server.accept("n2", 1, 1);
-    assertThat(told()).containsExactly(new ReadSlot(OWN, 7, 1));
+    assertThat(onLeaderCommit()).containsExactly(new ReadSlot(OWN, 7, 1));
   }
 
   @Test
@@ -89,10 +89,10 @@ class FollowerReadsTest {
     server.lead();
     server.receive("n2", new AskReadSlot(FIRST, 7));
     server.confirm("n2", 1);
-    assertThat(told()).isEmpty();
+    assertThat(onLeaderCommit()).isEmpty();
   }
 
-  private List<MultiPaxosMessage> told() {
+  private List<MultiPaxosMessage> onLeaderCommit() {
     return server.takeSent().stream()
         .map(Sent::message)
         .filter(ReadSlot.class::isInstance)

@@ -95,7 +95,7 @@ class LeaseTest {
   @DisplayName(
       "a lease is of no use before what an earlier leader may have acknowledged is executed")
   void earlierLeader() {
-    server.stand();
+    server.onElectionTimeout();
     server.promise("n2", 0, 0, new InSlot(1, new Acceptance(FIRST, A)));
     server.confirm("n2", server.beat());
     assertThat(readsAlone()).isFalse();

@@ -74,7 +74,7 @@ class MultiPaxosRulesTest {
 
   @Test
   @DisplayName("a leader's word tells the value that was accepted under the same ballot only")
-  void told() {
+  void onLeaderCommit() {
     assertThat(RULES.knowsValue(FIRST, FIRST)).isTrue();
     assertThat(RULES.knowsValue(FIRST, SECOND)).isFalse();
     assertThat(RULES.counts(FIRST, SECOND)).isFalse();

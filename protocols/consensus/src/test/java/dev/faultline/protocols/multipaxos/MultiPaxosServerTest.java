@@ -50,7 +50,7 @@ class MultiPaxosServerTest {
     Configuration members =
         new Configuration(
             List.of(member("n1", 0), member("n3", 0), member("n4", 7)), List.of(), List.of());
-    server.stand();
+    server.onElectionTimeout();
     server.promise("n2", 0, 0, new InSlot(1, new Acceptance(Ballot.NONE, members)));
     server.accept("n2", 1, 1);
     server.accept("n2", 2, 1);
@@ -91,7 +91,7 @@ class MultiPaxosServerTest {
   @Test
   @DisplayName("a leader learns from a member that knows more than it counted")
   void followerKnowsMore() {
-    server.stand();
+    server.onElectionTimeout();
     server.promise("n2", 0, 0, new InSlot(1, new Acceptance(Ballot.NONE, A)));
     server.takeSent();
 
@@ -141,7 +141,7 @@ class MultiPaxosServerTest {
   void ordersAfterRecovered() {
     Configuration two =
         new Configuration(List.of(member("n2", 0), member("n3", 0)), List.of(), List.of());
-    server.stand();
+    server.onElectionTimeout();
     server.promise("n2", 0, 0, new InSlot(1, new Acceptance(Ballot.NONE, two)));
     server.receive("admin", new Ask(1, new Order.Remove(NodeId.of("n2"))));
     assertThat(server.proposed()).containsExactly(1L);

@@ -84,14 +84,14 @@ final class OneServer {
     receive("c1", new ClientRequest(SESSION, sequence, new Get("k")));
   }
 
-  void stand() {
+  void onElectionTimeout() {
     context.timer("election timeout").fire();
     context.fakeDisk().completeSyncs();
   }
 
   /** Wins an election among three; nothing was accepted before. */
   void lead() {
-    stand();
+    onElectionTimeout();
     promise("n2", 0, 0);
     accept("n1", 1, 0);
     accept("n2", 1, 0);

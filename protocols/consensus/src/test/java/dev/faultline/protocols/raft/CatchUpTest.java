@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 class CatchUpTest {
   @Test
   @DisplayName("a short round suffices, and what came to the log meanwhile does not count")
-  void shortRound() {
+  void maxRoundNanos() {
     CatchUp catchUp = new CatchUp(100, 50, 1_000);
     assertThat(catchUp.reached(49, 60, 1_050)).isEqualTo(CatchUp.State.BEHIND);
     assertThat(catchUp.reached(50, 60, 1_099)).isEqualTo(CatchUp.State.CAUGHT_UP);

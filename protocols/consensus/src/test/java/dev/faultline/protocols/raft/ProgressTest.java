@@ -17,16 +17,16 @@ class ProgressTest {
   @DisplayName("one batch is under way until the logs are known to agree")
   void probes() {
     follower.sent(11);
-    assertThat(follower.isBusy()).isTrue();
+    assertThat(follower.isPaused()).isTrue();
 
     follower.matched(11);
 
-    assertThat(follower.hasUnderWay()).isFalse();
+    assertThat(follower.hasInFlight()).isFalse();
     follower.sent(12);
     follower.sent(13);
-    assertThat(follower.isBusy()).isFalse();
+    assertThat(follower.isPaused()).isFalse();
     follower.sent(15);
-    assertThat(follower.isBusy()).isTrue();
+    assertThat(follower.isPaused()).isTrue();
     assertThat(follower.nextIndex()).isEqualTo(12);
     assertThat(follower.nextUnsent()).isEqualTo(16);
   }
@@ -40,11 +40,11 @@ class ProgressTest {
     follower.sent(14);
 
     follower.matched(12);
-    assertThat(follower.isBusy()).isFalse();
+    assertThat(follower.isPaused()).isFalse();
     assertThat(follower.nextUnsent()).isEqualTo(15);
 
     follower.matched(14);
-    assertThat(follower.hasUnderWay()).isFalse();
+    assertThat(follower.hasInFlight()).isFalse();
     assertThat(follower.nextIndex()).isEqualTo(15);
   }
 
@@ -58,19 +58,19 @@ class ProgressTest {
     assertThat(follower.retryFrom(5)).isTrue();
 
     assertThat(follower.nextIndex()).isEqualTo(9);
-    assertThat(follower.hasUnderWay()).isFalse();
+    assertThat(follower.hasInFlight()).isFalse();
     follower.sent(9);
-    assertThat(follower.isBusy()).isTrue();
+    assertThat(follower.isPaused()).isTrue();
   }
 
   @Test
   @DisplayName("a snapshot is under way until the follower has all of it")
   void snapshot() {
     follower.begin(new Snapshot(7, 2, Configuration.NONE, 0, List.of()));
-    assertThat(follower.isBusy()).isTrue();
-    assertThat(follower.goOn(6, 3)).isFalse();
-    assertThat(follower.goOn(7, 0)).isFalse();
-    assertThat(follower.goOn(7, 3)).isTrue();
+    assertThat(follower.isPaused()).isTrue();
+    assertThat(follower.resumeSnapshot(6, 3)).isFalse();
+    assertThat(follower.resumeSnapshot(7, 0)).isFalse();
+    assertThat(follower.resumeSnapshot(7, 3)).isTrue();
     assertThat(follower.offset()).isEqualTo(3);
 
     follower.matched(6);
@@ -78,6 +78,6 @@ class ProgressTest {
     follower.matched(7);
 
     assertThat(follower.snapshot()).isNull();
-    assertThat(follower.isBusy()).isFalse();
+    assertThat(follower.isPaused()).isFalse();
   }
 }

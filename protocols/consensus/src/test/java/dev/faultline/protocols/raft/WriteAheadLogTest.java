@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.faultline.disk.Stored;
 import dev.faultline.protocols.durable.LostWriteException;
 import dev.faultline.protocols.durable.WriteAheadLog;
-import dev.faultline.protocols.raft.Change.NewEntry;
+import dev.faultline.protocols.raft.WalRecord.NewEntry;
 import dev.faultline.protocols.replicated.Command;
 import dev.faultline.testkit.FakeDisk;
 import java.util.ArrayList;
@@ -20,11 +20,11 @@ class WriteAheadLogTest {
   @Test
   @DisplayName("what was written comes back in order, and counts as durable after a sync")
   void comesBack() throws LostWriteException {
-    WriteAheadLog<Change> first = newLife();
+    WriteAheadLog<WalRecord> first = newLife();
     first.append(entry(1));
     first.append(entry(2));
 
-    WriteAheadLog<Change> second = new WriteAheadLog<>(disk);
+    WriteAheadLog<WalRecord> second = new WriteAheadLog<>(disk);
     assertThat(replay(second)).containsExactly(entry(1), entry(2));
 
     assertThat(second.isDurable()).isFalse();
@@ -36,7 +36,7 @@ class WriteAheadLogTest {
   @Test
   @DisplayName("a sync covers what was written before it, not after")
   void coversEarlierWrites() throws LostWriteException {
-    WriteAheadLog<Change> wal = newLife();
+    WriteAheadLog<WalRecord> wal = newLife();
     wal.append(entry(1));
     wal.sync(() -> {});
     wal.append(entry(2));
@@ -49,7 +49,7 @@ class WriteAheadLogTest {
   @Test
   @DisplayName("a torn end is cut off")
   void cutsTornEnd() throws LostWriteException {
-    WriteAheadLog<Change> wal = newLife();
+    WriteAheadLog<WalRecord> wal = newLife();
     wal.append(entry(1));
     wal.sync(() -> {});
     disk.completeSyncs();
@@ -64,7 +64,7 @@ class WriteAheadLogTest {
   @Test
   @DisplayName("a damaged record that a later one vouches for is no torn end")
   void noticesRot() throws LostWriteException {
-    WriteAheadLog<Change> wal = newLife();
+    WriteAheadLog<WalRecord> wal = newLife();
     wal.append(entry(1));
     wal.append(entry(2));
     wal.sync(() -> {});
@@ -81,7 +81,7 @@ class WriteAheadLogTest {
   @Test
   @DisplayName("what a new start makes superfluous goes once that start is durable")
   void startsAfresh() throws LostWriteException {
-    WriteAheadLog<Change> wal = newLife();
+    WriteAheadLog<WalRecord> wal = newLife();
     wal.append(entry(1));
     wal.append(entry(2));
     wal.startAfresh(entry(3));
@@ -98,7 +98,7 @@ class WriteAheadLogTest {
   @Test
   @DisplayName("a new start that a crash tears leaves what was there before")
   void tornStart() throws LostWriteException {
-    WriteAheadLog<Change> wal = newLife();
+    WriteAheadLog<WalRecord> wal = newLife();
     wal.append(entry(1));
     wal.startAfresh(entry(2));
     disk.crash();
@@ -110,7 +110,7 @@ class WriteAheadLogTest {
   @Test
   @DisplayName("a damaged start is never torn: what was before it is gone")
   void rottenStart() throws LostWriteException {
-    WriteAheadLog<Change> wal = newLife();
+    WriteAheadLog<WalRecord> wal = newLife();
     wal.append(entry(1));
     wal.startAfresh(entry(2));
     disk.completeSyncs();
@@ -123,36 +123,36 @@ class WriteAheadLogTest {
   @Test
   @DisplayName("records that were cut off and come back behind newer ones are ignored")
   void ignoresOldEnd() throws LostWriteException {
-    WriteAheadLog<Change> first = newLife();
+    WriteAheadLog<WalRecord> first = newLife();
     first.append(entry(1));
     first.append(entry(2));
     first.append(entry(3));
     disk.wal().damage(1);
     List<Stored<Object>> old = disk.wal().copy();
-    WriteAheadLog<Change> second = new WriteAheadLog<>(disk);
+    WriteAheadLog<WalRecord> second = new WriteAheadLog<>(disk);
     replay(second);
     second.append(entry(9));
     disk.wal().bringBackEndOf(old);
 
-    WriteAheadLog<Change> third = new WriteAheadLog<>(disk);
+    WriteAheadLog<WalRecord> third = new WriteAheadLog<>(disk);
     assertThat(replay(third)).containsExactly(entry(1), entry(9));
     third.append(entry(10));
     assertThat(replay(new WriteAheadLog<>(disk))).containsExactly(entry(1), entry(9), entry(10));
   }
 
-  private WriteAheadLog<Change> newLife() throws LostWriteException {
-    WriteAheadLog<Change> wal = new WriteAheadLog<>(disk);
+  private WriteAheadLog<WalRecord> newLife() throws LostWriteException {
+    WriteAheadLog<WalRecord> wal = new WriteAheadLog<>(disk);
     replay(wal);
     return wal;
   }
 
-  private static List<Change> replay(WriteAheadLog<Change> wal) throws LostWriteException {
-    List<Change> changes = new ArrayList<>();
+  private static List<WalRecord> replay(WriteAheadLog<WalRecord> wal) throws LostWriteException {
+    List<WalRecord> changes = new ArrayList<>();
     wal.recover(changes::add);
     return changes;
   }
 
-  private static Change entry(long index) {
+  private static WalRecord entry(long index) {
     return new NewEntry(index, new Entry(1, new Command.NoOp()));
   }
 }

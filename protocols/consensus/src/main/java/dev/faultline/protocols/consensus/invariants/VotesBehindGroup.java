@@ -20,10 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/**
- * When a group votes, enough of its members have: each of them had given the vote before, and they
- * are a quorum of the group.
- */
+/** Checks that each vote of a group is backed by earlier votes from a quorum of its members. */
 public final class VotesBehindGroup implements Invariant {
   private final String protocol;
   private final Groups groups;
@@ -35,7 +32,7 @@ public final class VotesBehindGroup implements Invariant {
   private record Acceptance(NodeId member, String key, Proposal proposal) {}
 
   /**
-   * @param protocol the first part of its name
+   * @param protocol the prefix of the invariant's name
    */
   public VotesBehindGroup(String protocol, Groups groups) {
     this.protocol = protocol;
@@ -49,8 +46,8 @@ public final class VotesBehindGroup implements Invariant {
 
   @Override
   public String reason() {
-    return "A group's vote stands for its members. If too few of them gave theirs, a decision"
-        + " could rest on servers that never agreed to it.";
+    return "A group's vote represents its members. If too few of them voted, a decision could"
+        + " rest on servers that never agreed to it.";
   }
 
   @Override
@@ -85,31 +82,31 @@ public final class VotesBehindGroup implements Invariant {
     } else if (fact instanceof ProposalAccepted(String key, Proposal proposal)) {
       acceptances.add(new Acceptance(node, key, proposal));
     } else if (fact instanceof GroupPromised(int number, String key, Ballot ballot, var voters)) {
-      List<NodeId> behind =
+      List<NodeId> backers =
           voters.stream()
               .filter(voter -> promises.contains(new Promise(voter, key, ballot)))
               .toList();
-      judge(number, Phase.PREPARE, behind, node, verdicts);
+      check(number, Phase.PREPARE, backers, node, verdicts);
     } else if (fact instanceof GroupAccepted(int number, String key, Proposal value, var voters)) {
-      List<NodeId> behind =
+      List<NodeId> backers =
           voters.stream()
               .filter(voter -> acceptances.contains(new Acceptance(voter, key, value)))
               .toList();
-      judge(number, Phase.ACCEPT, behind, node, verdicts);
+      check(number, Phase.ACCEPT, backers, node, verdicts);
     }
   }
 
-  private void judge(
-      int number, Phase phase, List<NodeId> behind, NodeId leader, Verdicts verdicts) {
+  private void check(
+      int number, Phase phase, List<NodeId> backers, NodeId leader, Verdicts verdicts) {
     Group group = groups.groups().get(number - 1);
     QuorumSystem quorums = group.quorums();
-    if (!quorums.isQuorum(phase, quorums.members().bits(behind))) {
+    if (!quorums.isQuorum(phase, quorums.members().bits(backers))) {
       verdicts.violated(
           List.of(verdicts.sighting()),
           "%s spoke for group %d with the votes of %s alone",
           leader,
           number,
-          behind);
+          backers);
     }
   }
 }

@@ -1,4 +1,4 @@
-/** What consensus by groups promises on top of what Paxos promises. */
+/** The invariants that group consensus adds to those of Paxos. */
 @API(status = API.Status.INTERNAL)
 @NullMarked
 package dev.faultline.protocols.consensus.invariants;

@@ -26,11 +26,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Consensus by groups with its servers and rules. */
+/** A deployment of group consensus: its servers, clients, invariants and fault budget. */
 final class ConsensusDeployment implements Deployment<ConsensusMessage> {
   static final String DECISION = "decision";
 
-  /** In each of two phases: to the leader, to the member, to the leader, to the proposer. */
+  /** Four hops in each of two phases: proposer to leader to member, and back. */
   private static final int HOPS = 8;
 
   private final ConsensusConfig config;
@@ -71,7 +71,7 @@ final class ConsensusDeployment implements Deployment<ConsensusMessage> {
     return all;
   }
 
-  /** As for Paxos: as many servers may stop as leave a quorum, whichever they are. */
+  /** As in Paxos, any servers may stop as long as a quorum is sure to remain. */
   @Override
   public FaultBudget budget() {
     return new FaultBudget(groups.quorums().survives(), 0, new ClockAssumption.None(), false);
@@ -85,8 +85,8 @@ final class ConsensusDeployment implements Deployment<ConsensusMessage> {
   }
 
   /**
-   * As for Paxos, after proposers have found out who leads the groups: in the worst case each group
-   * has one member up, the last one that is asked, and then the ballot has no patience left.
+   * Returns the Paxos bound plus the time to find the group leaders. In the worst case only the
+   * last member tried in each group is up, and the ballot times out as well.
    */
   @Override
   public Recovery recovery() {

@@ -13,11 +13,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** Consensus by groups and votes under its name. */
+/** The entry point of the protocol {@code consensus}: Paxos with hierarchical group quorums. */
 public final class ConsensusProtocol implements Protocol<ConsensusConfig> {
   static final String NAME = "consensus";
 
-  /** Members vote by the rules of Paxos, so these can be broken here as well. */
+  /** Members vote by the rules of Paxos, so these Paxos flaws apply here too. */
   private static final List<PaxosFlaw> FLAWS =
       List.of(PaxosFlaw.P01, PaxosFlaw.P02, PaxosFlaw.P04, PaxosFlaw.P06);
 

@@ -6,7 +6,7 @@ import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
 import java.util.List;
 
-/** A member took over its group from a silent leader. */
+/** A coverage goal: a member took over its group from an unresponsive leader. */
 final class GroupTakenOver implements Sometimes {
   @Override
   public String name() {

@@ -1,4 +1,4 @@
-/** Consensus by groups as a system under test: its name, budget and recovery bound. */
+/** Connects group consensus to the simulator: its name, fault budget and recovery bound. */
 @API(status = API.Status.INTERNAL)
 @NullMarked
 package dev.faultline.protocols.consensus.system;

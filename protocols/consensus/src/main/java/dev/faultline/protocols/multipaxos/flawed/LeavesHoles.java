@@ -5,9 +5,8 @@ import dev.faultline.protocols.multipaxos.MultiPaxosRules;
 import java.util.NavigableMap;
 
 /**
- * P07: a new leader proposes again what was accepted, and nothing in the slots between in which
- * nobody had accepted anything; what stands behind such a hole is never executed (summerset, pull
- * request 19, added "missing holes filling mechanism").
+ * P07: a new leader re-proposes accepted values but leaves the gaps between them empty, so later
+ * slots are never executed (summerset, pull request 19, added "missing holes filling mechanism").
  */
 final class LeavesHoles extends MultiPaxosRules {
   @Override

@@ -5,13 +5,13 @@ import dev.faultline.simulation.Flaw;
 import dev.faultline.simulation.KnownFlaw;
 import java.util.Arrays;
 
-/** The bugs that can be switched on, by their ids. */
+/** The Multi-Paxos flaws that can be switched on, by ID. */
 public enum MultiPaxosFlaw implements KnownFlaw<MultiPaxosRules> {
   P07(
-      "A new leader does not fill the holes between the slots that it recovers.",
+      "A new leader does not fill the gaps between the slots that it recovers.",
       "summerset pull request 19; Lamport 2001, section 3"),
   P08(
-      "A server that lost its disk votes at once as the member that it was.",
+      "A server that lost its disk votes at once under its old identity.",
       "Michael and others 2017, section 6, on Chandra and others 2007, section 5.1");
 
   private final String about;
@@ -23,7 +23,7 @@ public enum MultiPaxosFlaw implements KnownFlaw<MultiPaxosRules> {
   }
 
   /**
-   * The flaw of this id.
+   * Returns the flaw with this ID.
    *
    * @throws IllegalArgumentException when there is none
    */
@@ -40,7 +40,7 @@ public enum MultiPaxosFlaw implements KnownFlaw<MultiPaxosRules> {
   public MultiPaxosRules rules() {
     return switch (this) {
       case P07 -> new LeavesHoles();
-      case P08 -> new SpeaksForLostDisk();
+      case P08 -> new VotesAfterDiskLoss();
     };
   }
 

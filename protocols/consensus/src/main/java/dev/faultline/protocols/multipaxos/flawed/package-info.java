@@ -1,4 +1,4 @@
-/** Published bugs of Multi-Paxos: each the correct rules with one of them broken. */
+/** Published bugs of Multi-Paxos, each implemented by overriding one correct rule. */
 @API(status = API.Status.INTERNAL)
 @NullMarked
 package dev.faultline.protocols.multipaxos.flawed;

@@ -16,12 +16,12 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * An acceptor says that it accepted something once that is on stable storage, and comes back with
- * it as long as it has its disk (Simple, section 2.5). Without this rule a chosen value can be
- * lost, but not soon: this check sees the mistake itself.
+ * Checks that an acceptor reports an acceptance only once it is durable, and recovers it as long as
+ * it keeps its disk (Paxos Made Simple, section 2.5). A violation loses a chosen value only much
+ * later, so this check detects the root cause.
  */
 public final class AcceptedIsKept implements Invariant {
-  /** The last slot in which each accepted something. */
+  /** Each member's acceptance with the highest slot. */
   private final Map<Member, Sighting> last = new HashMap<>();
 
   @Override
@@ -31,8 +31,8 @@ public final class AcceptedIsKept implements Invariant {
 
   @Override
   public String reason() {
-    return "A server that says it has stored something is counted for a decision. If it forgets"
-        + " that, a few crashes could lose a confirmed write.";
+    return "An acceptance counts toward a quorum. If the acceptor forgets it, a few crashes could"
+        + " lose an acknowledged write.";
   }
 
   @Override
@@ -54,7 +54,7 @@ public final class AcceptedIsKept implements Invariant {
   public void on(Fact fact, NodeId node, Verdicts verdicts) {
     switch ((MultiPaxosFact) fact) {
       case Accepted accepted -> note(accepted, new Member(node, accepted.disk()), verdicts);
-      case Recovered recovered -> judge(recovered, new Member(node, recovered.disk()), verdicts);
+      case Recovered recovered -> check(recovered, new Member(node, recovered.disk()), verdicts);
       default -> {}
     }
   }
@@ -70,7 +70,7 @@ public final class AcceptedIsKept implements Invariant {
     return ((Accepted) accepted.fact()).slot();
   }
 
-  private void judge(Recovered recovered, Member acceptor, Verdicts verdicts) {
+  private void check(Recovered recovered, Member acceptor, Verdicts verdicts) {
     Sighting before = last.get(acceptor);
     if (before != null && slot(before) > recovered.lastSlot()) {
       verdicts.violated(

@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** What a client was told to have taken effect was chosen, in the slot that it was told for. */
+/** Checks that each write acknowledged to a client was chosen in the acknowledged slot. */
 public final class AcknowledgedIsChosen implements Invariant {
   private final Map<Long, Sighting> chosen = new HashMap<>();
 
@@ -28,7 +28,7 @@ public final class AcknowledgedIsChosen implements Invariant {
   @Override
   public String reason() {
     return "A client that was told \"done\" will not ask again. If its write is not what was"
-        + " decided, it could be missing for ever.";
+        + " decided, it could be missing forever.";
   }
 
   @Override
@@ -45,12 +45,12 @@ public final class AcknowledgedIsChosen implements Invariant {
   public void on(Fact fact, NodeId node, Verdicts verdicts) {
     switch ((MultiPaxosFact) fact) {
       case Chosen now -> chosen.putIfAbsent(now.slot(), verdicts.sighting());
-      case Acknowledged acknowledged -> judge(acknowledged, node, verdicts);
+      case Acknowledged acknowledged -> check(acknowledged, node, verdicts);
       default -> {}
     }
   }
 
-  private void judge(Acknowledged acknowledged, NodeId node, Verdicts verdicts) {
+  private void check(Acknowledged acknowledged, NodeId node, Verdicts verdicts) {
     Sighting seen = chosen.get(acknowledged.slot());
     if (!isCommandOf(seen, acknowledged)) {
       Sighting now = verdicts.sighting();

@@ -16,8 +16,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * In each slot a single value is chosen, and that is what every server executes (Simple, section
- * 2.1: "Only a single value is chosen").
+ * In each slot a single value is chosen, and that is what every server executes (Paxos Made Simple,
+ * section 2.1: "Only a single value is chosen").
  */
 public final class Agreement implements Invariant {
   private final Map<Long, Known> known = new HashMap<>();
@@ -48,13 +48,13 @@ public final class Agreement implements Invariant {
   @Override
   public void on(Fact fact, NodeId node, Verdicts verdicts) {
     switch ((MultiPaxosFact) fact) {
-      case Chosen chosen -> judge(chosen.slot(), chosen.value(), node, verdicts);
-      case Executed executed -> judge(executed.slot(), executed.value(), node, verdicts);
+      case Chosen chosen -> check(chosen.slot(), chosen.value(), node, verdicts);
+      case Executed executed -> check(executed.slot(), executed.value(), node, verdicts);
       default -> {}
     }
   }
 
-  private void judge(long slot, Command value, NodeId node, Verdicts verdicts) {
+  private void check(long slot, Command value, NodeId node, Verdicts verdicts) {
     Known before = known.get(slot);
     if (before == null) {
       known.put(slot, new Known(value, verdicts.sighting()));

@@ -22,17 +22,18 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What a leader takes for chosen was accepted, under its ballot and durably, by a quorum of the
- * members that decide on the slot (Simple, section 2.2; Reconfiguring a State Machine, section 3).
+ * Checks that a value that a leader considers chosen was durably accepted under its ballot by a
+ * quorum of the slot's voters (Paxos Made Simple, section 2.2; Reconfiguring a State Machine,
+ * section 3).
  */
 public final class ChosenByQuorum implements Invariant {
   private final Configurations configurations;
-  private final Map<Place, List<Member>> acceptances = new HashMap<>();
+  private final Map<SlotBallot, List<Member>> acceptances = new HashMap<>();
 
-  private record Place(long slot, Ballot ballot) {}
+  private record SlotBallot(long slot, Ballot ballot) {}
 
   /**
-   * @param configurations at the start of the run; it learns of later ones itself
+   * @param configurations the initial configuration; the check adds later ones itself
    */
   public ChosenByQuorum(Configurations configurations) {
     this.configurations = configurations;
@@ -45,8 +46,8 @@ public final class ChosenByQuorum implements Invariant {
 
   @Override
   public String reason() {
-    return "A write is decided once enough members have stored it under the same ballot. With"
-        + " fewer, the others could still decide for another one in its place.";
+    return "A value is chosen once a quorum has accepted it under the same ballot. With fewer"
+        + " acceptors, the others could still choose another value for the slot.";
   }
 
   @Override
@@ -65,17 +66,17 @@ public final class ChosenByQuorum implements Invariant {
       case Accepted accepted ->
           acceptances
               .computeIfAbsent(
-                  new Place(accepted.slot(), accepted.ballot()), place -> new ArrayList<>())
+                  new SlotBallot(accepted.slot(), accepted.ballot()), place -> new ArrayList<>())
               .add(new Member(node, accepted.disk()));
-      case Chosen chosen -> judge(chosen, node, verdicts);
+      case Chosen chosen -> check(chosen, node, verdicts);
       case Executed(long slot, Configuration configuration) ->
           configurations.chosen(slot, configuration);
       default -> {}
     }
   }
 
-  private void judge(Chosen chosen, NodeId node, Verdicts verdicts) {
-    Place place = new Place(chosen.slot(), chosen.ballot());
+  private void check(Chosen chosen, NodeId node, Verdicts verdicts) {
+    SlotBallot place = new SlotBallot(chosen.slot(), chosen.ballot());
     List<Member> members = acceptances.getOrDefault(place, List.of());
     Tally tally = configurations.at(chosen.slot()).tally(Phase.ACCEPT);
     members.forEach(tally::add);

@@ -16,19 +16,18 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A leader proposes for slots of which it knows who decides on them: no more than a window ahead of
- * those that it knows to be chosen (Simple, section 3). Without this rule servers that are members
- * no more can choose a value, but only while the members change: this check sees the mistake
- * itself.
+ * Checks that a leader proposes at most a window beyond the last slot that it knows to be chosen,
+ * so that it knows the voters (Paxos Made Simple, section 3). A violation lets removed servers
+ * choose a value, but only during a reconfiguration, so this check detects the root cause.
  */
 public final class DecidersAreKnown implements Invariant {
   private final int window;
 
-  /** Up to here each server has executed what was chosen. */
+  /** The last slot that each server has executed. */
   private final Map<NodeId, Long> executed = new HashMap<>();
 
   /**
-   * @param window how many slots later a configuration governs than it was chosen
+   * @param window the delay in slots before a chosen configuration takes effect
    */
   public DecidersAreKnown(int window) {
     this.window = window;
@@ -41,8 +40,8 @@ public final class DecidersAreKnown implements Invariant {
 
   @Override
   public String reason() {
-    return "Who decides can change while the system runs. A leader that runs too far ahead may ask"
-        + " servers that have no say any more.";
+    return "Membership can change while the system runs. A leader that proposes too far ahead may"
+        + " count servers that are no longer voters.";
   }
 
   @Override
@@ -66,12 +65,12 @@ public final class DecidersAreKnown implements Invariant {
       case Recovered recovered -> executed.put(node, recovered.snapshot());
       case InstalledSnapshot installed -> executed.put(node, installed.slot());
       case Executed now -> executed.put(node, now.slot());
-      case Proposed proposed -> judge(proposed, node, verdicts);
+      case Proposed proposed -> check(proposed, node, verdicts);
       default -> {}
     }
   }
 
-  private void judge(Proposed proposed, NodeId node, Verdicts verdicts) {
+  private void check(Proposed proposed, NodeId node, Verdicts verdicts) {
     long known = executed.getOrDefault(node, 0L);
     if (proposed.slot() > known + window) {
       verdicts.violated(

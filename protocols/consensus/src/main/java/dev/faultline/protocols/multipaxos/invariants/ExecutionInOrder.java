@@ -15,8 +15,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * In each life a server executes every slot once, in order, without a gap but for what a snapshot
- * stands for (Simple, section 3).
+ * Checks that each incarnation of a server executes every slot once and in order, skipping only
+ * slots that a snapshot covers (Paxos Made Simple, section 3).
  */
 public final class ExecutionInOrder implements Invariant {
   private final Map<NodeId, Long> executed = new HashMap<>();
@@ -28,8 +28,8 @@ public final class ExecutionInOrder implements Invariant {
 
   @Override
   public String reason() {
-    return "Commands build on each other. A server that leaves one out, or executes it again, can"
-        + " end up with other data than the rest.";
+    return "Commands depend on earlier ones. A server that skips or repeats one can end up with"
+        + " different data from the rest.";
   }
 
   @Override
@@ -47,12 +47,12 @@ public final class ExecutionInOrder implements Invariant {
     switch ((MultiPaxosFact) fact) {
       case Recovered recovered -> executed.put(node, recovered.snapshot());
       case InstalledSnapshot installed -> executed.put(node, installed.slot());
-      case Executed now -> judge(now.slot(), node, verdicts);
+      case Executed now -> check(now.slot(), node, verdicts);
       default -> {}
     }
   }
 
-  private void judge(long slot, NodeId node, Verdicts verdicts) {
+  private void check(long slot, NodeId node, Verdicts verdicts) {
     long last = executed.getOrDefault(node, 0L);
     executed.put(node, slot);
     if (slot != last + 1) {

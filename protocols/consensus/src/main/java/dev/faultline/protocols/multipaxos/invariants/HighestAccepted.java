@@ -29,32 +29,32 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * A leader proposes for a slot by the promises of a quorum of those who decide on it: the value of
- * the highest ballot that they had accepted there, and one of its own only where they had accepted
- * none (Simple, section 2.2, P2c). Without this rule a chosen value can be replaced, but seldom was
- * one chosen: this check sees the mistake itself.
+ * Checks that a leader proposes the highest-ballot value that a quorum of the slot's voters had
+ * accepted, and its own value only if they had accepted none (Paxos Made Simple, section 2.2, P2c).
+ * A violation seldom replaces a chosen value, so this check detects the root cause.
  *
- * <p>A leader need not wait for every promise, so any quorum of those who promised may be the one
- * that it went by. And an acceptor can tell what it accepted before it reports that here, when a
- * later sync of its disk ends before an earlier one: so the value may be any that was proposed.
+ * <p>A leader need not wait forevery promise, so any quorum of those who promised may be the one
+ * that it used. And an acceptor can include an acceptance in a promise before it reports the fact,
+ * when a later sync of its disk ends before an earlier one: so the value may be any that was
+ * proposed.
  */
 public final class HighestAccepted implements Invariant {
   private final Configurations configurations;
   private final Map<Ballot, Set<Member>> promised = new HashMap<>();
 
-  /** By slot and ballot. */
+  /** The proposals, by slot and ballot. */
   private final Map<Long, NavigableMap<Ballot, Proposal>> proposals = new HashMap<>();
 
-  /** By leader, whose promises were found to be enough. */
-  private final Map<NodeId, Mandate> mandates = new HashMap<>();
+  /** For each leader, the ballot and electorate whose promises were last checked. */
+  private final Map<NodeId, PromiseQuorum> checkedQuorums = new HashMap<>();
 
-  /** What was proposed, and who accepted it so far, each once. */
+  /** A proposed value and the acceptors that have accepted it so far. */
   private record Proposal(Command value, Set<Member> acceptors) {}
 
-  private record Mandate(Ballot ballot, Electorate electorate) {}
+  private record PromiseQuorum(Ballot ballot, Electorate electorate) {}
 
   /**
-   * @param configurations at the start of the run; it learns of later ones itself
+   * @param configurations the initial configuration; the check adds later ones itself
    */
   public HighestAccepted(Configurations configurations) {
     this.configurations = configurations;
@@ -67,8 +67,8 @@ public final class HighestAccepted implements Invariant {
 
   @Override
   public String reason() {
-    return "A value that others have accepted may be decided already, so a new leader has to go on"
-        + " with it. If it takes another, a confirmed write could be replaced.";
+    return "An accepted value may already be chosen, so a new leader must propose it again. If it"
+        + " proposes another, an acknowledged write could be replaced.";
   }
 
   @Override
@@ -96,7 +96,7 @@ public final class HighestAccepted implements Invariant {
       case Accepted(long disk, long slot, Ballot ballot, Command value) ->
           proposal(slot, ballot, value).acceptors().add(new Member(node, disk));
       case Proposed proposed -> {
-        judge(proposed, node, verdicts);
+        check(proposed, node, verdicts);
         proposal(proposed.slot(), proposed.ballot(), proposed.value());
       }
       case Executed(long slot, Configuration configuration) ->
@@ -111,13 +111,14 @@ public final class HighestAccepted implements Invariant {
         .computeIfAbsent(ballot, absent -> new Proposal(value, new HashSet<>(4)));
   }
 
-  private void judge(Proposed proposed, NodeId node, Verdicts verdicts) {
+  private void check(Proposed proposed, NodeId node, Verdicts verdicts) {
     Electorate electorate = configurations.at(proposed.slot());
     Set<Member> acceptors = promised.getOrDefault(proposed.ballot(), Set.of());
     NavigableMap<Ballot, Proposal> slot = proposals.get(proposed.slot());
     if (slot == null || slot.headMap(proposed.ballot()).isEmpty()) {
-      judgeMandate(new Mandate(proposed.ballot(), electorate), acceptors, node, verdicts);
-    } else if (!isQuorum(freeToTell(proposed, slot, acceptors), electorate)) {
+      checkPromiseQuorum(
+          new PromiseQuorum(proposed.ballot(), electorate), acceptors, node, verdicts);
+    } else if (!isQuorum(compatibleAcceptors(proposed, slot, acceptors), electorate)) {
       verdicts.violated(
           List.of(verdicts.sighting()),
           "%s proposed for slot %d under ballot %s, not what is highest of what a quorum accepted",
@@ -128,10 +129,10 @@ public final class HighestAccepted implements Invariant {
   }
 
   /**
-   * Of those who promised, all who had accepted nothing after the value was last proposed; where it
-   * never was, nothing at all. If they are no quorum, no smaller set is one.
+   * Returns the promisers that accepted nothing after this value was last proposed, or nothing at
+   * all if it is new. If they are not a quorum, no subset is.
    */
-  private static Set<Member> freeToTell(
+  private static Set<Member> compatibleAcceptors(
       Proposed proposed, NavigableMap<Ballot, Proposal> slot, Set<Member> acceptors) {
     Set<Member> free = new LinkedHashSet<>(acceptors);
     for (Proposal earlier : slot.headMap(proposed.ballot(), false).descendingMap().values()) {
@@ -143,18 +144,18 @@ public final class HighestAccepted implements Invariant {
     return free;
   }
 
-  /** Nobody had accepted anything: it is enough that a quorum promised, be it for many slots. */
-  private void judgeMandate(
-      Mandate mandate, Set<Member> acceptors, NodeId node, Verdicts verdicts) {
-    if (mandate.equals(mandates.put(node, mandate))) {
+  /** Checks that a quorum promised, which is enough for all slots without earlier proposals. */
+  private void checkPromiseQuorum(
+      PromiseQuorum quorum, Set<Member> acceptors, NodeId node, Verdicts verdicts) {
+    if (quorum.equals(checkedQuorums.put(node, quorum))) {
       return;
     }
-    if (!isQuorum(acceptors, mandate.electorate())) {
+    if (!isQuorum(acceptors, quorum.electorate())) {
       verdicts.violated(
           List.of(verdicts.sighting()),
           "%s proposed under ballot %s, which only %s promised",
           node,
-          mandate.ballot(),
+          quorum.ballot(),
           acceptors);
     }
   }

@@ -17,11 +17,11 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A leader proposes something for every slot from the first that it does not know to be chosen: no
- * later one could ever be executed behind a hole (Simple, section 3).
+ * Checks that a leader proposes forevery slot from the first one that it does not know to be
+ * chosen, since no slot after a gap can be executed (Paxos Made Simple, section 3).
  */
 public final class HolesAreFilled implements Invariant {
-  /** Of each server that led: up to here it has proposed or executed every slot. */
+  /** For each past or present leader, the slot up to which it proposed or executed all slots. */
   private final Map<NodeId, Long> filled = new HashMap<>();
 
   @Override
@@ -31,8 +31,8 @@ public final class HolesAreFilled implements Invariant {
 
   @Override
   public String reason() {
-    return "Servers execute slot after slot. Behind an empty one everything waits, and clients"
-        + " wait with it.";
+    return "Servers execute slots in order. An empty slot blocks all later ones, and the clients"
+        + " that wait for them.";
   }
 
   @Override
@@ -59,12 +59,12 @@ public final class HolesAreFilled implements Invariant {
           filled.computeIfPresent(node, (server, last) -> Math.max(last, executed.slot()));
       case InstalledSnapshot installed ->
           filled.computeIfPresent(node, (server, last) -> Math.max(last, installed.slot()));
-      case Proposed proposed -> judge(proposed.slot(), node, verdicts);
+      case Proposed proposed -> check(proposed.slot(), node, verdicts);
       default -> {}
     }
   }
 
-  private void judge(long slot, NodeId node, Verdicts verdicts) {
+  private void check(long slot, NodeId node, Verdicts verdicts) {
     Long last = filled.put(node, slot);
     if (last != null && slot > last + 1) {
       verdicts.violated(

@@ -25,7 +25,7 @@ public final class LeaderHasQuorum extends LeadsWithQuorum {
 
   @Override
   public List<Class<? extends Fact>> observes() {
-    // Leaders are only counted: a check that never saw a fact would pass for one not made.
+    // BecameLeader is only counted: a check that sees no fact would be reported as not run.
     return List.of(BecameLeader.class, LostQuorum.class);
   }
 

@@ -11,10 +11,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Who leads, or hears a leader, helps nobody to replace it, unless that leader wants it (as in
- * Raft: Ongaro's dissertation, sections 4.2.3 and 9.6), where servers are set up to go by that. A
- * system without this rule may have a leader all the time, and may have none for ever: this check
- * sees the mistake itself.
+ * Checks that, where configured, a server that leads or hears from a leader ignores candidates that
+ * the leader does not endorse (as in Raft: Ongaro's dissertation, sections 4.2.3 and 9.6). A
+ * violation may or may not cost availability, so this check detects the root cause.
  */
 public final class LeadersAreHeeded implements Invariant {
   @Override
@@ -24,8 +23,8 @@ public final class LeadersAreHeeded implements Invariant {
 
   @Override
   public String reason() {
-    return "Whoever helps to replace a leader that works interrupts the service, and if it happens"
-        + " again and again, clients get no answers.";
+    return "Replacing a healthy leader interrupts the service, and if it keeps happening, clients"
+        + " get no responses.";
   }
 
   @Override
@@ -40,7 +39,7 @@ public final class LeadersAreHeeded implements Invariant {
 
   @Override
   public List<Class<? extends Fact>> observes() {
-    // Leaders are only counted: a check that never saw a fact would pass for one not made.
+    // BecameLeader is only counted: a check that sees no fact would be reported as not run.
     return List.of(BecameLeader.class, HeededRival.class);
   }
 

@@ -25,11 +25,11 @@ import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
 import java.util.Optional;
 
-/** What the facts of Multi-Paxos say about the things that its rules compare. */
+/** Maps Multi-Paxos facts to claims: the subjects and values that the invariants compare. */
 final class MultiPaxosClaims {
   private MultiPaxosClaims() {}
 
-  /** Which value servers hold for that of a slot, from its proposal to its execution. */
+  /** Claims the value of a slot, from its proposal to its execution. */
   static Optional<Claim> valueOfSlot(Fact fact) {
     return Optional.ofNullable(
         switch (fact) {
@@ -41,7 +41,7 @@ final class MultiPaxosClaims {
         });
   }
 
-  /** Whose command a slot holds. */
+  /** Claims which client's command a slot holds. */
   static Optional<Claim> clientOfSlot(Fact fact) {
     return Optional.ofNullable(
         switch (fact) {
@@ -52,8 +52,8 @@ final class MultiPaxosClaims {
   }
 
   /**
-   * Under which ballot servers accepted something for a slot, or take it for chosen. Whoever has
-   * another disk than at the start may not be the member that it was.
+   * Claims the ballot under which a slot was accepted or chosen. It marks acceptors with a new
+   * disk, which may no longer be the same member.
    */
   static Optional<Claim> ballotOfSlot(Fact fact) {
     return Optional.ofNullable(
@@ -67,7 +67,7 @@ final class MultiPaxosClaims {
         });
   }
 
-  /** Which value stands for a slot under a ballot. */
+  /** Claims the value for a slot and ballot. */
   static Optional<Claim> valueOfBallot(Fact fact) {
     return Optional.ofNullable(
         switch (fact) {
@@ -82,7 +82,7 @@ final class MultiPaxosClaims {
     return new Claim("slot " + slot + " under ballot " + ballot, Labels.of(value));
   }
 
-  /** For which slots the leader of a ballot proposes. */
+  /** Claims the slots for which a ballot's leader proposes. */
   static Optional<Claim> slotsOfBallot(Fact fact) {
     return Optional.ofNullable(
         switch (fact) {
@@ -93,7 +93,7 @@ final class MultiPaxosClaims {
         });
   }
 
-  /** Who leads with a ballot, and whom others would have instead. */
+  /** Claims the leader of a ballot, or the rival candidate that a server considered. */
   static Optional<Claim> leaderOfBallot(Fact fact) {
     return Optional.ofNullable(
         switch (fact) {
@@ -108,7 +108,7 @@ final class MultiPaxosClaims {
     return new Claim(ballot(ballot), server.name());
   }
 
-  /** Which ballot a server heeds. */
+  /** Claims the ballot that a server has promised. */
   static Optional<Claim> ballotOfServer(Fact fact, NodeId node) {
     return Optional.ofNullable(
         switch (fact) {
@@ -123,7 +123,7 @@ final class MultiPaxosClaims {
     return new Claim("the promise of " + node, ballot(ballot));
   }
 
-  /** For which slots a server has accepted something. */
+  /** Claims the slots in which a server has accepted a value. */
   static Optional<Claim> slotsAccepted(Fact fact, NodeId node) {
     return Optional.ofNullable(
         switch (fact) {
@@ -137,14 +137,14 @@ final class MultiPaxosClaims {
     return new Claim("what " + node + " accepted", slot(slot));
   }
 
-  /** Up to which slot a server has executed, and for which it proposes. */
+  /** Claims the slot that a server has executed or proposes for. */
   static Optional<Claim> slotsKnown(Fact fact, NodeId node) {
     return fact instanceof Proposed proposed
         ? Optional.of(ofKnown(node, proposed.slot()))
         : slotsExecuted(fact, node);
   }
 
-  /** Up to which slot a server has executed. */
+  /** Claims the last slot that a server has executed. */
   static Optional<Claim> slotsExecuted(Fact fact, NodeId node) {
     return Optional.ofNullable(
         switch (fact) {
@@ -159,7 +159,7 @@ final class MultiPaxosClaims {
     return new Claim("the slots of " + node, slot(slot));
   }
 
-  /** In which slot the members change. */
+  /** Claims the slot of a membership change. */
   static Optional<Claim> changeOfMembers(Fact fact) {
     return Optional.ofNullable(
         switch (fact) {
@@ -174,8 +174,8 @@ final class MultiPaxosClaims {
   }
 
   /**
-   * Which leader answers reads, and whether there is a newer one. Answers to writes say nothing
-   * here, for there are thousands.
+   * Claims the ballot of each new leader and of each leader that serves reads. Acknowledged writes
+   * are omitted because there are thousands.
    */
   static Optional<Claim> reads(Fact fact) {
     return Optional.ofNullable(
@@ -192,7 +192,7 @@ final class MultiPaxosClaims {
     return new Claim("who leads", ballot(ballot));
   }
 
-  /** What a server's state was after a slot. */
+  /** Claims the digest of a server's state after a slot. */
   static Optional<Claim> stateAfterSlot(Fact fact) {
     return Optional.ofNullable(
         switch (fact) {

@@ -20,21 +20,20 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A leader changes the members once the last change that it knows of governs, and builds on it
- * (Reconfiguring a State Machine, section 3). Without this rule a server that was added can be
- * missing again, and one that was removed can be back, but only if both changes were on their way
- * at once: this check sees the mistake itself.
+ * Checks that a leader proposes a membership change only once the last one that it knows is in
+ * effect (Reconfiguring a State Machine, section 3). A violation can undo an addition or a removal,
+ * but only if two changes overlap, so this check detects the root cause.
  *
- * <p>What an earlier leader had proposed for a slot, a later one may have to propose there again
- * (Simple, section 2.2, P2c), though others meanwhile changed the members in a slot before.
+ * <p>A later leader may have to re-propose an earlier leader's change (Paxos Made Simple, section
+ * 2.2, P2c), even if an earlier slot has changed the membership since.
  */
 public final class OneChangeAtATime implements Invariant {
   private final int window;
 
-  /** By server, the last change that it executed. */
+  /** The last membership change that each server executed. */
   private final Map<NodeId, Sighting> executed = new HashMap<>();
 
-  /** By leader, the last change that was its own. */
+  /** The last membership change that each leader initiated. */
   private final Map<NodeId, Sighting> begun = new HashMap<>();
 
   private final Set<Change> proposed = new HashSet<>();
@@ -42,7 +41,7 @@ public final class OneChangeAtATime implements Invariant {
   private record Change(long slot, Configuration next) {}
 
   /**
-   * @param window how many slots later a configuration governs than it was chosen
+   * @param window the delay in slots before a chosen configuration takes effect
    */
   public OneChangeAtATime(int window) {
     this.window = window;
@@ -55,8 +54,8 @@ public final class OneChangeAtATime implements Invariant {
 
   @Override
   public String reason() {
-    return "Two changes at once do not know of each other: a server that was added can be missing"
-        + " again, and one that was removed can be back.";
+    return "Overlapping membership changes can undo each other: an added server can be dropped,"
+        + " or a removed one can return.";
   }
 
   @Override
@@ -80,17 +79,17 @@ public final class OneChangeAtATime implements Invariant {
       case Executed(long slot, Configuration next) -> executed.put(node, verdicts.sighting());
       case Proposed(long slot, Ballot ballot, Configuration next)
           when proposed.add(new Change(slot, next)) -> {
-        judge(slot, executed.get(node), node, verdicts);
+        check(slot, executed.get(node), node, verdicts);
         Sighting before = begun.put(node, verdicts.sighting());
         if (before != null && ((Proposed) before.fact()).ballot().equals(ballot)) {
-          judge(slot, before, node, verdicts);
+          check(slot, before, node, verdicts);
         }
       }
       default -> {}
     }
   }
 
-  private void judge(long slot, @Nullable Sighting before, NodeId node, Verdicts verdicts) {
+  private void check(long slot, @Nullable Sighting before, NodeId node, Verdicts verdicts) {
     if (before != null && slot < slot(before) + window) {
       verdicts.violated(
           List.of(before, verdicts.sighting()),

@@ -14,13 +14,13 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Under a ballot one value is proposed for a slot, and only by the server whose ballot it is
- * (Simple, section 2.2: different proposals have different numbers).
+ * Under a ballot one value is proposed for a slot, and only by the server whose ballot it is (Paxos
+ * Made Simple, section 2.2: different proposals have different numbers).
  */
 public final class OneValuePerBallot implements Invariant {
-  private final Map<Place, Sighting> proposals = new HashMap<>();
+  private final Map<SlotBallot, Sighting> proposals = new HashMap<>();
 
-  private record Place(long slot, Ballot ballot) {}
+  private record SlotBallot(long slot, Ballot ballot) {}
 
   @Override
   public String name() {
@@ -29,8 +29,8 @@ public final class OneValuePerBallot implements Invariant {
 
   @Override
   public String reason() {
-    return "Votes are counted by ballot. If one ballot stands for two values, votes for different"
-        + " values add up, and servers could take both for decided.";
+    return "Votes are counted by ballot. If one ballot carries two values, their votes add up,"
+        + " and servers could consider both chosen.";
   }
 
   @Override
@@ -46,17 +46,18 @@ public final class OneValuePerBallot implements Invariant {
   @Override
   public void on(Fact fact, NodeId node, Verdicts verdicts) {
     if (fact instanceof Proposed proposed) {
-      judge(proposed, node, verdicts);
+      check(proposed, node, verdicts);
     }
   }
 
-  private void judge(Proposed proposed, NodeId node, Verdicts verdicts) {
+  private void check(Proposed proposed, NodeId node, Verdicts verdicts) {
     Sighting now = verdicts.sighting();
     if (!proposed.ballot().server().equals(node)) {
       verdicts.violated(
           List.of(now), "%s proposed under ballot %s, not its own", node, proposed.ballot());
     }
-    Sighting before = proposals.putIfAbsent(new Place(proposed.slot(), proposed.ballot()), now);
+    Sighting before =
+        proposals.putIfAbsent(new SlotBallot(proposed.slot(), proposed.ballot()), now);
     if (before != null && !before.fact().equals(proposed)) {
       verdicts.violated(
           List.of(before, now),

@@ -18,8 +18,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * An acceptor keeps what it promised: it answers under no lower ballot than it did before, in this
- * life or, as long as it has its disk, in a later one (Simple, section 2.2, P1a, and section 2.5).
+ * Checks that an acceptor's promised ballot never decreases, even across restarts, as long as it
+ * keeps its disk (Paxos Made Simple, section 2.2, P1a, and section 2.5).
  */
 public final class PromisesGrow implements Invariant {
   private final Map<Member, Kept> acceptors = new HashMap<>();
@@ -33,8 +33,8 @@ public final class PromisesGrow implements Invariant {
 
   @Override
   public String reason() {
-    return "A server has to keep its word, even when it restarts. If it goes back to an earlier"
-        + " leader, that one can decide something that later ones know nothing of.";
+    return "An acceptor must keep its promises across restarts. If it follows an earlier leader"
+        + " again, that leader can choose a value that later leaders do not know of.";
   }
 
   @Override
@@ -51,16 +51,16 @@ public final class PromisesGrow implements Invariant {
   public void on(Fact fact, NodeId node, Verdicts verdicts) {
     switch ((MultiPaxosFact) fact) {
       case Promised promised ->
-          judge(new Member(node, promised.disk()), promised.ballot(), verdicts);
+          check(new Member(node, promised.disk()), promised.ballot(), verdicts);
       case Accepted accepted ->
-          judge(new Member(node, accepted.disk()), accepted.ballot(), verdicts);
+          check(new Member(node, accepted.disk()), accepted.ballot(), verdicts);
       case Recovered recovered ->
-          judge(new Member(node, recovered.disk()), recovered.promised(), verdicts);
+          check(new Member(node, recovered.disk()), recovered.promised(), verdicts);
       default -> {}
     }
   }
 
-  private void judge(Member acceptor, Ballot ballot, Verdicts verdicts) {
+  private void check(Member acceptor, Ballot ballot, Verdicts verdicts) {
     Sighting now = verdicts.sighting();
     Kept before = acceptors.put(acceptor, new Kept(ballot, now));
     if (before != null && ballot.compareTo(before.ballot()) < 0) {

@@ -23,16 +23,16 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Those whose promises let a leader propose for a slot, and those whose acceptances chose a value
- * there, have a member in common, whatever the ballots are and whoever became a member since
- * (Simple, section 2.2, P2c; Flexible, section 4).
+ * Checks that every phase 1 quorum and every phase 2 quorum used for a slot share a member, across
+ * all ballots and reconfigurations (Paxos Made Simple, section 2.2, P2c; Flexible Paxos, section
+ * 4).
  */
 public final class QuorumsIntersect implements Invariant {
   private final Map<Ballot, Set<Member>> promised = new HashMap<>();
-  private final Map<Place, Set<Member>> accepted = new HashMap<>();
+  private final Map<SlotBallot, Set<Member>> accepted = new HashMap<>();
   private final TakenQuorums<Long, Member> taken = new TakenQuorums<>();
 
-  private record Place(long slot, Ballot ballot) {}
+  private record SlotBallot(long slot, Ballot ballot) {}
 
   @Override
   public String name() {
@@ -41,8 +41,8 @@ public final class QuorumsIntersect implements Invariant {
 
   @Override
   public String reason() {
-    return "The servers behind a decision and those behind a new leader need one in common, who"
-        + " tells of the decision. Without it, a confirmed write could be replaced.";
+    return "The quorum that chose a value and the quorum that elects a new leader must share a"
+        + " server, which reports the value. Otherwise an acknowledged write could be replaced.";
   }
 
   @Override
@@ -62,9 +62,9 @@ public final class QuorumsIntersect implements Invariant {
       case Accepted(long disk, long slot, Ballot ballot, var value) ->
           accepted(slot, ballot).add(new Member(node, disk));
       case Proposed(long slot, Ballot ballot, var value) ->
-          judge(slot, Phase.PREPARE, promised(ballot), verdicts);
+          check(slot, Phase.PREPARE, promised(ballot), verdicts);
       case Chosen(long slot, Ballot ballot, var value) ->
-          judge(slot, Phase.ACCEPT, accepted(slot, ballot), verdicts);
+          check(slot, Phase.ACCEPT, accepted(slot, ballot), verdicts);
       default -> {}
     }
   }
@@ -74,10 +74,10 @@ public final class QuorumsIntersect implements Invariant {
   }
 
   private Set<Member> accepted(long slot, Ballot ballot) {
-    return accepted.computeIfAbsent(new Place(slot, ballot), absent -> new HashSet<>());
+    return accepted.computeIfAbsent(new SlotBallot(slot, ballot), absent -> new HashSet<>());
   }
 
-  private void judge(long slot, Phase phase, Set<Member> quorum, Verdicts verdicts) {
+  private void check(long slot, Phase phase, Set<Member> quorum, Verdicts verdicts) {
     Sighting now = verdicts.sighting();
     Sighting apart = taken.add(slot, phase, quorum, now);
     if (apart != null) {

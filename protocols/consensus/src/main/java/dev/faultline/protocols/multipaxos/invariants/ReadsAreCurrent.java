@@ -30,11 +30,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A leader answers reads once it has executed all that leaders before it acknowledged, and once a
- * quorum has confirmed that it still leads, or by a lease that has not run out and that it has not
- * given up (as in Raft: Ongaro's dissertation, sections 6.4 and 6.4.1). Without these rules a
- * client can read what was overwritten long ago, but seldom does: this check sees the mistake
- * itself.
+ * Checks that a leader serves reads only after executing all that earlier leaders acknowledged, and
+ * only with a quorum's confirmation or a valid lease (as in Raft: Ongaro's dissertation, sections
+ * 6.4 and 6.4.1). A violation seldom shows as a stale read, so this check detects the root cause.
  */
 public final class ReadsAreCurrent implements Invariant {
   private final Configurations configurations;
@@ -43,15 +41,15 @@ public final class ReadsAreCurrent implements Invariant {
   private Ballot newest = Ballot.NONE;
   private @Nullable Sighting lastAcknowledged;
 
-  /** In the last slot in which a leader knows something to be chosen. */
+  /** The fact for the highest slot that any leader knows to be chosen. */
   private @Nullable Chosen lastChosen;
 
-  /** Up to here each server has executed what was chosen. */
+  /** The last slot that each server has executed. */
   private final Map<NodeId, Long> executed = new HashMap<>();
 
   /**
-   * @param configurations at the start of the run; it learns of later ones itself
-   * @param lease how long a leader may answer reads on its own
+   * @param configurations the initial configuration; the check adds later ones itself
+   * @param lease the lease duration
    */
   public ReadsAreCurrent(Configurations configurations, Duration lease) {
     this.configurations = configurations;
@@ -107,9 +105,9 @@ public final class ReadsAreCurrent implements Invariant {
           newest = elected.ballot();
       case Executed now -> execute(now, node);
       case Acknowledged acknowledged -> note(acknowledged, verdicts);
-      case ReadsBegan reads -> judge(reads, node, verdicts);
-      case ReadByLease read -> judgeLease(read.ballot(), node, verdicts);
-      case ReadByLateLease read -> judge(read, node, verdicts);
+      case ReadsBegan reads -> check(reads, node, verdicts);
+      case ReadByLease read -> checkLease(read.ballot(), node, verdicts);
+      case ReadByLateLease read -> check(read, node, verdicts);
       default -> {}
     }
   }
@@ -131,8 +129,10 @@ public final class ReadsAreCurrent implements Invariant {
     return ((Acknowledged) acknowledged.fact()).slot();
   }
 
-  /** What a newer leader acknowledged meanwhile, a read that came before need not tell. */
-  private void judge(ReadsBegan reads, NodeId node, Verdicts verdicts) {
+  /**
+   * Only the newest leader must reflect all acknowledged writes: an older one's read came first.
+   */
+  private void check(ReadsBegan reads, NodeId node, Verdicts verdicts) {
     Sighting last = lastAcknowledged;
     if (last != null && reads.ballot().equals(newest) && slot(last) > reads.executed()) {
       verdicts.violated(
@@ -142,42 +142,44 @@ public final class ReadsAreCurrent implements Invariant {
           reads.ballot(),
           reads.executed(),
           slot(last));
-    } else if (reads.alone() && !decidesAlone(node, reads.executed() + 1)) {
-      blame(reads.ballot(), node, "and nobody confirmed that it still leads", verdicts);
+    } else if (reads.alone() && !isQuorumAlone(node, reads.executed() + 1)) {
+      reportViolation(reads.ballot(), node, "and nobody confirmed that it still leads", verdicts);
     }
   }
 
-  private boolean decidesAlone(NodeId node, long slot) {
+  private boolean isQuorumAlone(NodeId node, long slot) {
     Tally tally = configurations.at(slot).tally(Phase.ACCEPT);
     tally.add(new Member(node, disks.getOrDefault(node, Member.FORMATTED)));
     return tally.isQuorum();
   }
 
-  private void judge(ReadByLateLease read, NodeId node, Verdicts verdicts) {
+  private void check(ReadByLateLease read, NodeId node, Verdicts verdicts) {
     if (read.handedOver()) {
-      blame(read.ballot(), node, "by its lease after it told another to take over", verdicts);
+      reportViolation(
+          read.ballot(), node, "by its lease after it told another to take over", verdicts);
     } else if (read.age() >= leaseNanos) {
       String length = Durations.format(Duration.ofNanos(leaseNanos));
-      blame(read.ballot(), node, "by a lease that lasts " + length + " and is older", verdicts);
+      reportViolation(
+          read.ballot(), node, "by a lease that lasts " + length + " and is older", verdicts);
     } else {
-      judgeLease(read.ballot(), node, verdicts);
+      checkLease(read.ballot(), node, verdicts);
     }
   }
 
   /**
-   * While members change, there can be a newer leader that knows less, and does not harm. It does
-   * when it chooses what this one does not know.
+   * During a reconfiguration a newer leader may exist and lag harmlessly. It is a violation only
+   * once that leader chooses a slot that this one has not executed.
    */
-  private void judgeLease(Ballot ballot, NodeId node, Verdicts verdicts) {
+  private void checkLease(Ballot ballot, NodeId node, Verdicts verdicts) {
     Chosen last = lastChosen;
     if (last != null
         && last.ballot().compareTo(ballot) > 0
         && last.slot() > executed.getOrDefault(node, 0L)) {
-      blame(ballot, node, "by its lease while a newer leader decides", verdicts);
+      reportViolation(ballot, node, "by its lease while a newer leader decides", verdicts);
     }
   }
 
-  private static void blame(Ballot ballot, NodeId node, String how, Verdicts verdicts) {
+  private static void reportViolation(Ballot ballot, NodeId node, String how, Verdicts verdicts) {
     verdicts.violated(
         List.of(verdicts.sighting()),
         "%s, leader with ballot %s, answers reads %s",

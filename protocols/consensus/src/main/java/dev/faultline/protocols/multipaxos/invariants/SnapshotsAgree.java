@@ -16,7 +16,7 @@ import java.util.Optional;
 
 /**
  * Snapshots of the same slots are the same: the state machine is deterministic, and a snapshot
- * arrives as it was sent (Live, section 5.5).
+ * arrives as it was sent (Paxos Made Live, section 5.5).
  */
 public final class SnapshotsAgree implements Invariant {
   private final Map<Long, Known> known = new HashMap<>();
@@ -30,8 +30,8 @@ public final class SnapshotsAgree implements Invariant {
 
   @Override
   public String reason() {
-    return "Whoever has executed the same commands has the same data. If copies differ, the answer"
-        + " depends on which server a client asks.";
+    return "Servers that executed the same commands must have the same data. If they differ, the"
+        + " answer depends on which server a client asks.";
   }
 
   @Override
@@ -47,14 +47,14 @@ public final class SnapshotsAgree implements Invariant {
   @Override
   public void on(Fact fact, NodeId node, Verdicts verdicts) {
     switch ((MultiPaxosFact) fact) {
-      case TookSnapshot took -> judge(took.slot(), took.digest(), node, verdicts);
+      case TookSnapshot took -> check(took.slot(), took.digest(), node, verdicts);
       case InstalledSnapshot installed ->
-          judge(installed.slot(), installed.digest(), node, verdicts);
+          check(installed.slot(), installed.digest(), node, verdicts);
       default -> {}
     }
   }
 
-  private void judge(long slot, long digest, NodeId node, Verdicts verdicts) {
+  private void check(long slot, long digest, NodeId node, Verdicts verdicts) {
     Sighting now = verdicts.sighting();
     Known before = known.putIfAbsent(slot, new Known(digest, now));
     if (before != null && before.digest() != digest) {

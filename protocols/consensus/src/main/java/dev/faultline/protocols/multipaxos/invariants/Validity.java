@@ -14,8 +14,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * What is accepted for a slot under a ballot was proposed for it under that ballot (Simple, section
- * 2.1: "Only a value that has been proposed may be chosen").
+ * What is accepted for a slot under a ballot was proposed for it under that ballot (Paxos Made
+ * Simple, section 2.1: "Only a value that has been proposed may be chosen").
  */
 public final class Validity implements Invariant {
   private final Set<Proposed> proposals = new HashSet<>();
@@ -44,12 +44,12 @@ public final class Validity implements Invariant {
   public void on(Fact fact, NodeId node, Verdicts verdicts) {
     switch ((MultiPaxosFact) fact) {
       case Proposed proposed -> proposals.add(proposed);
-      case Accepted accepted -> judge(accepted, node, verdicts);
+      case Accepted accepted -> check(accepted, node, verdicts);
       default -> {}
     }
   }
 
-  private void judge(Accepted accepted, NodeId node, Verdicts verdicts) {
+  private void check(Accepted accepted, NodeId node, Verdicts verdicts) {
     if (!proposals.contains(new Proposed(accepted.slot(), accepted.ballot(), accepted.value()))) {
       verdicts.violated(
           List.of(verdicts.sighting()),

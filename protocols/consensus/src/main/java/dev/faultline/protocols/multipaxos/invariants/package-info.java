@@ -1,4 +1,4 @@
-/** What Multi-Paxos promises: Simple, sections 2 and 3. */
+/** The invariants of Multi-Paxos (Paxos Made Simple, sections 2 and 3). */
 @API(status = API.Status.INTERNAL)
 @NullMarked
 package dev.faultline.protocols.multipaxos.invariants;

@@ -52,7 +52,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** A Multi-Paxos system with its servers and rules. */
+/** A deployment of Multi-Paxos: its servers, clients, invariants and fault budget. */
 final class MultiPaxosDeployment implements ReplicatedLog<MultiPaxosMessage> {
   static final String KV = "kv";
   static final String REGISTER = "register";
@@ -144,14 +144,14 @@ final class MultiPaxosDeployment implements ReplicatedLog<MultiPaxosMessage> {
 
   @Override
   public List<Sometimes> sometimes() {
-    return MultiPaxosSigns.of(config);
+    return MultiPaxosCoverageGoals.of(config);
   }
 
   /**
-   * As many servers may stop, whichever they are, as leave a quorum of each phase. Clocks may do
-   * what they like, unless leases rely on their rates. A disk must keep what it synced: a server
-   * stops when it finds that its disk did not, but damage to the last records cannot be told from a
-   * torn write (Alagappan et al., FAST 2018).
+   * Any servers may stop as long as a quorum of each phase is sure to remain. Clocks are
+   * unconstrained, unless leases rely on their rates. A disk must keep what it synced: a server
+   * halts when it detects a loss, but damage to the last records is indistinguishable from a torn
+   * write (Alagappan et al., FAST 2018).
    */
   @Override
   public FaultBudget budget() {

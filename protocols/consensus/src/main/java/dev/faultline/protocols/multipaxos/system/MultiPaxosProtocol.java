@@ -23,7 +23,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.apiguardian.api.API;
 
-/** Multi-Paxos under its name. */
+/** The entry point of the protocol {@code multi-paxos}. */
 @API(status = API.Status.STABLE)
 public final class MultiPaxosProtocol implements Protocol<MultiPaxosConfig> {
   @Override

@@ -7,10 +7,11 @@ import dev.faultline.simulation.Recovery;
 import java.time.Duration;
 
 /**
- * How soon a correct Multi-Paxos system serves again once a quorum is up and the network is calm.
+ * The time within which a correct Multi-Paxos system recovers once a quorum is up and the network
+ * is fault-free.
  *
  * <p><b>Elections.</b> Any member that is up can win: what it lacks it learns from those who
- * promise. A promise restarts the timer of whoever gives it. An attempt is in vain only if another
+ * promise. A promise restarts the timer of whoever gives it. An attempt fails only if another
  * server's timer runs out within the time <i>w</i> that it takes to make a promise durable and to
  * tell the others, before or after. With timeouts drawn from a range of width <i>r</i> and <i>s</i>
  * servers up that happens with a probability of at most
@@ -21,12 +22,12 @@ import java.time.Duration;
  * P<sup>k</sup>. The bound allows the smallest k for which this is below 1e-9, each with the
  * longest timeout, and one more in which the state that the faults left behind clears up: an
  * isolated leader or a server that returns with a higher ballot. With pre-vote an attempt is one
- * exchange longer, and <i>w</i> with it. While servers heed a leader that they heard lately, one
- * more attempt may find them unwilling, and one more may go by until a leader that has just lost
- * its quorum notices.
+ * exchange longer, and <i>w</i> with it. While servers ignore candidates because of a recent
+ * leader, one more attempt may find them unwilling, and one more may go by until a leader that has
+ * just lost its quorum notices.
  *
- * <p><b>Catching up.</b> Servers that missed slots get them at a batch, or at a part of a snapshot,
- * per round trip and sync; the bound grows by that with every slot there is. A snapshot has no more
+ * <p><b>Catching up.</b> Servers that missed slots get them at a batch, or at a snapshot chunk, per
+ * round trip and sync; the bound grows by that with every slot there is. A snapshot has no more
  * items than there were slots.
  *
  * <p><b>Clients.</b> A client may have to try every server in turn before it meets one that knows
@@ -54,7 +55,7 @@ final class RecoveryBound {
     return times.recovery(elections.plus(clients()), catchUpPerSlot(), core());
   }
 
-  /** So many servers hold a quorum of each phase, whichever they are. */
+  /** Returns how many servers always include a quorum of each phase. */
   private int core() {
     return servers - quorums.survives();
   }

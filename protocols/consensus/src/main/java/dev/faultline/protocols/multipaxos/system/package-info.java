@@ -1,4 +1,4 @@
-/** Multi-Paxos as a system under test: its name, services, rules, fault budget and recovery. */
+/** Connects Multi-Paxos to the simulator: its name, services, fault budget and recovery bound. */
 @API(status = API.Status.INTERNAL)
 @NullMarked
 package dev.faultline.protocols.multipaxos.system;

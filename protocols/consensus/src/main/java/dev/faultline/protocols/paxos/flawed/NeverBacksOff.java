@@ -5,8 +5,8 @@ import dev.faultline.values.DurationRange;
 
 /**
  * P14: a proposer that was refused begins a higher ballot at once, so that two proposers can keep
- * each other from getting anything chosen for ever (Lamport 2001, section 2.4; Fischer, Lynch and
- * Paterson 1985 show that no rule without time or chance avoids that).
+ * each other from getting anything chosen forever (Lamport 2001, section 2.4; Fischer, Lynch and
+ * Paterson 1985 show that no rule without timeouts or randomness avoids that).
  */
 final class NeverBacksOff extends PaxosRules {
   @Override

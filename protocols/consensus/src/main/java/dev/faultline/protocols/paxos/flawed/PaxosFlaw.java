@@ -8,13 +8,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** The bugs that can be switched on, by their ids. */
+/** The Paxos flaws that can be switched on, by ID. */
 public enum PaxosFlaw implements KnownFlaw<PaxosRules> {
   P01(
       "An acceptor that restarts has forgotten what it promised and accepted.",
       "Lamport 2001, section 2.5"),
   P02(
-      "A proposer issues its own value although it was told of an accepted one.",
+      "A proposer issues its own value although a promise reported an accepted one.",
       "Lamport 2001, section 2.2, P2c"),
   P04("Two proposers can use the same ballot.", "Lamport 2001, section 2.5"),
   P06(
@@ -33,7 +33,7 @@ public enum PaxosFlaw implements KnownFlaw<PaxosRules> {
   }
 
   /**
-   * The rules with a flaw, or the correct ones.
+   * Returns the rules with the given flaw, or the correct rules if none is given.
    *
    * @param protocol the name of a protocol that runs Paxos on the inside
    * @param offered the flaws that can be switched on in it
@@ -45,10 +45,10 @@ public enum PaxosFlaw implements KnownFlaw<PaxosRules> {
   }
 
   /**
-   * The correct rules, compared with their flawed variants.
+   * Returns the correct rules, instrumented to compare their decisions with flawed variants.
    *
    * @param offered the flaws to compare with
-   * @param differs hears the id of a flaw that would have made a difference
+   * @param differs receives the ID of each flaw that would have changed a decision
    */
   public static PaxosRules comparing(List<PaxosFlaw> offered, Consumer<String> differs) {
     return new ComparingRules(KnownFlaw.variants(PaxosRules.class, offered, differs));
@@ -58,7 +58,7 @@ public enum PaxosFlaw implements KnownFlaw<PaxosRules> {
   public PaxosRules rules() {
     return switch (this) {
       case P01 -> new ForgetsPromises();
-      case P02 -> new InsistsOnItsValue();
+      case P02 -> new IgnoresAcceptedValue();
       case P04 -> new SharesBallots();
       case P06 -> new CountsAcrossBallots();
       case P14 -> new NeverBacksOff();

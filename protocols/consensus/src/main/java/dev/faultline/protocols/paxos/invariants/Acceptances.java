@@ -9,12 +9,12 @@ import dev.faultline.values.NodeId;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Who has accepted which proposal, by what the acceptors themselves report. */
+/** Tracks which acceptors have accepted each proposal, according to their own facts. */
 final class Acceptances {
   private final QuorumSystem quorums;
-  private final Map<Place, Votes> votes = new HashMap<>();
+  private final Map<Key, Votes> votes = new HashMap<>();
 
-  private record Place(String key, Proposal proposal) {}
+  private record Key(String key, Proposal proposal) {}
 
   Acceptances(QuorumSystem quorums) {
     this.quorums = quorums;
@@ -23,14 +23,13 @@ final class Acceptances {
   void add(ProposalAccepted accepted, NodeId acceptor) {
     votes
         .computeIfAbsent(
-            new Place(accepted.key(), accepted.proposal()),
-            place -> new Votes(quorums, Phase.ACCEPT))
+            new Key(accepted.key(), accepted.proposal()), place -> new Votes(quorums, Phase.ACCEPT))
         .add(acceptor);
   }
 
-  /** Has a quorum accepted the proposal? */
+  /** Returns whether a quorum has accepted the proposal. */
   boolean isChosen(String key, Proposal proposal) {
-    Votes acceptors = votes.get(new Place(key, proposal));
+    Votes acceptors = votes.get(new Key(key, proposal));
     return acceptors != null && acceptors.isQuorum();
   }
 }

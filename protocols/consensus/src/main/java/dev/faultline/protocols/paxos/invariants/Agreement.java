@@ -28,8 +28,8 @@ final class Agreement implements Invariant {
 
   @Override
   public String reason() {
-    return "What is decided is the same for everybody. If servers know different values, the"
-        + " answer depends on which one a client asks.";
+    return "All servers must learn the same decision. If they learn different values, the answer"
+        + " depends on which one a client asks.";
   }
 
   @Override

@@ -29,8 +29,8 @@ final class ChosenByQuorum implements Invariant {
 
   @Override
   public String reason() {
-    return "A value is decided once enough servers have accepted it in the same ballot. With"
-        + " fewer, the others could still decide for another value.";
+    return "A value is chosen once a quorum has accepted it in the same ballot. With fewer"
+        + " acceptors, the others could still choose another value.";
   }
 
   @Override
@@ -47,12 +47,12 @@ final class ChosenByQuorum implements Invariant {
   public void on(Fact fact, NodeId node, Verdicts verdicts) {
     switch ((PaxosFact) fact) {
       case ProposalAccepted accepted -> acceptances.add(accepted, node);
-      case Learned learned -> judge(learned, node, verdicts);
+      case Learned learned -> check(learned, node, verdicts);
       default -> {}
     }
   }
 
-  private void judge(Learned learned, NodeId node, Verdicts verdicts) {
+  private void check(Learned learned, NodeId node, Verdicts verdicts) {
     if (!acceptances.isChosen(learned.key(), learned.proposal())) {
       verdicts.violated(
           List.of(verdicts.sighting()),

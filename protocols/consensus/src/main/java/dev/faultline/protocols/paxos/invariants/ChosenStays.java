@@ -42,8 +42,8 @@ final class ChosenStays implements Invariant {
 
   @Override
   public String reason() {
-    return "Once enough servers have accepted a value, a client may have been told that it is"
-        + " decided. Whoever proposes another one could get that decided too.";
+    return "Once a quorum has accepted a value, a client may have learned that it is chosen. A"
+        + " later proposal of another value could be chosen too.";
   }
 
   @Override
@@ -72,7 +72,7 @@ final class ChosenStays implements Invariant {
         .put(now.proposal().ballot(), sighting);
     Chosen before = chosen.get(now.key());
     if (before != null) {
-      judge(before, now, List.of(before.sighting(), sighting), verdicts);
+      check(before, now, List.of(before.sighting(), sighting), verdicts);
     }
   }
 
@@ -85,11 +85,11 @@ final class ChosenStays implements Invariant {
     Chosen now = new Chosen(accepted.proposal(), verdicts.sighting());
     chosen.put(key, now);
     for (Sighting before : issued.getOrDefault(key, new TreeMap<>()).values()) {
-      judge(now, (Issued) before.fact(), List.of(before, now.sighting()), verdicts);
+      check(now, (Issued) before.fact(), List.of(before, now.sighting()), verdicts);
     }
   }
 
-  private static void judge(
+  private static void check(
       Chosen chosen, Issued issued, List<Sighting> evidence, Verdicts verdicts) {
     Proposal other = issued.proposal();
     if (other.ballot().compareTo(chosen.proposal().ballot()) > 0

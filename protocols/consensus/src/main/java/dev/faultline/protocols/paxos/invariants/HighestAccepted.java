@@ -20,21 +20,21 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * P2c of section 2.2: a proposer issues the value of the highest proposal that a quorum told of in
- * its promises, and one of its own only when a quorum told of none. Without this rule a chosen
- * value can be replaced, but seldom was one chosen: this check sees the mistake itself.
+ * Checks P2c of section 2.2: a proposer issues the value of the highest proposal that a quorum
+ * reported in its promises, and its own only if a quorum reported none. A violation seldom replaces
+ * a chosen value, so this check detects the root cause.
  *
- * <p>A proposer need not wait for every promise, so any quorum of those who promised may be the one
- * that it went by.
+ * <p>A proposer need not wait forevery promise, so any quorum of those who promised may be the one
+ * that it used.
  */
 final class HighestAccepted implements Invariant {
   private final String protocol;
   private final QuorumSystem quorums;
 
-  /** By key and ballot, what each acceptor told. */
-  private final Map<Place, Map<NodeId, Optional<Proposal>>> told = new HashMap<>();
+  /** The proposal that each acceptor reported in its promise, by key and ballot. */
+  private final Map<Key, Map<NodeId, Optional<Proposal>>> reported = new HashMap<>();
 
-  private record Place(String key, Ballot ballot) {}
+  private record Key(String key, Ballot ballot) {}
 
   HighestAccepted(String protocol, QuorumSystem quorums) {
     this.protocol = protocol;
@@ -48,8 +48,8 @@ final class HighestAccepted implements Invariant {
 
   @Override
   public String reason() {
-    return "A value that others have accepted may be decided already, so a newcomer has to go on"
-        + " with it. If it takes another, there could be two decisions.";
+    return "An accepted value may already be chosen, so a later proposer must adopt it. If it"
+        + " proposes another, two values could be chosen.";
   }
 
   @Override
@@ -71,18 +71,19 @@ final class HighestAccepted implements Invariant {
   public void on(Fact fact, NodeId node, Verdicts verdicts) {
     switch ((PaxosFact) fact) {
       case Promised promised ->
-          told.computeIfAbsent(
-                  new Place(promised.key(), promised.ballot()), place -> new LinkedHashMap<>())
+          reported
+              .computeIfAbsent(
+                  new Key(promised.key(), promised.ballot()), place -> new LinkedHashMap<>())
               .put(node, promised.accepted());
-      case Issued issued -> judge(issued, node, verdicts);
+      case Issued issued -> check(issued, node, verdicts);
       default -> {}
     }
   }
 
-  private void judge(Issued issued, NodeId node, Verdicts verdicts) {
+  private void check(Issued issued, NodeId node, Verdicts verdicts) {
     Proposal proposal = issued.proposal();
     Map<NodeId, Optional<Proposal>> promises =
-        told.getOrDefault(new Place(issued.key(), proposal.ballot()), Map.of());
+        reported.getOrDefault(new Key(issued.key(), proposal.ballot()), Map.of());
     if (!isQuorumOfNone(promises) && !isHighestOfQuorum(proposal.value(), promises)) {
       verdicts.violated(
           List.of(verdicts.sighting()),
@@ -104,7 +105,7 @@ final class HighestAccepted implements Invariant {
         .anyMatch(proposal -> isQuorumUpTo(Optional.of(proposal.ballot()), promises));
   }
 
-  /** Are those a quorum who told of nothing higher? */
+  /** Returns whether the acceptors that reported no higher ballot form a quorum. */
   private boolean isQuorumUpTo(Optional<Ballot> highest, Map<NodeId, Optional<Proposal>> promises) {
     Votes votes = new Votes(quorums, Phase.PREPARE);
     promises.forEach((acceptor, accepted) -> {

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** In one life, a learner learns the value of a key once. */
+/** Checks that each incarnation of a learner learns the value of a key only once. */
 final class Integrity implements Invariant {
   private final String protocol;
   private final Map<NodeId, Map<String, Sighting>> learned = new HashMap<>();
@@ -48,12 +48,12 @@ final class Integrity implements Invariant {
   public void on(Fact fact, NodeId node, Verdicts verdicts) {
     switch ((PaxosFact) fact) {
       case Started started -> learned.remove(node);
-      case Learned now -> judge(now, node, verdicts);
+      case Learned now -> check(now, node, verdicts);
       default -> {}
     }
   }
 
-  private void judge(Learned now, NodeId node, Verdicts verdicts) {
+  private void check(Learned now, NodeId node, Verdicts verdicts) {
     Sighting before =
         learned
             .computeIfAbsent(node, learner -> new HashMap<>())

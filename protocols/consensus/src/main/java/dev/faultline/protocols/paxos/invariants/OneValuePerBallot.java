@@ -16,9 +16,9 @@ import java.util.Optional;
 /** In one ballot one proposer issues one value (section 2.2: numbers differ). */
 final class OneValuePerBallot implements Invariant {
   private final String protocol;
-  private final Map<Place, Sighting> first = new HashMap<>();
+  private final Map<Key, Sighting> first = new HashMap<>();
 
-  private record Place(String key, Ballot ballot) {}
+  private record Key(String key, Ballot ballot) {}
 
   OneValuePerBallot(String protocol) {
     this.protocol = protocol;
@@ -31,8 +31,8 @@ final class OneValuePerBallot implements Invariant {
 
   @Override
   public String reason() {
-    return "Votes are counted by ballot. If one ballot stands for two values, votes for different"
-        + " values add up, and servers could take both for decided.";
+    return "Votes are counted by ballot. If one ballot carries two values, their votes add up,"
+        + " and servers could consider both chosen.";
   }
 
   @Override
@@ -50,7 +50,7 @@ final class OneValuePerBallot implements Invariant {
     if (!(fact instanceof Issued issued)) {
       return;
     }
-    Place place = new Place(issued.key(), issued.proposal().ballot());
+    Key place = new Key(issued.key(), issued.proposal().ballot());
     Sighting before = first.putIfAbsent(place, verdicts.sighting());
     if (before != null) {
       verdicts.violated(

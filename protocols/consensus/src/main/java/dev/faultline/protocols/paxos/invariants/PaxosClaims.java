@@ -12,11 +12,11 @@ import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
 import java.util.Optional;
 
-/** What the facts of Paxos say about the things that its rules compare. */
+/** Maps Paxos facts to claims: the subjects and values that the invariants compare. */
 final class PaxosClaims {
   private PaxosClaims() {}
 
-  /** Which value servers hold for that of a key. A promise that tells of none says nothing. */
+  /** Claims the value of a key. A promise that reports no proposal makes no claim. */
   static Optional<Claim> valueOfKey(Fact fact) {
     return Optional.ofNullable(
         switch (fact) {
@@ -29,14 +29,14 @@ final class PaxosClaims {
         });
   }
 
-  /** The same, and what clients asked for. */
-  static Optional<Claim> wishForKey(Fact fact) {
+  /** Like {@link #valueOfKey}, but also covers the values that clients proposed. */
+  static Optional<Claim> requestedValueOfKey(Fact fact) {
     return fact instanceof Proposed(String key, String value)
         ? Optional.of(new Claim(key, value))
         : valueOfKey(fact);
   }
 
-  /** Which value stands for a ballot. */
+  /** Claims the value of a ballot. */
   static Optional<Claim> valueOfBallot(Fact fact) {
     return Optional.ofNullable(
         switch (fact) {
@@ -51,7 +51,7 @@ final class PaxosClaims {
     return new Claim("ballot " + proposal.ballot() + " of " + key, proposal.value());
   }
 
-  /** In which ballot servers accepted something for a key, or count that it was accepted. */
+  /** Claims the ballot in which a key's value was accepted or learned. */
   static Optional<Claim> ballotOfKey(Fact fact) {
     return Optional.ofNullable(
         switch (fact) {
@@ -65,8 +65,8 @@ final class PaxosClaims {
     return new Claim(key, "ballot " + ballot);
   }
 
-  /** What an acceptor has accepted for a key, by its own account, and which ballot it answers. */
-  static Optional<Claim> memoryOfAcceptor(Fact fact, NodeId node) {
+  /** Claims the value that an acceptor reports as accepted for a key, and the ballot it answers. */
+  static Optional<Claim> stateOfAcceptor(Fact fact, NodeId node) {
     return Optional.ofNullable(
         switch (fact) {
           case Promised(String key, Ballot ballot, var told) ->

@@ -4,14 +4,14 @@ import dev.faultline.check.Invariant;
 import dev.faultline.protocols.quorum.QuorumSystem;
 import java.util.List;
 
-/** The invariants of every protocol that runs Paxos on the inside. */
+/** The invariants of every protocol that is built on Paxos. */
 public final class PaxosInvariants {
   private PaxosInvariants() {}
 
   /**
-   * Fresh ones, for one run.
+   * Returns new instances for one run.
    *
-   * @param protocol the first part of their names
+   * @param protocol the prefix of their names
    */
   public static List<Invariant> of(String protocol, QuorumSystem quorums) {
     return List.of(

@@ -18,18 +18,17 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An acceptor takes part in no ballot below one that it has answered, and tells of the highest
- * proposal that it has accepted, whatever restarts come between (section 2.2, P1a and P2c; section
- * 2.5).
+ * Checks that an acceptor answers no ballot below one that it has answered, and reports its highest
+ * accepted proposal, even across restarts (section 2.2, P1a and P2c; section 2.5).
  */
 final class PromisesGrow implements Invariant {
   private final String protocol;
-  private final Map<Place, Memory> memories = new HashMap<>();
+  private final Map<Key, AcceptorHistory> histories = new HashMap<>();
 
-  private record Place(NodeId acceptor, String key) {}
+  private record Key(NodeId acceptor, String key) {}
 
   /** What an acceptor has to remember about a key. */
-  private static final class Memory {
+  private static final class AcceptorHistory {
     private @Nullable Ballot answered;
     private @Nullable Sighting answeredSeen;
     private @Nullable Proposal accepted;
@@ -47,13 +46,13 @@ final class PromisesGrow implements Invariant {
 
   @Override
   public String reason() {
-    return "A server has to keep its word, even when it restarts. If it forgets what it accepted,"
-        + " others can decide for another value, though a client was perhaps told the first.";
+    return "An acceptor must keep its promises across restarts. If it forgets what it accepted,"
+        + " another value can be chosen after a client has learned the first.";
   }
 
   @Override
   public Optional<Claim> claim(Fact fact, NodeId node) {
-    return PaxosClaims.memoryOfAcceptor(fact, node);
+    return PaxosClaims.stateOfAcceptor(fact, node);
   }
 
   @Override
@@ -65,44 +64,46 @@ final class PromisesGrow implements Invariant {
   public void on(Fact fact, NodeId node, Verdicts verdicts) {
     switch ((PaxosFact) fact) {
       case Promised promised -> {
-        Memory memory = memory(node, promised.key());
-        answer(memory, promised.ballot(), node, verdicts);
-        tell(memory, promised, node, verdicts);
+        AcceptorHistory history = history(node, promised.key());
+        checkBallot(history, promised.ballot(), node, verdicts);
+        checkReportedProposal(history, promised, node, verdicts);
       }
       case ProposalAccepted accepted -> {
-        Memory memory = memory(node, accepted.key());
-        answer(memory, accepted.proposal().ballot(), node, verdicts);
-        memory.accepted = accepted.proposal();
-        memory.acceptedSeen = verdicts.sighting();
+        AcceptorHistory history = history(node, accepted.key());
+        checkBallot(history, accepted.proposal().ballot(), node, verdicts);
+        history.accepted = accepted.proposal();
+        history.acceptedSeen = verdicts.sighting();
       }
       default -> {}
     }
   }
 
-  private Memory memory(NodeId node, String key) {
-    return memories.computeIfAbsent(new Place(node, key), place -> new Memory());
+  private AcceptorHistory history(NodeId node, String key) {
+    return histories.computeIfAbsent(new Key(node, key), place -> new AcceptorHistory());
   }
 
-  private static void answer(Memory memory, Ballot ballot, NodeId node, Verdicts verdicts) {
-    if (memory.answered != null
-        && memory.answeredSeen != null
-        && ballot.compareTo(memory.answered) < 0) {
+  private static void checkBallot(
+      AcceptorHistory history, Ballot ballot, NodeId node, Verdicts verdicts) {
+    if (history.answered != null
+        && history.answeredSeen != null
+        && ballot.compareTo(history.answered) < 0) {
       verdicts.violated(
-          List.of(memory.answeredSeen, verdicts.sighting()),
+          List.of(history.answeredSeen, verdicts.sighting()),
           "%s answered ballot %s after ballot %s",
           node,
           ballot,
-          memory.answered);
+          history.answered);
     }
-    memory.answered = ballot;
-    memory.answeredSeen = verdicts.sighting();
+    history.answered = ballot;
+    history.answeredSeen = verdicts.sighting();
   }
 
-  private static void tell(Memory memory, Promised promised, NodeId node, Verdicts verdicts) {
-    if (memory.accepted == null || memory.acceptedSeen == null) {
+  private static void checkReportedProposal(
+      AcceptorHistory history, Promised promised, NodeId node, Verdicts verdicts) {
+    if (history.accepted == null || history.acceptedSeen == null) {
       return;
     }
-    Ballot accepted = memory.accepted.ballot();
+    Ballot accepted = history.accepted.ballot();
     boolean told =
         promised
             .accepted()
@@ -110,11 +111,11 @@ final class PromisesGrow implements Invariant {
             .isPresent();
     if (!told) {
       verdicts.violated(
-          List.of(memory.acceptedSeen, verdicts.sighting()),
+          List.of(history.acceptedSeen, verdicts.sighting()),
           "%s promised ballot %s and did not tell that it had accepted %s",
           node,
           promised.ballot(),
-          memory.accepted);
+          history.accepted);
     }
   }
 }

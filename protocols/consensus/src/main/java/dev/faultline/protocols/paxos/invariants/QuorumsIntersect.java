@@ -22,8 +22,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Those whose promises let a proposer issue a value, and those whose acceptances a learner counted,
- * have an acceptor in common, whatever the ballots are (section 2.2, P2c).
+ * Checks that every phase 1 quorum that a proposer used and every phase 2 quorum that a learner
+ * counted share an acceptor, across all ballots (section 2.2, P2c).
  */
 final class QuorumsIntersect implements Invariant {
   private final String protocol;
@@ -43,8 +43,8 @@ final class QuorumsIntersect implements Invariant {
 
   @Override
   public String reason() {
-    return "The servers behind a decision and those behind the next attempt need one in common,"
-        + " who tells of the decision. Without it, there could be two decisions.";
+    return "The quorum that chose a value and the quorum of the next ballot must share an"
+        + " acceptor, which reports the value. Otherwise two values could be chosen.";
   }
 
   @Override
@@ -65,9 +65,9 @@ final class QuorumsIntersect implements Invariant {
       case ProposalAccepted accepted ->
           acceptors(new Vote(Phase.ACCEPT, accepted.key(), accepted.proposal().ballot())).add(node);
       case Issued issued ->
-          judge(new Vote(Phase.PREPARE, issued.key(), issued.proposal().ballot()), node, verdicts);
+          check(new Vote(Phase.PREPARE, issued.key(), issued.proposal().ballot()), node, verdicts);
       case Learned learned when learned.counted() ->
-          judge(new Vote(Phase.ACCEPT, learned.key(), learned.proposal().ballot()), node, verdicts);
+          check(new Vote(Phase.ACCEPT, learned.key(), learned.proposal().ballot()), node, verdicts);
       default -> {}
     }
   }
@@ -76,7 +76,7 @@ final class QuorumsIntersect implements Invariant {
     return acceptors.computeIfAbsent(vote, absent -> new HashSet<>());
   }
 
-  private void judge(Vote vote, NodeId node, Verdicts verdicts) {
+  private void check(Vote vote, NodeId node, Verdicts verdicts) {
     Sighting now = verdicts.sighting();
     Sighting apart = taken.add(vote.key(), vote.phase(), acceptors(vote), now);
     if (apart != null) {

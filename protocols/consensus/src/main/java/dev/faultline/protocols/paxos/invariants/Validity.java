@@ -30,12 +30,13 @@ final class Validity implements Invariant {
 
   @Override
   public String reason() {
-    return "A value that no client asked for is made up, and clients would take it for somebody's.";
+    return "A value that no client proposed is invented, and clients would mistake it for a real"
+        + " one.";
   }
 
   @Override
   public Optional<Claim> claim(Fact fact, NodeId node) {
-    return PaxosClaims.wishForKey(fact);
+    return PaxosClaims.requestedValueOfKey(fact);
   }
 
   @Override
@@ -47,13 +48,13 @@ final class Validity implements Invariant {
   public void on(Fact fact, NodeId node, Verdicts verdicts) {
     switch ((PaxosFact) fact) {
       case Proposed asked -> proposed.add(asked);
-      case Issued issued -> judge(issued.key(), issued.proposal().value(), node, verdicts);
-      case Learned learned -> judge(learned.key(), learned.proposal().value(), node, verdicts);
+      case Issued issued -> check(issued.key(), issued.proposal().value(), node, verdicts);
+      case Learned learned -> check(learned.key(), learned.proposal().value(), node, verdicts);
       default -> {}
     }
   }
 
-  private void judge(String key, String value, NodeId node, Verdicts verdicts) {
+  private void check(String key, String value, NodeId node, Verdicts verdicts) {
     if (!proposed.contains(new Proposed(key, value))) {
       verdicts.violated(
           List.of(verdicts.sighting()),

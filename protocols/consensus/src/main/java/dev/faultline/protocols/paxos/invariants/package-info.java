@@ -1,4 +1,4 @@
-/** What Paxos promises, judged fact by fact: section 2 of the paper, and what it rests on. */
+/** The invariants of Paxos (Paxos Made Simple, section 2), checked on each fact. */
 @API(status = API.Status.INTERNAL)
 @NullMarked
 package dev.faultline.protocols.paxos.invariants;

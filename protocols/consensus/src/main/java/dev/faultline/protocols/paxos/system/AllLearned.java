@@ -11,9 +11,9 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * All learners have learned what is decided for a key. That is no invariant: what is decided is
- * told once, and "because of message loss, a value could be chosen with no learner ever finding
- * out" (section 2.3).
+ * A coverage goal: all learners have learned a key's value. It is not an invariant, because a
+ * decision is sent only once, and "because of message loss, a value could be chosen with no learner
+ * ever finding out" (section 2.3).
  */
 final class AllLearned implements Sometimes {
   private final String protocol;

@@ -21,11 +21,11 @@ import dev.faultline.workload.Client;
 import java.time.Duration;
 import java.util.List;
 
-/** A Paxos system with its servers and rules. */
+/** A deployment of Paxos: its servers, clients, invariants and fault budget. */
 final class PaxosDeployment implements Deployment<PaxosMessage> {
   static final String DECISION = "decision";
 
-  /** Prepare, promise, accept, accepted. */
+  /** The message hops of a ballot: prepare, promise, accept, accepted. */
   private static final int HOPS = 4;
 
   private final PaxosConfig config;
@@ -64,22 +64,22 @@ final class PaxosDeployment implements Deployment<PaxosMessage> {
   }
 
   /**
-   * As many servers may stop as leave a quorum of each phase and a proposer, whichever they are.
-   * Clocks may do what they like, since no rule relies on time. A disk must keep what it synced: a
-   * server stops when it finds that its disk did not, but damage to the last records cannot be told
-   * from a torn write (Alagappan et al., FAST 2018).
+   * Any servers may stop as long as a proposer and a quorum of each phase are sure to remain.
+   * Clocks are unconstrained, since no rule relies on time. A disk must keep what it synced: a
+   * server halts when it detects a loss, but damage to the last records is indistinguishable from a
+   * torn write (Alagappan et al., FAST 2018).
    */
   @Override
   public FaultBudget budget() {
-    return new FaultBudget(stopped(), 0, new ClockAssumption.None(), false);
+    return new FaultBudget(toleratedFailures(), 0, new ClockAssumption.None(), false);
   }
 
-  private int stopped() {
+  private int toleratedFailures() {
     return Math.min(roles.quorums().survives(), roles.proposers().size() - 1);
   }
 
-  /** A thrifty proposer may ask a quorum in vain, in either phase, before it asks everybody. */
-  private Duration silence() {
+  /** Returns the time a thrifty proposer may lose: one timeout per phase before it contacts all. */
+  private Duration thriftyDelay() {
     return config.thrifty() ? config.patience().multipliedBy(2) : Duration.ZERO;
   }
 
@@ -94,6 +94,6 @@ final class PaxosDeployment implements Deployment<PaxosMessage> {
   public Recovery recovery() {
     RecoveryBound bound =
         new RecoveryBound(config.pace(), config.clientRetry(), roles.proposers().size(), HOPS);
-    return bound.recovery(servers - stopped(), silence());
+    return bound.recovery(servers - toleratedFailures(), thriftyDelay());
   }
 }

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** Paxos under its name. */
+/** The entry point of the protocol {@code paxos}. */
 public final class PaxosProtocol implements Protocol<PaxosConfig> {
   static final String NAME = "paxos";
 

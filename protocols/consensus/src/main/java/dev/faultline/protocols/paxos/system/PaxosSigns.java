@@ -9,15 +9,15 @@ import dev.faultline.protocols.paxos.PaxosFact.Started;
 import dev.faultline.values.NodeId;
 import java.util.List;
 
-/** The situations of the paper that a campaign should reach. */
+/** The coverage goals of Paxos: situations from the paper that a campaign should reach. */
 public final class PaxosSigns {
   private PaxosSigns() {}
 
   /**
-   * Fresh ones, for one run.
+   * Returns new instances for one run.
    *
-   * @param protocol the first part of their names
-   * @param learners who are told what is decided
+   * @param protocol the prefix of their names
+   * @param learners the servers that are notified of decisions
    */
   public static List<Sometimes> of(String protocol, List<NodeId> learners) {
     return List.of(

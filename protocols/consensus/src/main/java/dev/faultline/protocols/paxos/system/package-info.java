@@ -1,4 +1,4 @@
-/** Paxos as a system under test: its name, what it tolerates, and how soon it recovers. */
+/** Connects Paxos to the simulator: its name, fault budget and recovery bound. */
 @API(status = API.Status.INTERNAL)
 @NullMarked
 package dev.faultline.protocols.paxos.system;

@@ -3,8 +3,8 @@ package dev.faultline.protocols.raft.flawed;
 import dev.faultline.protocols.raft.RaftRules;
 
 /**
- * R02: a new leader changes the members before it has committed an entry of its own term (Ongaro,
- * raft-dev, 10 July 2015, who found it with Amos and Zhang).
+ * R02: a new leader changes the membership before it has committed an entry of its own term
+ * (Ongaro, raft-dev, 10 July 2015, who found it with Amos and Zhang).
  */
 final class ChangesMembersAtOnce extends RaftRules {
   @Override

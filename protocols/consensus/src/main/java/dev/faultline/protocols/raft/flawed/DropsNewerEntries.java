@@ -2,10 +2,7 @@ package dev.faultline.protocols.raft.flawed;
 
 import dev.faultline.protocols.raft.RaftRules;
 
-/**
- * R19: a snapshot that arrives late takes the place of a log that is ahead of it (camunda issue
- * 6092).
- */
+/** R19: a delayed snapshot replaces a log that is ahead of it (camunda issue 6092). */
 final class DropsNewerEntries extends RaftRules {
   @Override
   protected boolean covers(

@@ -3,10 +3,7 @@ package dev.faultline.protocols.raft.flawed;
 import dev.faultline.protocols.raft.RaftRules;
 import dev.faultline.protocols.replicated.LeaseRules;
 
-/**
- * R29: a leader that told another to take over still counts on its lease (openraft pull request
- * 1748).
- */
+/** R29: a leader keeps its lease during a leadership transfer (openraft pull request 1748). */
 final class KeepsLeaseInTransfer extends RaftRules {
   @Override
   protected LeaseRules leases() {

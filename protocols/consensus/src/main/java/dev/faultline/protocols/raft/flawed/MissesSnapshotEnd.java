@@ -12,7 +12,7 @@ final class MissesSnapshotEnd extends RaftRules {
     return nextIndex < snapshotIndex;
   }
 
-  /** As in that library: up to the end of its log, agreed or not. */
+  /** Commits up to the end of the log, whether it matches or not, as that library did. */
   @Override
   protected long followCommit(long leaderCommit, long lastAgreedIndex, long lastIndex) {
     return Math.min(leaderCommit, lastIndex);

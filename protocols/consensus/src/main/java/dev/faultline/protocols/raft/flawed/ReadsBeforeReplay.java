@@ -3,7 +3,7 @@ package dev.faultline.protocols.raft.flawed;
 import dev.faultline.protocols.raft.RaftRules;
 
 /**
- * R31: a server that comes back answers reads before it has replayed what was committed (etcd issue
+ * R31: a restarted server answers reads before it has replayed what was committed (etcd issue
  * 3879).
  */
 final class ReadsBeforeReplay extends RaftRules {

@@ -5,7 +5,7 @@ import java.util.function.LongUnaryOperator;
 
 /**
  * R14: a leader looks for what it can commit from the commit index on and stops at the first entry
- * of an earlier term, so that it never commits anything behind that (raftos pull request 30).
+ * of an earlier term, so that it never commits anything after it (raftos pull request 30).
  */
 final class StopsAtOlderTerm extends RaftRules {
   @Override

@@ -16,8 +16,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a client was told to have taken effect is committed, and is what the servers apply (paper,
- * section 5.3: "once a leader has created a log entry and it is committed, it returns the result").
+ * Checks that each write acknowledged to a client is committed and is what the servers apply
+ * (paper, section 5.3: "once a leader has created a log entry and it is committed, it returns the
+ * result").
  */
 public final class AcknowledgedIsCommitted implements Invariant {
   private final List<Sighting> applied = new ArrayList<>();
@@ -51,12 +52,12 @@ public final class AcknowledgedIsCommitted implements Invariant {
           highestCommitted = Math.max(highestCommitted, committed.index());
       case Applied entry when entry.index() == applied.size() + 1 ->
           applied.add(verdicts.sighting());
-      case Acknowledged acknowledged -> judge(acknowledged, node, verdicts);
+      case Acknowledged acknowledged -> check(acknowledged, node, verdicts);
       default -> {}
     }
   }
 
-  private void judge(Acknowledged acknowledged, NodeId node, Verdicts verdicts) {
+  private void check(Acknowledged acknowledged, NodeId node, Verdicts verdicts) {
     long index = acknowledged.index();
     if (index > highestCommitted || index > applied.size()) {
       verdicts.violated(

@@ -25,12 +25,12 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A leader commits an entry of its own term as soon as it knows that a majority holds it: before
- * anything else that it reports (paper, figure 2, "Rules for Servers, Leaders"). A system that
- * never did, once its log held an uncommitted entry of an earlier term: raftos pull request 30.
+ * anything else that it reports (paper, figure 2, "Rules for Servers, Leaders"). raftos failed to
+ * once its log held an uncommitted entry of an earlier term (pull request 30).
  *
  * <p>Whether the leader's own log is durable cannot be seen from outside, so only its followers
- * count here, and clusters of less than three servers have nothing to judge. The leader counts by
- * the newest configuration in its log (dissertation, section 4.1).
+ * count here, and clusters of less than three servers cannot be checked. The leader counts by the
+ * newest configuration in its log (dissertation, section 4.1).
  */
 public final class CommitFollowsMajority implements Invariant {
   private final Configuration initial;
@@ -68,7 +68,7 @@ public final class CommitFollowsMajority implements Invariant {
   }
 
   /**
-   * @param servers the members that the system starts with
+   * @param servers the initial members
    */
   public CommitFollowsMajority(List<NodeId> servers) {
     initial = Configuration.initial(servers);
@@ -87,7 +87,7 @@ public final class CommitFollowsMajority implements Invariant {
 
   @Override
   public Optional<Claim> claim(Fact fact, NodeId node) {
-    return RaftClaims.copiesInTerm(fact);
+    return RaftClaims.replicationInTerm(fact);
   }
 
   @Override
@@ -114,16 +114,16 @@ public final class CommitFollowsMajority implements Invariant {
       }
       case Configured configured -> configure(leader, node, configured.configuration());
       case Committed committed when leader != null -> leader.commitIndex = committed.index();
-      case Appended appended when leader != null -> judge(leader, node, verdicts);
+      case Appended appended when leader != null -> check(leader, node, verdicts);
       case Matched matched when leader != null -> {
-        judge(leader, node, verdicts);
+        check(leader, node, verdicts);
         leader.matches.put(matched.follower(), verdicts.sighting());
       }
       default -> {}
     }
   }
 
-  /** Whoever is no member any more begins anew when it joins again. */
+  /** Drops the match indexes of removed members, which start afresh if they rejoin. */
   private void configure(@Nullable Leader leader, NodeId node, Configuration configuration) {
     configurations.put(node, configuration);
     if (leader != null) {
@@ -131,7 +131,7 @@ public final class CommitFollowsMajority implements Invariant {
     }
   }
 
-  private void judge(Leader leader, NodeId node, Verdicts verdicts) {
+  private void check(Leader leader, NodeId node, Verdicts verdicts) {
     long due = Math.max(leader.firstOwnIndex, leader.commitIndex + 1);
     Configuration members = configurations.getOrDefault(node, initial);
     if (leader.isOnMajority(due, members.voters())

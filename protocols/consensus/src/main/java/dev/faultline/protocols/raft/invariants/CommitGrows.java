@@ -15,8 +15,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * In one life, a server's commit index only grows (paper, figure 2, "increases monotonically"). It
- * is not durable: a new life starts at 0.
+ * Checks that a server's commit index only grows within an incarnation (paper, figure 2, "increases
+ * monotonically"). It is volatile and restarts at 0.
  */
 public final class CommitGrows implements Invariant {
   private final Map<NodeId, Sighting> latest = new HashMap<>();
@@ -28,7 +28,7 @@ public final class CommitGrows implements Invariant {
 
   @Override
   public String reason() {
-    return "What a server has called final stays final: it may have acted on it already.";
+    return "A committed entry stays committed: the server may have applied it already.";
   }
 
   @Override
@@ -44,13 +44,13 @@ public final class CommitGrows implements Invariant {
   @Override
   public void on(Fact fact, NodeId node, Verdicts verdicts) {
     switch ((RaftFact) fact) {
-      case Committed committed -> judge(committed, node, verdicts);
+      case Committed committed -> check(committed, node, verdicts);
       case Recovered recovered -> latest.remove(node);
       default -> {}
     }
   }
 
-  private void judge(Committed committed, NodeId node, Verdicts verdicts) {
+  private void check(Committed committed, NodeId node, Verdicts verdicts) {
     Sighting now = verdicts.sighting();
     Sighting before = latest.put(node, now);
     if (before != null

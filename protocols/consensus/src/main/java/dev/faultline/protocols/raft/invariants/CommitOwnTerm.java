@@ -10,9 +10,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * An entry that a leader commits by counting replicas is of its own term; earlier ones it commits
- * along with it (paper, section 5.4.2). Without this rule, a committed entry can be lost (figure
- * 8), but not soon: this check sees the mistake itself.
+ * Checks that a leader commits by counting replicas only entries of its own term; earlier ones
+ * commit with them (paper, section 5.4.2). A violation loses a committed entry (figure 8) only much
+ * later, so this check detects the root cause.
  */
 public final class CommitOwnTerm implements Invariant {
   @Override
@@ -22,8 +22,8 @@ public final class CommitOwnTerm implements Invariant {
 
   @Override
   public String reason() {
-    return "Copies of an older entry prove nothing: a server without it could still be elected and"
-        + " overwrite it, and a client would lose a write that it was told is safe.";
+    return "Replica counts prove nothing for an entry of an earlier term: a server without it"
+        + " could still be elected and overwrite it, and an acknowledged write would be lost.";
   }
 
   @Override

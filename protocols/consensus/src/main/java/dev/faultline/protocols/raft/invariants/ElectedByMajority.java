@@ -21,18 +21,17 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * A leader has the votes of a majority, each given in its term, and each counted once (paper,
- * section 5.2); while the members change jointly, of two majorities (section 6). Without them
- * another leader can be elected in the same term, but seldom is: this check sees the mistake
- * itself. With another disk a candidate is another member, which knows nothing of newer terms in
- * which it stood before.
+ * Checks that a leader has distinct votes of a majority in its term (paper, section 5.2), or of
+ * both majorities during joint consensus (section 6). A violation seldom leads to two leaders, so
+ * this check detects the root cause. A candidate with a new disk is a new member, unaware of its
+ * earlier campaigns.
  */
 public final class ElectedByMajority implements Invariant {
   private final Configuration initial;
   private final Map<NodeId, Configuration> configurations = new HashMap<>();
   private final Map<NodeId, Candidacy> candidacies = new HashMap<>();
 
-  /** Who voted for a candidate in the newest term in which anybody did. */
+  /** The servers that voted for a candidate, in the latest term in which any did. */
   private record Candidacy(long term, Set<NodeId> voters) {
     static final Candidacy NONE = new Candidacy(0, Set.of());
 
@@ -43,7 +42,7 @@ public final class ElectedByMajority implements Invariant {
   }
 
   /**
-   * @param servers the members that the system starts with
+   * @param servers the initial members
    */
   public ElectedByMajority(List<NodeId> servers) {
     initial = Configuration.initial(servers);
@@ -81,7 +80,7 @@ public final class ElectedByMajority implements Invariant {
     switch ((RaftFact) fact) {
       case FoundBlankDisk blank -> candidacies.remove(node);
       case Voted vote -> count(vote, node);
-      case BecameLeader elected -> judge(elected, node, verdicts);
+      case BecameLeader elected -> check(elected, node, verdicts);
       case Configured configured -> configurations.put(node, configured.configuration());
       case Recovered recovered -> configurations.remove(node);
       default -> {}
@@ -99,7 +98,7 @@ public final class ElectedByMajority implements Invariant {
     }
   }
 
-  private void judge(BecameLeader elected, NodeId node, Verdicts verdicts) {
+  private void check(BecameLeader elected, NodeId node, Verdicts verdicts) {
     Candidacy candidacy = candidacies.getOrDefault(node, Candidacy.NONE);
     Configuration members = configurations.getOrDefault(node, initial);
     if (candidacy.term() != elected.term()

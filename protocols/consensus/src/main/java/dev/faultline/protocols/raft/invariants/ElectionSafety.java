@@ -13,8 +13,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * At most one leader in a term (paper, figure 3, "Election Safety"), and that one becomes it once:
- * a server that leads a term again has forgotten what it did in it.
+ * Checks that each term has at most one leader (paper, figure 3, "Election Safety"), elected only
+ * once: a server that wins a term again has forgotten what it did in it.
  */
 public final class ElectionSafety implements Invariant {
   private final Map<Long, Sighting> leaderOfTerm = new HashMap<>();

@@ -31,8 +31,8 @@ public final class LeaderAppendOnly implements Invariant {
 
   @Override
   public String reason() {
-    return "The others copy the leader's log. What the leader removes may be stored elsewhere"
-        + " already, and confirmed to a client.";
+    return "Followers copy the leader's log. An entry that the leader removes may already be"
+        + " replicated, and acknowledged to a client.";
   }
 
   @Override
@@ -54,12 +54,12 @@ public final class LeaderAppendOnly implements Invariant {
   public void on(Fact fact, NodeId node, Verdicts verdicts) {
     switch ((RaftFact) fact) {
       case BecameLeader elected -> leading.put(node, verdicts.sighting());
-      case Truncated truncated -> judge(truncated, node, verdicts);
+      case Truncated truncated -> check(truncated, node, verdicts);
       default -> leading.remove(node);
     }
   }
 
-  private void judge(Truncated truncated, NodeId node, Verdicts verdicts) {
+  private void check(Truncated truncated, NodeId node, Verdicts verdicts) {
     Sighting elected = leading.get(node);
     if (elected != null) {
       verdicts.violated(

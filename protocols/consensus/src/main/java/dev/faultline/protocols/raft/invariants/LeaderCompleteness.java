@@ -26,26 +26,26 @@ import org.jspecify.annotations.Nullable;
  * replicas.
  *
  * <p>A follower that confirmed entries must not give them up for a snapshot of fewer (figure 13,
- * step 6): this check sees the mistake before a leader is elected without them.
+ * step 6): this check detects that before a leader is elected without them.
  *
  * <p>All logs together are kept as one tree, in which every entry points to the one before it; a
  * server's log is the path from its last entry.
  */
 public final class LeaderCompleteness implements Invariant {
-  private final ByPlace<Place> places = new ByPlace<>();
-  private final Map<NodeId, Place> ends = new HashMap<>();
+  private final LogPositionMap<Position> positions = new LogPositionMap<>();
+  private final Map<NodeId, Position> ends = new HashMap<>();
   private final TreeMap<Long, Elected> leaders = new TreeMap<>();
   private final TreeMap<Long, Commit> commits = new TreeMap<>();
 
-  private record Place(long index, long term, @Nullable Place previous) {
-    private boolean isOnPathFrom(@Nullable Place end) {
+  private record Position(long index, long term, @Nullable Position previous) {
+    private boolean isOnPathFrom(@Nullable Position end) {
       return before(end, index + 1) == this;
     }
   }
 
-  private record Elected(@Nullable Place end, Sighting sighting) {}
+  private record Elected(@Nullable Position end, Sighting sighting) {}
 
-  private record Commit(Place place, Sighting sighting) {}
+  private record Commit(Position position, Sighting sighting) {}
 
   @Override
   public String name() {
@@ -54,13 +54,13 @@ public final class LeaderCompleteness implements Invariant {
 
   @Override
   public String reason() {
-    return "The others make their logs the same as the leader's. An entry that the leader lacks"
-        + " can be overwritten everywhere, though a client was perhaps told that it is safe.";
+    return "Followers make their logs match the leader's. An entry that the leader lacks can be"
+        + " overwritten everywhere, even if it was acknowledged to a client.";
   }
 
   /**
-   * An election says nothing of the entry that is missing: the story is who stored the entry, and
-   * who elected a leader without it. So the commit and the election have subjects of their own.
+   * Gives commits and elections separate subjects. An election does not mention the missing entry,
+   * and the explanation must show both who stored it and who elected a leader without it.
    */
   @Override
   public Optional<Claim> claim(Fact fact, NodeId node) {
@@ -84,38 +84,41 @@ public final class LeaderCompleteness implements Invariant {
       case Appended appended -> append(node, appended.index(), appended.term());
       case Truncated cut -> moveEnd(node, before(ends.get(node), cut.fromIndex()));
       case SnapshotInstalled start -> startFrom(start, node, verdicts);
-      case Recovered back -> moveEnd(node, places.get(back.lastIndex(), back.lastTerm()));
-      case BecameLeader elected -> judgeLeader(elected, node, verdicts);
-      case Committed committed when committed.counted() -> judgeCommit(committed, verdicts);
+      case Recovered back -> moveEnd(node, positions.get(back.lastIndex(), back.lastTerm()));
+      case BecameLeader elected -> checkLeader(elected, node, verdicts);
+      case Committed committed when committed.counted() -> checkCommit(committed, verdicts);
       default -> {}
     }
   }
 
   private void append(NodeId node, long index, long term) {
-    Place place = places.get(index, term);
-    if (place == null) {
-      place = new Place(index, term, ends.get(node));
-      places.put(index, term, place);
+    Position position = positions.get(index, term);
+    if (position == null) {
+      position = new Position(index, term, ends.get(node));
+      positions.put(index, term, position);
     }
-    ends.put(node, place);
+    ends.put(node, position);
   }
 
-  /** A log that agrees with a snapshot and is ahead of it keeps what it has confirmed. */
+  /** Checks that a snapshot does not replace a longer log that matches it. */
   private void startFrom(SnapshotInstalled snapshot, NodeId node, Verdicts verdicts) {
-    Place place = places.get(snapshot.index(), snapshot.term());
-    Place end = ends.get(node);
-    if (place != null && end != null && end.index() > place.index() && place.isOnPathFrom(end)) {
+    Position position = positions.get(snapshot.index(), snapshot.term());
+    Position end = ends.get(node);
+    if (position != null
+        && end != null
+        && end.index() > position.index()
+        && position.isOnPathFrom(end)) {
       verdicts.violated(
           List.of(verdicts.sighting()),
           "%s gave up its entries from %d to %d for a snapshot that its log agrees with",
           node,
-          place.index() + 1,
+          position.index() + 1,
           end.index());
     }
-    moveEnd(node, place);
+    moveEnd(node, position);
   }
 
-  private void moveEnd(NodeId node, @Nullable Place end) {
+  private void moveEnd(NodeId node, @Nullable Position end) {
     if (end == null) {
       ends.remove(node);
     } else {
@@ -123,50 +126,50 @@ public final class LeaderCompleteness implements Invariant {
     }
   }
 
-  private void judgeLeader(BecameLeader elected, NodeId node, Verdicts verdicts) {
+  private void checkLeader(BecameLeader elected, NodeId node, Verdicts verdicts) {
     Elected leader = new Elected(ends.get(node), verdicts.sighting());
     leaders.put(elected.term(), leader);
     Commit furthest = null;
     for (Commit commit : commits.headMap(elected.term()).values()) {
-      if (furthest == null || commit.place().index() > furthest.place().index()) {
+      if (furthest == null || commit.position().index() > furthest.position().index()) {
         furthest = commit;
       }
     }
     if (furthest != null) {
-      judge(furthest, leader, List.of(furthest.sighting(), leader.sighting()), verdicts);
+      check(furthest, leader, List.of(furthest.sighting(), leader.sighting()), verdicts);
     }
   }
 
-  private void judgeCommit(Committed committed, Verdicts verdicts) {
-    Place place = places.get(committed.index(), committed.entryTerm());
-    if (place == null) {
+  private void checkCommit(Committed committed, Verdicts verdicts) {
+    Position position = positions.get(committed.index(), committed.entryTerm());
+    if (position == null) {
       return;
     }
-    Commit commit = new Commit(place, verdicts.sighting());
+    Commit commit = new Commit(position, verdicts.sighting());
     commits.put(committed.term(), commit);
     for (Elected leader : leaders.tailMap(committed.term(), false).values()) {
-      judge(commit, leader, List.of(leader.sighting(), commit.sighting()), verdicts);
+      check(commit, leader, List.of(leader.sighting(), commit.sighting()), verdicts);
     }
   }
 
-  private static void judge(
+  private static void check(
       Commit commit, Elected leader, List<Sighting> evidence, Verdicts verdicts) {
-    if (!commit.place().isOnPathFrom(leader.end())) {
+    if (!commit.position().isOnPathFrom(leader.end())) {
       verdicts.violated(
           evidence,
           "entry %d of term %d was committed, and the later leader %s does not have it",
-          commit.place().index(),
-          commit.place().term(),
+          commit.position().index(),
+          commit.position().term(),
           leader.sighting().node());
     }
   }
 
-  /** The last place of a log before an index; null when there is none. */
-  private static @Nullable Place before(@Nullable Place end, long index) {
-    Place place = end;
-    while (place != null && place.index() >= index) {
-      place = place.previous();
+  /** Returns the last position of a log before an index, or null if there is none. */
+  private static @Nullable Position before(@Nullable Position end, long index) {
+    Position position = end;
+    while (position != null && position.index() >= index) {
+      position = position.previous();
     }
-    return place;
+    return position;
   }
 }

@@ -16,7 +16,7 @@ import java.util.Optional;
  * same command and follow entries of the same term: the rest is induction.
  */
 public final class LogMatching implements Invariant {
-  private final ByPlace<Sighting> first = new ByPlace<>();
+  private final LogPositionMap<Sighting> first = new LogPositionMap<>();
 
   @Override
   public String name() {
@@ -31,7 +31,7 @@ public final class LogMatching implements Invariant {
 
   @Override
   public Optional<Claim> claim(Fact fact, NodeId node) {
-    return RaftClaims.commandOfPlace(fact);
+    return RaftClaims.commandOfPosition(fact);
   }
 
   @Override

@@ -15,8 +15,8 @@ import java.util.Optional;
 
 /**
  * In one term, a leader's match index of a follower only grows (paper, figure 2, "increases
- * monotonically"). A system where overtaking answers lowered it: raftos issue 25. A follower that
- * leaves and joins again begins anew.
+ * monotonically"). In raftos, reordered responses lowered it (issue 25). A follower that leaves and
+ * joins again begins anew.
  */
 public final class MatchGrows implements Invariant {
   private final Map<NodeId, Map<NodeId, Sighting>> latest = new HashMap<>();
@@ -28,13 +28,13 @@ public final class MatchGrows implements Invariant {
 
   @Override
   public String reason() {
-    return "By this number the leader knows how much a server has stored. When it goes back, the"
-        + " leader waits for copies that exist, and clients wait with it.";
+    return "The match index tells the leader how much a follower has stored. If it decreases, the"
+        + " leader waits for replicas that already exist, and so do its clients.";
   }
 
   @Override
   public Optional<Claim> claim(Fact fact, NodeId node) {
-    return RaftClaims.copyInTerm(fact);
+    return RaftClaims.matchIndexInTerm(fact);
   }
 
   @Override

@@ -16,8 +16,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A server goes by the newest configuration in its log (dissertation, section 4.1). After it has
- * installed a snapshot, there is none behind that. A system that kept one: openraft issue 1808.
+ * Checks that a server uses the newest configuration in its log (dissertation, section 4.1), and so
+ * none beyond a snapshot that it has just installed. openraft kept one (issue 1808).
  */
 public final class MembersFromLog implements Invariant {
   private final Map<NodeId, Sighting> configured = new HashMap<>();
@@ -48,12 +48,12 @@ public final class MembersFromLog implements Invariant {
     switch ((RaftFact) fact) {
       case Configured next -> configured.put(node, verdicts.sighting());
       case Recovered recovered -> configured.remove(node);
-      case SnapshotInstalled installed -> judge(installed, node, verdicts);
+      case SnapshotInstalled installed -> check(installed, node, verdicts);
       default -> {}
     }
   }
 
-  private void judge(SnapshotInstalled installed, NodeId node, Verdicts verdicts) {
+  private void check(SnapshotInstalled installed, NodeId node, Verdicts verdicts) {
     Sighting last = configured.get(node);
     if (last != null
         && last.fact() instanceof Configured members

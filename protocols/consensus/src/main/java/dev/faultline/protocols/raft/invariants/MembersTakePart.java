@@ -20,15 +20,12 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * A server that has lost its disk votes and takes entries only once a configuration names it with
- * the disk that it has now (Kafka, KIP-853). What it had confirmed and promised is gone: when it
- * takes part as before, committed entries can be lost, but not soon. This check sees the mistake
- * itself.
+ * Checks that a server that lost its disk votes and accepts entries only once a configuration names
+ * its new disk ID (Kafka, KIP-853). It has forgotten its votes and entries, so a violation can lose
+ * committed entries, but only much later. This check detects the root cause.
  */
 public final class MembersTakePart implements Invariant {
-  /**
-   * By server, what it is a member as, if it is one; only of servers that started without a disk.
-   */
+  /** The current identity of each server that started with a blank disk. */
   private final Map<NodeId, Newcomer> newcomers = new HashMap<>();
 
   private final Set<Member> named = new HashSet<>();

@@ -16,10 +16,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A server that asks in an older term learns of the newer one (paper, section 5.1), and a follower
- * that needs entries which the leader gave up gets a snapshot (section 7), after which the leader's
- * next entries fit (figure 13, step 7). Whoever is left without may never take part again, but is
- * missed only when others fail: this check sees the mistake itself.
+ * Checks that no server is left behind: a requester in an older term learns the newer one (paper,
+ * section 5.1), a follower that needs compacted entries gets a snapshot (section 7), and later
+ * entries fit after it (figure 13, step 7). A stranded server is missed only when others fail, so
+ * this check detects the root cause.
  */
 public final class NobodyIsLeft implements Invariant {
   @Override
@@ -29,7 +29,7 @@ public final class NobodyIsLeft implements Invariant {
 
   @Override
   public String reason() {
-    return "A server that is left behind may never catch up, and nobody misses it until another"
+    return "A server that is left behind may never catch up, which goes unnoticed until another"
         + " one fails.";
   }
 
@@ -52,7 +52,7 @@ public final class NobodyIsLeft implements Invariant {
 
   @Override
   public List<Class<? extends Fact>> observes() {
-    // Leaders are only counted: a check that never saw a fact would pass for one not made.
+    // BecameLeader is only counted: a check that sees no fact would be reported as not run.
     return List.of(BecameLeader.class, LeftBehind.class, LeftUnanswered.class, KeptOwnEntry.class);
   }
 

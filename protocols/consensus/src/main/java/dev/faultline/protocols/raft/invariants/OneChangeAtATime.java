@@ -22,12 +22,11 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A leader starts a change of the members only when the last one is committed (dissertation,
- * section 4.1) and so is an entry of its own term (Ongaro, raft-dev 2015), and changes one vote at
- * a time unless by joint consensus (paper, section 6). It goes by the new members at once, and
- * steps down when it is committed that it is none of them (section 4.2.2). Without these rules two
- * majorities can come to decide without each other, but not soon: this check sees the mistake
- * itself.
+ * Checks that a leader starts a membership change only once the last one (dissertation, section
+ * 4.1) and an entry of its own term (Ongaro, raft-dev 2015) are committed, and changes one voter at
+ * a time except by joint consensus (paper, section 6). It must use the new configuration at once,
+ * and step down when its removal is committed (section 4.2.2). A violation leads to disjoint
+ * majorities only much later, so this check detects the root cause.
  */
 public final class OneChangeAtATime implements Invariant {
   private final Configuration initial;
@@ -40,7 +39,7 @@ public final class OneChangeAtATime implements Invariant {
     private long commitIndex;
     private boolean ownTermCommitted;
 
-    /** Where the last change that it began stands. */
+    /** The log index of the last membership change that this leader started. */
     private long changedAt;
 
     Leader(BecameLeader elected, Sighting sighting) {
@@ -50,7 +49,7 @@ public final class OneChangeAtATime implements Invariant {
   }
 
   /**
-   * @param servers the members that the system starts with
+   * @param servers the initial members
    */
   public OneChangeAtATime(List<NodeId> servers) {
     initial = Configuration.initial(servers);
@@ -93,41 +92,42 @@ public final class OneChangeAtATime implements Invariant {
         leaders.remove(node);
         configured.remove(node);
       }
-      case Committed committed when leader != null -> judge(committed, leader, node, verdicts);
-      case Appended appended when leader != null -> judge(appended, leader, node, verdicts);
+      case Committed committed when leader != null -> check(committed, leader, node, verdicts);
+      case Appended appended when leader != null -> check(appended, leader, node, verdicts);
       case Configured next -> configured.put(node, next);
       default -> {}
     }
   }
 
-  private void judge(Committed committed, Leader leader, NodeId node, Verdicts verdicts) {
+  private void check(Committed committed, Leader leader, NodeId node, Verdicts verdicts) {
     leader.commitIndex = committed.index();
     leader.ownTermCommitted |= committed.entryTerm() == leader.term;
     if (leader.changedAt > 0) {
       Configured last = configured.get(node);
       if (last == null || last.index() < leader.changedAt) {
-        blame(leader, node, "commits by other members than those in its log", verdicts);
+        reportViolation(leader, node, "commits by other members than those in its log", verdicts);
       }
     }
   }
 
-  private void judge(Appended appended, Leader leader, NodeId node, Verdicts verdicts) {
+  private void check(Appended appended, Leader leader, NodeId node, Verdicts verdicts) {
     Configured last = configured.get(node);
     if (last != null
         && last.index() <= leader.commitIndex
         && !last.configuration().hasVoter(node)) {
-      blame(leader, node, "goes on although it has no vote any more", verdicts);
+      reportViolation(leader, node, "goes on although it has no vote any more", verdicts);
     }
     if (appended.command() instanceof Configuration next) {
       leader.changedAt = appended.index();
       String mistake = mistake(leader, last, next);
       if (mistake != null) {
-        blame(leader, node, "changes the members " + mistake, verdicts);
+        reportViolation(leader, node, "changes the members " + mistake, verdicts);
       }
     }
   }
 
-  private static void blame(Leader leader, NodeId node, String mistake, Verdicts verdicts) {
+  private static void reportViolation(
+      Leader leader, NodeId node, String mistake, Verdicts verdicts) {
     verdicts.violated(
         List.of(leader.elected, verdicts.sighting()),
         "%s, leader of term %d, %s",

@@ -14,9 +14,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A server votes for one candidate in a term (paper, section 5.2). When it does not, a term can
- * have two leaders, but seldom has: this check sees the mistake itself. With another disk it is
- * another member, whose vote is its own.
+ * Checks that a server votes for one candidate per term (paper, section 5.2). A violation seldom
+ * leads to two leaders, so this check detects the root cause. A server with a new disk is a new
+ * member with its own vote.
  */
 public final class OneVotePerTerm implements Invariant {
   private final Map<NodeId, Sighting> latest = new HashMap<>();
@@ -50,13 +50,13 @@ public final class OneVotePerTerm implements Invariant {
   @Override
   public void on(Fact fact, NodeId node, Verdicts verdicts) {
     if (fact instanceof Voted vote) {
-      judge(vote, node, verdicts);
+      check(vote, node, verdicts);
     } else {
       latest.remove(node);
     }
   }
 
-  private void judge(Voted vote, NodeId node, Verdicts verdicts) {
+  private void check(Voted vote, NodeId node, Verdicts verdicts) {
     Sighting now = verdicts.sighting();
     Sighting before = latest.put(node, now);
     if (before != null

@@ -35,11 +35,11 @@ import dev.faultline.values.Hash;
 import dev.faultline.values.NodeId;
 import java.util.Optional;
 
-/** What the facts of Raft say about the things that its rules compare. */
+/** Maps Raft facts to claims: the subjects and values that the invariants compare. */
 final class RaftClaims {
   private RaftClaims() {}
 
-  /** Who leads a term: whom servers vote for, and who was elected. */
+  /** Claims the leader of a term: the candidate voted for, or the server elected. */
   static Optional<Claim> leaderOfTerm(Fact fact, NodeId node) {
     return Optional.ofNullable(
         switch (fact) {
@@ -53,7 +53,7 @@ final class RaftClaims {
         });
   }
 
-  /** Of which term an entry is. A leader that counts its copies takes it for one of its own. */
+  /** Claims the term of an entry. A leader that commits it by counting claims its own term. */
   static Optional<Claim> termOfEntry(Fact fact) {
     return Optional.ofNullable(
         switch (fact) {
@@ -68,7 +68,7 @@ final class RaftClaims {
         });
   }
 
-  /** What an entry asks for, from the log to the state machine. */
+  /** Claims the command at an index, from its append to its application. */
   static Optional<Claim> commandOfEntry(Fact fact) {
     return Optional.ofNullable(
         switch (fact) {
@@ -82,8 +82,8 @@ final class RaftClaims {
         });
   }
 
-  /** Where the logs are the same, and whose: entries of one term at one place have one command. */
-  static Optional<Claim> commandOfPlace(Fact fact) {
+  /** Claims the command for an index and term, which must be the same in all logs. */
+  static Optional<Claim> commandOfPosition(Fact fact) {
     return fact instanceof Appended appended
         ? Optional.of(
             new Claim(
@@ -92,7 +92,7 @@ final class RaftClaims {
         : Optional.empty();
   }
 
-  /** Whose command an entry is. */
+  /** Claims which client's command an entry holds. */
   static Optional<Claim> clientOfEntry(Fact fact) {
     return Optional.ofNullable(
         switch (fact) {
@@ -104,8 +104,8 @@ final class RaftClaims {
         });
   }
 
-  /** How much of a term's log its leader knows to be stored, and how much it committed. */
-  static Optional<Claim> copiesInTerm(Fact fact) {
+  /** Claims how far a term's leader knows its log to be replicated or committed. */
+  static Optional<Claim> replicationInTerm(Fact fact) {
     return Optional.ofNullable(
         switch (fact) {
           case BecameLeader elected -> ofTerm(elected.term(), upTo(elected.lastIndex()));
@@ -116,8 +116,8 @@ final class RaftClaims {
         });
   }
 
-  /** How much of a server's log the leader of a term knows of. */
-  static Optional<Claim> copyInTerm(Fact fact) {
+  /** Claims a follower's match index in a term. */
+  static Optional<Claim> matchIndexInTerm(Fact fact) {
     return fact instanceof Matched matched
         ? Optional.of(
             new Claim(
@@ -126,7 +126,7 @@ final class RaftClaims {
         : Optional.empty();
   }
 
-  /** Up to where a server committed. */
+  /** Claims a server's commit index. */
   static Optional<Claim> commitIndex(Fact fact, NodeId node) {
     return fact instanceof Committed committed
         ? Optional.of(new Claim("what " + node + " committed", upTo(committed.index())))
@@ -134,8 +134,8 @@ final class RaftClaims {
   }
 
   /**
-   * Who was elected in a term, changed the members and committed in it. That is one value: what
-   * breaks the rule is the order. Ordinary entries say nothing here, for there are thousands.
+   * Claims a term's election, membership changes and commits, all with one value, since only their
+   * order matters. Ordinary entries are omitted because there are thousands.
    */
   static Optional<Claim> changeInTerm(Fact fact) {
     return Optional.ofNullable(
@@ -152,7 +152,7 @@ final class RaftClaims {
     return ofTerm(term, term(term));
   }
 
-  /** In which term a server is. */
+  /** Claims the term of a server. */
   static Optional<Claim> termOfServer(Fact fact, NodeId node) {
     return Optional.ofNullable(
         switch (fact) {
@@ -166,7 +166,7 @@ final class RaftClaims {
         });
   }
 
-  /** How far a server's log reaches, by its own account or by that of a leader. */
+  /** Claims the last index of a server's log, as reported by itself or by a leader. */
   static Optional<Claim> endOfLog(Fact fact, NodeId node) {
     return Optional.ofNullable(
         switch (fact) {
@@ -183,7 +183,7 @@ final class RaftClaims {
         });
   }
 
-  /** As of which entry a server knows the members. */
+  /** Claims the log index of a server's configuration. */
   static Optional<Claim> membersOfServer(Fact fact, NodeId node) {
     return Optional.ofNullable(
         switch (fact) {
@@ -197,9 +197,7 @@ final class RaftClaims {
     return new Claim("the members that " + node + " knows", "entry " + index);
   }
 
-  /**
-   * What a server does with its disk, or without. Entries say nothing here: there are thousands.
-   */
+  /** Claims that a server's disk is blank or in use. Entries are omitted: there are thousands. */
   static Optional<Claim> disk(Fact fact, NodeId node) {
     return Optional.ofNullable(
         switch (fact) {
@@ -214,8 +212,8 @@ final class RaftClaims {
     return new Claim("the disk of " + node, value);
   }
 
-  /** Whether a server has a vote, by its own log, and stands for election. */
-  static Optional<Claim> rightToStand(Fact fact, NodeId node) {
+  /** Claims whether a server is a voter according to its own log, and whether it campaigns. */
+  static Optional<Claim> rightToCampaign(Fact fact, NodeId node) {
     return Optional.ofNullable(
         switch (fact) {
           case FoundBlankDisk blank -> ofVote(node, "no vote");
@@ -231,7 +229,7 @@ final class RaftClaims {
     return new Claim("the vote of " + node, value);
   }
 
-  /** Which leader answers reads, and whether there is a newer one. */
+  /** Claims the term of each new leader and of each leader that serves reads. */
   static Optional<Claim> reads(Fact fact) {
     return Optional.ofNullable(
         switch (fact) {
@@ -247,7 +245,7 @@ final class RaftClaims {
     return new Claim("who leads", term(term));
   }
 
-  /** What a server's state was after an entry. */
+  /** Claims the digest of a server's state after an entry. */
   static Optional<Claim> stateAfterEntry(Fact fact) {
     return fact instanceof OfSnapshot snapshot
         ? Optional.of(

@@ -21,24 +21,23 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A leader answers reads once it has committed an entry of its own term, and once a majority has
- * confirmed that it still leads (dissertation, section 6.4), or by a lease that has not run out and
- * that it has not given up (section 6.4.1). Without these rules a client can read what was
- * overwritten long ago, but seldom does: this check sees the mistake itself.
+ * Checks that a leader serves reads only after committing an entry of its own term, and only with a
+ * majority's confirmation (dissertation, section 6.4) or a valid lease (section 6.4.1). A violation
+ * seldom shows as a stale read, so this check detects the root cause.
  */
 public final class ReadsAreCurrent implements Invariant {
   private final Configuration initial;
   private final long leaseNanos;
   private final Map<NodeId, Configuration> configurations = new HashMap<>();
 
-  /** By leader, the last term in which it committed an entry of that term. */
+  /** The last term in which each leader committed an entry of that term. */
   private final Map<NodeId, Long> committedIn = new HashMap<>();
 
   private long newestTerm;
 
   /**
-   * @param servers the members that the system starts with
-   * @param lease how long a leader may answer reads on its own
+   * @param servers the initial members
+   * @param lease the lease duration
    */
   public ReadsAreCurrent(List<NodeId> servers, Duration lease) {
     initial = Configuration.initial(servers);
@@ -86,39 +85,42 @@ public final class ReadsAreCurrent implements Invariant {
       case BecameLeader elected -> newestTerm = Math.max(newestTerm, elected.term());
       case Configured configured -> configurations.put(node, configured.configuration());
       case Recovered recovered -> configurations.remove(node);
-      case ReadsBegan reads -> judge(reads, node, verdicts);
+      case ReadsBegan reads -> check(reads, node, verdicts);
       case ReadByLease read when read.term() < newestTerm ->
-          blame(node, read.term(), "by its lease while there is a newer leader", verdicts);
-      case ReadByLateLease read -> judge(read, node, verdicts);
+          reportViolation(
+              node, read.term(), "by its lease while there is a newer leader", verdicts);
+      case ReadByLateLease read -> check(read, node, verdicts);
       default -> {}
     }
   }
 
-  private void judge(ReadsBegan reads, NodeId node, Verdicts verdicts) {
+  private void check(ReadsBegan reads, NodeId node, Verdicts verdicts) {
     if (committedIn.getOrDefault(node, 0L) != reads.term()) {
-      blame(node, reads.term(), "before it has committed an entry of its term", verdicts);
-    } else if (reads.alone() && !decidesAlone(node)) {
-      blame(node, reads.term(), "and nobody confirmed that it still leads", verdicts);
+      reportViolation(node, reads.term(), "before it has committed an entry of its term", verdicts);
+    } else if (reads.alone() && !isMajorityAlone(node)) {
+      reportViolation(node, reads.term(), "and nobody confirmed that it still leads", verdicts);
     }
   }
 
-  private boolean decidesAlone(NodeId node) {
+  private boolean isMajorityAlone(NodeId node) {
     Configuration members = configurations.getOrDefault(node, initial);
     return members.voters().size() == 1 && members.outgoing().size() <= 1;
   }
 
-  private void judge(ReadByLateLease read, NodeId node, Verdicts verdicts) {
+  private void check(ReadByLateLease read, NodeId node, Verdicts verdicts) {
     if (read.handedOver()) {
-      blame(node, read.term(), "by its lease after it told another to take over", verdicts);
+      reportViolation(
+          node, read.term(), "by its lease after it told another to take over", verdicts);
     } else if (read.age() >= leaseNanos) {
       String length = Durations.format(Duration.ofNanos(leaseNanos));
-      blame(node, read.term(), "by a lease that lasts " + length + " and is older", verdicts);
+      reportViolation(
+          node, read.term(), "by a lease that lasts " + length + " and is older", verdicts);
     } else if (read.term() < newestTerm) {
-      blame(node, read.term(), "by its lease while there is a newer leader", verdicts);
+      reportViolation(node, read.term(), "by its lease while there is a newer leader", verdicts);
     }
   }
 
-  private static void blame(NodeId node, long term, String how, Verdicts verdicts) {
+  private static void reportViolation(NodeId node, long term, String how, Verdicts verdicts) {
     verdicts.violated(
         List.of(verdicts.sighting()), "%s, leader of term %d, answers reads %s", node, term, how);
   }

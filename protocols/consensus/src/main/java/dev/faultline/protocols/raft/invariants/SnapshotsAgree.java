@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Snapshots that stand for the same entries are the same, whoever took them (paper, section 7: data
+ * Snapshots that cover the same entries are the same, whoever took them (paper, section 7: data
  * still flows only from leaders to followers, and followers reorganize what they have).
  */
 public final class SnapshotsAgree implements Invariant {
@@ -29,8 +29,8 @@ public final class SnapshotsAgree implements Invariant {
 
   @Override
   public String reason() {
-    return "Whoever has executed the same entries has the same data. If copies differ, the answer"
-        + " depends on which server a client asks.";
+    return "Servers that applied the same entries must have the same data. If they differ, the"
+        + " answer depends on which server a client asks.";
   }
 
   @Override

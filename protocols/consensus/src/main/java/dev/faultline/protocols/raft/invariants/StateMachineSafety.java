@@ -19,15 +19,15 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * No two servers apply different entries at the same index, and in each life a server applies every
- * entry once, in order, from the first (paper, figure 3, "State Machine Safety", and section 5.3),
- * or from the first after a snapshot (section 7).
+ * No two servers apply different entries at the same index, and each incarnation of a server
+ * applies every entry once, in order, from the first (paper, figure 3, "State Machine Safety", and
+ * section 5.3), or from the first after a snapshot (section 7).
  */
 public final class StateMachineSafety implements Invariant {
   private final List<Sighting> first = new ArrayList<>();
-  private final Map<NodeId, Life> lives = new HashMap<>();
+  private final Map<NodeId, Incarnation> incarnations = new HashMap<>();
 
-  private static final class Life {
+  private static final class Incarnation {
     private long lastApplied;
   }
 
@@ -55,32 +55,32 @@ public final class StateMachineSafety implements Invariant {
   @Override
   public void on(Fact fact, NodeId node, Verdicts verdicts) {
     switch ((RaftFact) fact) {
-      case Applied applied -> judge(applied, node, verdicts);
-      case Recovered recovered -> lives.remove(node);
-      case SnapshotLoaded loaded -> goOnFrom(loaded, node, verdicts);
-      case SnapshotInstalled installed -> goOnFrom(installed, node, verdicts);
+      case Applied applied -> check(applied, node, verdicts);
+      case Recovered recovered -> incarnations.remove(node);
+      case SnapshotLoaded loaded -> checkSnapshot(loaded, node, verdicts);
+      case SnapshotInstalled installed -> checkSnapshot(installed, node, verdicts);
       default -> {}
     }
   }
 
-  /** A snapshot stands for the entries that it takes the place of, and for at least one more. */
-  private void goOnFrom(OfSnapshot snapshot, NodeId node, Verdicts verdicts) {
-    Life life = lives.computeIfAbsent(node, absent -> new Life());
-    if (snapshot.index() <= life.lastApplied) {
+  /** Checks that a snapshot is ahead of the last applied entry, and continues from it. */
+  private void checkSnapshot(OfSnapshot snapshot, NodeId node, Verdicts verdicts) {
+    Incarnation incarnation = incarnations.computeIfAbsent(node, absent -> new Incarnation());
+    if (snapshot.index() <= incarnation.lastApplied) {
       verdicts.violated(
           List.of(verdicts.sighting()),
           "%s went back to a snapshot of entry %d after it had applied entry %d",
           node,
           snapshot.index(),
-          life.lastApplied);
+          incarnation.lastApplied);
     }
-    life.lastApplied = snapshot.index();
+    incarnation.lastApplied = snapshot.index();
   }
 
-  private void judge(Applied applied, NodeId node, Verdicts verdicts) {
-    Life life = lives.computeIfAbsent(node, absent -> new Life());
-    long last = life.lastApplied;
-    life.lastApplied = applied.index();
+  private void check(Applied applied, NodeId node, Verdicts verdicts) {
+    Incarnation incarnation = incarnations.computeIfAbsent(node, absent -> new Incarnation());
+    long last = incarnation.lastApplied;
+    incarnation.lastApplied = applied.index();
     if (applied.index() != last + 1) {
       verdicts.violated(
           List.of(verdicts.sighting()),

@@ -27,41 +27,41 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A leader commits by counting what a majority has on stable storage (paper, section 5.3; figure 2,
- * "Persistent state"); while the members change jointly, two majorities (section 6). So whoever was
- * counted comes back with the entries: a follower with what it confirmed, and a leader with what it
- * committed where its followers alone were no majority. Without this rule a committed entry can be
- * lost, but not soon: this check sees the mistake itself.
+ * Checks that a leader commits only what a majority has on stable storage (paper, section 5.3;
+ * figure 2, "Persistent state"), or both majorities during joint consensus (section 6). Every
+ * counted server must recover those entries: a follower what it acknowledged, and a leader what it
+ * committed if its followers alone were no majority. A violation loses a committed entry only much
+ * later, so this check detects the root cause.
  *
- * <p>An answer that arrives when its follower is in a newer term tells nothing: the newer leader
+ * <p>An answer that arrives when its follower is in a newer term proves nothing: the newer leader
  * may have replaced the entries.
  */
 public final class StoredByMajority implements Invariant {
   private final Configuration initial;
   private final Map<NodeId, Server> servers = new HashMap<>();
 
-  /** What is known of a server with its present disk. */
+  /** The tracked state of a server with its current disk. */
   private static final class Server {
-    /** Unknown until it takes part: what arrives before may come from the disk that it lost. */
+    /** Unknown until the server participates, since earlier responses may be from a lost disk. */
     private long term = Long.MAX_VALUE;
 
     private long lastIndex;
 
-    /** Up to here others count on its log. */
+    /** The highest index for which this server was counted toward a majority. */
     private long counted;
 
-    private @Nullable Sighting why;
+    private @Nullable Sighting evidence;
     private Configuration configuration;
 
-    /** While it leads: up to where its followers confirmed. */
+    /** The match index of each follower, while this server is leader. */
     private final Map<NodeId, Long> matches = new HashMap<>();
 
     Server(Configuration configuration) {
       this.configuration = configuration;
     }
 
-    /** Whoever leaves confirms unreported, and may come back: nobody knows how far it is. */
-    void goBy(Configuration next) {
+    /** Marks removed members' match indexes as unknown, since their responses are not reported. */
+    void adopt(Configuration next) {
       for (Member member : configuration.members()) {
         if (next.member(member.server()).isEmpty()) {
           matches.put(member.server(), Long.MAX_VALUE);
@@ -77,7 +77,7 @@ public final class StoredByMajority implements Invariant {
     void countTo(long index, Sighting sighting) {
       if (index > counted) {
         counted = index;
-        why = sighting;
+        evidence = sighting;
       }
     }
 
@@ -99,7 +99,7 @@ public final class StoredByMajority implements Invariant {
   }
 
   /**
-   * @param servers the members that the system starts with
+   * @param servers the initial members
    */
   public StoredByMajority(List<NodeId> servers) {
     initial = Configuration.initial(servers);
@@ -156,7 +156,7 @@ public final class StoredByMajority implements Invariant {
       case BecameFollower following -> server.term = following.term();
       case BecameCandidate standing -> server.term = standing.term();
       case BecameLeader elected -> server.matches.clear();
-      case Configured configured -> server.goBy(configured.configuration());
+      case Configured configured -> server.adopt(configured.configuration());
       case Matched matched -> match(matched, server, node, verdicts);
       case Committed committed when committed.counted() ->
           commit(committed, server, node, verdicts);
@@ -214,9 +214,9 @@ public final class StoredByMajority implements Invariant {
   }
 
   private void recover(Recovered recovered, Server server, NodeId node, Verdicts verdicts) {
-    if (recovered.lastIndex() < server.counted && server.why != null) {
+    if (recovered.lastIndex() < server.counted && server.evidence != null) {
       verdicts.violated(
-          List.of(server.why, verdicts.sighting()),
+          List.of(server.evidence, verdicts.sighting()),
           "%s was counted for entry %d and came back with entries up to %d",
           node,
           server.counted,

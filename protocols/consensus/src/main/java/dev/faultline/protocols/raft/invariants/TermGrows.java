@@ -69,9 +69,9 @@ public final class TermGrows implements Invariant {
       case BecameCandidate running -> enter(terms, running.term(), node, verdicts);
       case BecameLeader leading -> {
         enter(terms, leading.term(), node, verdicts);
-        rely(terms, leading.term(), verdicts);
+        markDurable(terms, leading.term(), verdicts);
       }
-      case Voted voted -> rely(terms, voted.term(), verdicts);
+      case Voted voted -> markDurable(terms, voted.term(), verdicts);
       case FoundBlankDisk blank -> servers.put(node, new Terms());
       case Recovered recovered -> recover(terms, recovered.term(), node, verdicts);
       default -> {}
@@ -80,13 +80,13 @@ public final class TermGrows implements Invariant {
 
   private static void enter(Terms terms, long term, NodeId node, Verdicts verdicts) {
     if (term < terms.current) {
-      shrank(terms.current, terms.currentSeen, term, node, verdicts);
+      reportDecrease(terms.current, terms.currentSeen, term, node, verdicts);
     }
     terms.current = term;
     terms.currentSeen = verdicts.sighting();
   }
 
-  private static void rely(Terms terms, long term, Verdicts verdicts) {
+  private static void markDurable(Terms terms, long term, Verdicts verdicts) {
     if (term > terms.durable) {
       terms.durable = term;
       terms.durableSeen = verdicts.sighting();
@@ -95,13 +95,13 @@ public final class TermGrows implements Invariant {
 
   private static void recover(Terms terms, long term, NodeId node, Verdicts verdicts) {
     if (term < terms.durable) {
-      shrank(terms.durable, terms.durableSeen, term, node, verdicts);
+      reportDecrease(terms.durable, terms.durableSeen, term, node, verdicts);
     }
     terms.current = term;
     terms.currentSeen = verdicts.sighting();
   }
 
-  private static void shrank(
+  private static void reportDecrease(
       long from, @Nullable Sighting seen, long to, NodeId node, Verdicts verdicts) {
     List<Sighting> evidence =
         seen == null ? List.of(verdicts.sighting()) : List.of(seen, verdicts.sighting());

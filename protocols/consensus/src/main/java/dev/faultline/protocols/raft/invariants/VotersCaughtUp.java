@@ -17,14 +17,14 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A learner gets its vote when it has caught up with the log, which includes at least the entry
- * that made it a learner (dissertation, section 4.2.1). Whoever gets it before leaves the others
- * without a majority as soon as one of them fails: this check sees the mistake itself.
+ * Checks that a learner is promoted only once it has caught up, at least to the entry that added it
+ * (dissertation, section 4.2.1). An early promotion costs the majority only when another server
+ * fails, so this check detects the root cause.
  */
 public final class VotersCaughtUp implements Invariant {
   private final Map<NodeId, Leader> leaders = new HashMap<>();
 
-  /** What a server knows, and how far its learners are while it leads. */
+  /** A server's configuration and, while it is leader, its learners' match indexes. */
   private static final class Leader {
     private Configured configured;
     private final Map<NodeId, Long> learners = new HashMap<>();
@@ -76,12 +76,12 @@ public final class VotersCaughtUp implements Invariant {
       case Configured configured -> leader.configured = configured;
       case BecameLeader elected when leader != null -> leader.learners.clear();
       case Matched matched when leader != null -> leader.match(matched);
-      case CaughtUp voter when leader != null -> judge(voter, leader, node, verdicts);
+      case CaughtUp voter when leader != null -> check(voter, leader, node, verdicts);
       default -> {}
     }
   }
 
-  private static void judge(CaughtUp voter, Leader leader, NodeId node, Verdicts verdicts) {
+  private static void check(CaughtUp voter, Leader leader, NodeId node, Verdicts verdicts) {
     long match = leader.learners.getOrDefault(voter.learner(), 0L);
     if (match < leader.configured.index()) {
       verdicts.violated(

@@ -24,35 +24,35 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Only a server that has a vote stands for election, by the newest configuration in its log or, as
- * long as that is not committed, by one before it that may still be in force elsewhere
- * (dissertation, section 4.2.2).
+ * Checks that only voters campaign: voters in the newest configuration in their log or, while that
+ * is uncommitted, in an earlier one that may still be active elsewhere (dissertation, section
+ * 4.2.2).
  */
 public final class VotersStand implements Invariant {
   private final List<NodeId> servers;
-  private final Map<NodeId, Knowledge> knowledge = new HashMap<>();
+  private final Map<NodeId, MembershipView> views = new HashMap<>();
 
-  /** What a server knows about its place in the system. */
-  private static final class Knowledge {
+  /** A server's own view of its membership. */
+  private static final class MembershipView {
     private final Member self;
 
-    /** By index; those behind the one in force are of an earlier life. */
+    /** The configurations by index; those after the active one are from an earlier incarnation. */
     private final TreeMap<Long, Configuration> configurations = new TreeMap<>();
 
     private long inForce;
     private long commitIndex;
 
-    Knowledge(Member self, Configuration initial) {
+    MembershipView(Member self, Configuration initial) {
       this.self = self;
       configurations.put(0L, initial);
     }
 
-    void startLife() {
+    void restart() {
       inForce = 0;
       commitIndex = 0;
     }
 
-    void goBy(Configured configured) {
+    void adopt(Configured configured) {
       inForce = configured.index();
       configurations.tailMap(inForce, true).clear();
       configurations.put(inForce, configured.configuration());
@@ -66,7 +66,7 @@ public final class VotersStand implements Invariant {
   }
 
   /**
-   * @param servers the members that the system starts with
+   * @param servers the initial members
    */
   public VotersStand(List<NodeId> servers) {
     this.servers = List.copyOf(servers);
@@ -79,13 +79,13 @@ public final class VotersStand implements Invariant {
 
   @Override
   public String reason() {
-    return "A server that has no vote may not know what the others decided. If it stands for"
-        + " election, it can push out a leader that works.";
+    return "A non-voter may not know what the others decided. If it starts an election, it can"
+        + " depose a healthy leader.";
   }
 
   @Override
   public Optional<Claim> claim(Fact fact, NodeId node) {
-    return RaftClaims.rightToStand(fact, node);
+    return RaftClaims.rightToCampaign(fact, node);
   }
 
   @Override
@@ -105,24 +105,24 @@ public final class VotersStand implements Invariant {
   public void on(Fact fact, NodeId node, Verdicts verdicts) {
     switch ((RaftFact) fact) {
       case FoundBlankDisk blank ->
-          knowledge.put(node, new Knowledge(new Member(node, blank.disk()), Configuration.NONE));
-      case Recovered recovered -> knowledgeOf(node).startLife();
-      case Configured configured -> knowledgeOf(node).goBy(configured);
-      case Committed committed -> knowledgeOf(node).commitIndex = committed.index();
-      case OfSnapshot committed -> knowledgeOf(node).commitIndex = committed.index();
-      case BecamePreCandidate candidate -> judge(candidate.term(), node, verdicts);
-      case BecameCandidate candidate -> judge(candidate.term(), node, verdicts);
+          views.put(node, new MembershipView(new Member(node, blank.disk()), Configuration.NONE));
+      case Recovered recovered -> viewOf(node).restart();
+      case Configured configured -> viewOf(node).adopt(configured);
+      case Committed committed -> viewOf(node).commitIndex = committed.index();
+      case OfSnapshot committed -> viewOf(node).commitIndex = committed.index();
+      case BecamePreCandidate candidate -> check(candidate.term(), node, verdicts);
+      case BecameCandidate candidate -> check(candidate.term(), node, verdicts);
       default -> {}
     }
   }
 
-  private Knowledge knowledgeOf(NodeId node) {
-    return knowledge.computeIfAbsent(
-        node, server -> new Knowledge(Member.initial(server), Configuration.initial(servers)));
+  private MembershipView viewOf(NodeId node) {
+    return views.computeIfAbsent(
+        node, server -> new MembershipView(Member.initial(server), Configuration.initial(servers)));
   }
 
-  private void judge(long term, NodeId node, Verdicts verdicts) {
-    if (!knowledgeOf(node).mayStand()) {
+  private void check(long term, NodeId node, Verdicts verdicts) {
+    if (!viewOf(node).mayStand()) {
       verdicts.violated(
           List.of(verdicts.sighting()),
           "%s stands for election in term %d and has no vote",

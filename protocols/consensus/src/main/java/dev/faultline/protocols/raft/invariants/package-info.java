@@ -1,4 +1,4 @@
-/** What Raft promises, judged fact by fact: figure 3 of the paper, and what it rests on. */
+/** The invariants of Raft: figure 3 of the paper and the properties that it rests on. */
 @API(status = API.Status.INTERNAL)
 @NullMarked
 package dev.faultline.protocols.raft.invariants;

@@ -56,7 +56,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** A Raft system with its servers and rules. */
+/** A deployment of Raft: its servers, clients, invariants and fault budget. */
 final class RaftDeployment implements ReplicatedLog<RaftMessage> {
   static final String KV = "kv";
   static final String REGISTER = "register";
@@ -147,14 +147,14 @@ final class RaftDeployment implements ReplicatedLog<RaftMessage> {
 
   @Override
   public List<Sometimes> sometimes() {
-    return RaftSigns.of(config);
+    return RaftCoverageGoals.of(config);
   }
 
   /**
-   * A minority may stop, or lose its disks: a server with another disk is silent until an order
-   * makes it a member again. Clocks may do what they like, unless leases rely on their rates. A
-   * disk must keep what it synced: a server stops when it finds that its disk did not, but damage
-   * to the last entries of a log cannot be told from a torn write (Alagappan et al., FAST 2018).
+   * A minority may stop or lose its disks; a server with a new disk stays inactive until an admin
+   * command adds it again. Clocks are unconstrained, unless leases rely on their rates. A disk must
+   * keep what it synced: a server halts when it detects a loss, but damage to the last log entries
+   * is indistinguishable from a torn write (Alagappan et al., FAST 2018).
    */
   @Override
   public FaultBudget budget() {

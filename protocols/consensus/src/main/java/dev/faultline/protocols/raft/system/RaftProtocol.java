@@ -23,7 +23,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.apiguardian.api.API;
 
-/** Raft under its name. */
+/** The entry point of the protocol {@code raft}. */
 @API(status = API.Status.STABLE)
 public final class RaftProtocol implements Protocol<RaftConfig> {
   @Override

@@ -1,4 +1,4 @@
-/** Raft as a system under test: its name, services, rules, fault budget and recovery. */
+/** Connects Raft to the simulator: its name, services, fault budget and recovery bound. */
 @API(status = API.Status.INTERNAL)
 @NullMarked
 package dev.faultline.protocols.raft.system;

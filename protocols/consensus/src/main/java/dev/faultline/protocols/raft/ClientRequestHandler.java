@@ -15,29 +15,29 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** What a server does for clients: section 8 of the paper, chapter 6 of the dissertation. */
-final class Requests {
+/** Handles client requests on a server (paper, section 8; dissertation, chapter 6). */
+final class ClientRequestHandler {
   private final Answers<RaftMessage> answers;
   private final Openings openings;
   private final RaftLog log;
   private final ServerState state;
   private final Reads reads;
   private final FollowerReads<Long, ClientRequest> followerReads;
-  private final BooleanSupplier handsOver;
+  private final BooleanSupplier transferInProgress;
   private final Consumer<Command> propose;
 
   /**
-   * @param handsOver is this server, which leads, about to hand over?
-   * @param propose adds a command to the log of this server, which leads
+   * @param transferInProgress whether this leader is transferring its leadership
+   * @param propose appends a command to this leader's log
    */
-  Requests(
+  ClientRequestHandler(
       Answers<RaftMessage> answers,
       Openings openings,
       RaftLog log,
       ServerState state,
       Reads reads,
       FollowerReads<Long, ClientRequest> followerReads,
-      BooleanSupplier handsOver,
+      BooleanSupplier transferInProgress,
       Consumer<Command> propose) {
     this.answers = answers;
     this.openings = openings;
@@ -45,7 +45,7 @@ final class Requests {
     this.state = state;
     this.reads = reads;
     this.followerReads = followerReads;
-    this.handsOver = handsOver;
+    this.transferInProgress = transferInProgress;
     this.propose = propose;
   }
 
@@ -62,11 +62,11 @@ final class Requests {
     }
   }
 
-  /** A client asks for a session. Asked twice, it gets two, and one of them expires unused. */
+  /** Handles a session request. A duplicate opens a second session, which expires unused. */
   void receive(SessionRequest request) {
     if (!state.leads()) {
       answers.refuse(request.session(), request.sequence());
-    } else if (handsOver.getAsBoolean() || !openings.mayOpen()) {
+    } else if (transferInProgress.getAsBoolean() || !openings.mayOpen()) {
       answers.putOff(request.session(), request.sequence());
     } else {
       openings.proposed();
@@ -74,26 +74,26 @@ final class Requests {
     }
   }
 
-  /** A command that was executed is answered again from its session (dissertation, 6.3). */
+  /** Proposes a write, or repeats the cached result if it was executed (dissertation, 6.3). */
   private void write(ClientRequest request) {
     if (answers.repeat(request.session(), request.sequence())) {
       return;
     }
-    if (handsOver.getAsBoolean()) {
+    if (transferInProgress.getAsBoolean()) {
       answers.putOff(request.session(), request.sequence());
     } else {
       propose.accept(new Write(request.session(), request.sequence(), request.operation()));
     }
   }
 
-  /** A write was applied; the leader that put it into the log answers. */
+  /** Answers the client of an applied write, if this leader appended the entry. */
   void applied(Entry entry, Write write, @Nullable Executed executed) {
     if (isOwn(entry)) {
       answers.executed(write, executed);
     }
   }
 
-  /** A session was opened; the leader that put it into the log answers. */
+  /** Answers the client of an opened session, if this leader appended the entry. */
   void opened(Entry entry, OpenSession opening, Session session) {
     if (isOwn(entry)) {
       answers.opened(opening, session);
@@ -104,17 +104,17 @@ final class Requests {
     return state.leads() && entry.term() == state.term();
   }
 
-  /** The server's state is newer than before. */
+  /** Serves the follower reads that were waiting for entries to be applied. */
   void applied() {
     followerReads.proceed();
   }
 
-  /** The server leads from now on. */
+  /** Called when this server becomes leader. */
   void start() {
     openings.start();
   }
 
-  /** The server leads no more: the clients of its unfinished writes had better ask elsewhere. */
+  /** Redirects the clients of unfinished reads and writes when this leader steps down. */
   void giveUp(long ledTerm) {
     reads.giveUp();
     for (long index = state.commitIndex() + 1; index <= log.lastIndex(); index++) {

@@ -8,11 +8,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** What an order means for the members, and when it makes no sense. */
-final class MembershipOrders {
-  private MembershipOrders() {}
+/** Translates admin commands into membership goals, and validates them. */
+final class MembershipCommands {
+  private MembershipCommands() {}
 
-  /** The servers that become members, with the disks that they have now: these have to be known. */
+  /** Returns the servers that the command adds, whose disk IDs must be queried first. */
   static List<NodeId> newcomers(Order order, Configuration present) {
     return switch (order) {
       case Order.Add add -> List.of(add.server());
@@ -25,9 +25,9 @@ final class MembershipOrders {
   }
 
   /**
-   * Goals to reach one after the other.
+   * Returns the goals that implement a command, in order.
    *
-   * @param disks of the newcomers
+   * @param disks the disk IDs of the new servers
    */
   static List<Goal> goals(Order order, Configuration present, Map<NodeId, Long> disks) {
     return switch (order) {
@@ -54,7 +54,7 @@ final class MembershipOrders {
     return new Member(server, disks.getOrDefault(server, Member.FORMATTED));
   }
 
-  /** Why an order cannot be carried out; empty when it can. */
+  /** Returns why a command is invalid, or empty if it is valid. */
   static Optional<String> refusal(Order order, Configuration present, Map<NodeId, Long> disks) {
     return switch (order) {
       case Order.Add(NodeId server, boolean learner) ->

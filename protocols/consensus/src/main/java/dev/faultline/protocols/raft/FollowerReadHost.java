@@ -9,15 +9,15 @@ import dev.faultline.protocols.replicated.Member;
 import dev.faultline.values.NodeId;
 import java.util.Optional;
 
-/** A server at which clients read although it does not lead (dissertation, section 6.4, end). */
-final class ReadHost implements FollowerReads.Host<Long, ClientRequest> {
+/** Connects {@link FollowerReads} to a Raft server (dissertation, section 6.4, end). */
+final class FollowerReadHost implements FollowerReads.Host<Long, ClientRequest> {
   private final Context<RaftMessage> context;
   private final Cluster cluster;
   private final RaftRules rules;
   private final ServerState state;
   private final Answers<RaftMessage> answers;
 
-  ReadHost(
+  FollowerReadHost(
       Context<RaftMessage> context,
       Cluster cluster,
       RaftRules rules,

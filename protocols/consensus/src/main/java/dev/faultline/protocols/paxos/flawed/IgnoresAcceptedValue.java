@@ -8,7 +8,7 @@ import java.util.Optional;
  * P02: a proposer issues its own value although it was told of an accepted one (Lamport 2001,
  * section 2.2, P2c).
  */
-final class InsistsOnItsValue extends PaxosRules {
+final class IgnoresAcceptedValue extends PaxosRules {
   @Override
   protected String valueToIssue(Optional<Proposal> highestAccepted, String own) {
     return own;

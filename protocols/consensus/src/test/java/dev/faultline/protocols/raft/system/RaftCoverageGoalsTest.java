@@ -19,14 +19,17 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-class RaftSignsTest {
+class RaftCoverageGoalsTest {
   private static final RaftConfig EVERYTHING =
       RaftConfig.DEFAULT.withSnapshots(10, 1).withLeases(Drift.parse("1%"));
   private static final BecameLeader LEADER = new BecameLeader(1, 0, 0);
 
   @Test
   void aLeaderIsRequired() {
-    assertThat(RaftSigns.of(EVERYTHING).stream().filter(Sometimes::required).map(Sometimes::name))
+    assertThat(
+            RaftCoverageGoals.of(EVERYTHING).stream()
+                .filter(Sometimes::required)
+                .map(Sometimes::name))
         .containsExactly("raft/leader-elected");
   }
 
@@ -62,15 +65,15 @@ class RaftSignsTest {
 
   @Test
   void onlyWhatTheConfigurationMakesPossibleIsAwaited() {
-    assertThat(RaftSigns.of(RaftConfig.DEFAULT).stream().map(Sometimes::name))
+    assertThat(RaftCoverageGoals.of(RaftConfig.DEFAULT).stream().map(Sometimes::name))
         .doesNotContain("raft/snapshot-installed", "raft/snapshot-loaded", "raft/read-by-lease");
-    assertThat(RaftSigns.of(EVERYTHING).stream().map(Sometimes::name))
+    assertThat(RaftCoverageGoals.of(EVERYTHING).stream().map(Sometimes::name))
         .contains("raft/snapshot-installed", "raft/snapshot-loaded", "raft/read-by-lease");
   }
 
   /** The names of the signs that these facts show, in the order of the facts. */
   private static List<String> seen(RaftFact... facts) {
-    List<Sometimes> waiting = new ArrayList<>(RaftSigns.of(EVERYTHING));
+    List<Sometimes> waiting = new ArrayList<>(RaftCoverageGoals.of(EVERYTHING));
     List<String> seen = new ArrayList<>();
     for (RaftFact fact : facts) {
       for (Sometimes sign : List.copyOf(waiting)) {

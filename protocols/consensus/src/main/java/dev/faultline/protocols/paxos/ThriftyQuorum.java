@@ -14,30 +14,30 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Whom a thrifty proposer asks: one quorum, and all acceptors once that quorum was silent. It
- * leaves out those that were silent where it can, until it hears from them. That saves messages and
- * work as long as nothing fails, and costs the proposer's patience when something does.
+ * Selects the acceptors that a thrifty proposer contacts: one quorum, or all after a timeout. It
+ * avoids unresponsive acceptors until it hears from them again. This saves messages and work when
+ * nothing fails, and costs a timeout when something does.
  *
  * <p>Sources: Moraru, Andersen and Kaminsky, "There Is More Consensus in Egalitarian Parliaments"
  * (SOSP 2013), section 4.2 and evaluation, for the name; Lamport and Massa, "Cheap Paxos" (DSN
  * 2004), for acceptors that are asked only when others fail.
  */
-final class Thrift {
+final class ThriftyQuorum {
   private final QuorumSystem quorums;
   private final List<NodeId> nearestFirst;
 
-  /** Who has been asked about a key and not answered. */
+  /** For each key, the acceptors that have not responded to the last request. */
   private final Map<String, Set<NodeId>> unanswered = new HashMap<>();
 
   private final Set<NodeId> silent = new TreeSet<>();
 
-  /** Keys about which a quorum was silent: everybody is asked. */
-  private final Set<String> wide = new TreeSet<>();
+  /** The keys for which a quorum timed out, so that all acceptors are contacted. */
+  private final Set<String> broadcastKeys = new TreeSet<>();
 
   /**
    * @param self the proposer, which prefers itself, and then those that come after it
    */
-  Thrift(QuorumSystem quorums, NodeId self) {
+  ThriftyQuorum(QuorumSystem quorums, NodeId self) {
     this.quorums = quorums;
     List<NodeId> acceptors = quorums.members().inOrder();
     int start = Math.max(0, acceptors.indexOf(self));
@@ -45,27 +45,29 @@ final class Thrift {
     nearestFirst.addAll(acceptors.subList(0, start));
   }
 
-  /** Whom to ask. */
-  List<NodeId> audience(ToAcceptor request) {
+  /** Returns the acceptors to send a request to. */
+  List<NodeId> recipients(ToAcceptor request) {
     Phase phase =
         switch (request) {
           case Prepare prepare -> Phase.PREPARE;
           case Accept accept -> Phase.ACCEPT;
         };
     List<NodeId> asked =
-        wide.contains(request.key()) ? nearestFirst : quorums.leanQuorum(phase, preferred(phase));
+        broadcastKeys.contains(request.key())
+            ? nearestFirst
+            : quorums.leanQuorum(phase, preferred(phase));
     unanswered.put(request.key(), new TreeSet<>(asked));
     return asked;
   }
 
-  /** Those that were not silent, when they are enough. */
+  /** Returns the responsive acceptors if they include a quorum, or else all. */
   private List<NodeId> preferred(Phase phase) {
     List<NodeId> heard = new ArrayList<>(nearestFirst);
     heard.removeAll(silent);
     return quorums.isQuorum(phase, quorums.members().bits(heard)) ? heard : nearestFirst;
   }
 
-  /** An acceptor has answered. */
+  /** Records a response from an acceptor. */
   void heard(NodeId acceptor, String key) {
     silent.remove(acceptor);
     Set<NodeId> left = unanswered.get(key);
@@ -74,15 +76,15 @@ final class Thrift {
     }
   }
 
-  /** Those that were asked about a key have been waited for in vain. */
+  /** Records that the last request for a key timed out. */
   void silent(String key) {
     silent.addAll(unanswered.getOrDefault(key, Set.of()));
-    wide.add(key);
+    broadcastKeys.add(key);
   }
 
-  /** A key is decided. */
+  /** Discards the state of a decided key. */
   void end(String key) {
     unanswered.remove(key);
-    wide.remove(key);
+    broadcastKeys.remove(key);
   }
 }

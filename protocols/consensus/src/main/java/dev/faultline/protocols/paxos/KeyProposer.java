@@ -20,10 +20,10 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A proposer's work on one key, ballot after ballot, until a value is decided: the proposer's
- * algorithm of section 2.2. It rests while no quorum answers and no client asks.
+ * The proposer's algorithm (Paxos Made Simple, section 2.2) for one key: it tries ballots until a
+ * value is decided. It goes idle when no quorum responds and no client is asking.
  */
-final class Attempt {
+final class KeyProposer {
   private final Context<?> context;
   private final PaxosRules rules;
   private final QuorumSystem quorums;
@@ -32,15 +32,15 @@ final class Attempt {
   private final Wires wires;
   private final String key;
 
-  /** What this proposer wants: the value of the first client that asked. */
-  private final String own;
+  /** The proposer's own value: that of the first client request. */
+  private final String ownValue;
 
   private final Set<Waiting> waiting = new LinkedHashSet<>();
   private final Timer timer;
   private long askedAt;
   private long round;
   private int refusals;
-  private int silences;
+  private int timeouts;
   private @Nullable Ballot ballot;
   private boolean preparing;
   private Votes promises;
@@ -49,7 +49,7 @@ final class Attempt {
   /** A client, and the value that it proposed. */
   private record Waiting(NodeId client, String value) {}
 
-  Attempt(
+  KeyProposer(
       Context<?> context,
       PaxosRules rules,
       QuorumSystem quorums,
@@ -64,12 +64,12 @@ final class Attempt {
     this.storage = storage;
     this.wires = wires;
     this.key = first.key();
-    this.own = first.value();
+    this.ownValue = first.value();
     this.promises = new Votes(quorums, Phase.PREPARE);
-    this.timer = context.timer("ballot for " + key, this::elapsed);
+    this.timer = context.timer("ballot for " + key, this::onTimer);
   }
 
-  /** A client wants a decision; unless a ballot is under way, one starts at once. */
+  /** Adds a waiting client, and starts a ballot unless one is in progress. */
   void ask(NodeId client, String value) {
     waiting.add(new Waiting(client, value));
     askedAt = context.nanoTime();
@@ -78,27 +78,26 @@ final class Attempt {
     }
   }
 
-  private void elapsed() {
+  private void onTimer() {
     if (ballot != null) {
       wires.silent(key);
-      silences++;
+      timeouts++;
     }
-    if (isWanted()) {
+    if (hasRecentRequest()) {
       prepare();
     }
   }
 
   /**
-   * Has a client asked within the longest patience? One that waits for longer has turned to another
-   * proposer, and comes back when that one cannot help either. If every proposer went on for every
-   * client that ever asked, a system without a quorum would be busier the longer it lasts. A
-   * proposal can be abandoned at any time (section 2.2).
+   * Returns whether a client asked within the maximum timeout. After that the client has moved to
+   * another proposer and will return if needed. Retrying forevery past client would make a system
+   * without a quorum ever busier. A proposal can be abandoned at any time (section 2.2).
    */
-  private boolean isWanted() {
+  private boolean hasRecentRequest() {
     return context.nanoTime() - askedAt < pace.longestPatience().toNanos();
   }
 
-  /** Phase 1a. */
+  /** Phase 1a: starts a new ballot. */
   private void prepare() {
     round++;
     Ballot next = rules.ballot(round, context.self(), storage.life());
@@ -108,7 +107,7 @@ final class Attempt {
     highestAccepted = Optional.empty();
     context.report(new BallotStarted(key, next));
     wires.ask(new Prepare(key, next));
-    timer.restart(pace.patienceAfter(silences));
+    timer.restart(pace.patienceAfter(timeouts));
   }
 
   void receive(NodeId acceptor, Promise promise) {
@@ -120,18 +119,18 @@ final class Attempt {
     promises.add(acceptor);
     if (rules.decide(promises)) {
       preparing = false;
-      issue(new Proposal(current, rules.valueToIssue(highestAccepted, own)));
+      issue(new Proposal(current, rules.valueToIssue(highestAccepted, ownValue)));
     }
   }
 
-  /** Phase 2a. */
+  /** Phase 2a: asks the acceptors to accept a proposal. */
   private void issue(Proposal proposal) {
     context.report(new Issued(key, proposal));
     wires.ask(new Accept(key, proposal));
-    timer.restart(pace.patienceAfter(silences));
+    timer.restart(pace.patienceAfter(timeouts));
   }
 
-  /** Another proposer is at work: its ballot goes first, and the next one here tops it. */
+  /** Backs off in favor of a competing proposer, and makes the next ballot higher than its. */
   void receive(Refused refused) {
     round = Math.max(round, refused.promised().round());
     if (refused.ballot().equals(ballot)) {

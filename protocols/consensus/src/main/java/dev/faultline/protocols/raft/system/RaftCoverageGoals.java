@@ -15,11 +15,11 @@ import dev.faultline.protocols.replicated.ReadMode;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The situations of the paper that a campaign should reach. */
-final class RaftSigns {
-  private RaftSigns() {}
+/** The coverage goals of Raft: situations from the paper that a campaign should reach. */
+final class RaftCoverageGoals {
+  private RaftCoverageGoals() {}
 
-  /** Fresh ones, for one run: those that the configuration makes possible. */
+  /** Returns new instances, for one run, of the goals that this configuration can reach. */
   static List<Sometimes> of(RaftConfig config) {
     List<Sometimes> signs = new ArrayList<>(always());
     if (config.snapshotEvery() > 0) {

@@ -5,11 +5,11 @@ import dev.faultline.protocols.raft.RaftRules;
 import java.time.Duration;
 
 /**
- * R42: a heartbeat no shorter than the election timeout, which nobody refuses. A leader judges by
- * its last heartbeat whether there is a leader, finds none, and grants pre-votes against itself
+ * R42: a heartbeat interval as long as the election timeout is not rejected. The leader infers from
+ * its own last heartbeat that there is no leader, and grants pre-votes against itself
  * (daos-stack/raft pull request 70).
  */
-final class ForgetsThatItLeads extends RaftRules {
+final class GrantsPreVoteAsLeader extends RaftRules {
   @Override
   protected Duration heartbeat(RaftConfig config) {
     return config.electionTimeout().max();

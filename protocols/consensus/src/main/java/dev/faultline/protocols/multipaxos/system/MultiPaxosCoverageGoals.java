@@ -12,11 +12,11 @@ import dev.faultline.protocols.replicated.ReadMode;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The situations of the papers that a campaign should reach. */
-final class MultiPaxosSigns {
-  private MultiPaxosSigns() {}
+/** The coverage goals of Multi-Paxos: situations from the papers that a campaign should reach. */
+final class MultiPaxosCoverageGoals {
+  private MultiPaxosCoverageGoals() {}
 
-  /** Fresh ones, for one run: those that the configuration makes possible. */
+  /** Returns new instances, for one run, of the goals that this configuration can reach. */
   static List<Sometimes> of(MultiPaxosConfig config) {
     List<Sometimes> signs = new ArrayList<>(always());
     if (config.reads() == ReadMode.LEASE) {
@@ -29,7 +29,8 @@ final class MultiPaxosSigns {
     return List.of(
         new Sign<>("multi-paxos/leader-elected", true, BecameLeader.class, fact -> true),
         Sign.again("multi-paxos/leader-replaced", BecameLeader.class),
-        new Sign<>("multi-paxos/hole-filled", false, Proposed.class, MultiPaxosSigns::fillsHole),
+        new Sign<>(
+            "multi-paxos/hole-filled", false, Proposed.class, MultiPaxosCoverageGoals::fillsHole),
         new Sign<>(
             "multi-paxos/slots-recovered", false, Recovered.class, fact -> fact.lastSlot() > 0));
   }

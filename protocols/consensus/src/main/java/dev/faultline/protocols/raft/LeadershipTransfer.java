@@ -10,22 +10,22 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A leader hands over to another server: dissertation, section 3.10. It takes no more writes,
- * brings the other's log up to date, and tells it to stand for election at once. When nothing has
- * come of it after an election timeout, it goes on as leader.
+ * Leadership transfer (dissertation, section 3.10). The leader stops accepting writes, brings the
+ * target's log up to date and sends it TimeoutNow. It aborts the transfer after an election
+ * timeout.
  */
-final class Transfer {
+final class LeadershipTransfer {
   private final Context<RaftMessage> context;
   private final RaftLog log;
   private final ServerState state;
   private final Replication replication;
-  private final Duration patience;
+  private final Duration timeout;
   private final Timer timer;
   private @Nullable Member target;
-  private Runnable whenGivenUp = () -> {};
-  private boolean told;
+  private Runnable onAbort = () -> {};
+  private boolean sentTimeoutNow;
 
-  Transfer(
+  LeadershipTransfer(
       Context<RaftMessage> context,
       RaftConfig config,
       RaftLog log,
@@ -35,52 +35,54 @@ final class Transfer {
     this.log = log;
     this.state = state;
     this.replication = replication;
-    this.patience = config.electionTimeout().max();
-    this.timer = context.timer("leadership transfer", this::giveUp);
+    this.timeout = config.electionTimeout().max();
+    this.timer = context.timer("leadership transfer", this::abort);
   }
 
   /**
-   * Starts to hand over to a voter, unless that is under way; this server leads.
+   * Starts a transfer from this leader to a voter, unless it is already in progress.
    *
-   * @param givenUp called when nothing has come of it, and this server still leads
+   * @param givenUp called if the transfer times out while this server is still leader
    */
   void to(Member successor, Runnable givenUp) {
     if (successor.equals(target)) {
       return;
     }
     target = successor;
-    whenGivenUp = givenUp;
-    told = false;
+    onAbort = givenUp;
+    sentTimeoutNow = false;
     context.report(new TransferStarted(state.term(), successor.server()));
-    timer.restart(patience);
+    timer.restart(timeout);
     proceed();
   }
 
-  /** Is the leader about to hand over? */
-  boolean isUnderWay() {
+  /** Returns whether a transfer is in progress. */
+  boolean isInProgress() {
     return target != null;
   }
 
-  /** Tells the successor once it has the whole log; call it when a follower's log grew. */
+  /** Sends TimeoutNow once the target has the whole log. Call when a match index rises. */
   void proceed() {
-    if (target != null && !told && replication.matchIndex(target.server()) == log.lastIndex()) {
-      told = true;
+    if (target != null
+        && !sentTimeoutNow
+        && replication.matchIndex(target.server()) == log.lastIndex()) {
+      sentTimeoutNow = true;
       replication.handOver();
       context.send(target.server(), new TimeoutNow(state.term(), target.disk()));
     }
   }
 
-  /** The server leads no more. */
+  /** Cancels the transfer because this server is no longer leader. */
   void stop() {
     target = null;
     timer.cancel();
   }
 
-  private void giveUp() {
+  private void abort() {
     if (target != null) {
       context.report(new TransferGivenUp(state.term(), target.server()));
       target = null;
-      whenGivenUp.run();
+      onAbort.run();
     }
   }
 }

@@ -6,7 +6,7 @@ import dev.faultline.protocols.raft.RaftRules;
  * R37: a server that has lost its disk answers for the member that it was (Vanlightly's
  * specification of Raft with reconfiguration).
  */
-final class IgnoresDisks extends RaftRules {
+final class IgnoresDiskId extends RaftRules {
   @Override
   protected boolean isForThisDisk(long meant, long own) {
     return true;

@@ -4,10 +4,10 @@ import dev.faultline.protocols.raft.RaftConfig;
 import dev.faultline.protocols.raft.RaftRules;
 
 /**
- * R32: whatever is configured, a server raises its term without asking whether it could win (Howard
- * and Abraham, "Raft does not guarantee liveness in the face of network faults", 2020).
+ * R32: regardless of the settings, a server raises its term without a pre-vote (Howard and Abraham,
+ * "Raft does not guarantee liveness in the face of network faults", 2020).
  */
-final class DisturbsWithoutAsking extends RaftRules {
+final class SkipsPreVote extends RaftRules {
   @Override
   protected boolean asksFirst(RaftConfig config) {
     return false;

@@ -11,10 +11,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A server at which clients read although it does not lead (as in Raft: Ongaro's dissertation,
+ * Connects {@link FollowerReads} to a Multi-Paxos server (as in Raft: Ongaro's dissertation,
  * section 6.4, end).
  */
-final class ReadHost implements FollowerReads.Host<Ballot, ClientRequest> {
+final class FollowerReadHost implements FollowerReads.Host<Ballot, ClientRequest> {
   private final Context<MultiPaxosMessage> context;
   private final MultiPaxosRules rules;
   private final Storage storage;
@@ -22,7 +22,7 @@ final class ReadHost implements FollowerReads.Host<Ballot, ClientRequest> {
   private final Configurations configurations;
   private final Answers<MultiPaxosMessage> answers;
 
-  ReadHost(
+  FollowerReadHost(
       Context<MultiPaxosMessage> context,
       MultiPaxosRules rules,
       Storage storage,

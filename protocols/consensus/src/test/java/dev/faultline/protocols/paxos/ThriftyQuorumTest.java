@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-class ThriftTest {
+class ThriftyQuorumTest {
   private static final Ballot BALLOT = new Ballot(1, NodeId.of("n1"), 1);
   private static final Prepare PREPARE = new Prepare("k1", BALLOT);
   private static final Accept ACCEPT = new Accept("k1", new Proposal(BALLOT, "a"));
@@ -22,14 +22,14 @@ class ThriftTest {
   @Test
   @DisplayName("one quorum of each phase, which begins with the proposer itself")
   void oneQuorum() {
-    Thrift majority = thrift(new Quorum.Majority(), 5, "n4");
-    assertThat(majority.audience(PREPARE)).containsExactlyElementsOf(nodes("n4", "n5", "n1"));
-    Thrift grid = thrift(new Quorum.Grid(2, 3), 6, "n1");
-    assertThat(grid.audience(PREPARE)).containsExactlyElementsOf(nodes("n1", "n2", "n3"));
-    assertThat(grid.audience(ACCEPT)).containsExactlyElementsOf(nodes("n1", "n4"));
-    Thrift flexible = thrift(new Quorum.Flexible(4, 2), 5, "n1");
-    assertThat(flexible.audience(PREPARE)).hasSize(4);
-    assertThat(flexible.audience(ACCEPT)).containsExactlyElementsOf(nodes("n1", "n2"));
+    ThriftyQuorum majority = thrift(new Quorum.Majority(), 5, "n4");
+    assertThat(majority.recipients(PREPARE)).containsExactlyElementsOf(nodes("n4", "n5", "n1"));
+    ThriftyQuorum grid = thrift(new Quorum.Grid(2, 3), 6, "n1");
+    assertThat(grid.recipients(PREPARE)).containsExactlyElementsOf(nodes("n1", "n2", "n3"));
+    assertThat(grid.recipients(ACCEPT)).containsExactlyElementsOf(nodes("n1", "n4"));
+    ThriftyQuorum flexible = thrift(new Quorum.Flexible(4, 2), 5, "n1");
+    assertThat(flexible.recipients(PREPARE)).hasSize(4);
+    assertThat(flexible.recipients(ACCEPT)).containsExactlyElementsOf(nodes("n1", "n2"));
   }
 
   @Test
@@ -38,48 +38,48 @@ class ThriftTest {
     Map<NodeId, Integer> weights = new TreeMap<>();
     nodes("n1", "n2", "n3").forEach(light -> weights.put(light, 1));
     nodes("n4", "n5").forEach(heavy -> weights.put(heavy, 3));
-    Thrift thrift = thrift(new Quorum.Weighted(new TreeMap<>(weights)), 5, "n1");
-    assertThat(thrift.audience(PREPARE)).containsExactlyElementsOf(nodes("n4", "n5"));
+    ThriftyQuorum thrift = thrift(new Quorum.Weighted(new TreeMap<>(weights)), 5, "n1");
+    assertThat(thrift.recipients(PREPARE)).containsExactlyElementsOf(nodes("n4", "n5"));
   }
 
   @Test
   @DisplayName("a quorum that was silent: all are asked about this key")
   void fallsBack() {
-    Thrift thrift = thrift(new Quorum.Majority(), 5, "n1");
-    thrift.audience(PREPARE);
+    ThriftyQuorum thrift = thrift(new Quorum.Majority(), 5, "n1");
+    thrift.recipients(PREPARE);
     thrift.silent("k1");
-    assertThat(thrift.audience(PREPARE)).hasSize(5);
-    assertThat(thrift.audience(ACCEPT)).hasSize(5);
+    assertThat(thrift.recipients(PREPARE)).hasSize(5);
+    assertThat(thrift.recipients(ACCEPT)).hasSize(5);
     thrift.end("k1");
-    assertThat(thrift.audience(PREPARE)).hasSize(3);
+    assertThat(thrift.recipients(PREPARE)).hasSize(3);
   }
 
   @Test
   @DisplayName("who was silent is left out about other keys, until it is heard")
   void avoidsTheSilent() {
-    Thrift thrift = thrift(new Quorum.Majority(), 5, "n1");
-    thrift.audience(PREPARE);
+    ThriftyQuorum thrift = thrift(new Quorum.Majority(), 5, "n1");
+    thrift.recipients(PREPARE);
     nodes("n1", "n3").forEach(answering -> thrift.heard(answering, "k1"));
     thrift.silent("k1");
     Prepare other = new Prepare("k2", BALLOT);
-    assertThat(thrift.audience(other)).containsExactlyElementsOf(nodes("n1", "n3", "n4"));
+    assertThat(thrift.recipients(other)).containsExactlyElementsOf(nodes("n1", "n3", "n4"));
 
     thrift.heard(NodeId.of("n2"), "k1");
-    assertThat(thrift.audience(other)).containsExactlyElementsOf(nodes("n1", "n2", "n3"));
+    assertThat(thrift.recipients(other)).containsExactlyElementsOf(nodes("n1", "n2", "n3"));
   }
 
   @Test
   @DisplayName("where the others are no quorum, the silent are asked again")
   void asksTheSilent() {
-    Thrift thrift = thrift(new Quorum.Unanimous(), 3, "n1");
-    thrift.audience(PREPARE);
+    ThriftyQuorum thrift = thrift(new Quorum.Unanimous(), 3, "n1");
+    thrift.recipients(PREPARE);
     thrift.silent("k1");
-    assertThat(thrift.audience(new Prepare("k2", BALLOT))).hasSize(3);
+    assertThat(thrift.recipients(new Prepare("k2", BALLOT))).hasSize(3);
   }
 
-  private static Thrift thrift(Quorum quorum, int servers, String self) {
+  private static ThriftyQuorum thrift(Quorum quorum, int servers, String self) {
     List<NodeId> all = IntStream.rangeClosed(1, servers).mapToObj(i -> NodeId.of("n" + i)).toList();
-    return new Thrift(quorum.over(all), NodeId.of(self));
+    return new ThriftyQuorum(quorum.over(all), NodeId.of(self));
   }
 
   private static List<NodeId> nodes(String... names) {

@@ -1,7 +1,7 @@
 package dev.faultline.protocols.raft;
 
 import dev.faultline.node.Context;
-import dev.faultline.protocols.raft.Cluster.Placed;
+import dev.faultline.protocols.raft.Cluster.IndexedConfiguration;
 import dev.faultline.protocols.raft.RaftMessage.AskDisk;
 import dev.faultline.protocols.raft.RaftMessage.AskElsewhere;
 import dev.faultline.protocols.raft.RaftMessage.AskMembers;
@@ -19,31 +19,31 @@ import dev.faultline.values.NodeId;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** What a server does for the operator of the system. */
-final class Administration {
+/** Handles admin requests on a server: membership queries and changes, and leadership transfer. */
+final class AdminHandler {
   private final Context<RaftMessage> context;
   private final Cluster cluster;
   private final Storage storage;
   private final ServerState state;
   private final MembershipChange change;
-  private final Transfer transfer;
+  private final LeadershipTransfer transfer;
   private final Reads reads;
 
-  /** Late copies of earlier requests are not heard. */
+  /** The highest request number seen; delayed requests with lower numbers are ignored. */
   private long newest;
 
-  /** The latest order to hand over, until this server hears who leads instead. */
+  /** The latest transfer request, kept until this server hears from a new leader. */
   private @Nullable Handover handover;
 
   private record Handover(NodeId operator, long number, NodeId to) {}
 
-  Administration(
+  AdminHandler(
       Context<RaftMessage> context,
       Cluster cluster,
       Storage storage,
       ServerState state,
       MembershipChange change,
-      Transfer transfer,
+      LeadershipTransfer transfer,
       Reads reads) {
     this.context = context;
     this.cluster = cluster;
@@ -73,9 +73,9 @@ final class Administration {
       case AskDisk ask -> {}
       case AskMembers(long number, boolean certain) -> {
         if (certain) {
-          whenSure(() -> tellMembers(operator, number));
+          whenLeadershipConfirmed(() -> sendMembers(operator, number));
         } else {
-          tellMembers(operator, number);
+          sendMembers(operator, number);
         }
       }
       case ChangeMembers wanted -> change.receive(operator, wanted);
@@ -83,47 +83,48 @@ final class Administration {
     }
   }
 
-  /** Answers once it is sure that this server still leads: the answers decide an order. */
-  private void whenSure(Runnable answer) {
+  /** Responds only after confirming leadership, because the response settles an admin command. */
+  private void whenLeadershipConfirmed(Runnable answer) {
     reads.add(new Read.OfOperator(answer));
   }
 
-  private Placed committed() {
+  private IndexedConfiguration committed() {
     return cluster.at(state.commitIndex());
   }
 
-  private void tellMembers(NodeId operator, long number) {
-    Placed members = committed();
+  private void sendMembers(NodeId operator, long number) {
+    IndexedConfiguration members = committed();
     context.send(operator, new MembersAre(number, members.configuration(), members.index()));
   }
 
   private void transfer(NodeId operator, long number, NodeId to) {
     if (to.equals(context.self())) {
-      whenSure(() -> context.send(operator, new OrderDone(number)));
+      whenLeadershipConfirmed(() -> context.send(operator, new OrderDone(number)));
       return;
     }
     voter(cluster.configuration(), to)
         .ifPresentOrElse(
             successor -> handOver(new Handover(operator, number, to), successor),
-            () -> whenSure(() -> refuse(operator, number, to)));
+            () -> whenLeadershipConfirmed(() -> refuse(operator, number, to)));
   }
 
-  /** Each order is tried once, however often the operator asks what became of it. */
+  /** Starts a transfer. A repeated request only asks for the outcome of the earlier attempt. */
   private void handOver(Handover wanted, Member successor) {
     if (!wanted.equals(handover)) {
       handover = wanted;
-      transfer.to(successor, () -> tellGivenUp(wanted));
-    } else if (!transfer.isUnderWay()) {
-      tellGivenUp(wanted);
+      transfer.to(successor, () -> reportTransferAborted(wanted));
+    } else if (!transfer.isInProgress()) {
+      reportTransferAborted(wanted);
     }
   }
 
-  private void tellGivenUp(Handover vain) {
-    String why = vain.to() + " did not take over in time";
-    whenSure(() -> context.send(vain.operator(), new OrderRefused(vain.number(), why)));
+  private void reportTransferAborted(Handover aborted) {
+    String why = aborted.to() + " did not take over in time";
+    whenLeadershipConfirmed(
+        () -> context.send(aborted.operator(), new OrderRefused(aborted.number(), why)));
   }
 
-  /** Another server leads: whoever wanted this one to hand over hears of it at once. */
+  /** Answers a pending transfer request as soon as another server is known to lead. */
   void follow(NodeId leader) {
     if (handover != null) {
       long number = handover.number();

@@ -10,45 +10,45 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a leader knows of the servers that it sends its log to, and what majorities of the voters
- * among them have in common. Counting costs no memory: it happens with every answer.
+ * The leader's {@link Progress} for each follower, and the quorum calculations over them. These run
+ * on every response, so they do not allocate.
  */
-final class Followers {
+final class ProgressTracker {
   private final Cluster cluster;
   private final RaftRules rules;
   private final int pipeline;
   private final Map<NodeId, Progress> byName = new HashMap<>();
   private Progress[] all = {};
 
-  /** By electorate: how many voters it has. */
+  /** The number of voters in each electorate. */
   private int[] voters = {};
 
-  /** By electorate: room to sort the match indexes of its voters, and one more. */
+  /** For each electorate, a buffer for sorting match indexes, with one extra element. */
   private long[][] sortedMatches = {};
 
-  /** By electorate: does this server count there? */
+  /** For each electorate, whether this server counts toward its majority. */
   private boolean[] countsSelf = {};
 
   /**
-   * @param pipeline the most batches under way to each, at least 1
+   * @param pipeline the most batches in flight to each follower, at least 1
    */
-  Followers(Cluster cluster, RaftRules rules, int pipeline) {
+  ProgressTracker(Cluster cluster, RaftRules rules, int pipeline) {
     this.cluster = cluster;
     this.rules = rules;
     this.pipeline = pipeline;
   }
 
-  /** All of them, in order. */
+  /** Returns the progress of all followers, in a stable order. */
   Progress[] all() {
     return all;
   }
 
-  /** One of them; null when the server is none. */
+  /** Returns a follower's progress, or null if the server is not a follower. */
   @Nullable Progress get(NodeId server) {
     return byName.get(server);
   }
 
-  /** Starts a term as leader; nothing is known of the followers. */
+  /** Resets all progress at the start of a term as leader. */
   void start(long lastIndex) {
     byName.clear();
     all = new Progress[0];
@@ -56,10 +56,10 @@ final class Followers {
   }
 
   /**
-   * Goes by the configuration in force. Whoever it leaves out still gets the log, and with it the
-   * news, until {@link #release}.
+   * Switches to the active configuration. Removed servers still receive the log, so that they learn
+   * of their removal, until {@link #release}.
    *
-   * @param round from which on the answers of new followers count
+   * @param round the first heartbeat round whose responses count for new followers
    */
   void adopt(long lastIndex, long round) {
     List<Progress> now = new ArrayList<>();
@@ -75,11 +75,11 @@ final class Followers {
         now.add(known);
       }
     }
-    become(now);
+    rebuild(now);
   }
 
-  /** Is there one that is no member any more? */
-  boolean includeRemoved() {
+  /** Returns whether any follower has been removed from the configuration. */
+  boolean hasRemoved() {
     for (Progress follower : all) {
       if (!follower.isMember()) {
         return true;
@@ -88,19 +88,19 @@ final class Followers {
     return false;
   }
 
-  /** Forgets the followers that are no members. */
+  /** Stops tracking all removed followers. */
   void releaseRemoved() {
-    become(Arrays.stream(all).filter(Progress::isMember).toList());
+    rebuild(Arrays.stream(all).filter(Progress::isMember).toList());
   }
 
-  /** Forgets a follower that is no member. */
+  /** Stops tracking a removed follower. */
   void release(Progress follower) {
     List<Progress> now = new ArrayList<>(Arrays.asList(all));
     now.remove(follower);
-    become(now);
+    rebuild(now);
   }
 
-  private void become(List<Progress> now) {
+  private void rebuild(List<Progress> now) {
     all = now.toArray(Progress[]::new);
     byName.clear();
     int electorates = cluster.electorates();
@@ -115,7 +115,7 @@ final class Followers {
     for (Progress follower : all) {
       byName.put(follower.follower(), follower);
       Member member = follower.member();
-      follower.seat(
+      follower.setMembership(
           cluster.peers().contains(member),
           cluster.voters(0).contains(member),
           electorates > 1 && cluster.voters(1).contains(member));
@@ -123,10 +123,10 @@ final class Followers {
   }
 
   /**
-   * The highest index that a majority holds on stable storage.
+   * Returns the highest index that a majority holds on stable storage.
    *
-   * @param ownMatch up to where this server counts; not at all where it has no vote (dissertation,
-   *     section 4.2.2)
+   * @param ownMatch this server's own match index, which is ignored where it is not a voter
+   *     (dissertation, section 4.2.2)
    */
   long indexOnMajority(long ownMatch) {
     long index = Long.MAX_VALUE;
@@ -151,7 +151,7 @@ final class Followers {
     return sorted[count - rules.majority(voters[electorate])];
   }
 
-  /** Did a majority, this server included, confirm a round or a later one? */
+  /** Returns whether a majority, including this server, acknowledged this round or a later one. */
   boolean haveConfirmed(long round) {
     for (int electorate = 0; electorate < voters.length; electorate++) {
       int count = countsSelf[electorate] ? 1 : 0;
@@ -167,7 +167,7 @@ final class Followers {
     return true;
   }
 
-  /** Did a majority of these, members or not yet, confirm a round or a later one? */
+  /** Returns whether a majority of the given voters acknowledged this round or a later one. */
   boolean haveConfirmed(List<Member> voters, long round) {
     int count = 0;
     for (Member voter : voters) {
@@ -181,22 +181,22 @@ final class Followers {
     return count >= rules.majority(voters.size());
   }
 
-  /** Did a majority, this server included, answer since this was last asked? */
-  boolean takeHeard() {
+  /** Returns whether a majority, including this server, responded since the previous call. */
+  boolean pollRecentActive() {
     boolean heard = true;
     for (int electorate = 0; electorate < voters.length; electorate++) {
-      heard &= countHeard(electorate) >= rules.majority(voters[electorate]);
+      heard &= countRecentActive(electorate) >= rules.majority(voters[electorate]);
     }
     for (Progress follower : all) {
-      follower.forgetHeard();
+      follower.clearRecentActive();
     }
     return heard;
   }
 
-  private int countHeard(int electorate) {
+  private int countRecentActive(int electorate) {
     int count = countsSelf[electorate] ? 1 : 0;
     for (Progress follower : all) {
-      if (follower.votesIn(electorate) && follower.isHeard()) {
+      if (follower.votesIn(electorate) && follower.isRecentActive()) {
         count++;
       }
     }

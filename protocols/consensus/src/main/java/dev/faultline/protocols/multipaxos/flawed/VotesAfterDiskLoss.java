@@ -12,7 +12,7 @@ import dev.faultline.protocols.multipaxos.MultiPaxosRules;
  * Objects Without Stable Storage", DISC 2017, section 6). This server does not even wait, so that
  * it breaks more than its promises.
  */
-final class SpeaksForLostDisk extends MultiPaxosRules {
+final class VotesAfterDiskLoss extends MultiPaxosRules {
   @Override
   protected boolean isMeantFor(long namedDisk, long ownDisk) {
     return true;

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 /** Leadership transfer, message by message: dissertation, section 3.10. */
-class TransferTest {
+class LeadershipTransferTest {
   private static final Session SESSION = new Session(NodeId.of("c1"), 1);
 
   private final FakeContext<RaftMessage> context = new FakeContext<>("n1");

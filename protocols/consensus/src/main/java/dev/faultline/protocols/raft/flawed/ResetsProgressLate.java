@@ -4,10 +4,10 @@ import dev.faultline.protocols.raft.RaftRules;
 import dev.faultline.protocols.raft.Storage;
 
 /**
- * R10: a new leader asks itself in a message to forget what it knew of its followers, and what
- * arrives before that message goes by old indexes (akka-raft issue 58). The message is a sync here.
+ * R10: a new leader resets its followers' progress through a message to itself, and uses stale
+ * indexes until that arrives (akka-raft issue 58). A sync models that delay here.
  */
-final class ForgetsTooLate extends RaftRules {
+final class ResetsProgressLate extends RaftRules {
   @Override
   protected void beginTerm(Storage storage, Runnable forget) {
     storage.save(storage.termAndVote());

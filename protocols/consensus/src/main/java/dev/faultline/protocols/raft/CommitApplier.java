@@ -15,10 +15,10 @@ import dev.faultline.protocols.replicated.Configuration;
 import dev.faultline.protocols.replicated.Sessions;
 
 /**
- * Moves the commit index, applies what it passes, and takes snapshots of what that came to:
- * sections 5.3, 5.4.2 and 7.
+ * Advances the commit index, applies committed entries and takes snapshots (sections 5.3, 5.4.2 and
+ * 7).
  */
-final class Commits {
+final class CommitApplier {
   private final Context<RaftMessage> context;
   private final RaftRules rules;
   private final int snapshotEvery;
@@ -27,14 +27,13 @@ final class Commits {
   private final RaftLog log;
   private final ServerState state;
   private final Sessions machine;
-  private final Requests requests;
+  private final ClientRequestHandler requests;
   private long lastApplied;
 
   /**
-   * @param snapshotEvery how many entries are applied from one snapshot to the next; 0: no
-   *     snapshots
+   * @param snapshotEvery the number of applied entries between snapshots; 0 for no snapshots
    */
-  Commits(
+  CommitApplier(
       Context<RaftMessage> context,
       RaftRules rules,
       int snapshotEvery,
@@ -42,7 +41,7 @@ final class Commits {
       Storage storage,
       ServerState state,
       Sessions machine,
-      Requests requests) {
+      ClientRequestHandler requests) {
     this.context = context;
     this.rules = rules;
     this.snapshotEvery = snapshotEvery;
@@ -54,7 +53,7 @@ final class Commits {
     this.requests = requests;
   }
 
-  /** A majority holds everything up to an index; the leader commits what it may (5.4.2). */
+  /** Advances the leader's commit index, given the highest index on a majority (section 5.4.2). */
   void commitByCounting(long indexOnMajority) {
     if (indexOnMajority <= state.commitIndex()) {
       return;
@@ -66,8 +65,8 @@ final class Commits {
     }
   }
 
-  /** The leader told how far it has committed (figure 2, AppendEntries, receiver, step 5). */
-  void commitAsTold(long leaderCommit, long lastAgreedIndex) {
+  /** Advances a follower's commit index to the leader's (figure 2, AppendEntries, step 5). */
+  void commitAsFollower(long leaderCommit, long lastAgreedIndex) {
     long index = rules.followCommit(leaderCommit, lastAgreedIndex, log.lastIndex());
     if (index > state.commitIndex()) {
       commit(index, false);
@@ -86,26 +85,26 @@ final class Commits {
     requests.applied();
   }
 
-  /** Writes down what the log came to, and gives up the log so far (section 7). */
+  /** Takes a snapshot of the state machine and compacts the log (section 7). */
   private void takeSnapshot() {
     long index = rules.snapshotIndex(lastApplied, log.lastIndex());
     Snapshot snapshot = storage.compact(index, machine.snapshot());
     context.report(new SnapshotTaken(snapshot.lastIndex(), snapshot.lastTerm(), snapshot.digest()));
   }
 
-  /** Goes on from the snapshot that an earlier life left, if it left one. */
+  /** Restores the snapshot that was recovered from disk, if there is one. */
   void load(Snapshot snapshot) {
     if (snapshot.lastIndex() > 0) {
-      goOnFrom(snapshot);
+      restoreFrom(snapshot);
       context.report(
           new SnapshotLoaded(snapshot.lastIndex(), snapshot.lastTerm(), snapshot.digest()));
     }
   }
 
-  /** Goes on from a leader's snapshot instead of the log (figure 13, steps 7 and 8). */
+  /** Replaces the log and the state with a leader's snapshot (figure 13, steps 7 and 8). */
   void install(Snapshot snapshot) {
     storage.install(snapshot);
-    goOnFrom(snapshot);
+    restoreFrom(snapshot);
     context.report(
         new SnapshotInstalled(snapshot.lastIndex(), snapshot.lastTerm(), snapshot.digest()));
     long kept = log.termAt(snapshot.lastIndex());
@@ -114,7 +113,7 @@ final class Commits {
     }
   }
 
-  private void goOnFrom(Snapshot snapshot) {
+  private void restoreFrom(Snapshot snapshot) {
     machine.restore(snapshot.items());
     lastApplied = snapshot.lastIndex();
     state.commitTo(lastApplied);
