@@ -29,7 +29,10 @@ public sealed interface ControllerFact extends Fact {
     }
   }
 
-  /** The disk lost a record that it had synced; the worker takes no further part. */
+  /**
+   * @deprecated Servers report {@link dev.faultline.protocols.kit.FoundDamage} instead.
+   */
+  @Deprecated
   record FoundDamage(long position) implements ControllerFact {}
 
   /** 1 while a controller takes itself for the one in charge. */

@@ -1,12 +1,17 @@
 package dev.faultline.protocols.controller;
 
+import dev.faultline.check.Sign;
 import dev.faultline.protocols.coordination.CoordinationRules;
 import dev.faultline.protocols.coordination.Ensemble;
 import dev.faultline.protocols.coordination.EnsembleConfig;
+import dev.faultline.protocols.coordination.invariants.CoordinationInvariants;
+import dev.faultline.protocols.coordination.system.EnsembleSpec;
 import dev.faultline.protocols.exclusion.Fence;
+import dev.faultline.protocols.kit.DeclaredDeployment;
+import dev.faultline.protocols.kit.DeclaredProtocol;
+import dev.faultline.protocols.kit.DeploymentSpec;
+import dev.faultline.protocols.kit.ProtocolSpec;
 import dev.faultline.simulation.Deployment;
-import dev.faultline.simulation.Flaw;
-import dev.faultline.simulation.KnownFlaw;
 import dev.faultline.simulation.Protocol;
 import dev.faultline.simulation.Tier;
 import dev.faultline.values.NodeId;
@@ -14,23 +19,23 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /** Central management under its name. */
-public final class ControllerProtocol implements Protocol<EnsembleConfig> {
+public final class ControllerProtocol extends DeclaredProtocol<EnsembleConfig>
+    implements Protocol<EnsembleConfig> {
   static final String NAME = "controller";
   static final Tier CONTROLLERS = new Tier("controllers", 'm', 2, 1);
   static final Tier WORKERS = new Tier("workers", 'w', 3, 1);
 
-  private static final List<ControllerFlaw> FLAWS = List.of(ControllerFlaw.values());
-
-  @Override
-  public String name() {
-    return NAME;
-  }
-
-  @Override
-  public String about() {
-    return "Central management: a controller that is elected on a replicated log gives orders to a fleet, which refuses those of earlier epochs.";
+  public ControllerProtocol() {
+    super(
+        ProtocolSpec.named(
+                NAME,
+                "Central management: a controller that is elected on a replicated log gives orders to a fleet, which refuses those of earlier epochs.")
+            .services(FleetService.NAME)
+            .tiers(Tier.SERVERS, CONTROLLERS, WORKERS)
+            .flaws(ControllerFlaw.values(), ControllerFlaw::flaw, ControllerFlaw::rules));
   }
 
   @Override
@@ -44,23 +49,8 @@ public final class ControllerProtocol implements Protocol<EnsembleConfig> {
   }
 
   @Override
-  public List<String> services() {
-    return List.of(FleetService.NAME);
-  }
-
-  @Override
-  public List<Tier> tiers() {
-    return List.of(Tier.SERVERS, CONTROLLERS, WORKERS);
-  }
-
-  @Override
   public EnsembleConfig adaptDefaults(EnsembleConfig config, Set<String> stated) {
     return config.withFittingLease(config, stated);
-  }
-
-  @Override
-  public List<Flaw> flaws() {
-    return KnownFlaw.flaws(FLAWS);
   }
 
   @Override
@@ -75,11 +65,33 @@ public final class ControllerProtocol implements Protocol<EnsembleConfig> {
 
   @Override
   public Deployment<?> deploy(EnsembleConfig config, List<NodeId> nodes, Optional<String> flaw) {
-    Fence fence = KnownFlaw.rules(NAME, FLAWS, flaw, () -> Fence.BY_TOKEN);
-    return new ControllerDeployment(
-        new Ensemble(config, Tier.SERVERS.among(nodes), 0, new CoordinationRules()),
-        CONTROLLERS.among(nodes),
-        WORKERS.among(nodes),
-        fence);
+    Fence fence = rules(flaw, () -> Fence.BY_TOKEN);
+    Ensemble ensemble = new Ensemble(config, Tier.SERVERS.among(nodes), 0, new CoordinationRules());
+    List<NodeId> controllers = CONTROLLERS.among(nodes);
+    List<NodeId> fleet = WORKERS.among(nodes);
+    int compactEvery = config.compactEvery().orElse(0);
+    Consumer<DeploymentSpec<ControllerMessage>> own =
+        spec ->
+            spec.role(
+                    CONTROLLERS.name(),
+                    controllers,
+                    controllers.size() - 1,
+                    context -> new Controller(context, ensemble, fleet))
+                .role(
+                    WORKERS.name(),
+                    fleet,
+                    (fleet.size() - 1) / 2,
+                    context -> new Worker(context, fence, compactEvery))
+                .client(context -> new Operator(context, ensemble))
+                .invariants(() -> List.of(new DeposedRefused(), new FleetConverges(fleet)))
+                .invariants(() -> List.of(CoordinationInvariants.ofContenders(NAME)))
+                .mustSee("obeyed", ControllerFact.Obeyed.class)
+                .goal(() ->
+                    Sign.again(NAME + "/controller-replaced", ControllerFact.TookControl.class))
+                .maySee("order-refused", ControllerFact.Disobeyed.class);
+    return new Cluster(EnsembleSpec.of(NAME, ensemble, ControllerMessage.OfService::new, own));
   }
+
+  private record Cluster(DeploymentSpec<ControllerMessage> spec)
+      implements DeclaredDeployment<ControllerMessage> {}
 }

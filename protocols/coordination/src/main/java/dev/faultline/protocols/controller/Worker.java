@@ -6,35 +6,40 @@ import dev.faultline.protocols.controller.ControllerFact.Obeyed;
 import dev.faultline.protocols.controller.ControllerMessage.EpochRefused;
 import dev.faultline.protocols.controller.ControllerMessage.OrderTaken;
 import dev.faultline.protocols.controller.ControllerMessage.RunRelease;
-import dev.faultline.protocols.durable.LostWriteException;
-import dev.faultline.protocols.durable.Role;
-import dev.faultline.protocols.durable.WriteAheadLog;
 import dev.faultline.protocols.exclusion.Fence;
+import dev.faultline.protocols.kit.DurableServer;
 import dev.faultline.values.NodeId;
+import java.util.List;
 
 /** One of the fleet. It runs what the latest epoch has ordered last, and keeps that on its disk. */
-final class Worker implements Role<ControllerMessage> {
-  private final Context<ControllerMessage> context;
+final class Worker extends DurableServer<ControllerMessage, RunRelease> {
   private final Fence fence;
-  private final WriteAheadLog<RunRelease> log;
   private RunRelease current = new RunRelease(0, 0, "");
 
-  Worker(Context<ControllerMessage> context, Fence fence) {
-    this.context = context;
+  Worker(Context<ControllerMessage> context, Fence fence, int compactEvery) {
+    super(context, compactEvery);
     this.fence = fence;
-    this.log = new WriteAheadLog<>(context.disk());
   }
 
   @Override
-  public void start() throws LostWriteException {
-    log.recover(order -> current = order);
+  protected void apply(RunRelease order) {
+    current = order;
+  }
+
+  @Override
+  protected List<RunRelease> snapshot() {
+    return List.of(current);
+  }
+
+  @Override
+  protected void recovered() {
     if (current.epoch() > 0) {
       runWhenDurable(current);
     }
   }
 
   @Override
-  public void receive(NodeId from, ControllerMessage message) {
+  protected void handle(NodeId from, ControllerMessage message) {
     if (message instanceof RunRelease order) {
       receive(from, order);
     }
@@ -47,7 +52,6 @@ final class Worker implements Role<ControllerMessage> {
       return;
     }
     if (order.epoch() != current.epoch() || order.number() > current.number()) {
-      current = order;
       log.append(order);
       runWhenDurable(order);
     }

@@ -1,6 +1,7 @@
 package dev.faultline.protocols.coordination;
 
 import dev.faultline.protocols.client.Waits;
+import dev.faultline.protocols.kit.SharedSettings;
 import dev.faultline.protocols.logs.LogKind;
 import dev.faultline.protocols.logs.LogSettings;
 import dev.faultline.values.About;
@@ -9,6 +10,7 @@ import dev.faultline.values.DurationRange;
 import dev.faultline.values.Durations;
 import dev.faultline.values.Require;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.Set;
 
 /** How the servers of a coordination service and their sessions are set up. */
@@ -18,7 +20,8 @@ public record EnsembleConfig(
     @About(LogSettings.SNAPSHOTS) int snapshotEvery,
     @About(LEASE) Duration lease,
     @About(HEARTBEAT) Duration heartbeat,
-    @About(LogSettings.CLIENT_RETRY) Duration clientRetry) {
+    @About(LogSettings.CLIENT_RETRY) Duration clientRetry,
+    @About(SharedSettings.COMPACT_EVERY) Optional<Integer> compactEvery) {
   /** What the settings of systems on such servers say of themselves. */
   public static final String LEASE =
       "How long a session lasts after the last heartbeat that a leader heard; two heartbeats at least. On a slow network the default is eight round trips; where it would be too short, four heartbeats.";
@@ -30,6 +33,17 @@ public record EnsembleConfig(
   public static final EnsembleConfig DEFAULT = fitting(Duration.ZERO);
 
   private static final Drift GREATEST_ERROR = Drift.parse("30%");
+
+  /** Creates a configuration without compaction. */
+  public EnsembleConfig(
+      LogKind log,
+      DurationRange electionTimeout,
+      int snapshotEvery,
+      Duration lease,
+      Duration heartbeat,
+      Duration clientRetry) {
+    this(log, electionTimeout, snapshotEvery, lease, heartbeat, clientRetry, Optional.empty());
+  }
 
   /** The default on a network with such round trips. */
   public static EnsembleConfig fitting(Duration roundTrip) {
@@ -55,6 +69,7 @@ public record EnsembleConfig(
    */
   public void check() {
     logSettings().check();
+    SharedSettings.checkCompactEvery(compactEvery);
     Require.atLeast(Duration.ofMillis(1), "heartbeat", heartbeat);
     Require.withinADay("lease", lease);
     Duration least = heartbeat.multipliedBy(2);

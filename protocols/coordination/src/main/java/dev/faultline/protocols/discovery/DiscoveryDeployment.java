@@ -1,16 +1,14 @@
 package dev.faultline.protocols.discovery;
 
-import dev.faultline.check.Invariant;
-import dev.faultline.check.Sign;
-import dev.faultline.check.Sometimes;
+import static dev.faultline.simulation.Timeout.Waiting.CLIENTS;
+
 import dev.faultline.network.RoundTrips;
-import dev.faultline.node.Context;
-import dev.faultline.node.Node;
 import dev.faultline.protocols.coordination.Ensemble;
-import dev.faultline.protocols.coordination.system.EnsembleDeployment;
+import dev.faultline.protocols.coordination.system.EnsembleSpec;
 import dev.faultline.protocols.discovery.DiscoveryMessage.OfService;
+import dev.faultline.protocols.kit.DeclaredDeployment;
+import dev.faultline.protocols.kit.DeploymentSpec;
 import dev.faultline.simulation.ClockAssumption;
-import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.Misfit;
 import dev.faultline.simulation.Recovery;
 import dev.faultline.simulation.RunSettings;
@@ -18,70 +16,36 @@ import dev.faultline.simulation.Timeout;
 import dev.faultline.values.Durations;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.Semantics;
-import dev.faultline.workload.Client;
 import java.time.Duration;
 import java.util.List;
-import java.util.stream.Stream;
+import java.util.function.Consumer;
 
 /** The servers of the registry, and instances, of which one is enough. */
-final class DiscoveryDeployment extends EnsembleDeployment<DiscoveryMessage>
-    implements Deployment<DiscoveryMessage> {
-  private static final String NAME = DiscoveryProtocol.NAME;
-
-  private final DiscoveryConfig config;
-
-  DiscoveryDeployment(Ensemble ensemble, List<NodeId> instances, DiscoveryConfig config) {
-    super(
-        NAME,
-        ensemble,
-        List.of(new Group(DiscoveryProtocol.INSTANCES.name(), instances, instances.size() - 1)),
-        new ClockAssumption.Rates(config.clockError()));
-    this.config = config;
-  }
-
-  @Override
-  public Node<DiscoveryMessage> node(Context<DiscoveryMessage> context) {
-    return serves(context.self())
-        ? server(context, OfService::new)
-        : new Instance(context, ensemble(), config.checkEvery());
-  }
-
-  @Override
-  public Client<DiscoveryMessage, ?, ?> client(String service, Context<DiscoveryMessage> context) {
-    return new Caller(context, ensemble(), config);
-  }
-
-  @Override
-  protected List<Invariant> ownInvariants() {
-    return List.of(new EndpointsExpire(config.ttl()));
-  }
-
-  @Override
-  protected List<Sometimes> ownSigns() {
-    return List.of(
-        new Sign<>(NAME + "/resolved", true, DiscoveryFact.Resolved.class, any -> true),
-        new Sign<>(NAME + "/check-failed", DiscoveryFact.CheckFailed.class));
-  }
-
-  @Override
-  public List<Timeout> timeouts() {
+record DiscoveryDeployment(
+    Ensemble ensemble, DiscoveryConfig config, DeploymentSpec<DiscoveryMessage> spec)
+    implements DeclaredDeployment<DiscoveryMessage> {
+  static DiscoveryDeployment of(Ensemble ensemble, List<NodeId> instances, DiscoveryConfig config) {
     Timeout ttl =
         new Timeout(
-            "ttl",
-            config.ttl(),
-            Timeout.Waiting.CLIENTS,
-            1,
-            "endpoints are too old by the time that they arrive");
+            "ttl", config.ttl(), CLIENTS, 1, "endpoints are too old by the time that they arrive");
     Timeout call =
         new Timeout(
-            "callTimeout",
-            config.callTimeout(),
-            Timeout.Waiting.CLIENTS,
-            1,
-            "no instance can answer in time");
-    return Stream.concat(
-            super.timeouts().stream(), config.caches() ? Stream.of(ttl, call) : Stream.of(call))
-        .toList();
+            "callTimeout", config.callTimeout(), CLIENTS, 1, "no instance can answer in time");
+    Consumer<DeploymentSpec<DiscoveryMessage>> own =
+        spec ->
+            spec.role(
+                    DiscoveryProtocol.INSTANCES.name(),
+                    instances,
+                    instances.size() - 1,
+                    context -> new Instance(context, ensemble, config.checkEvery()))
+                .client(context -> new Caller(context, ensemble, config))
+                .clocks(new ClockAssumption.Rates(config.clockError()))
+                .invariants(() -> List.of(new EndpointsExpire(config.ttl())))
+                .mustSee("resolved", DiscoveryFact.Resolved.class)
+                .maySee("check-failed", DiscoveryFact.CheckFailed.class)
+                .timeouts(config.caches() ? List.of(ttl, call) : List.of(call));
+    return new DiscoveryDeployment(
+        ensemble, config, EnsembleSpec.of(DiscoveryProtocol.NAME, ensemble, OfService::new, own));
   }
 
   /**
@@ -115,7 +79,8 @@ final class DiscoveryDeployment extends EnsembleDeployment<DiscoveryMessage>
   /** Beside what the registry needs, an instance passes its check, caches run out and calls end. */
   @Override
   public Recovery recovery() {
-    return super.recovery()
+    return DeclaredDeployment.super
+        .recovery()
         .delayedBy(
             config.checkEvery().multipliedBy(2).plus(config.ttl()).plus(config.callTimeout()));
   }

@@ -2,10 +2,10 @@ package dev.faultline.protocols.discovery;
 
 import dev.faultline.protocols.coordination.CoordinationRules;
 import dev.faultline.protocols.coordination.Ensemble;
+import dev.faultline.protocols.kit.DeclaredProtocol;
+import dev.faultline.protocols.kit.ProtocolSpec;
 import dev.faultline.simulation.Deployment;
-import dev.faultline.simulation.Flaw;
 import dev.faultline.simulation.InactiveSetting;
-import dev.faultline.simulation.KnownFlaw;
 import dev.faultline.simulation.Protocol;
 import dev.faultline.simulation.RunSettings;
 import dev.faultline.simulation.Tier;
@@ -16,20 +16,19 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Service discovery under its name. */
-public final class DiscoveryProtocol implements Protocol<DiscoveryConfig> {
+public final class DiscoveryProtocol extends DeclaredProtocol<DiscoveryConfig>
+    implements Protocol<DiscoveryConfig> {
   static final String NAME = "discovery";
   static final Tier INSTANCES = new Tier("instances", 'i', 3, 1);
 
-  private static final List<DiscoveryFlaw> FLAWS = List.of(DiscoveryFlaw.values());
-
-  @Override
-  public String name() {
-    return NAME;
-  }
-
-  @Override
-  public String about() {
-    return "A registry on a replicated log: instances are in it while their sessions live and their health checks pass, and clients cache them for a time to live.";
+  public DiscoveryProtocol() {
+    super(
+        ProtocolSpec.named(
+                NAME,
+                "A registry on a replicated log: instances are in it while their sessions live and their health checks pass, and clients cache them for a time to live.")
+            .services(EndpointsService.NAME)
+            .tiers(Tier.SERVERS, INSTANCES)
+            .flaws(DiscoveryFlaw.values(), DiscoveryFlaw::flaw, DiscoveryFlaw::rules));
   }
 
   @Override
@@ -40,16 +39,6 @@ public final class DiscoveryProtocol implements Protocol<DiscoveryConfig> {
   @Override
   public DiscoveryConfig defaults(Duration roundTrip) {
     return DiscoveryConfig.fitting(roundTrip);
-  }
-
-  @Override
-  public List<String> services() {
-    return List.of(EndpointsService.NAME);
-  }
-
-  @Override
-  public List<Tier> tiers() {
-    return List.of(Tier.SERVERS, INSTANCES);
   }
 
   @Override
@@ -64,11 +53,6 @@ public final class DiscoveryProtocol implements Protocol<DiscoveryConfig> {
   }
 
   @Override
-  public List<Flaw> flaws() {
-    return KnownFlaw.flaws(FLAWS);
-  }
-
-  @Override
   public void check(DiscoveryConfig config) {
     config.ensemble().check();
   }
@@ -80,8 +64,8 @@ public final class DiscoveryProtocol implements Protocol<DiscoveryConfig> {
 
   @Override
   public Deployment<?> deploy(DiscoveryConfig config, List<NodeId> nodes, Optional<String> flaw) {
-    CoordinationRules rules = KnownFlaw.rules(NAME, FLAWS, flaw, CoordinationRules::new);
-    return new DiscoveryDeployment(
+    CoordinationRules rules = rules(flaw, CoordinationRules::new);
+    return DiscoveryDeployment.of(
         new Ensemble(config.ensemble(), Tier.SERVERS.among(nodes), 0, rules),
         INSTANCES.among(nodes),
         config);

@@ -7,7 +7,6 @@ import dev.faultline.protocols.controller.ControllerMessage.EpochRefused;
 import dev.faultline.protocols.controller.ControllerMessage.OrderTaken;
 import dev.faultline.protocols.controller.ControllerMessage.RunRelease;
 import dev.faultline.protocols.coordination.CoordinationFact.EntryChanged;
-import dev.faultline.protocols.durable.LostWriteException;
 import dev.faultline.protocols.exclusion.Fence;
 import dev.faultline.testkit.FakeContext;
 import dev.faultline.testkit.InvariantHarness;
@@ -21,14 +20,14 @@ class FleetTest {
 
   private final FakeContext<ControllerMessage> context = new FakeContext<>("w1");
 
-  private Worker newLife() throws LostWriteException {
-    Worker worker = new Worker(context, Fence.BY_TOKEN);
+  private Worker newLife() {
+    Worker worker = new Worker(context, Fence.BY_TOKEN, 3);
     worker.start();
     return worker;
   }
 
   @Test
-  void aWorkerRemembersTheLatestEpochAndOrder() throws LostWriteException {
+  void aWorkerRemembersTheLatestEpochAndOrder() {
     newLife().receive(CONTROLLER, new RunRelease(7, 2, "v2"));
     assertThat(context.takeSent()).as("before the order is durable").isEmpty();
     context.fakeDisk().completeSyncs();
@@ -45,6 +44,16 @@ class FleetTest {
     assertThat(context.facts())
         .filteredOn(Obeyed.class::isInstance)
         .containsOnly(new Obeyed(7, "v2"));
+  }
+
+  @Test
+  void aWorkerCompactsItsLog() {
+    for (int number = 1; number <= 100; number++) {
+      newLife().receive(CONTROLLER, new RunRelease(7, number, "v" + number));
+      context.fakeDisk().completeSyncs();
+      assertThat(context.fakeDisk().wal().copy()).hasSizeLessThanOrEqualTo(3);
+      assertThat(newLife().view().toString()).contains("release=v" + number + "]");
+    }
   }
 
   @Test

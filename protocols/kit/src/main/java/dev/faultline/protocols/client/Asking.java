@@ -5,6 +5,7 @@ import dev.faultline.node.Timer;
 import dev.faultline.values.NodeId;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,7 +18,7 @@ public final class Asking<M> {
   private final Context<M> context;
   private final KnownServers servers;
   private final Duration patience;
-  private final Timer retry;
+  private Timer retry;
 
   /** Whom it asks, or asks next. */
   private NodeId server;
@@ -26,6 +27,14 @@ public final class Asking<M> {
   private boolean unanswered;
 
   private @Nullable M request;
+
+  /** Runs when a request that must stay with its server is abandoned; null for other requests. */
+  private @Nullable Runnable abandon;
+
+  private int retriesLeft;
+
+  /** Redirects followed since the last retry. Stale hints can form a cycle. */
+  private int redirects;
 
   /**
    * @param servers at least one; the first is asked first
@@ -46,8 +55,25 @@ public final class Asking<M> {
 
   /** Asks for something else than before. */
   public void ask(M wanted) {
+    abandon = null;
+    redirects = 0;
     server = servers.first(server);
     send(wanted);
+  }
+
+  /**
+   * Sends a request that must not fail over. If there are other servers, it is abandoned after so
+   * many attempts, and the next request goes to one of them.
+   */
+  public void askOneServer(M wanted, int attempts, Runnable whenAbandoned) {
+    ask(wanted);
+    retriesLeft = attempts - 1;
+    abandon = whenAbandoned;
+  }
+
+  /** Replaces the timer's default name, {@code retry}. Call it before the first request. */
+  public void nameTimer(String name) {
+    retry = context.timer(name, this::retry);
   }
 
   private void send(M wanted) {
@@ -58,13 +84,21 @@ public final class Asking<M> {
   }
 
   private void retry() {
-    if (request != null) {
-      if (unanswered) {
-        servers.wasSilent(server);
-        server = servers.next();
-      }
-      send(request);
+    if (request == null) {
+      return;
     }
+    redirects = 0;
+    if (abandon != null && retriesLeft-- <= 0 && servers.count() > 1) {
+      servers.wasSilent(server);
+      request = null;
+      abandon.run();
+      return;
+    }
+    if (abandon == null && unanswered) {
+      servers.wasSilent(server);
+      server = servers.next();
+    }
+    send(request);
   }
 
   /** A server has said something, about this request or an earlier one. */
@@ -105,6 +139,19 @@ public final class Asking<M> {
       servers.nextSilent().ifPresent(silent -> context.send(silent, open));
       server = servers.next();
       backOff(after);
+    }
+  }
+
+  /** Follows a server's hint at the leader; without a usable hint, see {@link #askElsewhere}. */
+  public void redirect(NodeId from, Optional<NodeId> hint, Duration after) {
+    NodeId leader = hint.orElse(from);
+    if (leader.equals(from) || servers.isSilent(leader) || redirects >= servers.count()) {
+      askElsewhere(from, after);
+    } else if (request != null && from.equals(server)) {
+      redirects++;
+      servers.learnOf(leader);
+      server = leader;
+      send(request);
     }
   }
 

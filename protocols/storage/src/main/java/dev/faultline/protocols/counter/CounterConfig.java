@@ -3,11 +3,13 @@ package dev.faultline.protocols.counter;
 import dev.faultline.protocols.client.Waits;
 import dev.faultline.protocols.detector.PhiSettings;
 import dev.faultline.protocols.gossip.GossipSettings;
+import dev.faultline.protocols.kit.SharedSettings;
 import dev.faultline.protocols.logs.LogKind;
 import dev.faultline.protocols.logs.LogSettings;
 import dev.faultline.values.About;
 import dev.faultline.values.DurationRange;
 import java.time.Duration;
+import java.util.Optional;
 
 /** How counters are kept. */
 public record CounterConfig(
@@ -25,8 +27,33 @@ public record CounterConfig(
             "How servers that gossip find out who is down: by SWIM's probes, or by phi accrual over gossiped heartbeats.")
         GossipSettings.Detector detector,
     @About("The phi accrual detector.") PhiSettings phi,
-    @About(LogSettings.CLIENT_RETRY) Duration clientRetry) {
+    @About(LogSettings.CLIENT_RETRY) Duration clientRetry,
+    @About(SharedSettings.COMPACT_EVERY) Optional<Integer> compactEvery) {
   public static final CounterConfig DEFAULT = fitting(Duration.ZERO);
+
+  /** Creates a configuration without compaction. */
+  public CounterConfig(
+      Kind kind,
+      LogKind log,
+      DurationRange electionTimeout,
+      int snapshotEvery,
+      Duration round,
+      int fanOut,
+      GossipSettings.Detector detector,
+      PhiSettings phi,
+      Duration clientRetry) {
+    this(
+        kind,
+        log,
+        electionTimeout,
+        snapshotEvery,
+        round,
+        fanOut,
+        detector,
+        phi,
+        clientRetry,
+        Optional.empty());
+  }
 
   /** Where a counter is. */
   public enum Kind {

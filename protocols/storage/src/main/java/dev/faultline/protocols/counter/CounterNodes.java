@@ -2,9 +2,11 @@ package dev.faultline.protocols.counter;
 
 import dev.faultline.node.Context;
 import dev.faultline.node.Node;
+import dev.faultline.protocols.counter.CounterMessage.CounterAnswer;
+import dev.faultline.protocols.counter.CounterMessage.CounterRequest;
 import dev.faultline.protocols.counter.CounterMessage.OfLog;
-import dev.faultline.protocols.durable.DurableNode;
-import dev.faultline.protocols.durable.Role;
+import dev.faultline.protocols.kit.RequestId;
+import dev.faultline.protocols.kit.RpcClient;
 import dev.faultline.protocols.logs.InnerLog;
 import dev.faultline.protocols.logs.InnerNode;
 import dev.faultline.protocols.logs.LogMessage;
@@ -16,6 +18,8 @@ import java.util.Optional;
 
 /** Makes the programs of servers and clients, for each way of keeping counters. */
 public final class CounterNodes {
+  private static final int ATTEMPTS = 3;
+
   private final CounterConfig config;
   private final List<NodeId> servers;
   private final CounterRules rules;
@@ -38,21 +42,30 @@ public final class CounterNodes {
 
   /** The program of a server's next life. */
   public Node<CounterMessage> server(Context<CounterMessage> context) {
-    Role<CounterMessage> role =
-        switch (config.kind()) {
-          case SINGLE -> new SingleServer(context, rules);
-          case REPLICATED -> new ReplicatedServer(context, log.orElseThrow());
-          case G_COUNTER, PN_COUNTER ->
-              new GossipingServer(context, servers, config.gossip(), rules);
-        };
-    return new DurableNode<>(context, role, CounterFact.FoundDamage::new) {};
+    int compactEvery = config.compactEvery().orElse(0);
+    return switch (config.kind()) {
+      case SINGLE -> new SingleServer(context, rules, compactEvery);
+      case REPLICATED -> new ReplicatedServer(context, log.orElseThrow());
+      case G_COUNTER, PN_COUNTER ->
+          new GossipingServer(context, servers, config.gossip(), rules, compactEvery);
+    };
   }
 
   /** The program of a client. */
   public Client<CounterMessage, CounterOperation, CounterValue> client(
       Context<CounterMessage> context) {
     if (log.isEmpty()) {
-      StickyClient client = new StickyClient(context, servers, config.clientRetry());
+      // Servers share no reply cache, so a second server would apply a retried change again.
+      RpcClient<CounterMessage, CounterCommand, CounterValue> client =
+          new RpcClient<>(
+              context,
+              servers,
+              config.clientRetry(),
+              (id, command) -> new CounterRequest(id.session(), id.number(), command),
+              CounterAnswer.class,
+              answer -> new RequestId(answer.session(), answer.number()),
+              answer -> new CounterValue(answer.value()));
+      client.startAnywhere().sticky(ATTEMPTS, command -> command instanceof CounterCommand.Load);
       return new CounterClient(context, config.kind(), rules, client, client::invoke);
     }
     LogClient<LogMessage, CounterCommand, CounterValue> client =

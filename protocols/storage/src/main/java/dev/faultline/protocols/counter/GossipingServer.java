@@ -14,6 +14,9 @@ import dev.faultline.values.NodeId;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,7 +25,6 @@ import org.jspecify.annotations.Nullable;
  * later life would count up to the same number again and the others would take that for old news.
  */
 final class GossipingServer extends OwnDiskServer {
-  private final Context<CounterMessage> context;
   private final NodeId slot;
   private final Gossip gossip;
   private final Map<String, PnCounter> counters = new LinkedHashMap<>();
@@ -34,9 +36,9 @@ final class GossipingServer extends OwnDiskServer {
       Context<CounterMessage> context,
       List<NodeId> servers,
       GossipSettings settings,
-      CounterRules rules) {
-    super(context);
-    this.context = context;
+      CounterRules rules,
+      int compactEvery) {
+    super(context, compactEvery);
     this.slot = rules.slotOf(context.self(), servers);
     this.gossip = new Gossip(context.embed(OfGossip::new), servers, settings, this::gossipTo);
   }
@@ -53,14 +55,31 @@ final class GossipingServer extends OwnDiskServer {
   }
 
   @Override
-  void apply(Change change) {
-    Add add = (Add) change.request().command();
+  void update(CounterCommand command, long value) {
+    Add add = (Add) command;
     counters.computeIfAbsent(add.counter(), PnCounter::new).add(slot, add.delta());
     rumour = null;
   }
 
   @Override
-  void recovered() {
+  Set<String> counters() {
+    return counters.keySet();
+  }
+
+  @Override
+  List<CounterCommand> commandsFor(String counter) {
+    PnCounter.State state = Objects.requireNonNull(counters.get(counter)).state();
+    return Stream.concat(ownCount(state.added()), ownCount(state.taken()).map(count -> -count))
+        .<CounterCommand>map(delta -> new Add(counter, delta))
+        .toList();
+  }
+
+  private Stream<Long> ownCount(List<GCounter.Slot> slots) {
+    return slots.stream().filter(each -> each.server().equals(slot)).map(GCounter.Slot::count);
+  }
+
+  @Override
+  void ready() {
     gossip.start();
   }
 
@@ -74,11 +93,11 @@ final class GossipingServer extends OwnDiskServer {
   }
 
   @Override
-  public void receive(NodeId from, CounterMessage message) {
+  protected void handle(NodeId from, CounterMessage message) {
     switch (message) {
       case Rumour heard -> heard.counters().forEach(this::merge);
       case OfGossip(GossipMessage content) -> gossip.receive(from, content);
-      case CounterRequest request -> super.receive(from, request);
+      case CounterRequest request -> super.handle(from, request);
       case CounterAnswer answer -> {} // for clients
       case OfLog other -> {}
     }

@@ -6,104 +6,101 @@ import dev.faultline.protocols.counter.CounterFact.CounterIs;
 import dev.faultline.protocols.counter.CounterFact.CountersEmpty;
 import dev.faultline.protocols.counter.CounterMessage.CounterAnswer;
 import dev.faultline.protocols.counter.CounterMessage.CounterRequest;
-import dev.faultline.protocols.durable.LostWriteException;
-import dev.faultline.protocols.durable.Role;
-import dev.faultline.protocols.durable.WriteAheadLog;
-import dev.faultline.protocols.replicated.Session;
+import dev.faultline.protocols.kit.DurableServer;
+import dev.faultline.protocols.kit.ReplyCache;
+import dev.faultline.protocols.kit.RequestId;
 import dev.faultline.values.NodeId;
-import java.util.HashMap;
-import java.util.LinkedHashSet;
-import java.util.Map;
+import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /**
  * A server that keeps changes on its own disk. Nobody sees one before it is durable, and one that
  * comes again is answered again and not made again.
  */
-abstract class OwnDiskServer implements Role<CounterMessage> {
-  private final Context<CounterMessage> context;
-  private final WriteAheadLog<Change> log;
+abstract class OwnDiskServer extends DurableServer<CounterMessage, OwnDiskServer.Change> {
+  private final ReplyCache<Long> replies = new ReplyCache<>();
 
-  /** By session, the last change that was taken on, and the last that was made; looked up only. */
-  private final Map<Session, Long> admitted = new HashMap<>();
+  /** A record of the log. Only snapshots have one without a command or without a request. */
+  record Change(Optional<RequestId> request, Optional<CounterCommand> command, long value) {}
 
-  private final Map<Session, Change> made = new HashMap<>();
-
-  /**
-   * @param value of the counter as the server read it, with the change
-   */
-  record Change(CounterRequest request, long value) {}
-
-  OwnDiskServer(Context<CounterMessage> context) {
-    this.context = context;
-    this.log = new WriteAheadLog<>(context.disk());
+  OwnDiskServer(Context<CounterMessage> context, int compactEvery) {
+    super(context, compactEvery);
   }
 
-  /** The value of a counter here. */
+  /** Returns the value of a counter on this server. */
   abstract long valueOf(String counter);
 
-  /** A client asks for a change for the first time: {@link #change} it, now or later. */
+  /** Returns the names of all counters, in the order of their first change. */
+  abstract Set<String> counters();
+
+  /** Handles a new request, by calling {@link #change} now or later. */
   abstract void admit(CounterRequest request);
 
-  /** A change is on the disk, since now or since an earlier life. */
-  abstract void apply(Change change);
+  /** Applies a durable command, which computed this value. */
+  abstract void update(CounterCommand command, long value);
 
-  /** What earlier lives left is durable. */
-  void recovered() {}
+  /** Returns commands that rebuild this server's own changes of a counter. */
+  abstract List<CounterCommand> commandsFor(String counter);
+
+  /** Runs once the recovered state is durable. */
+  void ready() {}
 
   @Override
-  public final void start() throws LostWriteException {
+  protected final void apply(Change change) {
+    change.request().ifPresent(id -> replies.complete(id, change.value()));
+    change.command().ifPresent(command -> update(command, change.value()));
+  }
+
+  @Override
+  protected final List<Change> snapshot() {
+    List<Change> changes =
+        replies.snapshot((id, value) -> new Change(Optional.of(id), Optional.empty(), value));
+    for (String counter : counters()) {
+      for (CounterCommand command : commandsFor(counter)) {
+        changes.add(new Change(Optional.empty(), Optional.of(command), valueOf(counter)));
+      }
+    }
+    return changes;
+  }
+
+  @Override
+  protected final void starting() {
     context.report(new CountersEmpty());
-    Set<String> counters = new LinkedHashSet<>();
-    log.recover(change -> {
-      note(change);
-      counters.add(change.request().command().counter());
-    });
-    counters.forEach(this::tell);
-    log.whenDurable(this::recovered);
   }
 
   @Override
-  public void receive(NodeId from, CounterMessage message) {
+  protected final void recovered() {
+    counters().forEach(this::tell);
+    log.whenDurable(this::ready);
+  }
+
+  @Override
+  protected void handle(NodeId from, CounterMessage message) {
     if (message instanceof CounterRequest request) {
-      receive(request);
+      RequestId id = new RequestId(request.session(), request.number());
+      if (request.command() instanceof Load(String counter)) {
+        log.whenDurable(() -> answer(id, valueOf(counter)));
+      } else if (replies.begin(id)) {
+        admit(request);
+      } else {
+        replies.reply(id).ifPresent(value -> log.whenDurable(() -> answer(id, value)));
+      }
     }
   }
 
-  private void receive(CounterRequest request) {
-    Change last = made.get(request.session());
-    if (request.command() instanceof Load(String counter)) {
-      log.whenDurable(() -> answer(request, valueOf(counter)));
-    } else if (last != null && last.request().equals(request)) {
-      log.whenDurable(() -> answer(request, last.value()));
-    } else if (request.number() > admitted.getOrDefault(request.session(), 0L)) {
-      admitted.put(request.session(), request.number());
-      admit(request);
-    }
-  }
-
-  /** Reads the counter, writes what becomes of it, and answers once that is durable. */
+  /** Reads the counter, writes its new value, and answers once that is durable. */
   final void change(CounterRequest request, Runnable then) {
-    CounterCommand command = request.command();
-    Change change = new Change(request, command.after(valueOf(command.counter())));
-    log.append(change);
-    log.whenDurable(() -> {
-      note(change);
-      tell(command.counter());
-      answer(request, valueOf(command.counter()));
-      then.run();
-    });
-  }
-
-  /** A change that its client gave up may be made after a later one. */
-  private void note(Change change) {
-    CounterRequest request = change.request();
-    admitted.merge(request.session(), request.number(), Math::max);
-    made.merge(
-        request.session(),
-        change,
-        (one, other) -> one.request().number() > other.request().number() ? one : other);
-    apply(change);
+    RequestId id = new RequestId(request.session(), request.number());
+    String counter = request.command().counter();
+    long value = request.command().after(valueOf(counter));
+    log.commit(
+        new Change(Optional.of(id), Optional.of(request.command()), value),
+        () -> {
+          tell(counter);
+          answer(id, valueOf(counter));
+          then.run();
+        });
   }
 
   /** Reports the value of a counter. */
@@ -111,8 +108,7 @@ abstract class OwnDiskServer implements Role<CounterMessage> {
     context.report(new CounterIs(counter, valueOf(counter)));
   }
 
-  private void answer(CounterRequest request, long value) {
-    context.send(
-        request.session().client(), new CounterAnswer(request.session(), request.number(), value));
+  private void answer(RequestId id, long value) {
+    context.send(id.session().client(), new CounterAnswer(id.session(), id.number(), value));
   }
 }

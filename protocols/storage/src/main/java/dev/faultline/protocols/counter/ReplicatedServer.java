@@ -3,14 +3,13 @@ package dev.faultline.protocols.counter;
 import dev.faultline.node.Context;
 import dev.faultline.node.Node;
 import dev.faultline.protocols.counter.CounterMessage.OfLog;
-import dev.faultline.protocols.durable.Role;
 import dev.faultline.protocols.logs.InnerLog;
 import dev.faultline.protocols.logs.LogMessage;
 import dev.faultline.protocols.replicated.LeaderProgram;
 import dev.faultline.values.NodeId;
 
 /** A server of the log on which counters are replicated. */
-final class ReplicatedServer implements Role<CounterMessage> {
+final class ReplicatedServer implements Node<CounterMessage> {
   private final Context<CounterMessage> context;
   private final Node<LogMessage> log;
 

@@ -5,20 +5,22 @@ import dev.faultline.protocols.counter.CounterMessage.CounterRequest;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** The one server that has all counters, with a lock for each. */
 final class SingleServer extends OwnDiskServer {
   private final CounterRules rules;
 
-  /** Looked up only, both. */
-  private final Map<String, Long> values = new HashMap<>();
+  private final Map<String, Long> values = new LinkedHashMap<>();
 
-  /** The counters that are locked, each with who waits for it. */
+  /** The counters that are locked, each with who waits for it; never iterated. */
   private final Map<String, Deque<CounterRequest>> locks = new HashMap<>();
 
-  SingleServer(Context<CounterMessage> context, CounterRules rules) {
-    super(context);
+  SingleServer(Context<CounterMessage> context, CounterRules rules, int compactEvery) {
+    super(context, compactEvery);
     this.rules = rules;
   }
 
@@ -49,8 +51,18 @@ final class SingleServer extends OwnDiskServer {
   }
 
   @Override
-  void apply(Change change) {
-    values.put(change.request().command().counter(), change.value());
+  void update(CounterCommand command, long value) {
+    values.put(command.counter(), value);
+  }
+
+  @Override
+  Set<String> counters() {
+    return values.keySet();
+  }
+
+  @Override
+  List<CounterCommand> commandsFor(String counter) {
+    return List.of(new CounterCommand.Store(counter, valueOf(counter)));
   }
 
   private record View(int counters, int locked) {}

@@ -18,7 +18,7 @@ import dev.faultline.protocols.counter.CounterOperation.Count;
 import dev.faultline.protocols.counter.CounterOperation.Increment;
 import dev.faultline.protocols.counter.invariants.Convergence;
 import dev.faultline.protocols.counter.invariants.NoLostIncrements;
-import dev.faultline.protocols.durable.LostWriteException;
+import dev.faultline.protocols.gossip.GossipSettings;
 import dev.faultline.protocols.replicated.Session;
 import dev.faultline.random.KeyedRandom;
 import dev.faultline.simulation.Tier;
@@ -26,10 +26,10 @@ import dev.faultline.testkit.FakeContext;
 import dev.faultline.testkit.InvariantHarness;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -48,7 +48,7 @@ class CountersTest {
     server.receive(NodeId.of(client), increment(client));
   }
 
-  private <S extends OwnDiskServer> S started(S server) throws LostWriteException {
+  private <S extends OwnDiskServer> S started(S server) {
     server.start();
     context.fakeDisk().completeSyncs();
     return server;
@@ -63,26 +63,27 @@ class CountersTest {
   }
 
   @Test
-  void aSingleServerCountsOneAfterTheOtherAndEachOnce() throws LostWriteException {
-    SingleServer server = started(new SingleServer(context, new CounterRules()));
+  void aSingleServerCountsOneAfterTheOtherAndEachOnce() {
+    SingleServer server = started(new SingleServer(context, new CounterRules(), 0));
     Stream.of("c1", "c2", "c1", "c2").forEach(client -> ask(server, client));
     assertThat(context.takeSent()).isEmpty();
     context.fakeDisk().completeSyncs();
 
-    ask(started(new SingleServer(context, new CounterRules())), "c1");
+    ask(started(new SingleServer(context, new CounterRules(), 0)), "c1");
 
     assertThat(sent(CounterAnswer.class)).map(CounterAnswer::value).containsExactly(1L, 2L, 1L);
   }
 
   @Test
-  void aServerGossipsNothingThatACrashCouldTakeBack() throws LostWriteException {
+  void aServerGossipsNothingThatACrashCouldTakeBack() {
     GossipingServer server =
         started(
             new GossipingServer(
                 context.embed("", message -> message),
                 SERVERS,
                 CounterConfig.DEFAULT.gossip(),
-                new CounterRules()));
+                new CounterRules(),
+                0));
     ask(server, "c1");
     context.runFor(CounterConfig.DEFAULT.round());
     assertThat(sent(Rumour.class)).isEmpty();
@@ -98,18 +99,39 @@ class CountersTest {
                         "k", List.of(new GCounter.Slot(context.self(), 1)), List.of()))));
   }
 
-  @Test
-  void aChangeStaysWithItsServerAndTheNextGoesElsewhere() {
-    List<Outcome<CounterValue>> told = new ArrayList<>();
-    StickyClient client = new StickyClient(context, SERVERS, Duration.ofMillis(1));
-    client.invoke(new Add("k", 1), told::add);
-    context.runFor(Duration.ofSeconds(1));
-    client.invoke(new Add("k", 1), told::add);
+  @ParameterizedTest
+  @ValueSource(ints = {30, 300})
+  void aSingleServerCompactsItsLog(int requests) {
+    compacts(requests, () -> new SingleServer(context, new CounterRules(), 4));
+  }
 
-    assertThat(context.takeSent())
-        .map(FakeContext.Sent::to)
-        .containsExactly("n1", "n1", "n1", "n2");
-    assertThat(told).containsExactly(new Outcome.Unknown<>());
+  @ParameterizedTest
+  @ValueSource(ints = {30, 300})
+  void aGossipingServerCompactsItsLog(int requests) {
+    GossipSettings gossip = CounterConfig.DEFAULT.gossip();
+    compacts(
+        requests,
+        () ->
+            new GossipingServer(
+                context.embed("", message -> message), SERVERS, gossip, new CounterRules(), 4));
+  }
+
+  /** Sends two increments for each decrement, and retries each after a restart. */
+  private void compacts(int requests, Supplier<OwnDiskServer> servers) {
+    NodeId client = NodeId.of("c1");
+    OwnDiskServer server = started(servers.get());
+    for (int i = 1; i <= requests; i++) {
+      CounterRequest request =
+          new CounterRequest(new Session(client, 1), i, new Add("k", i % 3 == 0 ? -1 : 1));
+      server.receive(client, request);
+      context.fakeDisk().completeSyncs();
+      server = started(servers.get());
+      server.receive(client, request);
+      context.fakeDisk().completeSyncs();
+      assertThat(sent(CounterAnswer.class)).hasSize(2);
+      assertThat(context.fakeDisk().wal().copy()).hasSizeLessThanOrEqualTo(4);
+    }
+    assertThat(server.valueOf("k")).isEqualTo(requests / 3);
   }
 
   @ParameterizedTest

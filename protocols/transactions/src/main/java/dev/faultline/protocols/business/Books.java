@@ -77,7 +77,19 @@ public final class Books {
    * @param shift empty when the step takes nothing
    */
   public record Entry(
-      long number, Txid oldest, Txid id, String step, State state, Optional<Shift> shift) {}
+      long number, Txid oldest, Txid id, String step, State state, Optional<Shift> shift)
+      implements Change {}
+
+  /** A record of a server's log: an entry, or the totals with which a snapshot ends. */
+  public sealed interface Change {}
+
+  private record Totals(
+      SortedMap<String, Long> left,
+      SortedMap<String, Long> unsettled,
+      Txid oldest,
+      long count,
+      long held)
+      implements Change {}
 
   /**
    * @param opening what there is of everything at first
@@ -89,6 +101,27 @@ public final class Books {
   /** The next line. */
   Entry next(Txid id, String step, State state, Optional<Shift> shift) {
     return new Entry(count + 1, oldest, id, step, state, shift);
+  }
+
+  /** Applies a record of the log. */
+  public void apply(Change change) {
+    switch (change) {
+      case Entry entry -> enter(entry);
+      case Totals totals -> {
+        left.putAll(totals.left());
+        unsettled.putAll(totals.unsettled());
+        oldest = totals.oldest();
+        count = totals.count();
+        held = totals.held();
+      }
+    }
+  }
+
+  /** Returns records that rebuild these books: the entries of open orders, then the totals. */
+  public List<Change> snapshot() {
+    List<Change> changes = new ArrayList<>(entries());
+    changes.add(new Totals(new TreeMap<>(left), new TreeMap<>(unsettled), oldest, count, held));
+    return changes;
   }
 
   /** Takes a line into account. */

@@ -15,6 +15,7 @@ import dev.faultline.protocols.client.Alarms;
 import dev.faultline.protocols.client.Retries;
 import dev.faultline.protocols.durable.LostWriteException;
 import dev.faultline.protocols.durable.Role;
+import dev.faultline.protocols.kit.RequestId;
 import dev.faultline.protocols.orders.OrdersOperation.Order;
 import dev.faultline.protocols.orders.OrdersOperation.Resume;
 import dev.faultline.protocols.orders.OrdersResult;
@@ -34,8 +35,6 @@ import dev.faultline.protocols.tcc.TccMessage.Unknown;
 import dev.faultline.protocols.transactions.commitment.RequestFact.Attempted;
 import dev.faultline.protocols.transactions.commitment.Txid;
 import dev.faultline.values.NodeId;
-import java.util.HashMap;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -56,9 +55,6 @@ final class Coordinator implements Role<TccMessage> {
 
   /** Orders that are being tried or cancelled; a crash forgets them, which cancels them all. */
   private final SortedMap<Txid, Attempt> open = new TreeMap<>();
-
-  /** Which of its orders each client had tried last, in this life; looked up only. */
-  private final Map<Session, Long> latest = new HashMap<>();
 
   private long count;
   private boolean ready;
@@ -82,6 +78,10 @@ final class Coordinator implements Role<TccMessage> {
       return new Attempt(session, number, order, failure);
     }
 
+    RequestId request() {
+      return new RequestId(session, number);
+    }
+
     Answer answer() {
       return new Answer(session.life(), number, result);
     }
@@ -92,7 +92,7 @@ final class Coordinator implements Role<TccMessage> {
     this.config = config;
     this.plan = plan;
     this.places = places;
-    this.log = new TccLog(context.disk());
+    this.log = new TccLog(context.disk(), config.compactEvery().orElse(0));
     this.gauges = new OrderGauges(context);
     this.errands = new Retries<>(context, "retry", config.retry(), this::ask);
     this.limits =
@@ -142,12 +142,11 @@ final class Coordinator implements Role<TccMessage> {
   }
 
   private void submit(Session session, long number, Order order) {
-    Optional<Answer> last = log.answer(session);
-    long answered = last.map(Answer::number).orElse(0L);
-    if (number == answered) {
-      last.ifPresent(answer -> send(session, answer));
-    } else if (number > Math.max(answered, latest.getOrDefault(session, 0L))) {
-      latest.put(session, number);
+    RequestId request = new RequestId(session, number);
+    Optional<OrdersResult> result = log.replies().reply(request);
+    if (result.isPresent()) {
+      send(session, new Answer(session.life(), number, result.get()));
+    } else if (log.replies().begin(request)) {
       begin(new Attempt(session, number, order, new OrdersResult.Completed()));
     }
   }
@@ -182,7 +181,7 @@ final class Coordinator implements Role<TccMessage> {
   private void decide(Txid id) {
     Attempt attempt = attempt(id);
     open.remove(id);
-    log.confirm(id, attempt.session(), attempt.answer());
+    log.confirm(id, attempt.request(), attempt.result());
     log.wal()
         .sync(() -> {
           confirm(id);
@@ -247,7 +246,7 @@ final class Coordinator implements Role<TccMessage> {
     Attempt attempt = attempt(id);
     open.remove(id);
     end(id, false);
-    log.refuse(attempt.session(), attempt.answer());
+    log.refuse(attempt.request(), attempt.result());
     send(attempt.session(), attempt.answer());
   }
 

@@ -13,7 +13,7 @@ import dev.faultline.protocols.business.Plan;
 import dev.faultline.protocols.client.Alarms;
 import dev.faultline.protocols.durable.LostWriteException;
 import dev.faultline.protocols.durable.Role;
-import dev.faultline.protocols.durable.WriteAheadLog;
+import dev.faultline.protocols.kit.DurableState;
 import dev.faultline.protocols.orders.OrdersOperation.Order;
 import dev.faultline.protocols.tcc.TccMessage.Cancel;
 import dev.faultline.protocols.tcc.TccMessage.Cancelled;
@@ -37,7 +37,7 @@ final class Participant implements Role<TccMessage> {
   private final TccConfig config;
   private final Plan plan;
   private final TccRules rules;
-  private final WriteAheadLog<Entry> wal;
+  private final DurableState<Books.Change> wal;
   private final Books books;
   private final Desk desk;
   private final OrderGauges gauges;
@@ -64,8 +64,10 @@ final class Participant implements Role<TccMessage> {
     this.config = config;
     this.plan = plan;
     this.rules = rules;
-    this.wal = new WriteAheadLog<>(context.disk());
     this.books = new Books(config.opening());
+    this.wal =
+        new DurableState<>(
+            context.disk(), config.compactEvery().orElse(0), books::apply, books::snapshot);
     this.desk = new Desk(context, books, rules, Business.ISOLATION, this::write);
     this.gauges = new OrderGauges(context);
     this.expiries = new Alarms<>(context, "reservations", this::expire);
@@ -73,7 +75,7 @@ final class Participant implements Role<TccMessage> {
 
   @Override
   public void start() throws LostWriteException {
-    wal.recover(books::enter);
+    wal.recover();
     wal.whenDurable(() -> {
       ready = true;
       for (Entry entry : books.entries()) {
@@ -143,7 +145,6 @@ final class Participant implements Role<TccMessage> {
 
   /** Writes a line of the books, and tells of it once it is safe. */
   private void write(Entry entry) {
-    books.enter(entry);
     wal.append(entry);
     watch(entry.id());
     tellLevel();

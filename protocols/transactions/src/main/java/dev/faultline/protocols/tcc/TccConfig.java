@@ -3,24 +3,16 @@ package dev.faultline.protocols.tcc;
 import dev.faultline.protocols.business.Business;
 import dev.faultline.protocols.business.Step;
 import dev.faultline.protocols.client.Waits;
+import dev.faultline.protocols.kit.SharedSettings;
 import dev.faultline.values.About;
 import dev.faultline.values.DurationRange;
 import dev.faultline.values.Require;
 import dev.faultline.values.Shared;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
-/**
- * How try-confirm-cancel is set up.
- *
- * @param services that take part
- * @param steps of each order, all at once
- * @param opening what there is of everything at first; at least 0
- * @param patience how long a service may take to reserve before the order is cancelled; above 0
- * @param retry the first pause before a service is asked again, and the longest; above 0
- * @param expires how long a service holds a reservation before it asks how the order ended; above 0
- * @param clientRetry how long a client waits for an answer before it asks again; above 0
- */
+/** How try-confirm-cancel is set up. */
 public record TccConfig(
     @Shared
         @About(
@@ -50,7 +42,8 @@ public record TccConfig(
     @About(
             "How long a client waits for an answer before it asks again; above 0. On a slow network"
                 + " the default is twelve round trips.")
-        Duration clientRetry) {
+        Duration clientRetry,
+    @About(SharedSettings.COMPACT_EVERY) Optional<Integer> compactEvery) {
   public static final TccConfig DEFAULT =
       new TccConfig(
           Business.SERVICES,
@@ -69,6 +62,19 @@ public record TccConfig(
     Require.positive("retry", retry.min());
     Require.positive("expires", expires);
     Require.positive("clientRetry", clientRetry);
+    SharedSettings.checkCompactEvery(compactEvery);
+  }
+
+  /** Creates a configuration without compaction. */
+  public TccConfig(
+      List<String> services,
+      List<Step> steps,
+      long opening,
+      Duration patience,
+      DurationRange retry,
+      Duration expires,
+      Duration clientRetry) {
+    this(services, steps, opening, patience, retry, expires, clientRetry, Optional.empty());
   }
 
   /** What is done for orders, and not how. */

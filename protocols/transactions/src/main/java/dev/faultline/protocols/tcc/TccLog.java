@@ -2,14 +2,13 @@ package dev.faultline.protocols.tcc;
 
 import dev.faultline.disk.Disk;
 import dev.faultline.protocols.durable.LostWriteException;
-import dev.faultline.protocols.durable.WriteAheadLog;
-import dev.faultline.protocols.replicated.Session;
-import dev.faultline.protocols.tcc.TccMessage.Answer;
+import dev.faultline.protocols.kit.DurableState;
+import dev.faultline.protocols.kit.ReplyCache;
+import dev.faultline.protocols.kit.RequestId;
+import dev.faultline.protocols.orders.OrdersResult;
 import dev.faultline.protocols.transactions.commitment.Txid;
 import java.util.Collections;
-import java.util.HashMap;
-import java.util.Map;
-import java.util.Optional;
+import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
@@ -19,63 +18,57 @@ import java.util.TreeSet;
  * presumed abort.
  */
 final class TccLog {
-  private final WriteAheadLog<Change> wal;
+  private final DurableState<Change> wal;
   private final SortedSet<Txid> confirmed = new TreeSet<>();
-
-  /** What each client was told last; looked up only. */
-  private final Map<Session, Answer> answers = new HashMap<>();
-
+  private final ReplyCache<OrdersResult> replies = new ReplyCache<>();
   private long life;
 
-  /** What is written down. */
   private sealed interface Change {
-    record NewLife() implements Change {}
+    record Started(long incarnation) implements Change {}
 
-    /** One change, for a client that did not hear of its order would have it done again. */
-    record Decided(Txid id, Session session, Answer answer) implements Change {}
+    /** Decision and reply are one record, or a retry after a crash could run the order twice. */
+    record Decided(Txid id, RequestId request, OrdersResult result) implements Change {}
 
-    record Answered(Session session, Answer answer) implements Change {}
+    /** A decision in a snapshot, which has the replies separately. */
+    record Confirming(Txid id) implements Change {}
+
+    record Answered(RequestId request, OrdersResult result) implements Change {}
 
     record Ended(Txid id) implements Change {}
   }
 
-  TccLog(Disk disk) {
-    wal = new WriteAheadLog<>(disk);
+  TccLog(Disk disk, int compactEvery) {
+    wal = new DurableState<>(disk, compactEvery, this::apply, this::snapshot);
   }
 
-  /**
-   * Reads what earlier lives left, and begins another one.
-   *
-   * @throws LostWriteException when the disk lost something that a sync had covered
-   */
+  /** Recovers the state and starts a new incarnation. */
   void recover() throws LostWriteException {
-    wal.recover(this::apply);
-    write(new Change.NewLife());
+    wal.recover();
+    wal.append(new Change.Started(life + 1));
   }
 
   private void apply(Change change) {
     switch (change) {
-      case Change.NewLife() -> life++;
-      case Change.Decided(Txid id, Session session, Answer answer) -> {
+      case Change.Started(long incarnation) -> life = incarnation;
+      case Change.Decided(Txid id, RequestId request, OrdersResult result) -> {
         confirmed.add(id);
-        remember(session, answer);
+        replies.complete(request, result);
       }
-      case Change.Answered(Session session, Answer answer) -> remember(session, answer);
+      case Change.Confirming(Txid id) -> confirmed.add(id);
+      case Change.Answered(RequestId request, OrdersResult result) ->
+          replies.complete(request, result);
       case Change.Ended(Txid id) -> confirmed.remove(id);
     }
   }
 
-  /** One that the client gave up may end after a later one. */
-  private void remember(Session session, Answer answer) {
-    answers.merge(session, answer, (one, other) -> one.number() > other.number() ? one : other);
+  private List<Change> snapshot() {
+    List<Change> changes = replies.snapshot(Change.Answered::new);
+    changes.add(new Change.Started(life));
+    confirmed.forEach(id -> changes.add(new Change.Confirming(id)));
+    return changes;
   }
 
-  private void write(Change change) {
-    apply(change);
-    wal.append(change);
-  }
-
-  WriteAheadLog<?> wal() {
+  DurableState<?> wal() {
     return wal;
   }
 
@@ -89,18 +82,17 @@ final class TccLog {
     return Collections.unmodifiableSortedSet(confirmed);
   }
 
-  /** What a client was told last. */
-  Optional<Answer> answer(Session session) {
-    return Optional.ofNullable(answers.get(session));
+  ReplyCache<OrdersResult> replies() {
+    return replies;
   }
 
-  void confirm(Txid id, Session session, Answer answer) {
-    write(new Change.Decided(id, session, answer));
+  void confirm(Txid id, RequestId request, OrdersResult result) {
+    wal.append(new Change.Decided(id, request, result));
   }
 
   /** A refusal is final too: the client goes on, and what it asked for must never happen. */
-  void refuse(Session session, Answer answer) {
-    write(new Change.Answered(session, answer));
+  void refuse(RequestId request, OrdersResult result) {
+    wal.append(new Change.Answered(request, result));
   }
 
   /**
@@ -108,8 +100,6 @@ final class TccLog {
    * crash would have the coordinator ask them again.
    */
   void end(Txid id) {
-    Change ended = new Change.Ended(id);
-    wal.append(ended);
-    wal.sync(() -> apply(ended));
+    wal.commit(new Change.Ended(id), () -> {});
   }
 }

@@ -1,5 +1,6 @@
 package dev.faultline.protocols.tcc;
 
+import dev.faultline.protocols.business.OrdersRpc;
 import dev.faultline.protocols.orders.OrdersOperation;
 import dev.faultline.protocols.orders.OrdersOperation.Order;
 import dev.faultline.protocols.orders.OrdersResult;
@@ -15,7 +16,8 @@ public sealed interface TccMessage {
   record Submit(long life, long number, OrdersOperation operation) implements TccMessage {}
 
   /** To a client: what became of it. */
-  record Answer(long life, long number, OrdersResult result) implements TccMessage {}
+  record Answer(long life, long number, OrdersResult result)
+      implements TccMessage, OrdersRpc.OrderReply {}
 
   /** The coordinator has something to say to a service. */
   sealed interface Request extends TccMessage {

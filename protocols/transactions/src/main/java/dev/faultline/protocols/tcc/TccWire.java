@@ -3,7 +3,12 @@ package dev.faultline.protocols.tcc;
 import dev.faultline.protocols.business.OrdersWire;
 import java.util.Optional;
 
-/** Clients' wishes and the answers to them as messages of try-confirm-cancel. */
+/**
+ * Adapts orders to the messages of try-confirm-cancel.
+ *
+ * @deprecated The protocol uses {@link dev.faultline.protocols.business.OrdersRpc} instead.
+ */
+@Deprecated
 public final class TccWire implements OrdersWire<TccMessage> {
   @Override
   public TccMessage request(Request request) {

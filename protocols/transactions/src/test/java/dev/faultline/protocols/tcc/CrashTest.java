@@ -31,6 +31,13 @@ class CrashTest {
   }
 
   @Test
+  @DisplayName("the same holds with a snapshot after every record")
+  void compacted() {
+    assertThat(answers(Settings.with(TccConfig.DEFAULT, "compactEvery", Optional.of(1)), 4))
+        .containsExactly(new Completed());
+  }
+
+  @Test
   @DisplayName("of an order that one service refuses, nothing is left")
   void cancelled() {
     List<Step> steps = new ArrayList<>(Business.AT_ONCE);

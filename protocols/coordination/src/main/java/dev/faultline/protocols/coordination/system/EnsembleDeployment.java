@@ -1,29 +1,19 @@
 package dev.faultline.protocols.coordination.system;
 
 import dev.faultline.check.Invariant;
-import dev.faultline.check.Sign;
 import dev.faultline.check.Sometimes;
-import dev.faultline.disk.Disk;
 import dev.faultline.node.Context;
 import dev.faultline.node.Node;
-import dev.faultline.protocols.coordination.CoordinationFact.SessionEnded;
-import dev.faultline.protocols.coordination.CoordinationFact.SessionLost;
 import dev.faultline.protocols.coordination.CoordinationMessage;
 import dev.faultline.protocols.coordination.Ensemble;
-import dev.faultline.protocols.coordination.invariants.CoordinationInvariants;
+import dev.faultline.protocols.kit.DeclaredDeployment;
+import dev.faultline.protocols.kit.DeploymentSpec;
 import dev.faultline.protocols.logs.InnerNode;
 import dev.faultline.simulation.ClockAssumption;
 import dev.faultline.simulation.Deployment;
-import dev.faultline.simulation.FaultBudget;
-import dev.faultline.simulation.Recovery;
-import dev.faultline.simulation.Timeout;
 import dev.faultline.values.NodeId;
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
+import dev.faultline.workload.Client;
 import java.util.List;
-import java.util.Optional;
-import java.util.SequencedMap;
 import java.util.function.Function;
 
 /**
@@ -32,21 +22,10 @@ import java.util.function.Function;
  *
  * @param <M> its messages
  */
-public abstract class EnsembleDeployment<M> implements Deployment<M> {
-  private static final String SERVERS = "servers";
-
-  /** Heartbeats that faults held back keep the session of a dead client alive when they arrive. */
-  private static final int LEASES = 20;
-
-  /** The sessions of the dead end after one; each new leader begins to count again. */
-  private static final int LEASES_TO_REST = 10;
-
-  /** An operation takes so many commands at most, as a rule. */
-  private static final int COMMANDS = 4;
-
+public abstract class EnsembleDeployment<M> implements Deployment<M>, DeclaredDeployment<M> {
   private final String name;
   private final Ensemble ensemble;
-  private final List<Group> groups = new ArrayList<>();
+  private final List<Group> others;
   private final ClockAssumption clocks;
 
   /**
@@ -66,8 +45,7 @@ public abstract class EnsembleDeployment<M> implements Deployment<M> {
     this.name = name;
     this.ensemble = ensemble;
     this.clocks = clocks;
-    groups.add(new Group(SERVERS, ensemble.servers(), ensemble.log().system().budget().stopped()));
-    groups.addAll(others);
+    this.others = List.copyOf(others);
   }
 
   /** The rules of the system itself, for one run. */
@@ -91,94 +69,22 @@ public abstract class EnsembleDeployment<M> implements Deployment<M> {
   }
 
   @Override
-  public final void format(NodeId server, Disk disk) {
-    if (serves(server)) {
-      ensemble.log().format(server, disk);
-    }
-  }
+  public abstract Node<M> node(Context<M> context);
 
   @Override
-  public final List<Invariant> invariants() {
-    List<Invariant> invariants = new ArrayList<>(ownInvariants());
-    invariants.addAll(CoordinationInvariants.ofService(name));
-    invariants.addAll(ensemble.log().system().rulesInside());
-    return List.copyOf(invariants);
-  }
+  public abstract Client<M, ?, ?> client(String service, Context<M> context);
 
   @Override
-  public final List<Sometimes> sometimes() {
-    List<Sometimes> signs = new ArrayList<>(ownSigns());
-    signs.add(new Sign<>(name + "/session-ended", SessionEnded.class));
-    signs.add(new Sign<>(name + "/session-lost-by-the-living", SessionLost.class));
-    return List.copyOf(signs);
-  }
-
-  /** All who want the same lock or election wait for each other. */
-  @Override
-  public final boolean spreadsWork() {
-    return false;
-  }
-
-  @Override
-  public final SequencedMap<String, List<NodeId>> groups() {
-    SequencedMap<String, List<NodeId>> named = new LinkedHashMap<>();
-    groups.forEach(group -> named.put(group.name(), group.nodes()));
-    return named;
-  }
-
-  @Override
-  public final boolean mayLead(NodeId server) {
-    return serves(server);
-  }
-
-  /** Nobody takes orders here, so a server that lost its disk would never be a member again. */
-  @Override
-  public final FaultBudget budget() {
-    return new FaultBudget(groups.stream().mapToInt(Group::mayStop).sum(), 0, clocks, false);
-  }
-
-  @Override
-  public final FaultBudget budget(String group) {
-    int mayStop =
-        groups.stream().filter(each -> each.name().equals(group)).mapToInt(Group::mayStop).sum();
-    return new FaultBudget(mayStop, 0, clocks, false);
-  }
-
-  @Override
-  public List<Timeout> timeouts() {
-    List<Timeout> timeouts = new ArrayList<>(ensemble.log().system().timeouts());
-    timeouts.add(
-        new Timeout(
-            "lease",
-            ensemble.config().lease(),
-            Timeout.Waiting.CLIENTS,
-            1,
-            "sessions end before their clients can renew them"));
-    return List.copyOf(timeouts);
-  }
-
-  /**
-   * The log elects a leader; then the sessions of the dead end, and with them what they held; then
-   * clients have their turns, and once more the leader may change meanwhile.
-   */
-  @Override
-  public Recovery recovery() {
-    Recovery log = ensemble.log().system().recovery();
-    Duration lease = ensemble.config().lease();
-    Duration bound =
-        log.bound()
-            .multipliedBy(2)
-            .plus(lease.multipliedBy(LEASES))
-            .plus(log.catchUp().multipliedBy(ensemble.entries()));
-    int servers = groups.stream().mapToInt(group -> group.nodes().size()).sum();
-    return new Recovery(
-        log.latency(),
-        log.sync(),
-        bound,
-        log.catchUp().multipliedBy(COMMANDS),
-        lease,
-        servers - budget().stopped(),
-        Optional.empty(),
-        lease.multipliedBy(LEASES_TO_REST));
+  public final DeploymentSpec<M> spec() {
+    return EnsembleSpec.withServer(
+        name,
+        ensemble,
+        this::node,
+        spec -> {
+          others.forEach(
+              group -> spec.role(group.name(), group.nodes(), group.mayStop(), this::node));
+          ownSigns().forEach(goal -> spec.goal(() -> goal));
+          spec.clocks(clocks).invariants(this::ownInvariants);
+        });
   }
 }

@@ -6,10 +6,11 @@ import dev.faultline.protocols.counter.CounterRules;
 import dev.faultline.protocols.counter.CountersService;
 import dev.faultline.protocols.counter.flawed.CounterFlaw;
 import dev.faultline.protocols.gossip.GossipSettings;
+import dev.faultline.protocols.kit.DeclaredProtocol;
+import dev.faultline.protocols.kit.ProtocolSpec;
+import dev.faultline.protocols.kit.SharedSettings;
 import dev.faultline.simulation.Deployment;
-import dev.faultline.simulation.Flaw;
 import dev.faultline.simulation.InactiveSetting;
-import dev.faultline.simulation.KnownFlaw;
 import dev.faultline.simulation.Protocol;
 import dev.faultline.simulation.RunSettings;
 import dev.faultline.values.NodeId;
@@ -20,18 +21,17 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Counters under their name. */
-public final class CounterProtocol implements Protocol<CounterConfig> {
-  private static final String NAME = "counter";
-  private static final List<CounterFlaw> FLAWS = List.of(CounterFlaw.values());
+public final class CounterProtocol extends DeclaredProtocol<CounterConfig>
+    implements Protocol<CounterConfig> {
+  static final String NAME = "counter";
 
-  @Override
-  public String name() {
-    return NAME;
-  }
-
-  @Override
-  public String about() {
-    return "Counters on one server with a lock, on a replicated log, or as G-counters and PN-counters that converge by gossip (Shapiro and others, 2011).";
+  public CounterProtocol() {
+    super(
+        ProtocolSpec.named(
+                NAME,
+                "Counters on one server with a lock, on a replicated log, or as G-counters and PN-counters that converge by gossip (Shapiro and others, 2011).")
+            .services(CountersService.NAME)
+            .flaws(CounterFlaw.values(), CounterFlaw::flaw, CounterFlaw::rules));
   }
 
   @Override
@@ -45,11 +45,6 @@ public final class CounterProtocol implements Protocol<CounterConfig> {
   }
 
   @Override
-  public List<String> services() {
-    return List.of(CountersService.NAME);
-  }
-
-  @Override
   public List<InactiveSetting> inactiveSettings(CounterConfig config, RunSettings run) {
     Kind kind = config.kind();
     String gossip = "kind: g-counter or pn-counter";
@@ -60,6 +55,8 @@ public final class CounterProtocol implements Protocol<CounterConfig> {
                 "log",
                 "electionTimeout",
                 "snapshotEvery"),
+            InactiveSetting.unless(
+                kind != Kind.REPLICATED, "a kind other than replicated", "compactEvery"),
             InactiveSetting.unless(kind.gossips(), gossip, "round", "fanOut", "detector"),
             InactiveSetting.unless(
                 kind.gossips() && config.detector() == GossipSettings.Detector.PHI,
@@ -74,14 +71,10 @@ public final class CounterProtocol implements Protocol<CounterConfig> {
   }
 
   @Override
-  public List<Flaw> flaws() {
-    return KnownFlaw.flaws(FLAWS);
-  }
-
-  @Override
   public void check(CounterConfig config) {
     config.logSettings().check();
     config.gossip();
+    SharedSettings.checkCompactEvery(config.compactEvery());
   }
 
   @Override
@@ -100,8 +93,7 @@ public final class CounterProtocol implements Protocol<CounterConfig> {
   @Override
   public Deployment<?> deploy(CounterConfig config, List<NodeId> nodes, Optional<String> flaw) {
     requireServers(config, nodes.size());
-    return new CounterDeployment(
-        config, nodes, KnownFlaw.rules(NAME, FLAWS, flaw, CounterRules::new));
+    return CounterDeployments.of(config, nodes, rules(flaw, CounterRules::new));
   }
 
   private static void requireServers(CounterConfig config, int servers) {

@@ -7,14 +7,13 @@ import dev.faultline.node.Context;
 import dev.faultline.node.Node;
 import dev.faultline.protocols.business.BusinessFact.Ended;
 import dev.faultline.protocols.business.BusinessFact.Undone;
-import dev.faultline.protocols.business.OrdersClient;
+import dev.faultline.protocols.business.OrdersRpc;
 import dev.faultline.protocols.business.Plan;
 import dev.faultline.protocols.business.ShopDeployment;
 import dev.faultline.protocols.tcc.TccConfig;
 import dev.faultline.protocols.tcc.TccMessage;
 import dev.faultline.protocols.tcc.TccNode;
 import dev.faultline.protocols.tcc.TccRules;
-import dev.faultline.protocols.tcc.TccWire;
 import dev.faultline.protocols.tcc.invariants.TccInvariants;
 import dev.faultline.simulation.Misfit;
 import dev.faultline.simulation.Recovery;
@@ -49,7 +48,8 @@ final class TccDeployment extends ShopDeployment<TccMessage> {
 
   @Override
   public Client<TccMessage, ?, ?> client(String service, Context<TccMessage> context) {
-    return new OrdersClient<>(context, first(), new TccWire(), config.clientRetry());
+    return OrdersRpc.client(
+        context, first(), config.clientRetry(), TccMessage.Submit::new, TccMessage.Answer.class);
   }
 
   @Override

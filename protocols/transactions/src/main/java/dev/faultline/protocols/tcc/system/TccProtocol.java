@@ -2,13 +2,14 @@ package dev.faultline.protocols.tcc.system;
 
 import dev.faultline.protocols.business.BusinessWarnings;
 import dev.faultline.protocols.business.Plan;
+import dev.faultline.protocols.kit.DeclaredProtocol;
+import dev.faultline.protocols.kit.ProtocolSpec;
 import dev.faultline.protocols.orders.OrdersService;
 import dev.faultline.protocols.tcc.ComparingRules;
 import dev.faultline.protocols.tcc.TccConfig;
 import dev.faultline.protocols.tcc.TccRules;
 import dev.faultline.protocols.tcc.flawed.TccFlaw;
 import dev.faultline.simulation.Deployment;
-import dev.faultline.simulation.Flaw;
 import dev.faultline.simulation.InactiveSetting;
 import dev.faultline.simulation.KnownFlaw;
 import dev.faultline.simulation.Misfit;
@@ -21,20 +22,18 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /** Try-confirm-cancel under its name. */
-public final class TccProtocol implements Protocol<TccConfig> {
+public final class TccProtocol extends DeclaredProtocol<TccConfig> implements Protocol<TccConfig> {
   static final String NAME = "try-confirm-cancel";
-  private static final List<TccFlaw> FLAWS = List.of(TccFlaw.values());
 
-  @Override
-  public String name() {
-    return NAME;
-  }
-
-  @Override
-  public String about() {
-    return "Long transactions that reserve at all services first, and are then confirmed or"
-        + " cancelled: n1 coordinates, and the other servers run the services (Pardon and Pautasso,"
-        + " WS-REST 2014).";
+  public TccProtocol() {
+    super(
+        ProtocolSpec.named(
+                NAME,
+                "Long transactions that reserve at all services first, and are then confirmed or"
+                    + " cancelled: n1 coordinates, and the other servers run the services (Pardon and Pautasso,"
+                    + " WS-REST 2014).")
+            .services(OrdersService.NAME)
+            .flaws(TccFlaw.values(), TccFlaw::flaw, TccFlaw::rules));
   }
 
   @Override
@@ -48,11 +47,6 @@ public final class TccProtocol implements Protocol<TccConfig> {
   }
 
   @Override
-  public List<String> services() {
-    return List.of(OrdersService.NAME);
-  }
-
-  @Override
   public List<InactiveSetting> inactiveSettings(TccConfig config, RunSettings run) {
     return BusinessWarnings.inactiveAtOnce(config.business());
   }
@@ -60,11 +54,6 @@ public final class TccProtocol implements Protocol<TccConfig> {
   @Override
   public List<Misfit> unsuitableDefaults(TccConfig config, RunSettings run) {
     return BusinessWarnings.ofOpening(config.business(), run);
-  }
-
-  @Override
-  public List<Flaw> flaws() {
-    return KnownFlaw.flaws(FLAWS);
   }
 
   /** What orders consist of stays, for those that have begun go on after an upgrade. */
@@ -75,13 +64,14 @@ public final class TccProtocol implements Protocol<TccConfig> {
 
   @Override
   public Deployment<?> deploy(TccConfig config, List<NodeId> nodes, Optional<String> flaw) {
-    return deploy(config, nodes, KnownFlaw.rules(NAME, FLAWS, flaw, TccRules::new));
+    return deploy(config, nodes, rules(flaw, TccRules::new));
   }
 
   @Override
   public Optional<Deployment<?>> deployComparing(
       TccConfig config, List<NodeId> nodes, Consumer<String> differs) {
-    TccRules rules = new ComparingRules(KnownFlaw.variants(TccRules.class, FLAWS, differs));
+    TccRules rules =
+        new ComparingRules(KnownFlaw.variants(TccRules.class, List.of(TccFlaw.values()), differs));
     return Optional.of(deploy(config, nodes, rules));
   }
 

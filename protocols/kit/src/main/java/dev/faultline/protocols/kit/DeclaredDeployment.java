@@ -1,0 +1,115 @@
+package dev.faultline.protocols.kit;
+
+import dev.faultline.check.Invariant;
+import dev.faultline.check.Sometimes;
+import dev.faultline.disk.Disk;
+import dev.faultline.node.Context;
+import dev.faultline.node.Node;
+import dev.faultline.simulation.Deployment;
+import dev.faultline.simulation.FaultBudget;
+import dev.faultline.simulation.Recovery;
+import dev.faultline.simulation.Timeout;
+import dev.faultline.values.NodeId;
+import dev.faultline.workload.Client;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Objects;
+import java.util.SequencedMap;
+import java.util.function.Supplier;
+import org.apiguardian.api.API;
+
+/**
+ * A deployment that is described by a {@link DeploymentSpec}. Implement it with a record, and
+ * override there what the spec does not cover:
+ *
+ * <pre>{@code
+ * record Cluster(DeploymentSpec<Message> spec) implements DeclaredDeployment<Message> {}
+ * }</pre>
+ *
+ * <p>Do not use a lambda: scenarios find the names of messages through the type argument.
+ *
+ * @param <M> the protocol's messages
+ */
+@API(status = API.Status.STABLE)
+public interface DeclaredDeployment<M> extends Deployment<M> {
+  /** Returns the description, which must not change any more. */
+  DeploymentSpec<M> spec();
+
+  @Override
+  default Node<M> node(Context<M> context) {
+    List<DeploymentSpec.ServerRole<M>> roles = spec().roles;
+    return roles.stream()
+        .filter(role -> role.servers().contains(context.self()))
+        .findFirst()
+        .orElseGet(roles::getFirst)
+        .program()
+        .apply(context);
+  }
+
+  @Override
+  default Client<M, ?, ?> client(String service, Context<M> context) {
+    return Objects.requireNonNull(spec().client, "the deployment declares no client")
+        .apply(context);
+  }
+
+  @Override
+  default void format(NodeId server, Disk disk) {
+    spec().format.accept(server, disk);
+  }
+
+  @Override
+  default boolean spreadsWork() {
+    return spec().spreadsWork;
+  }
+
+  @Override
+  default List<Invariant> invariants() {
+    return spec().invariants.stream().flatMap(factory -> factory.get().stream()).toList();
+  }
+
+  @Override
+  default List<Sometimes> sometimes() {
+    return spec().goals.stream().map(Supplier::get).toList();
+  }
+
+  @Override
+  default SequencedMap<String, List<NodeId>> groups() {
+    SequencedMap<String, List<NodeId>> groups = new LinkedHashMap<>();
+    spec().roles.forEach(role -> groups.put(role.name(), role.servers()));
+    return groups;
+  }
+
+  @Override
+  default boolean mayLead(NodeId server) {
+    return spec().mayLead.test(server);
+  }
+
+  /** Tolerates neither lost nor damaged disks. */
+  @Override
+  default FaultBudget budget() {
+    int stopped = spec().roles.stream().mapToInt(role -> role.mayStop()).sum();
+    return new FaultBudget(stopped, 0, spec().clocks, false);
+  }
+
+  /** Returns {@link #budget()} with the number of servers of this role that may stop. */
+  @Override
+  default FaultBudget budget(String group) {
+    FaultBudget all = budget();
+    int stopped =
+        spec().roles.stream()
+            .filter(role -> role.name().equals(group))
+            .mapToInt(role -> role.mayStop())
+            .sum();
+    return new FaultBudget(stopped, all.wiped(), all.clocks(), all.diskDamage(), all.timing());
+  }
+
+  @Override
+  default List<Timeout> timeouts() {
+    return List.copyOf(spec().timeouts);
+  }
+
+  @Override
+  default Recovery recovery() {
+    return spec().recovery.get();
+  }
+}

@@ -1,0 +1,61 @@
+package dev.faultline.protocols.kit;
+
+import dev.faultline.simulation.Flaw;
+import dev.faultline.simulation.KnownFlaw;
+import dev.faultline.simulation.Protocol;
+import dev.faultline.simulation.Tier;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.apiguardian.api.API;
+
+/**
+ * A protocol whose constant properties come from a {@link ProtocolSpec}. A subclass implements
+ * {@link #defaults()} and {@link #deploy}, and may override the optional methods of the interface.
+ *
+ * @param <C> its configuration
+ */
+@API(status = API.Status.STABLE)
+public abstract class DeclaredProtocol<C extends Record> implements Protocol<C> {
+  private final ProtocolSpec spec;
+
+  protected DeclaredProtocol(ProtocolSpec spec) {
+    this.spec = spec;
+  }
+
+  @Override
+  public final String name() {
+    return spec.name;
+  }
+
+  @Override
+  public final String about() {
+    return spec.about;
+  }
+
+  @Override
+  public final List<String> services() {
+    return spec.services;
+  }
+
+  @Override
+  public final List<Tier> tiers() {
+    return spec.tiers;
+  }
+
+  @Override
+  public final List<Flaw> flaws() {
+    return KnownFlaw.flaws(spec.flaws);
+  }
+
+  /**
+   * Returns the rules that were declared for a flaw, or the correct rules if none is switched on.
+   *
+   * @param <R> the protocol's rules; those of every flaw must have this type
+   * @throws IllegalArgumentException if the protocol has no such flaw
+   */
+  @SuppressWarnings("unchecked")
+  protected final <R> R rules(Optional<String> flaw, Supplier<R> correct) {
+    return (R) KnownFlaw.<Object>rules(spec.name, spec.flaws, flaw, correct::get);
+  }
+}

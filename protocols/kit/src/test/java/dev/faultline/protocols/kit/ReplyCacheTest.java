@@ -1,0 +1,44 @@
+package dev.faultline.protocols.kit;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.faultline.protocols.replicated.Session;
+import dev.faultline.values.NodeId;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class ReplyCacheTest {
+  private final ReplyCache<String> cache = new ReplyCache<>(2);
+
+  private static RequestId id(String client, long number) {
+    return new RequestId(new Session(NodeId.of(client), 1), number);
+  }
+
+  @Test
+  void aRequestBeginsOnce() {
+    assertThat(cache.begin(id("c1", 2))).isTrue();
+    assertThat(cache.begin(id("c1", 2))).isFalse();
+    assertThat(cache.begin(id("c1", 1))).isFalse();
+    assertThat(cache.reply(id("c1", 2))).isEmpty();
+  }
+
+  @Test
+  void keepsTheReplyWithTheHighestNumber() {
+    cache.complete(id("c1", 2), "new");
+    cache.complete(id("c1", 1), "old");
+
+    assertThat(cache.reply(id("c1", 2))).contains("new");
+    assertThat(cache.reply(id("c1", 1))).isEmpty();
+    assertThat(cache.begin(id("c1", 2))).isFalse();
+  }
+
+  @Test
+  void evictsTheLeastRecentlyUsedSessionAndSnapshotsOnlyReplies() {
+    cache.complete(id("c1", 1), "a");
+    cache.complete(id("c2", 1), "b");
+    cache.begin(id("c1", 2));
+    cache.begin(id("c3", 1));
+
+    assertThat(cache.snapshot(Map::entry)).containsExactly(Map.entry(id("c1", 1), "a"));
+  }
+}

@@ -1,0 +1,98 @@
+package dev.faultline.protocols.kit;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.faultline.history.Outcome;
+import dev.faultline.protocols.replicated.Session;
+import dev.faultline.simulation.Tier;
+import dev.faultline.testkit.FakeContext;
+import dev.faultline.values.NodeId;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class RpcClientTest {
+  private static final Duration TIMEOUT = Duration.ofMillis(100);
+  private static final List<NodeId> SERVERS = Tier.SERVERS.numbered(3);
+
+  private sealed interface Message {}
+
+  private record Request(RequestId id, String operation) implements Message {}
+
+  private record Reply(RequestId id, String result) implements Message {}
+
+  private record NotLeader(RequestId id, Optional<NodeId> leader) implements Message {}
+
+  private final FakeContext<Message> context = new FakeContext<>("c1");
+  private final List<Outcome<String>> outcomes = new ArrayList<>();
+  private final RpcClient<Message, String, String> client =
+      new RpcClient<>(
+          context, SERVERS, TIMEOUT, Request::new, Reply.class, Reply::id, Reply::result);
+
+  private RequestId id(long number) {
+    return new RequestId(new Session(context.self(), 0), number);
+  }
+
+  private List<String> receivers() {
+    return context.takeSent().stream().map(FakeContext.Sent::to).toList();
+  }
+
+  @Test
+  void failsOverAndStaysWithTheServerThatReplied() {
+    client.invoke("a", outcomes::add);
+    context.runFor(TIMEOUT);
+    client.receive(SERVERS.get(1), new Reply(id(1), "done"));
+    client.receive(SERVERS.get(1), new Reply(id(1), "done"));
+    context.runFor(TIMEOUT);
+    client.invoke("b", outcomes::add);
+
+    assertThat(receivers()).containsExactly("n1", "n2", "n2");
+    assertThat(outcomes).containsExactly(new Outcome.Ok<>("done"));
+  }
+
+  @Test
+  void ignoresRepliesToEarlierRequestsAndIncarnations() {
+    client.start();
+    client.invoke("a", outcomes::add);
+    RequestId first = ((Request) context.takeSent().getFirst().message()).id();
+    client.invoke("b", outcomes::add);
+    client.receive(SERVERS.getFirst(), new Reply(first, "late"));
+    client.receive(SERVERS.getFirst(), new Reply(id(2), "other session"));
+
+    assertThat(outcomes).isEmpty();
+  }
+
+  @Test
+  void stickyRequestsStayWithTheirServerUnlessIdempotent() {
+    client.sticky(3, "read"::equals).invoke("write", outcomes::add);
+    context.runFor(TIMEOUT.multipliedBy(10));
+    client.invoke("read", outcomes::add);
+    context.runFor(TIMEOUT);
+
+    assertThat(receivers()).containsExactly("n1", "n1", "n1", "n2", "n3");
+    assertThat(outcomes).containsExactly(new Outcome.Unknown<>());
+  }
+
+  @Test
+  void followsRedirectsButBacksOffInACycle() {
+    client.followLeader(NotLeader.class, NotLeader::id, NotLeader::leader, Duration.ofMillis(1));
+    client.invoke("a", outcomes::add);
+    for (int i = 0; i < 4; i++) {
+      client.receive(
+          SERVERS.get(i % 2 * 2), new NotLeader(id(1), Optional.of(SERVERS.get(2 - i % 2 * 2))));
+    }
+    assertThat(receivers()).containsExactly("n1", "n3", "n1", "n3");
+
+    context.runFor(Duration.ofMillis(1));
+    assertThat(receivers()).containsExactly("n2");
+  }
+
+  @Test
+  void usesTheProtocolsTimerName() {
+    client.timerName("resend").invoke("a", outcomes::add);
+
+    assertThat(context.timer("resend").isRunning()).isTrue();
+  }
+}
