@@ -5,12 +5,12 @@ import java.util.List;
 import org.apiguardian.api.API;
 
 /**
- * How a history that is not linearizable looks to clients.
+ * A consistency anomaly: how a non-linearizable history appears to clients.
  *
  * @param headline its usual name and what clients saw, without times: {@code "Stale read: c2 read
  *     v5, then nothing"}
  * @param offender the operation whose result does not fit
- * @param operations those that show it, the offender among them
+ * @param operations the operations that show the anomaly, including the offender
  */
 @API(status = API.Status.STABLE)
 public record Anomaly(String headline, Operation offender, List<Operation> operations) {

@@ -5,8 +5,8 @@ import dev.faultline.values.Semantics;
 import java.util.List;
 
 /**
- * A rule that {@linkplain #seesCause sees a mistake itself}, has nothing to judge in some runs, and
- * leaves those of semantics 1 to 3 alone.
+ * An invariant that {@linkplain #seesCause detects a root cause}. It may see no facts in a run, and
+ * by default does not apply to runs with semantics 1 to 3.
  */
 public abstract class CauseInvariant extends NamedInvariant {
   protected CauseInvariant(String name, String reason, List<Class<? extends Fact>> observed) {

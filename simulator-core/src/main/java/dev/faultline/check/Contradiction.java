@@ -7,10 +7,11 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * A few operations that by themselves cannot be put into an order.
+ * A small set of operations that cannot be linearized on their own.
  *
- * @param named those that contradict each other, in the order in which the message names them
- * @param witnesses those whose results show what the named ones found or left
+ * @param named the conflicting operations, in the order in which the message names them
+ * @param witnesses the operations whose results reveal the states that the named ones saw or
+ *     produced
  * @param message what is wrong, in one sentence
  */
 record Contradiction(Kind kind, List<Operation> named, List<Operation> witnesses, String message) {
@@ -19,30 +20,30 @@ record Contradiction(Kind kind, List<Operation> named, List<Operation> witnesses
     witnesses = List.copyOf(witnesses);
   }
 
-  /** What the named operations are, in their order. */
+  /** The kind of contradiction, which defines the meaning and order of the named operations. */
   enum Kind {
-    /** One that found a state, and the only one that leaves it, which began later. */
+    /** An operation that observed a state, and the state's only producer, which began later. */
     TOO_EARLY,
-    /** A failed one, and one that found what it would have left. */
+    /** A failed operation, and an operation that observed the state it would have produced. */
     FAILED_WRITE,
-    /** One that found a state which none leaves. */
+    /** An operation that observed a state which no operation produces. */
     NEVER_WRITTEN,
-    /** One that would have to take effect twice, and two that show it. */
+    /** An operation that would have to take effect twice, and two operations that show it. */
     TWICE,
-    /** Several, one after the other, of which the last found a state that was gone. */
+    /** Sequential operations, of which the last observed an overwritten state. */
     OUTDATED,
-    /** Two pairs, each one after the other, that need two states in opposite orders. */
+    /** Two pairs of sequential operations that need two states in opposite orders. */
     BOTH_ORDERS,
-    /** The end of the longest order, if it has one, and the operation that does not fit. */
+    /** The last operation of the longest valid order, if any, and the one that does not fit. */
     NO_ORDER
   }
 
-  /** All, in the order in which the message names them. */
+  /** Returns the named operations and the witnesses, in the order of the message. */
   List<Operation> operations() {
     return Stream.concat(named.stream(), witnesses.stream()).toList();
   }
 
-  /** The same with one more operation, the first that the message names. */
+  /** Returns a copy with another operation at the front of the named ones. */
   Contradiction and(Operation first) {
     List<Operation> all = new ArrayList<>();
     all.add(first);
@@ -50,8 +51,8 @@ record Contradiction(Kind kind, List<Operation> named, List<Operation> witnesses
     return new Contradiction(kind, all, witnesses, message);
   }
 
-  /** When the last of the operations that returned a result did. */
-  long shows() {
+  /** Returns the latest completion time among the operations that returned a result. */
+  long detectionTime() {
     return operations().stream()
         .filter(operation -> operation.outcome() instanceof Outcome.Ok)
         .mapToLong(Operation::completed)

@@ -8,18 +8,18 @@ import java.util.List;
 import org.apiguardian.api.API;
 
 /**
- * A run that is over, as validations see it.
+ * A finished run, as the input of validations.
  *
- * @param history every operation, by invocation; none where nothing {@linkplain
- *     Validation#readsHistory reads} it and they were counted
+ * @param history every operation, by invocation; empty if they were only counted because no
+ *     validation {@linkplain Validation#readsHistory reads} them
  * @param duration length of the fault phase, virtual nanoseconds; operations intended later belong
  *     to the recovery and do not count for thresholds
  * @param end when the run ended, virtual nanoseconds
  * @param messages messages sent in the fault phase
  * @param syncs disk syncs completed in the fault phase
- * @param levels what nodes reported of each level, by name
- * @param readings what was measured on the way
- * @param faults what went wrong and when, in order
+ * @param levels the gauges that nodes reported, by name
+ * @param readings the measurements taken during the run
+ * @param faults the injected faults and their times, in order
  */
 @API(status = API.Status.STABLE)
 public record Ending(
@@ -37,7 +37,7 @@ public record Ending(
     faults = List.copyOf(faults);
   }
 
-  /** One without faults. */
+  /** Creates a finished run without faults. */
   public Ending(
       List<Operation> history,
       long duration,
@@ -49,7 +49,7 @@ public record Ending(
     this(history, duration, end, messages, syncs, levels, readings, List.of());
   }
 
-  /** One without readings. */
+  /** Creates a finished run without readings or faults. */
   public Ending(
       List<Operation> history,
       long duration,
@@ -60,7 +60,7 @@ public record Ending(
     this(history, duration, end, messages, syncs, levels, Readings.NONE);
   }
 
-  /** One without levels. */
+  /** Creates a finished run without gauges, readings or faults. */
   public Ending(List<Operation> history, long duration, long end, long messages, long syncs) {
     this(history, duration, end, messages, syncs, List.of());
   }

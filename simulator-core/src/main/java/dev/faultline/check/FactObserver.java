@@ -4,11 +4,11 @@ import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
 import org.apiguardian.api.API;
 
-/** Sees every fact of a run and judges none: coverage, search strategies, witnesses. */
+/** A listener for every fact of a run that checks nothing, as for coverage or guided search. */
 @API(status = API.Status.STABLE)
 public interface FactObserver {
   /**
-   * A node reported a fact; its handler has returned.
+   * Called for each reported fact, after the handler that reported it has returned.
    *
    * @param time virtual nanoseconds
    * @param event the number of the event in which it was reported

@@ -9,62 +9,62 @@ import java.util.Locale;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Shows facts to the invariants that observe them, and collects what they find. */
+/** The invariant checker: dispatches facts to invariants and collects their violations. */
 public final class Judges implements Verdicts {
-  private static final class Seat {
+  private static final class InvariantState {
     private final Invariant invariant;
     private final boolean mayBeIdle;
     private final boolean judgesRest;
-    private boolean sawRest;
+    private boolean sawQuiescence;
     private long evaluations;
     private int violations;
 
-    Seat(Invariant invariant) {
+    InvariantState(Invariant invariant) {
       // Unwrapped, which saves a call for each fact.
       this.invariant = invariant instanceof SameRule same ? same.rule() : invariant;
       this.mayBeIdle = invariant.mayBeIdle();
       this.judgesRest = invariant.judgesRest();
     }
 
-    /** Had it nothing to judge, which is no matter? */
+    /** Returns whether the invariant saw no facts and is allowed to. */
     private boolean isIdle() {
       return evaluations == 0 && mayBeIdle;
     }
   }
 
-  /** After so many violations of one invariant the rest is not kept. */
+  /** The maximum number of violations kept for one invariant. */
   private static final int KEPT_PER_INVARIANT = 10;
 
-  private final List<Seat> seats = new ArrayList<>();
+  private final List<InvariantState> states = new ArrayList<>();
   private final List<Violation> violations = new ArrayList<>();
 
-  /** Who observes which class of fact. */
-  private final ClassTable<Seat[]> routes = new ClassTable<>(this::findObservers);
+  /** The invariants that observe each fact class. */
+  private final ClassTable<InvariantState[]> routes = new ClassTable<>(this::findObservers);
 
-  private @Nullable Seat speaking;
+  private @Nullable InvariantState current;
   private @Nullable Fact fact;
   private @Nullable NodeId node;
 
-  /** Of the present fact; shared, because several invariants keep it for the whole run. */
+  /** The current fact's sighting; it is shared because invariants keep it for the whole run. */
   private @Nullable Sighting sighting;
 
   private long time;
   private long event;
-  private boolean resting;
-  private String remark = "";
+  private boolean quiescent;
+  private String suffix = "";
 
   public Judges(List<Invariant> invariants) {
-    invariants.forEach(invariant -> seats.add(new Seat(invariant)));
+    invariants.forEach(invariant -> states.add(new InvariantState(invariant)));
   }
 
   /** The classes of message and fact that any invariant {@linkplain Invariant#watches watches}. */
   public List<Class<?>> watched() {
-    return seats.stream().flatMap(seat -> seat.invariant.watches().stream()).toList();
+    return states.stream().flatMap(state -> state.invariant.watches().stream()).toList();
   }
 
-  /** Judges a fact. */
+  /** Passes a fact to the invariants that observe it. */
   public void on(Fact reported, NodeId reporter, long now, long number) {
-    Seat[] route = routes.get(reported.getClass());
+    InvariantState[] route = routes.get(reported.getClass());
     if (route.length == 0) {
       return;
     }
@@ -73,13 +73,13 @@ public final class Judges implements Verdicts {
     node = reporter;
     time = now;
     event = number;
-    for (Seat seat : route) {
-      speaking = seat;
-      seat.evaluations++;
+    for (InvariantState state : route) {
+      current = state;
+      state.evaluations++;
       try {
-        seat.invariant.on(reported, reporter, this);
+        state.invariant.on(reported, reporter, this);
       } catch (Throwable thrown) { // whatever it is, the invariant threw it
-        add(thrown(seat.invariant, reported.toString(), thrown));
+        add(thrown(state.invariant, reported.toString(), thrown));
       }
     }
   }
@@ -89,57 +89,57 @@ public final class Judges implements Verdicts {
     return Violation.thrown(what, thrown, time, event);
   }
 
-  /** Does any invariant want to be asked when the system has come to rest? */
+  /** Returns whether any invariant checks the quiescent state. */
   public boolean wantRest() {
-    return seats.stream().anyMatch(seat -> seat.judgesRest);
+    return states.stream().anyMatch(state -> state.judgesRest);
   }
 
-  /** The system has come to rest: asks those that want it, in order. */
+  /** Runs the invariants that check the quiescent state, in order. */
   public void atRest(long now, long number) {
     atRest(now, number, "");
   }
 
   /**
-   * The same for a system that may not have got there.
+   * Runs the quiescence checks on a system that may not have become quiescent.
    *
-   * @param circumstances follow the message of each violation that is found now
+   * @param circumstances appended to the message of each violation found now
    */
   public void atRest(long now, long number, String circumstances) {
-    remark = circumstances;
+    suffix = circumstances;
     fact = null;
     node = null;
     time = now;
     event = number;
-    resting = true;
-    for (Seat seat : seats) {
-      if (seat.judgesRest) {
-        speaking = seat;
-        seat.sawRest = true;
+    quiescent = true;
+    for (InvariantState state : states) {
+      if (state.judgesRest) {
+        current = state;
+        state.sawQuiescence = true;
         try {
-          seat.invariant.atRest(this);
+          state.invariant.atRest(this);
         } catch (Throwable thrown) { // whatever it is, the invariant threw it
-          add(thrown(seat.invariant, "the system at rest", thrown).foundInRecovery());
+          add(thrown(state.invariant, "the system at rest", thrown).foundInRecovery());
         }
       }
     }
   }
 
-  /** Invariants tell the sessions of a client apart; traces, where evidence is shown, do not. */
+  /** Replaces a client session by its machine, because traces do not distinguish sessions. */
   private static Sighting onItsMachine(Sighting seen) {
     return new Sighting(seen.fact(), seen.node().machine(), seen.time(), seen.event());
   }
 
-  private Seat[] findObservers(Class<?> type) {
-    return seats.stream()
-        .filter(seat ->
-            seat.invariant.observes().stream().anyMatch(wanted -> wanted.isAssignableFrom(type)))
-        .toArray(Seat[]::new);
+  private InvariantState[] findObservers(Class<?> type) {
+    return states.stream()
+        .filter(state ->
+            state.invariant.observes().stream().anyMatch(wanted -> wanted.isAssignableFrom(type)))
+        .toArray(InvariantState[]::new);
   }
 
   @Override
   public Sighting sighting() {
     if (fact == null || node == null) {
-      throw new IllegalStateException("no fact is being judged");
+      throw new IllegalStateException("no fact is being checked");
     }
     if (sighting == null) {
       sighting = new Sighting(fact, node, time, event);
@@ -150,66 +150,64 @@ public final class Judges implements Verdicts {
   @Override
   @SuppressWarnings("AnnotateFormatMethod") // the core has no dependency on Error Prone
   public void violated(List<Sighting> evidence, String format, Object... args) {
-    Seat seat = speaking;
-    if (seat == null) {
-      throw new IllegalStateException("no fact is being judged");
+    InvariantState state = current;
+    if (state == null) {
+      throw new IllegalStateException("no fact is being checked");
     }
-    if (seat.violations++ < KEPT_PER_INVARIANT) {
+    if (state.violations++ < KEPT_PER_INVARIANT) {
       violations.add(
           new Violation(
-              seat.invariant.name(),
-              String.format(Locale.ROOT, format, args) + remark,
+              state.invariant.name(),
+              String.format(Locale.ROOT, format, args) + suffix,
               time,
               event,
               evidence.stream().map(Judges::onItsMachine).toList(),
               Optional.empty(),
-              resting));
+              quiescent));
     }
   }
 
-  /** Something else than an invariant found a violation. */
+  /** Adds a violation that was not found by an invariant. */
   public void add(Violation violation) {
     violations.add(violation);
   }
 
-  /** Was any rule broken so far? */
   public boolean hasViolations() {
     return !violations.isEmpty();
   }
 
-  /** How many violations are kept. */
   public int violationCount() {
     return violations.size();
   }
 
-  /** The broken rules, in order of discovery. */
+  /** Returns the violations in order of discovery. */
   public List<Violation> violations() {
     return List.copyOf(violations);
   }
 
   /**
-   * What became of each invariant; one that never saw a fact is undecided, and so is one that wants
-   * to see the system at rest and did not.
+   * Returns the result of each invariant. It is undecided if it never saw a fact, or if it checks
+   * the quiescent state and the run did not get there.
    */
   public List<CheckResult> results() {
-    return seats.stream().filter(seat -> !seat.isIdle()).map(Judges::result).toList();
+    return states.stream().filter(state -> !state.isIdle()).map(Judges::result).toList();
   }
 
-  private static CheckResult result(Seat seat) {
-    if (seat.violations > 0) {
-      String times = seat.violations == 1 ? "broken" : "broken " + seat.violations + " times";
+  private static CheckResult result(InvariantState state) {
+    if (state.violations > 0) {
+      String times = state.violations == 1 ? "broken" : "broken " + state.violations + " times";
       return new CheckResult(
-          seat.invariant.name(), Verdict.VIOLATION, seat.evaluations, Optional.of(times));
+          state.invariant.name(), Verdict.VIOLATION, state.evaluations, Optional.of(times));
     }
-    if (seat.judgesRest && !seat.sawRest) {
-      return undecided(seat, "the run has no recovery, or ended before it came to rest");
+    if (state.judgesRest && !state.sawQuiescence) {
+      return undecided(state, "the run has no recovery, or ended before it came to rest");
     }
-    return seat.evaluations > 0
-        ? new CheckResult(seat.invariant.name(), Verdict.PASS, seat.evaluations, Optional.empty())
-        : undecided(seat, "never evaluated");
+    return state.evaluations > 0
+        ? new CheckResult(state.invariant.name(), Verdict.PASS, state.evaluations, Optional.empty())
+        : undecided(state, "never evaluated");
   }
 
-  private static CheckResult undecided(Seat seat, String why) {
-    return new CheckResult(seat.invariant.name(), Verdict.UNDECIDED, 0, Optional.of(why));
+  private static CheckResult undecided(InvariantState state, String why) {
+    return new CheckResult(state.invariant.name(), Verdict.UNDECIDED, 0, Optional.of(why));
   }
 }

@@ -11,16 +11,16 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Judges whether a history is linearizable: whether every operation can be given a moment between
- * its beginning and its end so that one copy of the service, performing them in that order, would
- * have returned the same results.
+ * A linearizability checker: it decides whether every operation can be given an instant between its
+ * invocation and its completion so that a single copy of the service, executing them in that order,
+ * would return the same results.
  *
  * <p>A failed operation had no effect and is left out. One of unknown outcome took effect at some
  * moment after its beginning, or never. An operation that ended when another began, at the same
  * virtual nanosecond, counts as concurrent with it unless both belong to one process.
  *
- * <p>Partitions are judged apart: the property is local (Herlihy and Wing, "Linearizability: A
- * Correctness Condition for Concurrent Objects", TOPLAS 1990).
+ * <p>Partitions are checked separately: the property is local (Herlihy and Wing, "Linearizability:
+ * A Correctness Condition for Concurrent Objects", TOPLAS 1990).
  *
  * @param <S> the states of the model
  * @param <O> its operations
@@ -34,13 +34,13 @@ public final class Linearizability<S, O, R> {
   private final long maxSteps;
   private final long maxWords;
 
-  /** A judge with the usual bounds: 10 million steps, 256 MB. */
+  /** Creates a checker with the default limits: 10 million steps and 256 MB. */
   public Linearizability(Model<S, O, R> model) {
     this(model, DEFAULT_STEPS, DEFAULT_WORDS);
   }
 
   /**
-   * A judge with its own bounds.
+   * Creates a checker with the given limits.
    *
    * @param maxSteps how often it may try an operation, in the whole history
    * @param maxWords how many 64-bit words it may use to remember what it tried, in one partition
@@ -52,10 +52,10 @@ public final class Linearizability<S, O, R> {
   }
 
   /**
-   * What came of a history.
+   * The result of checking a history.
    *
    * @param verdict {@code UNDECIDED} when a bound was hit
-   * @param operations how many operations were judged: those that may have had an effect
+   * @param operations how many operations were checked: those that may have had an effect
    * @param steps how often an operation was tried
    * @param counterexample why the history is not linearizable, when it is not
    */
@@ -71,7 +71,7 @@ public final class Linearizability<S, O, R> {
    * @param unplaced the operation whose result no longer fits
    * @param culprits the few operations that the message names
    * @param message what is wrong, in one sentence
-   * @param anomaly how it looks to clients
+   * @param anomaly how the violation appears to clients
    */
   public record Counterexample(
       List<Operation> prefix,
@@ -84,49 +84,50 @@ public final class Linearizability<S, O, R> {
       culprits = List.copyOf(culprits);
     }
 
-    /** One whose anomaly has no name. */
+    /** Creates a counterexample without a classified anomaly. */
     public Counterexample(
         List<Operation> prefix, Operation unplaced, List<Operation> culprits, String message) {
       this(prefix, unplaced, culprits, message, Optional.empty());
     }
 
-    /** When the last of the culprits was over, virtual nanoseconds. */
+    /** Returns when the last of the culprits ended, in virtual nanoseconds. */
     public long time() {
       return culprits.stream().mapToLong(Operation::completed).max().orElse(unplaced.completed());
     }
   }
 
-  /** Judges a history; operations and results must be those of the model. */
+  /** Checks a history, whose operations and results must be those of the model. */
   public Report check(List<Operation> history) {
-    Budget budget = new Budget(maxSteps, maxWords);
-    List<Trial> trials = trials(history);
-    trials.forEach(trial -> trial.lookQuickly(budget));
-    trials.forEach(trial -> trial.lookClosely(budget));
+    SearchBudget budget = new SearchBudget(maxSteps, maxWords);
+    List<PartitionCheck> checks = checks(history);
+    checks.forEach(check -> check.checkQuickly(budget));
+    checks.forEach(check -> check.checkThoroughly(budget));
     Optional<Counterexample> counterexample =
-        trials.stream()
-            .flatMap(trial -> trial.counterexample().stream())
+        checks.stream()
+            .flatMap(check -> check.counterexample().stream())
             .min(Comparator.comparingLong(Counterexample::time));
     return new Report(
-        counterexample.isPresent() ? Verdict.VIOLATION : verdict(trials),
-        trials.stream().mapToLong(Trial::operations).sum(),
+        counterexample.isPresent() ? Verdict.VIOLATION : verdict(checks),
+        checks.stream().mapToLong(PartitionCheck::operations).sum(),
         maxSteps - budget.left(),
         counterexample);
   }
 
-  private static Verdict verdict(List<Trial> trials) {
-    return trials.stream().allMatch(trial -> trial.verdict() == Verdict.PASS)
+  private static Verdict verdict(List<PartitionCheck> checks) {
+    return checks.stream().allMatch(check -> check.verdict() == Verdict.PASS)
         ? Verdict.PASS
         : Verdict.UNDECIDED;
   }
 
-  /** One trial for each partition, in the order in which the partitions first appear. */
-  private List<Trial> trials(List<Operation> history) {
+  /** Creates one check per partition, in the order in which the partitions first appear. */
+  private List<PartitionCheck> checks(List<Operation> history) {
     List<Operation> ordered = new ArrayList<>(history);
     ordered.sort(Comparator.comparingLong(Operation::invoked).thenComparingLong(Operation::id));
-    Map<Object, Part<S, O, R>> parts = new LinkedHashMap<>();
+    Map<Object, SubHistory<S, O, R>> parts = new LinkedHashMap<>();
     for (Operation operation : ordered) {
-      Part<S, O, R> part =
-          parts.computeIfAbsent(model.partition(asked(operation)), key -> new Part<>(model));
+      SubHistory<S, O, R> part =
+          parts.computeIfAbsent(
+              model.partition(request(operation)), key -> new SubHistory<>(model));
       switch (operation.outcome()) {
         case Outcome.Ok<?> ok -> part.effective().add(operation);
         case Outcome.Failed<?> failed -> part.failed().add(operation);
@@ -137,15 +138,15 @@ public final class Linearizability<S, O, R> {
         }
       }
     }
-    return parts.values().stream().map(Trial::new).toList();
+    return parts.values().stream().map(PartitionCheck::new).toList();
   }
 
   private boolean mayChangeSomething(Operation operation) {
-    return !(model.effect(asked(operation), Optional.empty()) instanceof Effect.Nothing);
+    return !(model.effect(request(operation), Optional.empty()) instanceof Effect.Nothing);
   }
 
   @SuppressWarnings("unchecked") // a history of a service holds the service's operations
-  private O asked(Operation operation) {
+  private O request(Operation operation) {
     return (O) operation.operation();
   }
 }

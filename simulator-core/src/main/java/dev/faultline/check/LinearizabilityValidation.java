@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The history of a run is linearizable. Undecided when a bound is hit, and when no operation
- * returned a result.
+ * Checks that the history of a run is linearizable. The result is undecided if a limit is hit or no
+ * operation returned a result.
  */
 public final class LinearizabilityValidation implements Validation {
   /** The name that verdicts and {@code expect} use. */
@@ -17,7 +17,7 @@ public final class LinearizabilityValidation implements Validation {
 
   private final Linearizability<?, ?, ?> judge;
 
-  /** Judges by the model of the service that the history is of. */
+  /** Creates a validation that uses the model of the history's service. */
   public LinearizabilityValidation(Model<?, ?, ?> model) {
     this(new Linearizability<>(model));
   }
@@ -64,18 +64,18 @@ public final class LinearizabilityValidation implements Validation {
     };
   }
 
-  /** The search is exponential in the operations that overlap, and linear in their total. */
+  /** Suggests reducing concurrency, in which the search is exponential, before the total. */
   private static String advice(List<Operation> history) {
     long unknown =
         history.stream().filter(each -> each.outcome() instanceof Outcome.Unknown).count();
     return "up to "
-        + mostOpen(history.stream().filter(LinearizabilityValidation::returned).toList())
+        + maxConcurrency(history.stream().filter(LinearizabilityValidation::returned).toList())
         + " that succeeded were open at once"
         + (unknown == 0 ? "" : ", and " + unknown + " had an unknown outcome")
         + ". Lower workload.clients or workload.open, or else workload.rate or duration";
   }
 
-  private static int mostOpen(List<Operation> operations) {
+  private static int maxConcurrency(List<Operation> operations) {
     long[] starts = operations.stream().mapToLong(Operation::invoked).sorted().toArray();
     long[] ends = operations.stream().mapToLong(Operation::completed).sorted().toArray();
     int most = 0;

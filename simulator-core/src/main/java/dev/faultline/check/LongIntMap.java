@@ -3,9 +3,9 @@ package dev.faultline.check;
 import dev.faultline.values.Hash;
 import java.util.Arrays;
 
-/** A map from numbers that are not negative to numbers, without boxes. Nothing is ever removed. */
+/** An insert-only map from non-negative longs to ints that avoids boxing. */
 final class LongIntMap {
-  /** What {@link #get} answers for a key that is not there. */
+  /** The value that {@link #get} returns for a missing key. */
   static final int ABSENT = Integer.MIN_VALUE;
 
   private static final long FREE = -1;

@@ -5,7 +5,7 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * How far a history can be explained: up to the last moment at which it was still linearizable.
+ * The longest linearizable prefix of a history.
  *
  * @param order the operations that had returned a result by then, and those still open that had
  *     taken effect, with an unknown outcome, in an order that explains the results
@@ -14,7 +14,7 @@ import java.util.List;
  *     first that does not fit
  */
 record LongestPrefix(List<Operation> order, Operation next, boolean certain) {
-  // What a search may cost: this much, and so much for each operation.
+  // The step limit of one search: a base amount plus an amount per operation.
   private static final long STEPS = 20_000;
   private static final long STEPS_EACH = 20;
   private static final long WORDS = 2_000_000;
@@ -28,7 +28,7 @@ record LongestPrefix(List<Operation> order, Operation next, boolean certain) {
    *
    * @param suspect when it is probably no longer linearizable, virtual nanoseconds
    */
-  static LongestPrefix of(Part<?, ?, ?> part, long suspect) {
+  static LongestPrefix of(SubHistory<?, ?, ?> part, long suspect) {
     List<Operation> completed = part.completed();
     List<Operation> order = List.of();
     boolean certain = true;
@@ -38,27 +38,27 @@ record LongestPrefix(List<Operation> order, Operation next, boolean certain) {
     while (bad - good > 1) {
       middle = Math.clamp(middle, good + 1, bad - 1);
       Attempt attempt = attempt(part.until(completed.get(middle - 1)).number(true, WORDS));
-      if (attempt.end() == Search.End.FOUND) {
+      if (attempt.end() == LinearizationSearch.End.FOUND) {
         good = middle;
         order = attempt.order();
       } else {
         bad = middle;
-        certain = attempt.end() == Search.End.EXHAUSTED;
+        certain = attempt.end() == LinearizationSearch.End.EXHAUSTED;
       }
       middle = (good + bad) >>> 1;
     }
     return new LongestPrefix(order, completed.get(bad - 1), certain);
   }
 
-  private record Attempt(Search.End end, List<Operation> order) {}
+  private record Attempt(LinearizationSearch.End end, List<Operation> order) {}
 
-  private static Attempt attempt(Partition<?, ?, ?> partition) {
-    Search.End end = Search.End.GAVE_UP;
-    for (boolean thrifty : new boolean[] {true, false}) {
-      Budget budget = new Budget(STEPS + STEPS_EACH * partition.size(), WORDS);
-      Search search = new Search(partition, thrifty, budget);
+  private static Attempt attempt(HistoryPartition<?, ?, ?> partition) {
+    LinearizationSearch.End end = LinearizationSearch.End.GAVE_UP;
+    for (boolean heuristic : new boolean[] {true, false}) {
+      SearchBudget budget = new SearchBudget(STEPS + STEPS_EACH * partition.size(), WORDS);
+      LinearizationSearch search = new LinearizationSearch(partition, heuristic, budget);
       end = search.run();
-      if (end == Search.End.FOUND) {
+      if (end == LinearizationSearch.End.FOUND) {
         return new Attempt(end, Arrays.stream(search.order()).mapToObj(partition::at).toList());
       }
     }

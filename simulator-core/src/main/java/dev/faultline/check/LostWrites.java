@@ -5,13 +5,13 @@ import dev.faultline.values.NodeId;
 import java.util.List;
 import org.apiguardian.api.API;
 
-/** Counts the writes that a system acknowledged and then gave up. One object serves one run. */
+/** Counts the writes that a system acknowledged and then lost. One instance serves one run. */
 @API(status = API.Status.STABLE)
 public interface LostWrites {
-  /** The facts that it has to see. */
+  /** Returns the fact classes that are passed to {@link #on}. */
   List<Class<? extends Fact>> observes();
 
-  /** How many acknowledged writes turn out to be lost with this fact; mostly none. */
+  /** Returns how many acknowledged writes this fact shows to be lost; usually 0. */
   long on(Fact fact, NodeId node);
 
   /** How many acknowledged writes are still on their way to the servers that own them. */

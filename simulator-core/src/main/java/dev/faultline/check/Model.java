@@ -8,12 +8,12 @@ import java.util.stream.IntStream;
 import org.apiguardian.api.API;
 
 /**
- * What one copy of a service would do, one operation at a time.
+ * The sequential specification of a service: what a single copy does, one operation at a time.
  *
- * <p>{@link #initial}, {@link #step}, {@link #stepUnseen} and {@link #partition} say everything
- * there is to know. {@link #needs}, {@link #effect}, {@link #alwaysChanges}, {@link #origins},
- * {@link #authors}, {@link #indistinct} and {@link #unnoticed} repeat some of it in a form that
- * lets a history checker look ahead; they change how long it takes, never its verdict.
+ * <p>{@link #initial}, {@link #step}, {@link #stepUnseen} and {@link #partition} define it
+ * completely. {@link #needs}, {@link #effect}, {@link #alwaysChanges}, {@link #origins}, {@link
+ * #authors}, {@link #indistinct} and {@link #unnoticed} are optional hints that speed up the
+ * checker and never change its verdict.
  *
  * @param <S> the state; immutable, with {@code equals} and {@code hashCode}
  * @param <O> the operations
@@ -32,21 +32,21 @@ public interface Model<S, O, R> {
   Optional<S> step(S state, O operation, R result);
 
   /**
-   * Applies an operation whose result nobody saw.
+   * Applies an operation whose result is unknown.
    *
    * @return the state afterwards
    */
   S stepUnseen(S state, O operation);
 
   /**
-   * Operations of different partitions never affect each other and are judged apart.
+   * Returns an operation's partition. Partitions are independent and are checked separately.
    *
    * @return a key of this operation's partition, equal for equal partitions
    */
   Object partition(O operation);
 
   /**
-   * The only state in which an operation can return a result.
+   * Returns the only state in which an operation can return this result.
    *
    * @return empty when there are several such states, or none
    */
@@ -57,15 +57,14 @@ public interface Model<S, O, R> {
   /**
    * How an operation changes the state.
    *
-   * @param result what it returned; empty when nobody saw it
+   * @param result what it returned; empty if unknown
    */
   default Effect<S> effect(O operation, Optional<R> result) {
     return new Effect.Varies<>(state -> true, state -> Optional.empty());
   }
 
   /**
-   * Whether an operation, when it takes effect, leaves another state than it found, whichever that
-   * was.
+   * Returns whether an operation that takes effect changes every possible state.
    *
    * @return false when it depends, or is not known
    */
@@ -74,8 +73,8 @@ public interface Model<S, O, R> {
   }
 
   /**
-   * The states that an operation changes into a given one, where {@link Effect} names none because
-   * there are several.
+   * Returns the states that an operation changes into a given one, for cases in which {@link
+   * Effect} names none because there are several.
    *
    * @return all of them; or nothing when they are not known
    */
@@ -84,11 +83,11 @@ public interface Model<S, O, R> {
   }
 
   /**
-   * Finds who may have left a state faster than by asking each operation.
+   * Builds an index of the operations that may produce a state, to avoid testing each one.
    *
    * @param varying operations of one partition whose {@link Effect.Varies effect varies}
-   * @return for a state, the places in that list of all that may have changed another state into
-   *     it, in ascending order; others may be among them
+   * @return for a state, the ascending list indexes of all operations that may have changed another
+   *     state into it; false positives are allowed
    */
   default Function<S, List<Integer>> authors(List<O> varying) {
     List<Integer> all = IntStream.range(0, varying.size()).boxed().toList();
@@ -96,9 +95,9 @@ public interface Model<S, O, R> {
   }
 
   /**
-   * Finds the states that nobody in a history can tell apart. In any two of them each of its
-   * operations is possible, or in neither, and leaves both as they are, or the same state, or again
-   * two such states. A value that is never read and never compared with is such a state.
+   * Identifies the states that a history cannot distinguish, such as values never read or compared.
+   * In any two of them, each operation is possible in both or in neither, and leaves both
+   * unchanged, or produces the same state, or again two such states.
    *
    * @param history the operations of one partition that may have taken effect
    * @return true for such states only
@@ -108,8 +107,8 @@ public interface Model<S, O, R> {
   }
 
   /**
-   * Finds the operations that nobody in a history can have noticed: any order with one of them that
-   * explains all results explains them without it, too. One of unknown outcome is then left out.
+   * Identifies the operations whose effect cannot have been observed: any order that explains all
+   * results also does so without them. The checker drops those with an unknown outcome.
    *
    * @param history the operations of one partition that may have taken effect
    * @return true for such operations only
@@ -119,30 +118,29 @@ public interface Model<S, O, R> {
   }
 
   /**
-   * How much memory a state takes that no operation or result holds already. It is counted, so that
-   * a search through ever longer values ends in time.
+   * Estimates the memory of a state that no operation or result already holds. It counts against
+   * the limit, so that a search through ever longer values ends in time.
    *
-   * @return words of 64 bits, about
+   * @return the approximate number of 64-bit words
    */
   default long words(S state) {
     return 1;
   }
 
   /**
-   * Tells people about an operation: words that make a sentence after the name of a client, such as
-   * {@code got k4 = v17}.
+   * Describes an operation as a phrase that follows a client's name, such as {@code got k4 = v17}.
    *
-   * @param result what it returned; empty when nobody saw it
+   * @param result what it returned; empty if unknown
    */
   default String describe(O operation, Optional<R> result) {
     return "did " + operation + result.map(seen -> " and saw " + seen).orElse("");
   }
 
   /**
-   * The same for a headline, which names several operations on one thing: {@code read v17}. It
-   * begins with a verb, which is left out where it would be repeated.
+   * Describes an operation for a headline, which lists several on one key: {@code read v17}. The
+   * phrase begins with a verb, which is omitted where it would be repeated.
    *
-   * @param result what it returned; empty when nobody saw it
+   * @param result what it returned; empty if unknown
    */
   default String describeBriefly(O operation, Optional<R> result) {
     return describe(operation, result);
@@ -151,7 +149,7 @@ public interface Model<S, O, R> {
   /**
    * An operation and its result.
    *
-   * @param result what it returned; empty when nobody saw it
+   * @param result what it returned; empty if unknown
    */
   record Seen<O, R>(O operation, Optional<R> result) {}
 
@@ -161,21 +159,21 @@ public interface Model<S, O, R> {
    * @param <S> the state
    */
   sealed interface Effect<S> {
-    /** It leaves the state as it is. */
+    /** The operation leaves the state unchanged. */
     record Nothing<S>() implements Effect<S> {}
 
-    /** It leaves this state, whatever it finds. */
+    /** The operation produces this state, whatever the previous state was. */
     record Leaves<S>(S state) implements Effect<S> {}
 
     /**
-     * It leaves this state, or the state as it is.
+     * The operation either produces this state or leaves the state unchanged.
      *
      * @param from the only state that it changes; empty when there may be several
      */
     record MayLeave<S>(S state, Optional<S> from) implements Effect<S> {}
 
     /**
-     * What it leaves depends on what it finds.
+     * The state that the operation produces depends on the previous state.
      *
      * @param mayLeave false for states that it certainly does not leave when it changes the state
      * @param from the only state that it changes into a given one; empty when there may be several

@@ -5,7 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** An invariant that is told its name, its reason and the facts that it reads. */
+/** A base class for invariants that takes the name, reason and observed facts as arguments. */
 public abstract class NamedInvariant implements Invariant {
   private final String name;
   private final String reason;
@@ -32,7 +32,7 @@ public abstract class NamedInvariant implements Invariant {
     return observed;
   }
 
-  /** Evidence as {@link Verdicts#violated} wants it: oldest first. */
+  /** Sorts evidence oldest first, as {@link Verdicts#violated} requires. */
   protected static List<Sighting> inOrder(Sighting... evidence) {
     return Stream.of(evidence).sorted(Comparator.comparingLong(Sighting::event)).toList();
   }

@@ -6,10 +6,7 @@ import dev.faultline.values.Semantics;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * The same rule, with another answer to whether it may be idle. That depends on who asked for it,
- * which the rule itself cannot know.
- */
+/** Wraps an invariant to override {@link Invariant#mayBeIdle}, which depends on its user. */
 public record SameRule(Invariant rule, boolean mayBeIdle) implements Invariant {
   @Override
   public String name() {

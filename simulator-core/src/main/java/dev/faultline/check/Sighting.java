@@ -6,7 +6,7 @@ import dev.faultline.values.NodeId;
 import org.apiguardian.api.API;
 
 /**
- * A fact, and where and when it was seen.
+ * An observed fact, with the node, time and event at which it was reported.
  *
  * @param node who reported it
  * @param time virtual nanoseconds

@@ -6,18 +6,18 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * A fact of one kind that meets a condition, as something that should happen in a campaign.
+ * A coverage goal ("sometimes" assertion): a fact of one class that meets a condition.
  *
- * @param condition asked in the order of the facts, until it is met
+ * @param condition tested on each fact in order, until it is met
  */
 public record Sign<F extends Fact>(
     String name, boolean required, Class<F> kind, Predicate<F> condition) implements Sometimes {
-  /** Any fact of the kind; a campaign without it may still prove something. */
+  /** Creates an optional goal that any fact of the class reaches. */
   public Sign(String name, Class<F> kind) {
     this(name, false, kind, fact -> true);
   }
 
-  /** The second fact of the kind. */
+  /** Creates an optional goal that the second fact of the class reaches. */
   public static <F extends Fact> Sign<F> again(String name, Class<F> kind) {
     int[] seen = {0};
     return new Sign<>(name, false, kind, fact -> ++seen[0] > 1);

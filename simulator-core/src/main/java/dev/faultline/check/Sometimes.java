@@ -6,22 +6,22 @@ import java.util.List;
 import org.apiguardian.api.API;
 
 /**
- * Something that should happen in at least one run of a campaign: a sign that the campaign gets
- * into the situations in which bugs hide. It judges no single run. One object watches one run.
+ * A coverage goal: something that should happen in at least one run of a campaign, to show that it
+ * reaches the situations in which bugs hide. It never fails a run. One instance observes one run.
  */
 @API(status = API.Status.STABLE)
 public interface Sometimes {
-  /** The name that campaigns tell: {@code raft/entries-removed}. */
+  /** Returns the name shown in campaign reports, such as {@code raft/entries-removed}. */
   String name();
 
-  /** Does a campaign in which it never happened prove nothing? */
+  /** Returns whether a campaign that never reaches this goal is inconclusive. */
   boolean required();
 
-  /** The classes of fact it wants to see. */
+  /** Returns the fact classes that are passed to {@link #happens}. */
   List<Class<? extends Fact>> observes();
 
   /**
-   * Has it happened with this fact? Called in the order of the facts, until it has.
+   * Returns whether this fact reaches the goal; called on each fact until it returns true.
    *
    * @param node who reported the fact
    */

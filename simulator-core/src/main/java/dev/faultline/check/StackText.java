@@ -4,21 +4,21 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 
-/** Writes stacks down the same way on every JVM: the frames of the program, not of the engine. */
+/** Formats stack traces identically on every JVM, with user frames but no simulator frames. */
 final class StackText {
   private static final int MAX_FRAMES = 20;
   private static final int MAX_CAUSES = 10;
 
-  /** The classes that call the program. */
+  /** The simulator classes that call user code; a trace is cut at the first of them. */
   private static final Set<String> CALLERS =
       Set.of(
           "dev.faultline.node.Machine",
           "dev.faultline.check.Judges",
-          "dev.faultline.simulation.Breaches",
+          "dev.faultline.simulation.ContractViolations",
           "dev.faultline.simulation.GuardedDeployment",
           "dev.faultline.simulation.GuardedProtocol");
 
-  /** What the program calls: a complaint of the engine's is about whoever called it. */
+  /** The packages that user code calls; an exception of the simulator is shown at its caller. */
   private static final List<String> CALLED =
       List.of(
           "dev.faultline.node.",
@@ -29,7 +29,7 @@ final class StackText {
 
   private StackText() {}
 
-  /** The stack of what was thrown, with its causes. */
+  /** Formats the stack trace of a throwable and its causes. */
   static String of(Throwable thrown) {
     StringBuilder text = new StringBuilder();
     int causes = 0;
@@ -39,7 +39,7 @@ final class StackText {
     return text.toString();
   }
 
-  /** A line, and the place where something happened. */
+  /** Formats a heading followed by the stack trace of {@code place}. */
   static String of(String heading, Throwable place) {
     StringBuilder text = new StringBuilder(heading).append('\n');
     frames(Arrays.asList(place.getStackTrace())).stream()
@@ -52,14 +52,14 @@ final class StackText {
     List<StackTraceElement> program =
         stack.stream().takeWhile(frame -> !CALLERS.contains(frame.getClassName())).toList();
     List<StackTraceElement> caller = program.stream().dropWhile(StackText::isCalled).toList();
-    boolean complaint =
+    boolean thrownBySimulator =
         program.stream()
             .limit(program.size() - caller.size())
             .anyMatch(frame -> frame.getClassName().startsWith("dev.faultline."));
-    return complaint ? caller : program;
+    return thrownBySimulator ? caller : program;
   }
 
-  /** Classes that are rewritten to be watched have methods more, which are named like this. */
+  /** Also matches the {@code faultline$} methods that instrumentation adds to user classes. */
   private static boolean isCalled(StackTraceElement frame) {
     return CALLED.stream().anyMatch(frame.getClassName()::startsWith)
         || frame.getMethodName().startsWith("faultline$");

@@ -9,31 +9,31 @@ import java.util.stream.Stream;
 import org.apiguardian.api.API;
 
 /**
- * What goes on in a system that gets nothing done any more. It tells causes apart, whatever the
- * protocol, and stays much the same with fewer servers, other seeds and other times.
+ * The signature of a stall: what a system does while it makes no progress. It distinguishes causes
+ * for any protocol, and is largely stable across cluster sizes, seeds and timings.
  *
- * @param lead does somebody lead in the end, as far as facts tell?
- * @param leaders who does, if it is {@link Lead#STEADY}
- * @param messages the kinds of messages that servers send each other again and again
+ * @param lead the state of leadership at the end, according to the facts
+ * @param leaders the current leaders if it is {@link Lead#STEADY}
+ * @param messages the message types that servers keep sending to each other
  */
 @API(status = API.Status.STABLE)
 public record Standstill(Lead lead, List<NodeId> leaders, List<String> messages) {
-  /** Leaders change on and on, whatever gets done meanwhile. */
+  /** The signature of leaders that keep changing, whether or not the system makes progress. */
   public static final Standstill UNREST = new Standstill(Lead.CHANGING, List.of(), List.of());
 
-  private static final int TOLD = 4;
+  private static final int MAX_SHOWN = 4;
 
-  /** What became of leaders. */
+  /** The state of leadership during a stall. */
   public enum Lead {
-    /** There never was one. */
+    /** There never was a leader. */
     NEVER,
-    /** There is none any more. */
+    /** There was a leader, but there is none now. */
     LOST,
-    /** Somebody leads, and goes on leading. */
+    /** There is a stable leader. */
     STEADY,
-    /** They change on and on. */
+    /** The leader keeps changing. */
     CHANGING,
-    /** Many lead, each in something of its own. */
+    /** There are many leaders, each for its own part of the system. */
     MANY
   }
 
@@ -43,9 +43,9 @@ public record Standstill(Lead lead, List<NodeId> leaders, List<String> messages)
   }
 
   /**
-   * Is it the same that goes on? More than half of the kinds of messages are the same: a server or
-   * a client more may bring another one, and where nobody leads, some may have fallen silent. Where
-   * leaders change on and on, messages are of all kinds.
+   * Returns whether two stalls are similar: leadership matches, and so do more than half of the
+   * message types. An extra node may add a type, and servers without a leader may be silent.
+   * Messages are ignored if the leader keeps changing.
    */
   public boolean isLike(Standstill other) {
     if (!isLedLike(other)) {
@@ -63,9 +63,9 @@ public record Standstill(Lead lead, List<NodeId> leaders, List<String> messages)
   }
 
   /**
-   * Does somebody lead here as there, or nobody, or one after the other? That alone tells systems
-   * apart in which a server is by itself and sends no messages. Where many lead in a large system,
-   * there may be one or none in a small one.
+   * Returns whether both stalls have a stable leader, no leader, or changing leaders. Only this
+   * distinguishes single-server systems, which send no messages. Many leaders match one or none,
+   * because a smaller system may have fewer.
    */
   public boolean isLedLike(Standstill other) {
     if (lead == Lead.CHANGING || other.lead == Lead.CHANGING) {
@@ -76,12 +76,12 @@ public record Standstill(Lead lead, List<NodeId> leaders, List<String> messages)
         || (lead == Lead.STEADY) == (other.lead == Lead.STEADY);
   }
 
-  /** Does somebody lead, be it one after the other? */
+  /** Returns whether there is a leader, either stable or changing. */
   public boolean isLed() {
     return lead == Lead.STEADY || lead == Lead.CHANGING;
   }
 
-  /** {@code "n1 leads, servers keep sending Append, Refusal"}; empty where nothing is known. */
+  /** Returns a text such as {@code "n1 leads, servers keep sending Append"}, or an empty one. */
   public String inWords() {
     String names = leaders.stream().map(NodeId::name).collect(Collectors.joining(" and "));
     String who =
@@ -91,11 +91,11 @@ public record Standstill(Lead lead, List<NodeId> leaders, List<String> messages)
           case STEADY -> names + (leaders.size() == 1 ? " leads" : " lead");
           case CHANGING -> "leaders change on and on";
         };
-    String kinds = messages.stream().limit(TOLD).collect(Collectors.joining(", "));
+    String kinds = messages.stream().limit(MAX_SHOWN).collect(Collectors.joining(", "));
     String what =
         messages.isEmpty() || lead == Lead.CHANGING
             ? ""
-            : "servers keep sending " + kinds + (messages.size() > TOLD ? ", …" : "");
+            : "servers keep sending " + kinds + (messages.size() > MAX_SHOWN ? ", …" : "");
     return Stream.of(who, what).filter(part -> !part.isEmpty()).collect(Collectors.joining(", "));
   }
 }

@@ -3,35 +3,35 @@ package dev.faultline.check;
 import java.util.Optional;
 import org.apiguardian.api.API;
 
-/** A rule that is judged once, when a run is over: a history check, a threshold. */
+/** A check that runs once at the end of a run, such as a history check or a threshold. */
 @API(status = API.Status.STABLE)
 public interface Validation {
   /** The name that verdicts and {@code expect} use: {@code linearizable}, {@code latency.p99}. */
   String name();
 
   /**
-   * Does it see by itself whether a run did what it was made for? Then a run in which no operation
-   * succeeded is not undecided for that.
+   * Returns whether it verifies by itself that the run was meaningful. If so, a run without a
+   * successful operation is not made undecided.
    */
   default boolean seesPurpose() {
     return false;
   }
 
-  /** Does it look at single operations? Then they are kept, even where a summary was asked for. */
+  /** Returns whether it reads individual operations; the history is then always kept. */
   default boolean readsHistory() {
     return true;
   }
 
-  /** Judges the run. */
+  /** Checks the finished run. */
   Judgement judge(Ending ending);
 
   /**
-   * What a validation found.
+   * The result of a validation.
    *
-   * @param evaluations how many operations or samples it judged
+   * @param evaluations how many operations or samples it evaluated
    * @param why one sentence: what was measured, what is wrong, or why it gave up
-   * @param violation the broken rule in full, when the verdict is a violation
-   * @param worst of a gate with {@code window} or {@code during}
+   * @param violation the details, if the verdict is a violation
+   * @param worst the span that decided a gate with {@code window} or {@code during}
    */
   record Judgement(
       Verdict verdict,
@@ -39,13 +39,13 @@ public interface Validation {
       Optional<String> why,
       Optional<Violation> violation,
       Optional<WorstSpan> worst) {
-    /** Of a check that has no worst span. */
+    /** Creates the result of a check that has no worst span. */
     public Judgement(
         Verdict verdict, long evaluations, Optional<String> why, Optional<Violation> violation) {
       this(verdict, evaluations, why, violation, Optional.empty());
     }
 
-    /** The same, with the span that decided it. */
+    /** Returns a copy with the span that decided the verdict. */
     public Judgement in(WorstSpan span) {
       return new Judgement(verdict, evaluations, why, violation, Optional.of(span));
     }

@@ -5,10 +5,10 @@ import org.apiguardian.api.API;
 /** How a check, a run or a campaign ended. */
 @API(status = API.Status.STABLE)
 public enum Verdict {
-  /** Everything that was to be judged was judged and held. */
+  /** Every check was evaluated and passed. */
   PASS,
-  /** A rule was broken. */
+  /** A check failed. */
   VIOLATION,
-  /** A bound was hit, a checker gave up, or nothing happened: neither good nor bad. */
+  /** The result is inconclusive: a limit was hit, a checker gave up, or nothing happened. */
   UNDECIDED
 }

@@ -3,18 +3,18 @@ package dev.faultline.check;
 import java.util.List;
 import org.apiguardian.api.API;
 
-/** Where a check says what it found. */
+/** The callback through which an invariant reports violations. */
 @API(status = API.Status.STABLE)
 public interface Verdicts {
   /**
-   * The fact being judged, with its node, time and event: keep it to cite it later.
+   * Returns the current fact with its node, time and event; keep it to cite it as evidence.
    *
-   * @throws IllegalStateException at rest, when no fact is being judged
+   * @throws IllegalStateException in {@link Invariant#atRest}, where there is no current fact
    */
   Sighting sighting();
 
   /**
-   * The rule is broken.
+   * Reports a violation.
    *
    * @param evidence the few facts that contradict each other, oldest first; the current one last,
    *     if there is one

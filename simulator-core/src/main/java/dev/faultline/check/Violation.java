@@ -6,7 +6,7 @@ import java.util.Optional;
 import org.apiguardian.api.API;
 
 /**
- * A broken rule.
+ * A violation of an invariant or another check.
  *
  * @param check the name of the check: {@code raft/election-safety}
  * @param message what is wrong, in one sentence
@@ -14,12 +14,11 @@ import org.apiguardian.api.API;
  * @param event the number of the event after which it was found, or {@link #AT_THE_END}
  * @param evidence the facts that contradict each other, oldest first
  * @param stack of a handler that threw, in text
- * @param needsRecovery does it take a recovery to see it? Clients that make no progress after the
- *     faults, and what is left when the system has come to rest, do not show before
- * @param operations those that contradict each other, as clients saw them, in the order in which
- *     the message names them
- * @param standstill what goes on where nothing gets done any more; the message may end with it
- * @param anomaly of a history that is not linearizable, how it looks to clients
+ * @param needsRecovery whether it shows only in the recovery phase, as do a lack of progress and a
+ *     wrong quiescent state
+ * @param operations the conflicting operations, as clients saw them, in the order of the message
+ * @param standstill what the system did during a stall; the message may end with it
+ * @param anomaly how a non-linearizable history appears to clients
  */
 @API(status = API.Status.STABLE)
 public record Violation(
@@ -36,13 +35,13 @@ public record Violation(
   /** The event of a violation that was found when the run was over, by a {@link Validation}. */
   public static final long AT_THE_END = -1;
 
-  /** The check that a run depends on nothing but its scenario and its seed. */
+  /** The name of the check that a run depends only on its scenario and its seed. */
   public static final String DETERMINISM = "determinism";
 
-  /** Stands in the message of a violation that overload caused, before the evidence for that. */
+  /** Precedes the evidence in the message of a violation that overload caused. */
   public static final String OVERLOADED = "; the system is overloaded: ";
 
-  /** Ends the message about clients that make no progress in a run without faults either. */
+  /** The suffix of a liveness message if clients make no progress without faults either. */
   public static final String WITHOUT_FAULTS =
       "; writes fail without faults too, so the cause is the protocol or a setting such as a timeout";
 
@@ -51,7 +50,7 @@ public record Violation(
     operations = List.copyOf(operations);
   }
 
-  /** One without an anomaly. */
+  /** Creates a violation without an anomaly. */
   public Violation(
       String check,
       String message,
@@ -75,7 +74,7 @@ public record Violation(
         Optional.empty());
   }
 
-  /** One of a system that goes on, as far as this check sees. */
+  /** Creates a violation without a stall or an anomaly. */
   public Violation(
       String check,
       String message,
@@ -88,7 +87,7 @@ public record Violation(
     this(check, message, time, event, evidence, stack, needsRecovery, operations, Optional.empty());
   }
 
-  /** One that facts show, or nothing but its message. */
+  /** Creates a violation that cites no operations. */
   public Violation(
       String check,
       String message,
@@ -100,7 +99,7 @@ public record Violation(
     this(check, message, time, event, evidence, stack, needsRecovery, List.of());
   }
 
-  /** One that shows without a recovery. */
+  /** Creates a violation that shows without a recovery phase. */
   public Violation(
       String check,
       String message,
@@ -111,28 +110,26 @@ public record Violation(
     this(check, message, time, event, evidence, stack, false);
   }
 
-  /** The same, which shows in a recovery alone. */
+  /** Returns a copy marked as showing only in the recovery phase. */
   public Violation foundInRecovery() {
     return new Violation(
         check, message, time, event, evidence, stack, true, operations, standstill, anomaly);
   }
 
   /**
-   * What people read first: the anomaly where there is one, otherwise the message. Failures are
-   * recognised by their {@link #message}, so this may be worded anew.
+   * Returns the anomaly's headline if there is one, otherwise the message. Failures are matched by
+   * their {@link #message}, so headlines may be reworded.
    */
   public String headline() {
     return anomaly.map(Anomaly::headline).orElse(message);
   }
 
-  /** Did the system fail to recover because it has more work than it can do? */
+  /** Returns whether the system failed to recover because it was overloaded. */
   public boolean isOfOverload() {
     return needsRecovery && message.contains(OVERLOADED);
   }
 
-  /**
-   * The message without the words for what goes on meanwhile, and without {@link #WITHOUT_FAULTS}.
-   */
+  /** Returns the message without the stall description and without {@link #WITHOUT_FAULTS}. */
   public String claim() {
     String tail = standstill.map(Standstill::inWords).map(words -> ": " + words).orElse("");
     return without(without(message, WITHOUT_FAULTS), tail);
@@ -143,7 +140,7 @@ public record Violation(
   }
 
   /**
-   * The same, told when the run is over.
+   * Returns a copy that is reported at the end of the run.
    *
    * @param end virtual nanoseconds
    */
@@ -162,7 +159,7 @@ public record Violation(
   }
 
   /**
-   * Something of the user's threw: a handler or an invariant.
+   * Creates the violation for an exception thrown by user code: a handler or an invariant.
    *
    * @param what who threw, and while doing what
    */
@@ -172,11 +169,11 @@ public record Violation(
   }
 
   /**
-   * A handler did what makes the same seed give another run.
+   * Creates the violation for a nondeterministic action of a handler.
    *
    * @param what who did what, and where
    * @param remedy what to do instead, in a sentence
-   * @param place made where it happened
+   * @param place a throwable created where it happened, for its stack trace
    */
   public static Violation ofDeterminism(
       String what, String remedy, Throwable place, long time, long event) {

@@ -1,4 +1,4 @@
-/** The judges: invariants over facts, models of services, and the history checkers. */
+/** The checkers: invariants over facts, sequential models of services, and linearizability. */
 @API(status = API.Status.INTERNAL)
 @NullMarked
 package dev.faultline.check;

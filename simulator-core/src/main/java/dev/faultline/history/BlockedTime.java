@@ -16,11 +16,11 @@ import org.apiguardian.api.API;
 @API(status = API.Status.STABLE)
 public record BlockedTime(NavigableMap<Long, Step> steps) {
 
-  /** That of an open loop. */
+  /** No blocked time, as in an open loop. */
   public static final BlockedTime NONE = of(new TreeMap<>());
 
   /**
-   * One change.
+   * A change in the number of blocked loops.
    *
    * @param loops how many are blocked from then on
    * @param before the blocked time of all loops until then
@@ -31,7 +31,7 @@ public record BlockedTime(NavigableMap<Long, Step> steps) {
     steps = Collections.unmodifiableNavigableMap(new TreeMap<>(steps));
   }
 
-  /** From the number of loops that become blocked at each moment, less those that go on. */
+  /** Builds the steps from the net change in the number of blocked loops at each time. */
   public static BlockedTime of(SortedMap<Long, Long> changes) {
     NavigableMap<Long, Step> steps = new TreeMap<>();
     long loops = 0;
@@ -42,7 +42,7 @@ public record BlockedTime(NavigableMap<Long, Step> steps) {
     return new BlockedTime(steps);
   }
 
-  /** The share of a span for which an average one of so many loops was blocked. */
+  /** Returns the share of a span for which a loop was blocked, averaged over all loops. */
   public double share(Tally.Span span, int loops) {
     double blocked = until(steps, span.to()) - until(steps, span.from());
     return blocked <= 0 ? 0 : blocked / loops / (double) (span.to() - span.from());

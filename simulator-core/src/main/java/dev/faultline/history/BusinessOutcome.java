@@ -24,12 +24,12 @@ public enum BusinessOutcome {
     this.operationClass = operationClass;
   }
 
-  /** The name in scenarios and JSON: {@code setAside}. */
+  /** Returns the name used in scenarios and JSON, such as {@code setAside}. */
   public String key() {
     return key;
   }
 
-  /** The words after a count: {@code set aside}. */
+  /** Returns the label printed after a count, such as {@code set aside}. */
   public String label() {
     return label;
   }

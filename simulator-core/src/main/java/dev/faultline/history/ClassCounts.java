@@ -13,7 +13,6 @@ public final class ClassCounts {
   private final long[] byOutcome = new long[BusinessOutcome.values().length];
   private final long[] countedByClass = new long[byClass.length];
 
-  /** Counts one more entry. */
   public void add(LedgerEntry entry) {
     byClass[entry.type().ordinal()]++;
     countedByClass[entry.type().ordinal()] += entry.counted() ? 1 : 0;
@@ -38,12 +37,12 @@ public final class ClassCounts {
     return Arrays.stream(byClass).sum();
   }
 
-  /** The denominator of availability. */
+  /** Returns the number of operations that count for availability: its denominator. */
   public long counted() {
     return Arrays.stream(countedByClass).sum();
   }
 
-  /** The part of it that is in a class. */
+  /** Returns the number of operations in a class that count for availability. */
   public long counted(OperationClass type) {
     return countedByClass[type.ordinal()];
   }

@@ -3,11 +3,11 @@ package dev.faultline.history;
 import java.util.Optional;
 
 /**
- * A result that a summary counts by its kind, where clients may get an answer that is not what they
- * wanted: {@code completed}, {@code refused by stock}.
+ * A result that summaries count by category, for services whose response is not always a success:
+ * {@code completed}, {@code refused by stock}.
  */
 public interface Counted {
-  /** The kind in a few words, the same for all results that are to be counted together. */
+  /** Returns a short category name; results with the same name are counted together. */
   String countedAs();
 
   /** How the business transaction ended, if this is the result of one. */
@@ -15,7 +15,7 @@ public interface Counted {
     return Optional.empty();
   }
 
-  /** How it counts for availability: as its business outcome does, or else as a success. */
+  /** Returns the class for availability: that of the business outcome, or else a success. */
   default OperationClass operationClass() {
     return businessOutcome().map(BusinessOutcome::operationClass).orElse(OperationClass.SUCCEEDED);
   }

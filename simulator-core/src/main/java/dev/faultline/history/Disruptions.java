@@ -10,18 +10,19 @@ import java.util.function.ToLongFunction;
 import org.apiguardian.api.API;
 
 /**
- * When operations were not served: the input of the figures of each fault. Times are virtual
- * nanoseconds.
+ * The outages and per-second losses of a run, from which the impact of each fault is computed.
+ * Times are virtual nanoseconds.
  *
- * @param outageThreshold a shorter time without a success is no outage
+ * @param outageThreshold the minimum time without a success that counts as an outage
  * @param steadilySlow whether no operation succeeded before the first fault, the fastest success
  *     took at least the outage threshold, and no success or cut-off operation took twice as long.
  *     That may be the normal latency of the system
  * @param lastSuccess when the last operation of the fault phase succeeded
  * @param outages in order, the warm-up included
- * @param buckets in order, without those in which nothing was due
- * @param servedAfter by the end of an outage, the successes that were due in the rest of its bucket
- * @param blocked what a closed loop waited for instead of sending
+ * @param buckets in order, without those in which nothing was scheduled
+ * @param servedAfter by the end of an outage, the successes that were scheduled in the rest of its
+ *     bucket
+ * @param blocked the time that a closed loop spent waiting instead of sending
  * @param onlyRefusals the first long time in which operations were refused and none succeeded
  */
 @API(status = API.Status.STABLE)
@@ -34,13 +35,13 @@ public record Disruptions(
     Map<Long, Long> servedAfter,
     BlockedTime blocked,
     Optional<Tally.Span> onlyRefusals) {
-  /** What begins so long after a fault and its last effect is not its doing. */
+  /** A dip that begins this long after a fault and its last effect is not attributed to it. */
   public static final long QUIET = 5_000_000_000L;
 
-  /** Service is slow where more than this share of the successes are. */
+  /** Service counts as slow if more than this share of the successes are slow. */
   public static final double SLOW_SHARE = 0.1;
 
-  /** A shorter wait is no hang, however fast the system was before. */
+  /** The minimum wait that counts as a hang, however fast the system was before. */
   private static final long SHORTEST_HANG = 1_000_000_000;
 
   public Disruptions {
@@ -49,7 +50,7 @@ public record Disruptions(
     servedAfter = Collections.unmodifiableMap(new TreeMap<>(servedAfter));
   }
 
-  /** Outages alone, without buckets. */
+  /** Creates an instance that has outages but no buckets. */
   public Disruptions(long outageThreshold, long lastSuccess, List<Tally.Span> outages) {
     this(
         outageThreshold,
@@ -62,25 +63,24 @@ public record Disruptions(
         Optional.empty());
   }
 
-  /** An operation that takes so long hangs, given the outage threshold. */
+  /** Returns the latency from which an operation counts as hung, given the outage threshold. */
   public static long hang(long outageThreshold) {
     return Math.max(SHORTEST_HANG, outageThreshold);
   }
 
   /**
-   * The operations that were due in one second, or in a part of it: buckets are also cut where a
-   * fault begins or ends.
+   * The operations scheduled in one second, or in part of it: buckets are also split where a fault
+   * begins or ends.
    *
    * @param interrupted those of {@code lost} that were still open when the next fault began
-   * @param firstLost when the first lost one was due
-   * @param lastLost when the last lost one was due
-   * @param briefErrorNanos how long those errors took together that were too brief to block a
-   *     client
+   * @param firstLost when the first lost one was scheduled
+   * @param lastLost when the last lost one was scheduled
+   * @param briefErrorNanos the total latency of errors that were too brief to block a client
    * @param slow those of {@code succeeded} whose latency, after a fault, was the outage threshold
    *     or more
    * @param slowNanos their latencies together
    * @param slowest the longest time from start to success
-   * @param waitedUntil when the last of the slow ones ended that took half the timeout; 0 for none
+   * @param waitedUntil when the last slow success that took half the timeout ended; 0 for none
    */
   public record Bucket(
       long from,
@@ -96,7 +96,7 @@ public record Disruptions(
       long slowest,
       long waitedUntil) {}
 
-  /** The buckets that begin from one moment on and before another. */
+  /** Returns the buckets that begin in {@code [from, to)}. */
   public List<Bucket> bucketsIn(long from, long to) {
     return buckets.subList(firstFrom(from), firstFrom(Math.max(from, to)));
   }
@@ -108,10 +108,11 @@ public record Disruptions(
   }
 
   /**
-   * When the slow buckets end that follow a moment and begin before a limit, as a backlog or a cold
-   * start leaves them. In such a bucket more than a share of the successes were slow.
+   * Returns the end of the slow buckets that follow {@code from} and begin before {@code limit}, as
+   * left by a backlog or a cold start. A bucket is slow if more than {@code share} of its successes
+   * are.
    *
-   * @param slow how many were
+   * @param slow counts the slow successes of a bucket
    */
   public long slowUntil(long from, long limit, ToLongFunction<Bucket> slow, double share) {
     long until = from;

@@ -5,9 +5,9 @@ import java.util.Objects;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** When faults began and ended so far, in virtual nanoseconds. It grows while the run goes on. */
+/** The start and end times of the faults so far in a run, in virtual nanoseconds. */
 public final class FaultTimes {
-  /** The time of what has not happened. */
+  /** The time of an event that has not happened. */
   public static final long NEVER = Long.MAX_VALUE;
 
   private final NavigableSet<Long> starts = new TreeSet<>();
@@ -15,14 +15,14 @@ public final class FaultTimes {
   private long first = NEVER;
   private long last;
 
-  /** A fault begins. */
+  /** Records the start of a fault. */
   public void began(long time) {
     first = Math.min(first, time);
     starts.add(time);
     ended(time);
   }
 
-  /** A fault ends. */
+  /** Records the end of a fault. */
   public void ended(long time) {
     last = Math.max(last, time);
     changes.add(time);
@@ -38,12 +38,12 @@ public final class FaultTimes {
     return Objects.requireNonNullElse(starts.higher(time), NEVER);
   }
 
-  /** The last start or end up to and including a moment; 0 without one. */
+  /** Returns the last fault start or end at or before a time; 0 if there is none. */
   public long changeUpTo(long time) {
     return time >= last ? last : Objects.requireNonNullElse(changes.floor(time), 0L);
   }
 
-  /** The first start or end after a moment. */
+  /** Returns the first fault start or end after a time. */
   public long changeAfter(long time) {
     return Objects.requireNonNullElse(changes.higher(time), NEVER);
   }

@@ -8,7 +8,7 @@ import java.util.List;
 public final class History {
   private final List<Operation> operations = new ArrayList<>();
 
-  /** A place for an operation that starts now; fill it with {@link #end}. */
+  /** Adds an operation that starts now and returns the id to pass to {@link #end}. */
   public int start(NodeId client, long process, Record operation, long intended, long invoked) {
     int id = operations.size();
     operations.add(
@@ -17,7 +17,7 @@ public final class History {
     return id;
   }
 
-  /** An operation has ended. */
+  /** Records the outcome of an operation and returns the completed operation. */
   public Operation end(int id, Outcome<?> outcome, long now) {
     Operation started = operations.get(id);
     Operation ended =
@@ -34,7 +34,7 @@ public final class History {
     return ended;
   }
 
-  /** The same for whoever has the whole of it at hand. */
+  /** Replaces the open operation that has the same id with this completed one. */
   public void end(Operation ended) {
     operations.set(Math.toIntExact(ended.id()), ended);
   }

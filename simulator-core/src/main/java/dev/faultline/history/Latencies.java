@@ -7,8 +7,8 @@ import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How long some operations took, in virtual nanoseconds, in a space that does not grow with their
- * number. The mean and the longest are exact; quantiles are rounded up.
+ * A latency histogram in virtual nanoseconds, whose size does not grow with the number of
+ * operations. The mean and the maximum are exact; quantiles are rounded up.
  */
 @API(status = API.Status.STABLE)
 public final class Latencies {
@@ -20,12 +20,12 @@ public final class Latencies {
     histogram = new Histogram(significantDigits);
   }
 
-  /** None yet; quantiles will be right to 0.1 %. */
+  /** Returns an empty histogram with quantiles accurate to 0.1 %. */
   public static Latencies fine() {
     return new Latencies(3);
   }
 
-  /** None yet; quantiles will be right to 1 %, in an eighth of the space. */
+  /** Returns an empty histogram with quantiles accurate to 1 %, in an eighth of the memory. */
   public static Latencies coarse() {
     return new Latencies(2);
   }
@@ -42,7 +42,7 @@ public final class Latencies {
     max = Math.max(max, others.max);
   }
 
-  /** Forgets all, and keeps the space. */
+  /** Removes all values without releasing memory. */
   public void clear() {
     histogram.reset();
     sum = 0;
@@ -53,7 +53,7 @@ public final class Latencies {
     return histogram.getTotalCount();
   }
 
-  /** The mean; 0 of none. */
+  /** Returns the mean; 0 if the histogram is empty. */
   public long mean() {
     return Math.round(sum / Math.max(1, count()));
   }
@@ -63,7 +63,7 @@ public final class Latencies {
   }
 
   /**
-   * So many of a hundred took no longer.
+   * Returns the latency at a percentile.
    *
    * @param percent from 0 to 100
    */
@@ -71,7 +71,7 @@ public final class Latencies {
     return Math.min(max, histogram.getValueAtPercentile(percent));
   }
 
-  /** The sum of a function of each of them, as far as they are known. */
+  /** Returns the sum of a function over all latencies, at the histogram's resolution. */
   public double sum(DoubleUnaryOperator function) {
     double total = 0;
     for (HistogramIterationValue step : histogram.recordedValues()) {

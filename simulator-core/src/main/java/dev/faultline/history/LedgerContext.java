@@ -8,12 +8,12 @@ import java.util.TreeMap;
 import org.apiguardian.api.API;
 
 /**
- * What the ledger of a run knows beyond its history.
+ * The data that the ledger needs, in addition to the history, to classify operations.
  *
  * @param interrupted by operation id, the entries whose class does not follow from their outcome
- * @param totals what was counted as the run went; empty for a history without its run
- * @param closedLoops how many loops waited for one operation to end before the next fell due; 0 in
- *     an open loop
+ * @param totals the totals counted during the run; empty for a history without its run
+ * @param closedLoops the number of loops that start an operation only after the previous one ended;
+ *     0 in an open loop
  * @param saturation the busiest server, if it limited the load
  */
 @API(status = API.Status.STABLE)
@@ -27,7 +27,7 @@ public record LedgerContext(
     interrupted = Collections.unmodifiableSortedMap(new TreeMap<>(interrupted));
   }
 
-  /** That of a run without faults in which every operation ended by itself. */
+  /** Returns the context of a fault-free run in which no operation was interrupted. */
   public static LedgerContext none() {
     return new LedgerContext(new TreeMap<>(), Optional.empty(), 0, Optional.empty());
   }

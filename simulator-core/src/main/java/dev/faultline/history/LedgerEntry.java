@@ -5,17 +5,17 @@ import java.util.OptionalLong;
 import org.apiguardian.api.API;
 
 /**
- * An operation with its class. Every figure about clients is computed from these entries.
+ * An operation with its accounting class. All client-side metrics are computed from these.
  *
  * @param counted whether it is in the denominator of availability
  * @param cutOffAfter for an operation that the end of the load, the fault phase or the run cut off:
- *     how long it, or the oldest one ahead of it at its client, had been due; nanoseconds
+ *     how long it, or the oldest one ahead of it at its client, had been scheduled; nanoseconds
  */
 @API(status = API.Status.STABLE)
 public record LedgerEntry(
     Operation operation, OperationClass type, boolean counted, OptionalLong cutOffAfter) {
 
-  /** The entry of an operation that ended by itself, classified by its outcome. */
+  /** Returns the entry of an uninterrupted operation, classified by its outcome. */
   public static LedgerEntry of(Operation operation) {
     return of(operation, classOf(operation));
   }
@@ -43,27 +43,27 @@ public record LedgerEntry(
     return OperationClass.TIMED_OUT;
   }
 
-  /** Whether it counts for availability. */
+  /** Returns whether the operation counts as a success for availability. */
   public boolean succeeded() {
     return type == OperationClass.SUCCEEDED;
   }
 
-  /** Whether it counts against availability. */
+  /** Returns whether the operation counts against availability. */
   public boolean isLost() {
     return counted && !succeeded();
   }
 
-  /** Whether it is lost and ended in a wait rather than an error, so its latency has no bound. */
+  /** Returns whether the operation was lost without a response, so its latency is unbounded. */
   public boolean isUnanswered() {
     return isLost() && type != OperationClass.FAILED;
   }
 
-  /** From when it was due until it ended, nanoseconds. */
+  /** Returns the nanoseconds from the operation's scheduled time to its end. */
   public long latency() {
     return operation.completed() - operation.intended();
   }
 
-  /** How its business transaction ended, if it is one and got an answer that counts. */
+  /** Returns the business outcome, if the operation has one and was not cut off. */
   public Optional<BusinessOutcome> businessOutcome() {
     return cutOffAfter.isPresent() ? Optional.empty() : operation.businessOutcome();
   }

@@ -5,16 +5,16 @@ import java.util.Optional;
 import org.apiguardian.api.API;
 
 /**
- * How a number changed in the course of a run, summed over the nodes that were up.
+ * The time series of a gauge, summed over the nodes that were up.
  *
  * @param name what was counted: {@code inDoubt}
- * @param changes in order; several of one moment are kept, and before the first there was nothing
+ * @param changes in time order, including several at one instant; the value is 0 before the first
  * @param comparedAs the heading of its column where systems are compared, if it has one
  */
 @API(status = API.Status.STABLE)
 public record LevelCurve(String name, List<Change> changes, Optional<String> comparedAs) {
   /**
-   * From a moment on there were so many.
+   * The value of the gauge from a given time on.
    *
    * @param time virtual nanoseconds
    */
@@ -24,13 +24,13 @@ public record LevelCurve(String name, List<Change> changes, Optional<String> com
     changes = List.copyOf(changes);
   }
 
-  /** One by which systems are not compared. */
+  /** Creates a time series that is not shown when systems are compared. */
   public LevelCurve(String name, List<Change> changes) {
     this(name, changes, Optional.empty());
   }
 
   /**
-   * How long all that was counted lasted until a moment, taken together: twice as long for two.
+   * Returns the integral of the gauge over time up to {@code until}.
    *
    * @param until virtual nanoseconds
    */

@@ -8,10 +8,10 @@ import org.apiguardian.api.API;
  * One operation of one client, as the client saw it. Times are virtual nanoseconds.
  *
  * @param id number in order of invocation, from 0
- * @param client who asked
+ * @param client the client that issued it
  * @param process the logical process: a client's first is its own, and it gets a new one after each
  *     operation of unknown outcome
- * @param operation what was asked for, a record of the service
+ * @param operation the request, a record of the service
  * @param outcome how it ended; {@link Outcome.Unknown} for one still open at the end of the run
  * @param intended when the workload wanted it to start (before waiting for the client to be free)
  * @param invoked when it started
@@ -27,34 +27,31 @@ public record Operation(
     long intended,
     long invoked,
     long completed) {
-  /**
-   * Why an operation failed whose client was busy until the time limit with others that all
-   * succeeded.
-   */
+  /** The failure reason if the client was busy with successful operations until the timeout. */
   public static final String CLIENT_BUSY = "its client was busy with operations that succeeded";
 
-  /** Why an operation failed whose client a fault had stopped. */
+  /** The failure reason if a fault had stopped the client. */
   public static final String CLIENT_DOWN = "the client is down";
 
-  /** Why an operation failed that waited for its client until its timeout, behind a failure. */
+  /** The failure reason if the operation was queued behind a failure until its timeout. */
   public static final String WAITED_TOO_LONG = "it waited longer than its time limit";
 
-  /** Why an operation failed that was still queued when the load ended. */
+  /** The failure reason if the operation was still queued when the load ended. */
   public static final String LOAD_ENDED = "it still waited for its client when the load ended";
 
-  /** Whether the system did what was asked. A refusal is an answer, but no success. */
+  /** Returns whether the system performed the operation; a refusal is not a success. */
   public boolean succeeded() {
     return outcome instanceof Outcome.Ok<?> && LedgerEntry.of(this).succeeded();
   }
 
-  /** How its business transaction ended, if it is one and got an answer. */
+  /** Returns the business outcome, if the operation is a business transaction with a response. */
   public Optional<BusinessOutcome> businessOutcome() {
     return outcome instanceof Outcome.Ok<?>(Counted result)
         ? result.businessOutcome()
         : Optional.empty();
   }
 
-  /** Whether it failed because its client was busy or down, so that the system was not asked. */
+  /** Returns whether it failed because its client was busy or down, and so was never sent. */
   public boolean isClientsOwn() {
     return isClientBusy()
         || (outcome instanceof Outcome.Failed<?>(String why) && why.equals(CLIENT_DOWN));

@@ -2,7 +2,7 @@ package dev.faultline.history;
 
 import org.apiguardian.api.API;
 
-/** How an operation is accounted for. Each operation that falls due is in exactly one class. */
+/** The accounting class of an operation. Each scheduled operation is in exactly one class. */
 @API(status = API.Status.STABLE)
 public enum OperationClass {
   /** The system did what was asked. */
@@ -17,7 +17,7 @@ public enum OperationClass {
   NEVER_STARTED("neverStarted", "never started"),
   /** It was within its timeout when the run stopped, or when the fault phase ended in a stall. */
   OPEN_AT_END("openAtEnd", "open at the end"),
-  /** Its client crashed before it ended, or was down when it was due. */
+  /** Its client crashed before it ended, or was down when it was scheduled. */
   CLIENT_DIED("clientDied", "client died");
 
   private final String key;
@@ -28,12 +28,12 @@ public enum OperationClass {
     this.label = label;
   }
 
-  /** The name in scenarios and JSON: {@code timedOut}. */
+  /** Returns the name used in scenarios and JSON, such as {@code timedOut}. */
   public String key() {
     return key;
   }
 
-  /** The words after a count: {@code timed out}. */
+  /** Returns the label printed after a count, such as {@code timed out}. */
   public String label() {
     return label;
   }

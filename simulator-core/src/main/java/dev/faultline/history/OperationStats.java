@@ -3,19 +3,18 @@ package dev.faultline.history;
 import org.apiguardian.api.API;
 
 /**
- * What a gate needs to know about a set of operations, in constant space.
+ * The counts and latencies that a gate needs about a set of operations, in constant space.
  *
- * @param latencies of those that succeeded
- * @param unanswered how long those waited that timed out, never started or were still open
+ * @param latencies of the operations that succeeded
+ * @param unanswered the waiting times of operations that timed out, never started or were still
+ *     open
  */
 @API(status = API.Status.STABLE)
 public record OperationStats(ClassCounts counts, Latencies latencies, Latencies unanswered) {
-  /** The statistics of no operations. */
   public static OperationStats empty() {
     return new OperationStats(new ClassCounts(), Latencies.fine(), Latencies.fine());
   }
 
-  /** Adds one more entry. */
   public void add(LedgerEntry entry) {
     counts.add(entry);
     if (entry.succeeded()) {

@@ -9,12 +9,12 @@ import org.apiguardian.api.API;
  */
 @API(status = API.Status.STABLE)
 public sealed interface Outcome<R> {
-  /** It took effect, with this result. */
+  /** The operation took effect and returned this result. */
   record Ok<R>(R result) implements Outcome<R> {}
 
-  /** It certainly had no effect and never will. */
+  /** The operation certainly had no effect and never will. */
   record Failed<R>(String why) implements Outcome<R> {}
 
-  /** It may have taken effect, may still do so, or may never. */
+  /** The outcome is indeterminate: the operation may have taken effect, or may do so later. */
   record Unknown<R>() implements Outcome<R> {}
 }

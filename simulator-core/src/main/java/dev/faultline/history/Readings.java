@@ -11,16 +11,16 @@ import java.util.TreeMap;
 import org.apiguardian.api.API;
 
 /**
- * What a run measured as it went.
+ * The measurements taken during a run.
  *
- * @param period when, as it was planned: the run may have ended before
- * @param tally stands for the history, where none was kept
- * @param servers the load of each that has workers, in order
+ * @param period the planned measurement period; the run may have ended earlier
+ * @param tally the summary that replaces the history if none was kept
+ * @param servers the load of each server that has workers, in order
  * @param groups the load of each group that has such servers, in the order of the system
- * @param severalOpen may a client have several operations open?
- * @param symptoms what facts tell of the harm that faults did
+ * @param severalOpen whether a client may have several operations open
+ * @param symptoms the effects of faults that the nodes' facts show
  * @param kinds what the service calls each kind of operation, by the name of its class
- * @param idleBandwidth has the network a bandwidth that no message was subject to?
+ * @param idleBandwidth whether the network has a bandwidth limit that applied to no message
  * @param ledger what is needed beside the history to classify its operations
  */
 @API(status = API.Status.STABLE)
@@ -35,7 +35,7 @@ public record Readings(
     boolean idleBandwidth,
     LedgerContext ledger) {
 
-  /** Of a run with a history, without a warm-up and without workers. */
+  /** The readings of a run with a history, no warm-up and no workers. */
   public static final Readings NONE =
       new Readings(Period.NEVER, Optional.empty(), List.of(), List.of(), false);
 
@@ -45,7 +45,7 @@ public record Readings(
     kinds = Collections.unmodifiableSortedMap(new TreeMap<>(kinds));
   }
 
-  /** Those of a run without faults, in which every operation ended by itself. */
+  /** Creates the readings of a fault-free run in which no operation was interrupted. */
   public Readings(
       Period period,
       Optional<Tally> tally,
@@ -67,7 +67,7 @@ public record Readings(
         LedgerContext.none());
   }
 
-  /** Those without symptoms and kinds. */
+  /** Creates readings without symptoms or operation kinds. */
   public Readings(
       Period period,
       Optional<Tally> tally,
@@ -77,12 +77,12 @@ public record Readings(
     this(period, tally, servers, groups, severalOpen, Symptoms.NONE, new TreeMap<>(), false);
   }
 
-  /** Has the run a warm-up or workers? Then people ask for means, as queueing theory does. */
+  /** Returns whether the run has a warm-up or workers; reports then show queueing means too. */
   public boolean isAboutLoad() {
     return period.from() > 0 || !servers.isEmpty();
   }
 
-  /** The server whose workers had least time to spare; among those with none, the longest queue. */
+  /** Returns the server with the highest utilisation; ties go to the longest mean queue. */
   public Optional<ServerLoad> busiest() {
     return servers.stream()
         .max(
@@ -95,7 +95,7 @@ public record Readings(
     return ledger.saturation();
   }
 
-  /** The groups that leave out some of the servers. */
+  /** Returns the load of the groups that do not contain all servers. */
   public List<ServerLoad> parts() {
     long workers = servers.stream().mapToLong(ServerLoad::workers).sum();
     return groups.stream().filter(group -> group.workers() < workers).toList();

@@ -11,6 +11,6 @@ import org.apiguardian.api.API;
 @API(status = API.Status.STABLE)
 public record Saturation(NodeId server, double utilisation) {
 
-  /** The least utilisation that counts. */
+  /** The utilisation from which a server counts as saturated. */
   public static final double THRESHOLD = 0.97;
 }

@@ -6,9 +6,8 @@ import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The operations of a fault phase, summed up in slots of a hundredth of a window, in a space that
- * does not grow with their number. Times are virtual nanoseconds, and 0 where there was no such
- * thing.
+ * Aggregates the operations of a fault phase in time slots of a hundredth of a window, in constant
+ * space. Times are virtual nanoseconds; 0 means that the event did not occur.
  */
 @API(status = API.Status.STABLE)
 public final class Slots {
@@ -17,18 +16,17 @@ public final class Slots {
   private final long length;
   private final long until;
 
-  // By the slot in which operations were due.
+  // Indexed by the slot in which operations were scheduled.
   private final long[] succeeded;
   private final long[] failed;
   private final long[] lastEnd;
   private final long[] lastFailure;
   private final long[] failedLast;
 
-  // By the slot in which they ended.
+  // Indexed by the slot in which operations ended.
   private final long[] firstSuccess;
   private final long[] lastSuccess;
 
-  /** None yet. */
   public Slots(Period period) {
     length = lengthIn(period);
     until = period.until();
@@ -42,17 +40,17 @@ public final class Slots {
     lastSuccess = new long[count];
   }
 
-  /** How long a slot is. */
+  /** Returns the length of a slot. */
   public static long lengthIn(Period period) {
     return Math.ceilDiv(period.window(), PER_WINDOW);
   }
 
-  /** Adds an operation if it counts for availability; the order changes nothing. */
+  /** Adds an operation if it counts for availability; the order of calls does not matter. */
   public void add(Operation operation) {
     add(LedgerEntry.of(operation));
   }
 
-  /** The same for an operation whose class is known. */
+  /** Adds a classified operation if it counts for availability. */
   public void add(LedgerEntry entry) {
     Operation operation = entry.operation();
     if (operation.intended() >= until || !entry.counted()) {
@@ -86,7 +84,7 @@ public final class Slots {
     }
   }
 
-  /** The slot of a moment. */
+  /** Returns the slot that contains a time. */
   public int at(long time) {
     return (int) (time / length);
   }
@@ -101,32 +99,32 @@ public final class Slots {
     return slot * length;
   }
 
-  /** How many of those due in a slot succeeded. */
+  /** Returns how many operations scheduled in a slot succeeded. */
   public long succeeded(int slot) {
     return succeeded[slot];
   }
 
-  /** How many of them did not, without those that were still open when the run was cut off. */
+  /** Returns how many operations of a slot failed, excluding those open at the cut-off. */
   public long failed(int slot, long cutOff) {
     return failed[slot] - (lastFailure[slot] == cutOff ? failedLast[slot] : 0);
   }
 
-  /** When the last of them ended. */
+  /** Returns when the last operation scheduled in a slot ended. */
   public long lastEnd(int slot) {
     return lastEnd[slot];
   }
 
-  /** When the last of them ended that did not succeed. */
+  /** Returns when the last unsuccessful operation scheduled in a slot ended. */
   public long lastFailure(int slot) {
     return lastFailure[slot];
   }
 
-  /** The first moment of a slot at which an operation succeeded, whenever it was due. */
+  /** Returns the first time in a slot at which any operation succeeded. */
   public long firstSuccess(int slot) {
     return firstSuccess[slot];
   }
 
-  /** The last such moment. */
+  /** Returns the last time in a slot at which any operation succeeded. */
   public long lastSuccess(int slot) {
     return lastSuccess[slot];
   }

@@ -9,8 +9,8 @@ import java.util.TreeMap;
 import org.apiguardian.api.API;
 
 /**
- * What the facts of a run tell of the harm that faults did. Each part is empty where the system
- * does not tell.
+ * The effects of faults that the facts of a run show. A component is empty if the system does not
+ * report it.
  *
  * @param writesUnsettled acknowledged writes that had not reached their servers at the end
  * @param escalations how often a business transaction was set aside
@@ -22,11 +22,11 @@ public record Symptoms(
     Optional<Counts> writesLost,
     long writesUnsettled,
     long escalations) {
-  /** Of a system that tells nothing. */
+  /** The symptoms of a system that reports none. */
   public static final Symptoms NONE =
       new Symptoms(Optional.empty(), Optional.empty(), Optional.empty());
 
-  /** Those of a run without unsettled writes and escalations. */
+  /** Creates symptoms without unsettled writes or escalations. */
   public Symptoms(
       Optional<List<Suspicion>> suspicions,
       Optional<Counts> executedTwice,
@@ -34,24 +34,24 @@ public record Symptoms(
     this(suspicions, executedTwice, writesLost, 0, 0);
   }
 
-  /** A node took another for failed, at a moment in virtual nanoseconds. */
+  /** A node suspected another of having failed, at a time in virtual nanoseconds. */
   public record Suspicion(long time, NodeId node, NodeId suspect) {}
 
   /**
-   * How often something happened, by the start of its {@linkplain Slots slot}. Slots are also cut
-   * where a fault begins or ends, and the last has the recovery too.
+   * Event counts by the start of their {@linkplain Slots slot}. Slots are also split where a fault
+   * begins or ends, and the last slot includes the recovery phase.
    */
   public record Counts(SortedMap<Long, Long> bySlot) {
     public Counts {
       bySlot = Collections.unmodifiableSortedMap(new TreeMap<>(bySlot));
     }
 
-    /** In the whole run. */
+    /** Returns the count for the whole run. */
     public long total() {
       return between(0, Long.MAX_VALUE);
     }
 
-    /** In the slots that begin from one moment on and before another. */
+    /** Returns the count in the slots that begin in {@code [from, to)}. */
     public long between(long from, long to) {
       return bySlot.subMap(from, to).values().stream().mapToLong(Long::longValue).sum();
     }

@@ -9,17 +9,17 @@ import java.util.TreeMap;
 import org.apiguardian.api.API;
 
 /**
- * What is left of the operations of a fault phase where no history is kept.
+ * A summary of the operations of a fault phase, for runs that keep no history.
  *
- * @param outcomes of all of them
+ * @param outcomes the outcomes of all operations
  * @param answers how often each {@link Counted} result came
- * @param asked how many were due after the warm-up and count for availability
+ * @param asked how many were scheduled after the warm-up and count for availability
  * @param latencies of those of them that succeeded
- * @param neverStarted how many of them were due after the warm-up and never started
+ * @param neverStarted how many of them were scheduled after the warm-up and never started
  * @param windows over time, the warm-up included
  * @param outages in order
- * @param slots the same over time, finely
- * @param breakdown the same by the classes of the ledger
+ * @param slots the counts over time, at a finer resolution than {@code windows}
+ * @param breakdown the counts by the classes of the ledger
  * @param byClass those of {@code asked}, by the name of the class of the operation
  */
 @API(status = API.Status.STABLE)
@@ -39,10 +39,11 @@ public record Tally(
    * The operations by class.
    *
    * @param classes of all of them
-   * @param clientBusy how many {@linkplain Operation#isClientBusy waited behind successes} in vain
+   * @param clientBusy how many timed out while {@linkplain Operation#isClientBusy queued behind
+   *     successes}
    * @param anyAnswered whether any got a result
-   * @param measured those that were due after the warm-up
-   * @param business the business outcomes of those that were due in each window
+   * @param measured those that were scheduled after the warm-up
+   * @param business the business outcomes of those that were scheduled in each window
    */
   public record Breakdown(
       ClassCounts classes,
@@ -62,30 +63,29 @@ public record Tally(
    *     queued when the load ended
    */
   public record Outcomes(long ok, long failed, long unknown, long clientBusy) {
-    /** All of them. */
     public long total() {
       return ok + failed + unknown + clientBusy;
     }
   }
 
   /**
-   * One stretch of time.
+   * The operations of one time window.
    *
-   * @param due how many were due in it and count for availability
+   * @param due how many were scheduled in it and count for availability
    * @param latencies of those of them that succeeded, then or later
-   * @param completed how many succeeded in it, whenever they were due
+   * @param completed how many succeeded in it, whenever they were scheduled
    */
   public record Window(long due, Latencies latencies, long completed) {}
 
-  /** Of so many operations that were due, at least one, so many succeeded. */
+  /** The number of scheduled operations, at least one, and how many of them succeeded. */
   public record Served(long due, long succeeded) {
-    /** In [0, 1]. */
+    /** Returns the success ratio, in [0, 1]. */
     public double share() {
       return (double) succeeded / due;
     }
   }
 
-  /** From one moment to another, virtual nanoseconds. */
+  /** A time interval in virtual nanoseconds. */
   public record Span(long from, long to) {}
 
   public Tally {
@@ -95,7 +95,7 @@ public record Tally(
     outages = List.copyOf(outages);
   }
 
-  /** One without a breakdown: nothing is known of classes and of the figures of faults. */
+  /** Creates a summary without counts by class or data for fault impacts. */
   public Tally(
       Outcomes outcomes,
       SortedMap<String, Long> answers,
@@ -127,7 +127,7 @@ public record Tally(
             new Disruptions(0, 0, outages)));
   }
 
-  /** One without slots and classes, for a run without faults. */
+  /** Creates a summary without slots or classes, for a fault-free run. */
   public Tally(
       Outcomes outcomes,
       SortedMap<String, Long> answers,

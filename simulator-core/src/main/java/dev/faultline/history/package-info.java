@@ -1,4 +1,4 @@
-/** What clients asked for and what they saw: operations, outcomes, histories. */
+/** The client-side record of a run: operations, outcomes, histories and their summaries. */
 @API(status = API.Status.INTERNAL)
 @NullMarked
 package dev.faultline.history;

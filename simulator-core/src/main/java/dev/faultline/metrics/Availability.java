@@ -12,8 +12,8 @@ import java.util.List;
 import org.apiguardian.api.API;
 
 /**
- * How many of the operations that were due succeeded, over the whole run and over time. Times are
- * virtual nanoseconds. Only {@linkplain LedgerEntry#counted counted} operations are in it.
+ * The share of scheduled operations that succeeded, in total and over time. Times are virtual
+ * nanoseconds. Only {@linkplain LedgerEntry#counted counted} operations are included.
  *
  * @param due operations that the workload wanted to start before the end
  * @param succeeded those of them that succeeded, however late
@@ -30,7 +30,7 @@ public record Availability(
   }
 
   /**
-   * Measures the operations that were due before a moment.
+   * Measures the operations scheduled before {@code until}.
    *
    * @param until virtual nanoseconds
    */
@@ -39,8 +39,8 @@ public record Availability(
   }
 
   /**
-   * Measures a run that may have ended before its time. What is no outage of the whole run is none
-   * of its beginning.
+   * Measures a run that may have ended early. The minimum outage length follows from the planned
+   * duration, so that a prefix has no outages that the whole run would not have.
    *
    * @param until virtual nanoseconds
    * @param planned how long it would have been, virtual nanoseconds
@@ -50,7 +50,7 @@ public record Availability(
   }
 
   /**
-   * Measures the operations that were due before a moment.
+   * Measures the operations scheduled before {@code until}, in the given windows.
    *
    * @param until virtual nanoseconds
    * @param windows that cover the time until then
@@ -59,7 +59,7 @@ public record Availability(
     return of(history, until, windows, Windows.of(until).length());
   }
 
-  /** A history alone has no faults and no baseline, so the shortest outage is given. */
+  /** Takes the minimum outage length as an argument, because a bare history has no baseline. */
   private static Availability of(
       List<Operation> history, long until, Windows windows, long shortestOutage) {
     ClassCounts counts = new ClassCounts();
@@ -91,7 +91,7 @@ public record Availability(
         outagesAfter(warmUp, found));
   }
 
-  /** What is left of the outages after a warm-up. */
+  /** Returns the outages clipped to the time after the warm-up. */
   static List<Outage> outagesAfter(long warmUp, Disruptions found) {
     return found.outages().stream()
         .filter(outage -> outage.to() > warmUp)
@@ -102,7 +102,7 @@ public record Availability(
   /**
    * The counts of a run's history in any windows, for charts.
    *
-   * @param until operations that were due later are left out, virtual nanoseconds
+   * @param until operations that were scheduled later are left out, virtual nanoseconds
    */
   public static List<Counts> perWindow(
       List<Operation> history, LedgerContext ledger, long until, Windows windows) {
@@ -114,13 +114,13 @@ public record Availability(
     return counter.counts();
   }
 
-  /** The share of the operations due that succeeded, in [0, 1]; 1 when none was due. */
+  /** Returns the share of scheduled operations that succeeded; 1 if there were none. */
   public double share() {
     return due == 0 ? 1 : (double) succeeded / due;
   }
 
   /**
-   * How long the outage that was going on at a moment went on, for instance at the end of a fault.
+   * Returns the remaining duration of the outage in progress at a time, such as a fault's end.
    *
    * @return 0 when there was no outage at that moment
    */
@@ -135,9 +135,9 @@ public record Availability(
   /**
    * What happened in one window.
    *
-   * @param due operations that were due in it
+   * @param due operations that were scheduled in it
    * @param succeeded those of them that succeeded, in this window or later
-   * @param completed operations that succeeded in this window, whenever they were due: the
+   * @param completed operations that succeeded in this window, whenever they were scheduled: the
    *     throughput
    */
   public record Counts(long due, long succeeded, long completed) {}
@@ -145,8 +145,9 @@ public record Availability(
   /**
    * A time after the first fault in which operations waited or failed and none succeeded, at least
    * as long as the {@linkplain Disruptions#outageThreshold outage threshold}. It begins when the
-   * first of them is due, or with the last success, and ends with the next success; without one,
-   * when the last of them is given up. An operation that a later one has overtaken starts none.
+   * first of them is scheduled, or with the last success, and ends with the next success; without
+   * one, when the last of them is given up. An operation that a later one has overtaken starts
+   * none.
    *
    * @param from virtual nanoseconds
    * @param to virtual nanoseconds, after {@code from}; the end of the measurement for an outage

@@ -19,14 +19,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Of the operations that were due in the fault phase at least this share succeeds. Undecided when
- * none was due, or the share is met although some never started.
+ * A gate that requires at least this share of the fault phase's operations to succeed. It is
+ * undecided if none was scheduled, or if the share is met although some never started.
  *
  * @param of only operations of the kind with this name count
  */
 @About("Least share of the operations that succeed.")
 public record AvailabilityThreshold(Share atLeast, Optional<String> of) implements Validation {
-  /** For operations of all kinds. */
+  /** Creates a gate on operations of all kinds. */
   public AvailabilityThreshold(Share atLeast) {
     this(atLeast, Optional.empty());
   }
@@ -48,33 +48,34 @@ public record AvailabilityThreshold(Share atLeast, Optional<String> of) implemen
     Optional<Tally.Served> served =
         of.isEmpty() ? served(stats) : Optional.ofNullable(traffic.byKind().get(of.get()));
     if (served.isEmpty()) {
-      return Measured.nothing(
+      return ThresholdResults.undecided(
           "no operation"
               + ofKind()
               + " was due"
-              + Measured.afterWarmUp(ending)
+              + ThresholdResults.afterWarmUp(ending)
               + (of.isEmpty() && stats.counts().total() > 0
                   ? " that counts for availability"
                   : ""));
     }
-    GateReading reading = read(served.get(), stats, traffic.disruptions());
+    GateMeasurement reading = read(served.get(), stats, traffic.disruptions());
     if (of.isEmpty()) {
       reading =
-          reading.saying(Measured.with(reading.words(), List.of(longestOutage(traffic, ending))));
+          reading.withText(
+              ThresholdResults.with(reading.words(), List.of(longestOutage(traffic, ending))));
     }
     reading = reading.onAppliedLoad(stats, ending.readings());
-    OmittedLoad omitted = OmittedLoad.of(ending);
+    CoordinatedOmission omitted = CoordinatedOmission.of(ending);
     reading = byTime(omitted.limit(reading, tolerated()), omitted, omitted.measured());
-    return GateDoubts.ofLoad(reading.judgement(name(), expected(), ending), ending);
+    return PassDowngrades.ifOnlyRefusals(reading.judgement(name(), expected(), ending), ending);
   }
 
-  /** Buckets do not tell the kinds of operation apart. */
-  private GateReading byTime(GateReading reading, OmittedLoad omitted, Span span) {
+  /** Checks time-weighted losses, unless the gate is for one kind, which buckets do not track. */
+  private GateMeasurement byTime(GateMeasurement reading, CoordinatedOmission omitted, Span span) {
     return of.isEmpty() ? omitted.limitLosses(reading, tolerated(), span) : reading;
   }
 
-  /** The same limit for any part of a run. */
-  Gate gate(Readings readings, OmittedLoad omitted) {
+  /** Returns this limit in a form that can be evaluated on any span of a run. */
+  Gate gate(Readings readings, CoordinatedOmission omitted) {
     return new Gate(
         expected(),
         tolerated(),
@@ -90,8 +91,8 @@ public record AvailabilityThreshold(Share atLeast, Optional<String> of) implemen
     return of.isEmpty() || of.get().equals(readings.kinds().getOrDefault(type, type));
   }
 
-  private GateReading read(Tally.Served served, OperationStats stats, Disruptions found) {
-    GateReading reading = read(served);
+  private GateMeasurement read(Tally.Served served, OperationStats stats, Disruptions found) {
+    GateMeasurement reading = read(served);
     ClassCounts counts = stats.counts();
     boolean lostOnlyAtEnd =
         counts.counted()
@@ -103,13 +104,13 @@ public record AvailabilityThreshold(Share atLeast, Optional<String> of) implemen
         : reading;
   }
 
-  private GateReading read(Tally.Served served) {
-    return new GateReading(
+  private GateMeasurement read(Tally.Served served) {
+    return new GateMeasurement(
         served.share() >= atLeast.value() ? Verdict.PASS : Verdict.VIOLATION,
         served.due(),
         served.share(),
         1 - served.share(),
-        Measured.percent(served.succeeded(), served.due())
+        ThresholdResults.percent(served.succeeded(), served.due())
             + " of "
             + served.due()
             + " operations"
@@ -142,6 +143,6 @@ public record AvailabilityThreshold(Share atLeast, Optional<String> of) implemen
     return Availability.outagesAfter(ending.readings().period().from(), traffic.disruptions())
         .stream()
         .max(Comparator.comparingLong((Outage outage) -> outage.to() - outage.from()))
-        .map(outage -> "longest outage " + Measured.span(outage.from(), outage.to()));
+        .map(outage -> "longest outage " + ThresholdResults.span(outage.from(), outage.to()));
   }
 }

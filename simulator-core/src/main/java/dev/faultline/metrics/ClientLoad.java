@@ -11,17 +11,17 @@ import java.util.Map;
 import org.apiguardian.api.API;
 
 /**
- * Whether the clients of a run had time for what was asked of them. What comes faster than they can
- * take it waits, until it is given up. How many would carry the load is known only from a history
- * of clients that do one operation at a time.
+ * Whether the clients of a run kept up with the offered load; operations that arrive too fast queue
+ * until they time out. The number of clients needed can be estimated only from a history of clients
+ * with one operation at a time.
  *
- * @param clients that had something to do
- * @param rate operations a second that were due, of all clients together
+ * @param clients the number of clients that had operations
+ * @param rate the scheduled operations per second of all clients together
  * @param neverStarted operations that never started because their client was busy with others that
  *     succeeded
- * @param clientsNeeded so many clients carry this rate; 0 when those of the run do, or when it is
- *     not known
- * @param rateCarried so many operations a second the clients of the run carry; infinite when that
+ * @param clientsNeeded the number of clients that would sustain this rate; 0 if there were enough
+ *     or it is unknown
+ * @param rateCarried the operations per second that the run's clients can sustain; infinite if that
  *     was enough
  */
 @API(status = API.Status.STABLE)
@@ -29,15 +29,15 @@ public record ClientLoad(
     int clients, double rate, long neverStarted, int clientsNeeded, double rateCarried) {
   private static final double NANOS_PER_SECOND = 1e9;
 
-  /** How much more clients are tried next. */
+  /** The factor by which the candidate number of clients grows in each step. */
   private static final double STEP = 1.1;
 
-  /** Another run has other luck, so some more than this one would have needed. */
+  /** A safety margin on the estimate, because other seeds may need more clients. */
   private static final double MARGIN = 1.25;
 
-  /** What one client had to do. */
+  /** The load and timings of one client. */
   private static final class Client {
-    private final LighterLoad load = new LighterLoad();
+    private final ReducedLoadModel load = new ReducedLoadModel();
     private final List<Long> taken = new ArrayList<>();
     private int judged;
     private int neverStarted;
@@ -61,9 +61,7 @@ public record ClientLoad(
       }
     }
 
-    /**
-     * Either too much was given up, or what still waits at the end is more than it has time for.
-     */
+    /** Returns whether operations expired in the queue, or the final queue shows overload. */
     private boolean isOverloaded(long until) {
       return neverStarted > 0
           || (judged < load.count() && hasWaited && load.count() * (double) median(taken) >= until);
@@ -71,11 +69,11 @@ public record ClientLoad(
   }
 
   /**
-   * Measures.
+   * Measures the clients' load from a history.
    *
-   * @param due the operations as they were due
+   * @param due the operations as they were scheduled
    * @param history every operation, by invocation
-   * @param until operations that were due later are left out, virtual nanoseconds
+   * @param until operations that were scheduled later are left out, virtual nanoseconds
    */
   public static ClientLoad of(List<PlannedOperation> due, List<Operation> history, long until) {
     Map<NodeId, Client> clients = new LinkedHashMap<>();
@@ -115,12 +113,12 @@ public record ClientLoad(
         clients.size(), rate, neverStarted, needed, rate * clients.size() / needed);
   }
 
-  /** Where no more clients are needed, or nobody can tell how many. */
+  /** Returns a result for runs in which no more clients are needed, or the number is unknown. */
   public static ClientLoad withoutEstimate(int clients, double rate, long neverStarted) {
     return new ClientLoad(clients, rate, neverStarted, 0, Double.POSITIVE_INFINITY);
   }
 
-  /** So many that each of those without time would have had time for what then is its part. */
+  /** Estimates the number of clients at which every overloaded client would keep up. */
   private static int clientsNeeded(int clients, List<Client> overloaded) {
     int most =
         clients * overloaded.stream().mapToInt(client -> client.load.count()).max().orElse(1);
@@ -132,7 +130,7 @@ public record ClientLoad(
   }
 
   private static boolean areEnough(double share, List<Client> overloaded) {
-    return overloaded.stream().allMatch(client -> client.load.isCarried(share));
+    return overloaded.stream().allMatch(client -> client.load.canSustain(share));
   }
 
   private static long median(List<Long> values) {
@@ -140,7 +138,7 @@ public record ClientLoad(
     return sorted.length == 0 ? 0 : sorted[(sorted.length - 1) / 2];
   }
 
-  /** Was more asked of the clients than they have time for? */
+  /** Returns whether the load exceeded what the clients could sustain. */
   public boolean isTooMuch() {
     return clientsNeeded > 0;
   }

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 
-/** Traffic by what was counted of it. */
+/** The traffic statistics of a run that only counted its operations. */
 record CountedTraffic(Tally tally, Readings readings) implements Traffic {
   @Override
   public Tally.Breakdown breakdown() {

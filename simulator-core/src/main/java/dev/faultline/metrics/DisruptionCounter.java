@@ -16,23 +16,23 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Computes the {@link Disruptions} of a run from entries that arrive in the order in which they
- * ended. What is normal is learned before the first fault only, so nothing that happens later, and
- * not the length of the run, moves a figure. Times are virtual nanoseconds.
+ * Computes the {@link Disruptions} of a run from entries in order of completion. The latency
+ * baseline is learned only before the first fault, so neither later events nor the length of the
+ * run change it. Times are virtual nanoseconds.
  */
 final class DisruptionCounter {
   private static final long SECOND = 1_000_000_000;
-  private static final long LEAST_THRESHOLD = SECOND / 10;
+  private static final long MIN_THRESHOLD = SECOND / 10;
   private static final long THRESHOLD_WITHOUT_BASELINE = SECOND;
 
-  /** Bounds the memory of a run of days: beyond so many seconds, buckets grow. */
-  private static final long MOST_BUCKETS = 20_000;
+  /** The maximum number of buckets; longer runs get longer buckets, to bound memory. */
+  private static final long MAX_BUCKETS = 20_000;
 
-  /** About a quarter of a second, as a power of two. */
+  /** The shift that maps a time to its cache slot of about a quarter of a second. */
   private static final int RECENT_SHIFT = 28;
 
-  /** With fewer successes after it, a p99 needs those of the warm-up too. */
-  private static final int LEAST_BASELINE = 100;
+  /** With fewer successes after the warm-up than this, the p99 includes those of the warm-up. */
+  private static final int MIN_BASELINE = 100;
 
   private final FaultTimes faults;
   private final long planned;
@@ -40,7 +40,7 @@ final class DisruptionCounter {
   private final boolean closedLoop;
   private final NavigableMap<Long, Long> blocking = new TreeMap<>();
   private final long bucketLength;
-  private final OutageFinder outages = new OutageFinder(LEAST_THRESHOLD);
+  private final OutageFinder outages = new OutageFinder(MIN_THRESHOLD);
   private final RefusalStreaks refusals;
   private final long warmUp;
   private final Latencies baseline = Latencies.coarse();
@@ -49,7 +49,7 @@ final class DisruptionCounter {
   private final NavigableMap<Long, Long> servedAfter = new TreeMap<>();
   private long lastResumed;
 
-  /** Operations of neighbouring buckets end in turn, and a lookup in the tree would show. */
+  /** A cache of recent buckets, which avoids a tree lookup for every operation. */
   private final @Nullable Count[] recent = new Count[64];
 
   private long firstSuccess = Long.MAX_VALUE;
@@ -76,7 +76,7 @@ final class DisruptionCounter {
     }
   }
 
-  /** For a fault phase that is planned to end with a period, and operations with a timeout. */
+  /** Creates a counter for a fault phase that is planned to end with the given period. */
   DisruptionCounter(FaultTimes faults, Period period, long timeout, boolean closedLoop) {
     this.warmUp = period.from();
     this.planned = period.until();
@@ -84,7 +84,7 @@ final class DisruptionCounter {
     this.timeout = Math.min(timeout, planned);
     this.faults = faults;
     this.refusals = new RefusalStreaks(planned);
-    this.bucketLength = SECOND * Math.max(1, Math.ceilDiv(planned, MOST_BUCKETS * SECOND));
+    this.bucketLength = SECOND * Math.max(1, Math.ceilDiv(planned, MAX_BUCKETS * SECOND));
   }
 
   /** Adds an entry of the fault phase. Those that were cut off come last. */
@@ -116,7 +116,7 @@ final class DisruptionCounter {
       if (operation.intended() >= faults.first() && entry.latency() >= threshold()) {
         bucket.slow++;
         bucket.slowNanos += entry.latency();
-        // What it waits from the start of a later fault on is due to that one.
+        // Time spent waiting after a later fault has started is attributed to that fault.
         long until = Math.min(operation.completed(), faults.startAfter(operation.intended()));
         if (until - operation.invoked() >= Math.max(threshold(), timeout / 2)) {
           bucket.waitedUntil = Math.max(bucket.waitedUntil, operation.completed());
@@ -127,7 +127,7 @@ final class DisruptionCounter {
       Count bucket = bucketOf(operation.intended());
       oldestCutOff = Math.max(oldestCutOff, entry.cutOffAfter().orElse(0));
       bucket.lost++;
-      boolean isBrief = !entry.isUnanswered() && entry.latency() < LEAST_THRESHOLD;
+      boolean isBrief = !entry.isUnanswered() && entry.latency() < MIN_THRESHOLD;
       bucket.briefErrorNanos += isBrief ? entry.latency() : 0;
       bucket.interrupted +=
           faults.startAfter(operation.intended()) <= operation.completed() ? 1 : 0;
@@ -136,7 +136,7 @@ final class DisruptionCounter {
     }
   }
 
-  /** Operations that began before the first success waited for the system to start. */
+  /** Adds a success to the baseline, unless it began before the first success (start-up). */
   private void learn(Operation success) {
     firstSuccess = Math.min(firstSuccess, success.completed());
     long took = success.completed() - success.invoked();
@@ -155,7 +155,7 @@ final class DisruptionCounter {
     return entry.cutOffAfter().isPresent() && entry.cutOffAfter().getAsLong() < threshold();
   }
 
-  /** Times are rounded down to a hundredth of a bucket, which bounds the memory. */
+  /** Records how long a loop was blocked, rounded to 1 % of a bucket to bound memory. */
   private void noteBlocking(LedgerEntry entry) {
     long due = entry.operation().intended();
     long from = entry.isLost() ? due : Math.max(due, faults.first());
@@ -167,25 +167,25 @@ final class DisruptionCounter {
     }
   }
 
-  /** An error may come sooner than a hang, and still keep its client from sending. */
+  /** Returns the minimum wait that blocks a client; it is shorter for errors than for successes. */
   private long longWait(LedgerEntry answered) {
-    return answered.isLost() ? LEAST_THRESHOLD : Disruptions.hang(threshold());
+    return answered.isLost() ? MIN_THRESHOLD : Disruptions.hang(threshold());
   }
 
   private static @Nullable Long sumOrNone(Long one, Long other) {
     return one + other == 0 ? null : one + other;
   }
 
-  /** Asked only when the baseline is complete: after the first fault, or the fault phase. */
+  /** Returns the outage threshold; call it only after the first fault or the fault phase. */
   private long threshold() {
     if (finalThreshold == 0) {
-      if (baseline.count() < LEAST_BASELINE) {
+      if (baseline.count() < MIN_BASELINE) {
         baseline.addAll(baselineOfWarmUp);
       }
       finalThreshold =
           baseline.count() == 0
               ? Math.max(THRESHOLD_WITHOUT_BASELINE, 2 * fastestAtStart)
-              : Math.max(LEAST_THRESHOLD, 2 * baseline.percentile(99));
+              : Math.max(MIN_THRESHOLD, 2 * baseline.percentile(99));
     }
     return finalThreshold;
   }
@@ -201,21 +201,22 @@ final class DisruptionCounter {
     return bucket;
   }
 
-  /** The remainder by a constant needs no division, which would show in every operation. */
+  /** Rounds down to a bucket start; the constant divisor avoids a division per operation. */
   private long roundDown(long time) {
     return time - (bucketLength == SECOND ? time % SECOND : time % bucketLength);
   }
 
   /**
-   * The result, once every operation has ended.
+   * Returns the result; call it after every operation has ended.
    *
-   * @param firstActed when the first fault began that had an effect
+   * @param firstEffectiveFault when the first fault began that had an effect
    * @param until the end of the fault phase, as far as the run came
    */
-  Disruptions disruptions(long firstActed, long until) {
+  Disruptions disruptions(long firstEffectiveFault, long until) {
     List<Disruptions.Bucket> all =
         buckets.values().stream().map(count -> bucket(count, until)).toList();
-    List<Tally.Span> found = outages.outages(firstActed, until, threshold(), this::mayBeTail);
+    List<Tally.Span> found =
+        outages.outages(firstEffectiveFault, until, threshold(), this::mayBeTail);
     Map<Long, Long> afterOutages = new TreeMap<>(servedAfter);
     afterOutages.keySet().retainAll(found.stream().map(Tally.Span::to).collect(Collectors.toSet()));
     boolean steadilySlow =
@@ -235,7 +236,7 @@ final class DisruptionCounter {
         refusals.first());
   }
 
-  /** In a closed loop few operations wait in any outage, so their number tells nothing. */
+  /** Returns whether tail latency may explain a gap; a closed loop has too few samples for that. */
   private boolean mayBeTail(long lastSuccess, Tally.Span gap) {
     // The end of the fault phase ends every fault, and disturbs nothing that is measured.
     long change = faults.changeUpTo(Math.min(gap.to(), planned - 1));

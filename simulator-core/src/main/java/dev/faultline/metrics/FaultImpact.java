@@ -7,16 +7,18 @@ import java.util.Optional;
 import org.apiguardian.api.API;
 
 /**
- * What one fault did; {@code docs/reference/figures.md} defines each figure. Times are virtual
+ * The impact of one fault; {@code docs/reference/figures.md} defines each metric. Times are virtual
  * nanoseconds.
  *
- * @param until the end of its stretch: the fault is over, and service is back or no longer awaited
- * @param overlaps did another fault go on with it? What happened then counts for both
- * @param served operations of the stretch that succeeded
- * @param lost those that did not, and those that were open when it struck and did not
- * @param outages as far as they lie in the stretch
- * @param executedTwice until the next fault; empty where the system does not tell
- * @param writesLost likewise
+ * @param until the end of its impact period (stretch): the fault is over, and service is back or no
+ *     longer awaited
+ * @param overlaps whether another fault was active at the same time; effects then count for both
+ * @param served the operations of the impact period that succeeded
+ * @param lost those that did not, including those that were open when the fault was injected
+ * @param outages the outages, clipped to the impact period
+ * @param executedTwice duplicate executions until the next fault; empty if the system does not
+ *     report them
+ * @param writesLost lost writes until the next fault; empty if the system does not report them
  */
 @API(status = API.Status.STABLE)
 public record FaultImpact(
@@ -34,39 +36,37 @@ public record FaultImpact(
     outages = List.copyOf(outages);
   }
 
-  /** That of each fault that did something, in order. */
+  /** Returns the impact of each fault that had an effect, in order. */
   public static List<FaultImpact> of(Ending ending) {
-    return Impacts.of(ending).map(Impacts::all).orElse(List.of());
+    return ImpactAnalysis.perFault(ImpactAnalysis.of(ending));
   }
 
-  /** The share that was served, in [0, 1]; empty of no operations. */
+  /** Returns the share of operations that succeeded, in [0, 1]; empty if there were none. */
   public Optional<Double> share() {
     return served + lost == 0 ? Optional.empty() : Optional.of((double) served / (served + lost));
   }
 
-  /** The outages together. */
+  /** Returns the total duration of the outages. */
   public long outageNanos() {
     return outages.stream().mapToLong(outage -> outage.to() - outage.from()).sum();
   }
 
-  /**
-   * The time to detect as checks and sweeps take it: nobody has to notice a fault without a dip.
-   */
+  /** Returns the time to detect for gates and sweeps; a fault without a dip needs no detection. */
   public TimeTo neededToDetect() {
     return detect.stayedOut() && recover.equals(TimeTo.NO_DIP) ? TimeTo.NO_DIP : detect;
   }
 
-  /** Whether it has no time to recover because the losses of a peak before it hide its own. */
+  /** Returns whether the recovery time is unknown because an earlier loss peak may mask the dip. */
   boolean mayHideDip() {
     return recover.equals(TimeTo.UNTOLD) && served > 0;
   }
 
-  /** How a judgement names its fault. */
+  /** Returns the phrase that names the fault in messages. */
   String inWords() {
     return inWords(fault);
   }
 
   static String inWords(FaultSpan fault) {
-    return "the " + fault.kind() + " fault at " + Measured.time(fault.from());
+    return "the " + fault.kind() + " fault at " + ThresholdResults.time(fault.from());
   }
 }

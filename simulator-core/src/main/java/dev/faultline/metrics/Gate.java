@@ -11,22 +11,22 @@ import java.util.function.Predicate;
 /**
  * A limit on the operations of some span of a run, as a {@link ScopedThreshold} applies it.
  *
- * @param expected the limit in words
+ * @param expected the limit as text
  * @param tolerated the share of operations that may miss it
- * @param covers which operations it is about
- * @param reader judges those; empty where they have no such figure
+ * @param covers selects the operations to which it applies
+ * @param reader evaluates those operations; empty if they have no such metric
  */
 record Gate(
     String expected,
     double tolerated,
     Predicate<LedgerEntry> covers,
-    BiFunction<OperationStats, Span, Optional<GateReading>> reader) {
+    BiFunction<OperationStats, Span, Optional<GateMeasurement>> reader) {
 
-  /** Judges the operations that were due in a span; empty where there is nothing to say. */
-  Optional<GateReading> read(OperationStats stats, Span span, OmittedLoad omitted) {
-    Optional<GateReading> reading = reader.apply(stats, span);
+  /** Evaluates the operations scheduled in a span; empty if there is nothing to measure. */
+  Optional<GateMeasurement> read(OperationStats stats, Span span, CoordinatedOmission omitted) {
+    Optional<GateMeasurement> reading = reader.apply(stats, span);
     if (reading.isEmpty() && omitted.exceeds(tolerated, span)) {
-      return Optional.of(new GateReading(Verdict.UNDECIDED, 0, OmittedLoad.WHY));
+      return Optional.of(new GateMeasurement(Verdict.UNDECIDED, 0, CoordinatedOmission.WHY));
     }
     return reading.map(found -> omitted.limit(found, tolerated, span));
   }

@@ -11,11 +11,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/**
- * Holds a figure of {@link FaultImpact} to a threshold. Undecided where there is no such figure.
- */
+/** A gate on one metric of {@link FaultImpact}; it is undecided if the metric is unavailable. */
 public sealed interface ImpactThreshold extends Validation {
-  /** What it is held to. */
+  /** Returns the limit on the metric. */
   Threshold threshold();
 
   @Override
@@ -41,14 +39,15 @@ public sealed interface ImpactThreshold extends Validation {
       MissedDetections missed = new MissedDetections(threshold, impacts, ending);
       Function<FaultImpact, TimeTo> figure =
           impact -> missed.isSlowAfterLimit(impact) ? impact.detect() : needed(impact, ending);
-      return GateDoubts.ofHiddenDips(
-          GateDoubts.doubted(times(this, ending, impacts, figure, "detection"), missed::doubt),
+      return PassDowngrades.ifDipsMasked(
+          PassDowngrades.downgradeIf(
+              times(this, ending, impacts, figure, "detection"), missed::caveat),
           impacts.stream().filter(impact -> impact.detect().stayedOut()));
     }
 
     /**
-     * Where service came back in time by itself, or a brief fault met no operation, there was
-     * nothing left to notice.
+     * Returns the time to detect, or no value if detection was unnecessary: service recovered in
+     * time by itself, or a brief fault affected no operation.
      */
     private TimeTo needed(FaultImpact impact, Ending ending) {
       boolean isBackInTime =
@@ -76,36 +75,38 @@ public sealed interface ImpactThreshold extends Validation {
 
     @Override
     public Judgement judge(Ending ending) {
-      List<FaultImpact> impacts = FaultImpact.of(ending);
+      Optional<ImpactAnalysis> analysis = ImpactAnalysis.of(ending);
+      List<FaultImpact> impacts = ImpactAnalysis.perFault(analysis);
       Judgement measured = times(this, ending, impacts, FaultImpact::recover, "recovery");
       Judgement judgement =
-          GateDoubts.ofFaults(GateDoubts.ofHiddenDips(measured, impacts.stream()), ending);
+          PassDowngrades.ifUnattributedLosses(
+              PassDowngrades.ifDipsMasked(measured, impacts.stream()), analysis, ending);
       if (judgement.verdict() != Verdict.PASS || !threshold.admits(0)) {
         return judgement;
       }
-      return new UnseenDips(threshold, impacts, ending)
-          .doubt(impact -> true)
-          .or(() -> sharedDip(ending))
-          .map(Measured::nothing)
+      return new HiddenDegradation(threshold, impacts, ending)
+          .caveat(impact -> true)
+          .or(() -> sharedDip(analysis))
+          .map(ThresholdResults::undecided)
           .orElse(judgement);
     }
 
     /** The verdict must not depend on which of two overlapping faults a dip is charged to. */
-    private Optional<String> sharedDip(Ending ending) {
-      return Impacts.of(ending).stream()
-          .flatMap(Impacts::sharedDips)
+    private Optional<String> sharedDip(Optional<ImpactAnalysis> analysis) {
+      return analysis.stream()
+          .flatMap(ImpactAnalysis::sharedDips)
           .filter(shared -> !threshold.admits((double) (shared.to() - shared.fault().from())))
           .findFirst()
           .map(shared ->
               "the dip in "
-                  + Measured.span(shared.from(), shared.to())
+                  + ThresholdResults.span(shared.from(), shared.to())
                   + " is charged to a later fault, but may be due to "
                   + FaultImpact.inWords(shared.fault()));
     }
   }
 
   /** Operations that did not succeed, for the fault with the most. */
-  @About("Operations that did not succeed, for the fault with the most.")
+  @About("The number of operations lost to the worst fault.")
   record RequestsLost(Threshold threshold) implements ImpactThreshold {
     public RequestsLost {
       threshold.require(Threshold.Unit.NUMBER);
@@ -118,15 +119,19 @@ public sealed interface ImpactThreshold extends Validation {
 
     @Override
     public Judgement judge(Ending ending) {
-      OmittedLoad omitted = OmittedLoad.of(ending);
-      List<FaultImpact> impacts = FaultImpact.of(ending);
-      Judgement judgement = GateDoubts.doubted(worst(impacts, ending), () -> carriedOver(impacts));
-      return GateDoubts.doubted(
-          GateDoubts.ofFaults(judgement, ending),
-          () -> Optional.of(OmittedLoad.WHY).filter(why -> omitted.exceeds(0, omitted.measured())));
+      CoordinatedOmission omitted = CoordinatedOmission.of(ending);
+      Optional<ImpactAnalysis> analysis = ImpactAnalysis.of(ending);
+      List<FaultImpact> impacts = ImpactAnalysis.perFault(analysis);
+      Judgement judgement =
+          PassDowngrades.downgradeIf(worst(impacts, ending), () -> carriedOver(impacts));
+      return PassDowngrades.downgradeIf(
+          PassDowngrades.ifUnattributedLosses(judgement, analysis, ending),
+          () ->
+              Optional.of(CoordinatedOmission.WHY)
+                  .filter(why -> omitted.exceeds(0, omitted.measured())));
     }
 
-    /** The next fault ends a stretch, however harmless it is, and inherits its losses. */
+    /** Sums losses across faults without a recovery between them, which could split the count. */
     private Optional<String> carriedOver(List<FaultImpact> impacts) {
       long lost = 0;
       for (FaultImpact impact : impacts) {
@@ -148,11 +153,11 @@ public sealed interface ImpactThreshold extends Validation {
           .filter(impact -> impact.share().isPresent())
           .max(Comparator.comparingLong(FaultImpact::lost))
           .map(worst -> count(this, ending, worst.lost(), "requests lost to " + worst.inWords()))
-          .orElse(Measured.nothing("no fault met an operation"));
+          .orElse(ThresholdResults.undecided("no fault affected an operation"));
     }
   }
 
-  /** Requests of the run that took effect more than once. */
+  /** A gate on the number of requests in the run that took effect more than once. */
   @About("Requests of the run that took effect more than once.")
   record ExecutedTwice(Threshold threshold) implements ImpactThreshold {
     public ExecutedTwice {
@@ -166,12 +171,12 @@ public sealed interface ImpactThreshold extends Validation {
 
     @Override
     public Judgement judge(Ending ending) {
-      return GateDoubts.doubted(
+      return PassDowngrades.downgradeIf(
           total(this, ending, Symptoms::executedTwice, "requests executed twice"),
           () -> stillWaiting(ending));
     }
 
-    /** A server that is paused or cut off executes its copies when the fault ends. */
+    /** Returns a caveat if a paused or partitioned server may still execute duplicates later. */
     private static Optional<String> stillWaiting(Ending ending) {
       return FaultImpact.of(ending).stream()
           .filter(impact -> ending.end() <= ending.duration() && !impact.fault().takesNodesDown())
@@ -181,8 +186,8 @@ public sealed interface ImpactThreshold extends Validation {
     }
   }
 
-  /** Writes of the run that were acknowledged and then given up. */
-  @About("Writes of the run that were acknowledged and then given up.")
+  /** A gate on the number of writes in the run that were acknowledged and then lost. */
+  @About("Writes of the run that were acknowledged and then lost.")
   record WritesLost(Threshold threshold) implements ImpactThreshold {
     public WritesLost {
       threshold.require(Threshold.Unit.NUMBER);
@@ -195,12 +200,12 @@ public sealed interface ImpactThreshold extends Validation {
 
     @Override
     public Judgement judge(Ending ending) {
-      return GateDoubts.doubted(
+      return PassDowngrades.downgradeIf(
           total(this, ending, Symptoms::writesLost, "acknowledged writes lost"),
           () -> uncounted(ending));
     }
 
-    /** A loss shows only when a server takes over, and only in the logs that are left. */
+    /** Returns a caveat if losses may be hidden: they show only on failover, in surviving logs. */
     private static Optional<String> uncounted(Ending ending) {
       long unsettled = ending.readings().symptoms().writesUnsettled();
       if (unsettled > 0) {
@@ -223,7 +228,7 @@ public sealed interface ImpactThreshold extends Validation {
     }
   }
 
-  /** What stayed out for less than the limit might still have come in time, and decides nothing. */
+  /** Checks the worst time; an event that was awaited for less than the limit is inconclusive. */
   private static Judgement times(
       ImpactThreshold check,
       Ending ending,
@@ -233,25 +238,25 @@ public sealed interface ImpactThreshold extends Validation {
     List<FaultImpact> impacts =
         all.stream().filter(impact -> !figure.apply(impact).equals(TimeTo.UNTOLD)).toList();
     if (impacts.isEmpty()) {
-      return Measured.nothing("no fault has a time of " + what);
+      return ThresholdResults.undecided("no fault has a time of " + what);
     }
     Threshold limit = check.threshold();
-    Comparator<TimeTo> gravity =
+    Comparator<TimeTo> severity =
         Comparator.comparing((TimeTo time) -> misses(limit, time))
             .thenComparing(TimeTo::stayedOut)
             .thenComparingLong(TimeTo::nanos);
-    FaultImpact worst = Collections.max(impacts, Comparator.comparing(figure, gravity));
+    FaultImpact worst = Collections.max(impacts, Comparator.comparing(figure, severity));
     TimeTo time = figure.apply(worst);
     String words =
         worst.inWords()
             + ": "
             + (time.stayedOut() ? "no " + what + " within " : what + " after ")
-            + Measured.time(time.nanos());
+            + ThresholdResults.time(time.nanos());
     if (time.stayedOut()
         && limit.admits((double) time.nanos()) != limit.admits(Double.POSITIVE_INFINITY)) {
-      return Measured.nothing(words + ", too short to tell");
+      return ThresholdResults.undecided(words + ", too short to decide");
     }
-    return Measured.judgement(
+    return ThresholdResults.judgement(
         check.name(),
         !misses(limit, time),
         impacts.size(),
@@ -272,12 +277,12 @@ public sealed interface ImpactThreshold extends Validation {
     return figure
         .apply(ending.readings().symptoms())
         .map(counts -> count(check, ending, counts.total(), what))
-        .orElse(Measured.nothing("the system does not tell of " + what));
+        .orElse(ThresholdResults.undecided("the system does not report " + what));
   }
 
   private static Judgement count(ImpactThreshold check, Ending ending, long count, String what) {
     Threshold limit = check.threshold();
-    return Measured.judgement(
+    return ThresholdResults.judgement(
         check.name(),
         limit.admits((double) count),
         1,

@@ -26,14 +26,14 @@ final class KindCounter {
     }
   }
 
-  /** By the name of the class. */
+  /** Returns the counts by the operation's Java class name. */
   SortedMap<String, Tally.Served> counts() {
     SortedMap<String, Tally.Served> counts = new TreeMap<>();
     byName.forEach((name, count) -> counts.put(name, new Tally.Served(count.due, count.succeeded)));
     return counts;
   }
 
-  /** The same by what the service calls each kind. */
+  /** Re-keys counts from Java class names to the service's names for the operation kinds. */
   static SortedMap<String, Tally.Served> named(
       SortedMap<String, Tally.Served> counts, Readings readings) {
     SortedMap<String, Tally.Served> named = new TreeMap<>();

@@ -11,7 +11,7 @@ import org.apiguardian.api.API;
 /**
  * How long successful operations took, from when the workload wanted them to start until they
  * ended, in virtual nanoseconds. Waiting for a busy client counts, so a stall delays everything
- * that was due in it ("coordinated omission" does not hide it).
+ * that was scheduled in it ("coordinated omission" does not hide it).
  *
  * <p>Quantiles are rounded up by at most 0.1 %; {@code max} is exact.
  *
@@ -20,7 +20,7 @@ import org.apiguardian.api.API;
 @API(status = API.Status.STABLE)
 public record Latency(long count, long p50, long p90, long p95, long p99, long max) {
 
-  /** The usual quantiles; empty of no operations. */
+  /** Returns the standard quantiles; empty if there are no operations. */
   public static Optional<Latency> of(Latencies all) {
     return all.count() == 0
         ? Optional.empty()
@@ -35,7 +35,7 @@ public record Latency(long count, long p50, long p90, long p95, long p99, long m
   }
 
   /**
-   * Summarises the operations that were due before a moment.
+   * Summarises the operations scheduled before {@code until}.
    *
    * @param until virtual nanoseconds
    * @return empty when none of them succeeded
@@ -47,9 +47,10 @@ public record Latency(long count, long p50, long p90, long p95, long p99, long m
   }
 
   /**
-   * Summarises the operations that were due in each window.
+   * Summarises the operations that were scheduled in each window.
    *
-   * @return one element for each window; empty where no operation that was due in it succeeded
+   * @return one element for each window; empty where no operation that was scheduled in it
+   *     succeeded
    */
   public static List<Optional<Latency>> perWindow(List<Operation> history, Windows windows) {
     long until = windows.start(windows.count());

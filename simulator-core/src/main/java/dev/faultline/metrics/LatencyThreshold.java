@@ -12,17 +12,16 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * A quantile of the latency of the operations that were due in the fault phase. One that got no
- * answer counts with the time that it waited, or a system would gain by giving up its slowest.
- * Undecided when there is none, when some never started, or when the verdict depends on how much
- * longer the unanswered ones would have taken.
+ * A gate on a latency quantile of the fault phase's operations. An unanswered operation counts with
+ * the time that it waited, so that dropping slow requests does not help. The gate is undecided if
+ * there are no operations, some never started, or the verdict depends on the unanswered ones.
  *
- * @param quantile which one
- * @param threshold what it is held to, a duration
+ * @param quantile the quantile to check
+ * @param threshold the limit, a duration
  */
 @About("A quantile of the latency, or its mean.")
 public record LatencyThreshold(Quantile quantile, Threshold threshold) implements Validation {
-  /** The quantiles that a latency can be held to, and the mean. */
+  /** The latency statistics that can be gated: quantiles and the mean. */
   public enum Quantile {
     P50,
     P90,
@@ -31,7 +30,7 @@ public record LatencyThreshold(Quantile quantile, Threshold threshold) implement
     MAX,
     MEAN;
 
-    /** The name in scenarios: {@code p99}. */
+    /** Returns the name used in scenarios, such as {@code p99}. */
     public String key() {
       return name().toLowerCase(Locale.ROOT);
     }
@@ -71,15 +70,17 @@ public record LatencyThreshold(Quantile quantile, Threshold threshold) implement
 
   @Override
   public Judgement judge(Ending ending) {
-    OmittedLoad omitted = OmittedLoad.of(ending);
+    CoordinatedOmission omitted = CoordinatedOmission.of(ending);
     return read(Traffic.of(ending).measured(), omitted.measured(), ending.readings())
         .map(reading -> omitted.limit(reading, tolerated()))
         .map(reading -> reading.judgement(name(), threshold.toString(), ending))
-        .map(judgement -> GateDoubts.ofLoad(judgement, ending))
-        .orElseGet(() -> Measured.nothing("no operation succeeded" + Measured.afterWarmUp(ending)));
+        .map(judgement -> PassDowngrades.ifOnlyRefusals(judgement, ending))
+        .orElseGet(() ->
+            ThresholdResults.undecided(
+                "no operation succeeded" + ThresholdResults.afterWarmUp(ending)));
   }
 
-  /** The same limit for any part of a run. */
+  /** Returns this limit in a form that can be evaluated on any span of a run. */
   Gate gate(Readings readings) {
     return new Gate(
         threshold.toString(),
@@ -93,8 +94,8 @@ public record LatencyThreshold(Quantile quantile, Threshold threshold) implement
     return (100 - quantile.percent()) / 100.0;
   }
 
-  /** Judges some operations; empty where none has a latency. */
-  private Optional<GateReading> read(OperationStats stats, Span span, Readings readings) {
+  /** Evaluates a set of operations; empty if none has a latency. */
+  private Optional<GateMeasurement> read(OperationStats stats, Span span, Readings readings) {
     Latencies all = Latencies.fine();
     all.addAll(stats.latencies());
     all.addAll(stats.unanswered());
@@ -107,31 +108,30 @@ public record LatencyThreshold(Quantile quantile, Threshold threshold) implement
     boolean isLowerBound = unanswered > 0 && upperBound(stats) > (double) nanos;
     words +=
         isLowerBound
-            ? "at least " + Measured.time(nanos) + " (" + unanswered + " unanswered)"
-            : Measured.time(nanos);
+            ? "at least " + ThresholdResults.time(nanos) + " (" + unanswered + " unanswered)"
+            : ThresholdResults.time(nanos);
     boolean holds = threshold.admits((double) nanos);
     Verdict verdict = holds ? Verdict.PASS : Verdict.VIOLATION;
     if (isLowerBound && holds != threshold.admits(upperBound(stats))) {
       verdict = Verdict.UNDECIDED;
     }
     double severity = threshold.admits(0) ? (double) nanos : (double) -nanos;
-    GateReading reading =
-        new GateReading(verdict, all.count(), (double) nanos, severity, words, isLowerBound)
+    GateMeasurement reading =
+        new GateMeasurement(verdict, all.count(), (double) nanos, severity, words, isLowerBound)
             .onAppliedLoad(stats, readings);
     double loopNanos =
         (double) readings.ledger().closedLoops() * (double) (span.to() - span.from());
     return Optional.of(
         reading.verdict() == Verdict.PASS && loopNanos > 0 && isMissedByOmitted(all, loopNanos)
-            ? reading.undecided(OmittedLoad.WHY)
+            ? reading.undecided(CoordinatedOmission.WHY)
             : reading);
   }
 
   /**
-   * A closed loop sends few operations while they are slow. Would the limit be missed by operations
-   * that are due at a steady rate, and are as slow as the one in progress then? For a mean they end
-   * with it.
+   * Returns whether the limit would be missed after correcting for coordinated omission: by
+   * operations at a steady rate, each as slow as the one in progress (for a mean, ending with it).
    *
-   * @param loopNanos the time of all loops together
+   * @param loopNanos the total time of all loops
    */
   private boolean isMissedByOmitted(Latencies all, double loopNanos) {
     if (!threshold.admits(0)) {

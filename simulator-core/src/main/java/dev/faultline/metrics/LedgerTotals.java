@@ -16,13 +16,13 @@ public final class LedgerTotals {
   private final OperationStats measured = OperationStats.empty();
   private final DisruptionCounter disruptions;
 
-  /** For a run that notes its faults there as they happen. */
+  /** Creates totals for a run that records its faults in {@code faults} as they happen. */
   public LedgerTotals(Period period, FaultTimes faults) {
     this(period, faults, Long.MAX_VALUE, false);
   }
 
   /**
-   * The same for a known workload.
+   * Creates totals for a workload with a known timeout and loop type.
    *
    * @param timeout of operations, nanoseconds; it bounds the memory
    */
@@ -31,7 +31,7 @@ public final class LedgerTotals {
     this.disruptions = new DisruptionCounter(faults, period, timeout, closedLoop);
   }
 
-  /** Counts an entry; they come in the order in which they ended. */
+  /** Counts an entry; entries must be added in order of completion. */
   public void add(LedgerEntry entry) {
     long due = entry.operation().intended();
     if (due < period.until()) {
@@ -44,13 +44,13 @@ public final class LedgerTotals {
   }
 
   /**
-   * What was counted when the run is over. Times are virtual nanoseconds.
+   * Returns the totals of the finished run. Times are virtual nanoseconds.
    *
-   * @param firstActed when the first fault began that had an effect
+   * @param firstEffectiveFault when the first fault began that had an effect
    * @param business the business outcomes over time, where they were counted
    */
   public Tally.Breakdown breakdown(
-      long end, long firstActed, List<Map<BusinessOutcome, Long>> business) {
+      long end, long firstEffectiveFault, List<Map<BusinessOutcome, Long>> business) {
     return new Tally.Breakdown(
         operations.classes(),
         operations.outcomes(),
@@ -59,6 +59,6 @@ public final class LedgerTotals {
         operations.anyAnswered(),
         measured,
         business,
-        disruptions.disruptions(firstActed, Math.min(end, period.until())));
+        disruptions.disruptions(firstEffectiveFault, Math.min(end, period.until())));
   }
 }

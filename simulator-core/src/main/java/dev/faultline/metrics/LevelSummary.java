@@ -5,18 +5,17 @@ import dev.faultline.history.LevelCurve.Change;
 import org.apiguardian.api.API;
 
 /**
- * How high a level rose in the fault phase, and how long it stayed above zero. A stretch that
- * begins in that phase counts to its end, for what it takes to get rid of something shows only
- * then.
+ * A gauge's maximum in the fault phase, and its longest time above zero. A period that begins in
+ * the fault phase counts to its end, so that the time to drain is included.
  *
  * @param greatest the greatest value
- * @param from when the longest stretch above zero began, virtual nanoseconds
+ * @param from when the longest period above zero began, virtual nanoseconds
  * @param to when it ended; the same moment if there was none
  */
 @API(status = API.Status.STABLE)
 public record LevelSummary(long greatest, long from, long to) {
   /**
-   * Measures a level.
+   * Summarizes a gauge.
    *
    * @param duration length of the fault phase, virtual nanoseconds
    * @param end when the run ended
@@ -36,7 +35,7 @@ public record LevelSummary(long greatest, long from, long to) {
       if (now < duration) {
         greatest = Math.max(greatest, change.value());
       }
-      // What is back in the same moment was never gone.
+      // A drop to zero that is reversed at the same instant does not end the period.
       boolean goesOn = above || now == until;
       above = change.value() > 0 && (goesOn || now < duration);
       since = above && !goesOn ? now : since;

@@ -11,16 +11,16 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * How high a level rises, or how long it stays above zero. Undecided when no node reports it.
+ * A gate on a gauge's maximum or its time above zero; undecided if no node reports it.
  *
- * @param level its name
- * @param measure what of it
- * @param threshold what that is held to
+ * @param level the name of the gauge
+ * @param measure the statistic to check
+ * @param threshold the limit
  */
-@About("A number that nodes report over time.")
+@About("A gauge: a number that nodes report over time.")
 public record LevelThreshold(String level, Measure measure, Threshold threshold)
     implements Validation {
-  /** What a level can be held to. */
+  /** The statistics of a gauge that can be gated. */
   public enum Measure {
     /** The longest time above zero without a break. */
     LASTS(Unit.DURATION),
@@ -33,12 +33,12 @@ public record LevelThreshold(String level, Measure measure, Threshold threshold)
       this.unit = unit;
     }
 
-    /** The name in scenarios: {@code lasts}. */
+    /** Returns the name used in scenarios, such as {@code lasts}. */
     public String key() {
       return name().toLowerCase(Locale.ROOT);
     }
 
-    /** What its limit is. */
+    /** Returns the unit of a limit on this statistic. */
     public Unit unit() {
       return unit;
     }
@@ -64,10 +64,11 @@ public record LevelThreshold(String level, Measure measure, Threshold threshold)
         ending.levels().stream().filter(curve -> curve.name().equals(level)).findFirst();
     return reported
         .map(curve -> judge(curve, ending))
-        .orElseGet(() -> Measured.nothing("no node reported " + level + others(ending.levels())));
+        .orElseGet(() ->
+            ThresholdResults.undecided("no node reported " + level + others(ending.levels())));
   }
 
-  /** The name may be misspelt. */
+  /** Lists the reported gauges, in case the name is misspelt. */
   private static String others(List<LevelCurve> reported) {
     return reported.isEmpty()
         ? ""
@@ -81,7 +82,7 @@ public record LevelThreshold(String level, Measure measure, Threshold threshold)
           case LASTS -> summary.longest();
           case MOST -> summary.greatest();
         };
-    return Measured.judgement(
+    return ThresholdResults.judgement(
         name(),
         threshold.admits(measured),
         curve.changes().size(),
@@ -98,8 +99,8 @@ public record LevelThreshold(String level, Measure measure, Threshold threshold)
         ? level + " is never above 0 for any time"
         : level
             + " is above 0 for "
-            + Measured.time(summary.longest())
+            + ThresholdResults.time(summary.longest())
             + " from "
-            + Measured.time(summary.from());
+            + ThresholdResults.time(summary.from());
   }
 }

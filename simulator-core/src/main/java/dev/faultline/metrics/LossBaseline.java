@@ -7,21 +7,21 @@ import java.util.List;
 /**
  * What a run lost before its first fault, to compare later losses with.
  *
- * @param wholeCalm of all the time from the warm-up on
- * @param isOfPeak whether the background is that of a peak, which hides dips
+ * @param wholeBaseline the loss rate from the warm-up to the first fault
+ * @param isPeak whether the background is that of a peak, which hides dips
  */
-record LossBaseline(Background background, Background wholeCalm, boolean isOfPeak) {
+record LossBaseline(BackgroundLoss background, BackgroundLoss wholeBaseline, boolean isPeak) {
 
   static LossBaseline of(Disruptions found, long warmUp, long firstFault) {
-    Background background = Background.of(found, warmUp, firstFault);
+    BackgroundLoss background = BackgroundLoss.of(found, warmUp, firstFault);
     return new LossBaseline(
         background,
-        Background.ofWholeCalm(found, warmUp, firstFault),
-        background.isOfPeak(found, warmUp, firstFault));
+        BackgroundLoss.ofWholeBaseline(found, warmUp, firstFault),
+        background.isPeak(found, warmUp, firstFault));
   }
 
-  /** Whether some buckets together lose more than either sample, in one of so many tests. */
+  /** Returns whether the buckets lose significantly more than either sample. */
   boolean isExceededBy(List<Bucket> buckets, int tests) {
-    return background.isExceededBy(buckets, tests) || wholeCalm.isExceededBy(buckets, tests);
+    return background.isExceededBy(buckets, tests) || wholeBaseline.isExceededBy(buckets, tests);
   }
 }

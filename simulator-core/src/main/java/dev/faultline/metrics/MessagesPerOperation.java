@@ -5,10 +5,10 @@ import dev.faultline.check.Validation;
 import dev.faultline.values.About;
 
 /**
- * Messages sent in the fault phase for each operation that was due in it and succeeded: what a
- * success costs. Undecided when none succeeded.
+ * A gate on message cost: the messages sent in the fault phase per successful operation. It is
+ * undecided if none succeeded.
  *
- * @param threshold what it is held to, a number
+ * @param threshold the limit, a number
  */
 @About("Messages for each operation that succeeds.")
 public record MessagesPerOperation(Threshold threshold) implements Validation {
@@ -30,14 +30,14 @@ public record MessagesPerOperation(Threshold threshold) implements Validation {
   public Judgement judge(Ending ending) {
     long operations = Traffic.of(ending).outcomes().ok();
     if (operations == 0) {
-      return Measured.nothing("no operation succeeded");
+      return ThresholdResults.undecided("no operation succeeded");
     }
     String measured =
-        Measured.decimal(ending.messages(), operations)
+        ThresholdResults.decimal(ending.messages(), operations)
             + " messages for each of "
             + operations
             + " operations";
-    return Measured.judgement(
+    return ThresholdResults.judgement(
         name(),
         threshold.admits((double) ending.messages() / operations),
         operations,

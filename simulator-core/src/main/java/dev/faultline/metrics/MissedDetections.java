@@ -12,50 +12,50 @@ import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** Signs that a fault did harm that detection within a limit should have ended. */
+/** Finds evidence of lasting harm that detecting a fault within the limit should have ended. */
 final class MissedDetections {
   private final long limit;
   private final List<FaultImpact> impacts;
-  private final Stretches stretches;
+  private final ImpactPeriods periods;
   private final Disruptions found;
-  private final Supplier<UnseenDips> unseenDips;
+  private final Supplier<HiddenDegradation> hiddenDegradation;
   private final NavigableMap<Long, List<Symptoms.Suspicion>> suspicions;
 
   MissedDetections(Threshold limit, List<FaultImpact> impacts, Ending ending) {
     this.limit = (long) limit.limit();
     this.impacts = impacts;
-    this.stretches = new Stretches(impacts, ending.duration());
+    this.periods = new ImpactPeriods(impacts, ending.duration());
     this.found = Traffic.of(ending).disruptions();
-    this.unseenDips = () -> new UnseenDips(limit, impacts, ending);
-    this.suspicions = Impacts.suspicionsByTime(ending);
+    this.hiddenDegradation = () -> new HiddenDegradation(limit, impacts, ending);
+    this.suspicions = ImpactAnalysis.suspicionsByTime(ending);
   }
 
-  /** Retries can turn the losses of an unnoticed fault into slow answers. */
+  /** Returns whether responses stayed slow past the limit; retries can turn losses into delays. */
   boolean isSlowAfterLimit(FaultImpact impact) {
-    // A wait for a busy client is not the system's.
-    return stretches.isSlow(
+    // Time spent queued at a busy client is not attributed to the system.
+    return periods.isSlow(
         found,
         impact,
         impact.fault().from() + limit,
         impact.until(),
-        Stretches.byCount(
+        ImpactPeriods.byCount(
             bucket -> bucket.slowest() >= found.outageThreshold() ? bucket.slow() : 0));
   }
 
-  /** The first such sign, in words. */
-  Optional<String> doubt() {
+  /** Returns the first reason why a pass is inconclusive. */
+  Optional<String> caveat() {
     return partlySuspected().or(this::suspectedLate).or(this::unnoticedHarm);
   }
 
-  /** An unnoticed fault passes because service was back in time, so that has to be certain. */
+  /** Verifies that service recovered in time after each undetected fault, as a pass assumes. */
   private Optional<String> unnoticedHarm() {
-    return unseenDips
+    return hiddenDegradation
         .get()
-        .doubt(impact -> impact.detect().stayedOut() && impact.detect().nanos() > limit)
+        .caveat(impact -> impact.detect().stayedOut() && impact.detect().nanos() > limit)
         .map(why -> "detection may have been needed; " + why);
   }
 
-  /** The first fault that harmed to its end while some of its nodes were never suspected. */
+  /** Finds a fault that did harm until its end while some of its nodes were never suspected. */
   private Optional<String> partlySuspected() {
     return impacts.stream()
         .filter(impact -> affected(impact).size() > 1 && impact.detect().measured().isPresent())
@@ -87,7 +87,7 @@ final class MissedDetections {
         .filter(each -> impact.fault().affected().explains(each.node(), each.suspect()));
   }
 
-  /** One end of a link that suspects the other need not be suspected itself. */
+  /** Counts the affected nodes that were suspected or that suspected the other end of a link. */
   private long suspected(FaultImpact impact) {
     return suspicions(impact)
         .flatMap(each -> Stream.of(each.suspect(), each.node()))
@@ -96,7 +96,7 @@ final class MissedDetections {
         .count();
   }
 
-  /** The time to detect a fault of links goes by its first node, which may not end the harm. */
+  /** Finds a node suspected too late; a link fault's detection time counts only the first node. */
   private Optional<String> suspectedLate() {
     return impacts.stream()
         .filter(impact -> affected(impact).size() > 1)
@@ -111,7 +111,7 @@ final class MissedDetections {
                       + " of "
                       + impact.inWords()
                       + " was suspected only after "
-                      + Measured.time(each.time() - impact.fault().from())
+                      + ThresholdResults.time(each.time() - impact.fault().from())
                       + ", and service was not back within the limit");
         })
         .findFirst();

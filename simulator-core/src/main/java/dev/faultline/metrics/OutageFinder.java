@@ -15,15 +15,15 @@ import java.util.function.LongConsumer;
  * they ended. Times are virtual nanoseconds.
  */
 final class OutageFinder {
-  /** After so long without an operation, nothing shows that the outage went on. */
+  /** After this long without an operation, an outage is no longer assumed to continue. */
   private static final long IDLE = 1_000_000_000;
 
-  /** Under a light load so many slow or failed operations leave a gap without any fault. */
+  /** Under a light load, this many slow or failed operations can leave a gap without a fault. */
   private static final int FEW = 2;
 
   private final long shortest;
 
-  /** Those that no operation can reach any more. */
+  /** The gaps that no later entry can affect. */
   private final List<Gap> settled = new ArrayList<>();
 
   private final Deque<Gap> gaps = new ArrayDeque<>();
@@ -34,16 +34,16 @@ final class OutageFinder {
     private long from;
     private long to = Long.MAX_VALUE;
 
-    /** An operation that was due earlier has been overtaken, so it is a straggler. */
+    /** The latest scheduled time of a success; operations scheduled earlier are stragglers. */
     private long newestServed;
 
     private long firstDue = Long.MAX_VALUE;
     private long lastEnd;
 
-    /** Those of its operations that were lost or slow. */
+    /** The number of operations in the gap that were lost or slow. */
     private int harmed;
 
-    /** When the success was due that ends it. */
+    /** The scheduled time of the success that ends the gap. */
     private long endedByDue;
 
     void add(long due, long end, boolean isHarmed) {
@@ -60,7 +60,7 @@ final class OutageFinder {
     }
   }
 
-  /** Gaps shorter than this are dropped at once. */
+  /** Creates a finder that ignores gaps shorter than {@code shortest}. */
   OutageFinder(long shortest) {
     this.shortest = shortest;
   }
@@ -108,9 +108,9 @@ final class OutageFinder {
   }
 
   /**
-   * Bounds the memory under a sparse load, where nearly every success ends a gap.
+   * Discards short gaps, to bound memory under a sparse load where most successes end one.
    *
-   * @param time every operation that was due before it has ended
+   * @param time every operation that was scheduled before it has ended
    * @param forgotten gets the end of each gap that is no outage
    */
   void forgetShort(long time, long threshold, LongConsumer forgotten) {
@@ -129,9 +129,9 @@ final class OutageFinder {
   }
 
   /**
-   * Those between two moments that last at least a threshold, in order.
+   * Returns the outages between two times that last at least the threshold, in order.
    *
-   * @param mayBeTail can ordinary slow operations explain a gap, given the last success before it?
+   * @param mayBeTail whether tail latency can explain a gap, given the last success before it
    */
   List<Tally.Span> outages(
       long from, long until, long threshold, BiPredicate<Long, Tally.Span> mayBeTail) {

@@ -14,8 +14,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Bounds how many of the operations that were due after the warm-up are in a class, or have a
- * business outcome. Undecided when none was due.
+ * A gate on the number or share of operations in a class, or with a business outcome, after the
+ * warm-up. It is undecided if none was scheduled.
  */
 @About("How many operations, or what share of them, may end in each way.")
 public record OutcomeThreshold(List<Bound> bounds) implements Validation {
@@ -23,7 +23,7 @@ public record OutcomeThreshold(List<Bound> bounds) implements Validation {
    * One limit.
    *
    * @param key one of {@link #keys}
-   * @param threshold a number of operations, or a share of all that were due
+   * @param threshold a number of operations, or a share of all that were scheduled
    */
   public record Bound(String key, Threshold threshold) {
     public Bound {
@@ -35,7 +35,7 @@ public record OutcomeThreshold(List<Bound> bounds) implements Validation {
       }
     }
 
-    /** Whether it asks for so many successes, so that every other class counts against it. */
+    /** Returns whether it sets a minimum of successes, so every other class counts against it. */
     private boolean demandsSuccess() {
       return !threshold.admits(0)
           && (key.equals(OperationClass.SUCCEEDED.key())
@@ -46,7 +46,7 @@ public record OutcomeThreshold(List<Bound> bounds) implements Validation {
       return demandsSuccess() || key.equals(type.key());
     }
 
-    /** The share of operations that may miss it; a number of operations is exact in any loop. */
+    /** Returns the tolerated share of misses; 1 for a count, which is exact in any loop. */
     private double tolerated() {
       if (threshold.unit() != Threshold.Unit.SHARE) {
         return 1;
@@ -73,7 +73,7 @@ public record OutcomeThreshold(List<Bound> bounds) implements Validation {
           || key.equals(OperationClass.TIMED_OUT.key());
     }
 
-    /** The share of all lost operations that count against it. */
+    /** Returns the share of all lost operations that count against this limit. */
     private double partOfLosses(ClassCounts counts) {
       long lost = counts.counted() - counts.of(OperationClass.SUCCEEDED);
       if (demandsSuccess()) {
@@ -124,7 +124,8 @@ public record OutcomeThreshold(List<Bound> bounds) implements Validation {
     OperationStats stats = Traffic.of(ending).measured();
     ClassCounts counts = stats.counts();
     if (counts.total() == 0) {
-      return Measured.nothing("no operation was due" + Measured.afterWarmUp(ending));
+      return ThresholdResults.undecided(
+          "no operation was due" + ThresholdResults.afterWarmUp(ending));
     }
     List<Bound> missed = bounds.stream().filter(bound -> !bound.holds(counts, 0)).toList();
     List<Bound> shown = missed.isEmpty() ? bounds : missed;
@@ -135,13 +136,13 @@ public record OutcomeThreshold(List<Bound> bounds) implements Validation {
                     + " "
                     + bound.count(counts)
                     + " ("
-                    + Measured.percent(bound.count(counts), counts.total())
+                    + ThresholdResults.percent(bound.count(counts), counts.total())
                     + ")")
             .collect(Collectors.joining(", ", "of " + counts.total() + " operations: ", ""));
     String expected =
         shown.stream().map(bound -> bound.threshold().toString()).collect(Collectors.joining(", "));
-    GateReading reading =
-        new GateReading(
+    GateMeasurement reading =
+        new GateMeasurement(
             missed.isEmpty() ? Verdict.PASS : Verdict.VIOLATION, counts.total(), measured);
     for (Bound bound : bounds) {
       long unresolved = unresolved(bound, counts, ending);
@@ -157,7 +158,7 @@ public record OutcomeThreshold(List<Bound> bounds) implements Validation {
       reading = reading.onLiveClients(stats);
     }
     double tolerated = bounds.stream().mapToDouble(Bound::tolerated).min().orElseThrow();
-    OmittedLoad omitted = OmittedLoad.of(ending);
+    CoordinatedOmission omitted = CoordinatedOmission.of(ending);
     reading = omitted.limit(reading, tolerated);
     for (Bound bound : bounds) {
       double part = bound.partOfLosses(counts);
@@ -166,11 +167,13 @@ public record OutcomeThreshold(List<Bound> bounds) implements Validation {
       }
     }
     Judgement judgement = reading.judgement(name(), expected, ending);
-    return sees(OperationClass.REFUSED) ? judgement : GateDoubts.ofLoad(judgement, ending);
+    return sees(OperationClass.REFUSED)
+        ? judgement
+        : PassDowngrades.ifOnlyRefusals(judgement, ending);
   }
 
-  /** The summary counts from the start, and an order that was set aside stays so. */
-  private GateReading withWarmUp(GateReading reading, ClassCounts all) {
+  /** Downgrades a pass if a count fails with the warm-up included, as the summary shows it. */
+  private GateMeasurement withWarmUp(GateMeasurement reading, ClassCounts all) {
     return bounds.stream()
         .filter(bound -> reading.verdict() == Verdict.PASS)
         .filter(bound -> bound.threshold().unit() != Threshold.Unit.SHARE && !bound.holds(all, 0))
@@ -180,11 +183,11 @@ public record OutcomeThreshold(List<Bound> bounds) implements Validation {
                 bound.count(all)
                     + " were "
                     + bound.key()
-                    + " with the warm-up; a share leaves it out"))
+                    + " including the warm-up; a limit in percent excludes it"))
         .orElse(reading);
   }
 
-  /** The operations without an answer that might break a bound, and that no other one covers. */
+  /** Counts unanswered operations that might break a limit and that no other limit covers. */
   private long unresolved(Bound bound, ClassCounts counts, Ending ending) {
     if (!bound.isAboutLoss()) {
       return 0;
@@ -194,9 +197,9 @@ public record OutcomeThreshold(List<Bound> bounds) implements Validation {
       return open
           + (sees(OperationClass.CLIENT_DIED) ? 0 : counts.counted(OperationClass.CLIENT_DIED));
     }
-    // An order goes on when its client has given up or died, and its outcome is in no entry.
+    // An order continues after its client timed out or died, and no entry has its outcome.
     long timedOut = counts.of(OperationClass.TIMED_OUT) - counts.of(BusinessOutcome.COMPENSATED);
-    // One that was due while its client was down was never sent, and its outcome is known.
+    // An order scheduled while its client was down was never sent, so its outcome is known.
     long unknown = Traffic.of(ending).outcomes().unknown();
     long died = Math.min(counts.of(OperationClass.CLIENT_DIED), Math.max(0, unknown - timedOut));
     long escalations = ending.readings().symptoms().escalations();

@@ -4,8 +4,8 @@ import dev.faultline.values.Hash;
 import java.util.Arrays;
 
 /**
- * Notices the second time that a hash comes, in bounded space: there are two tables, and when the
- * newer is full the older is forgotten.
+ * Detects the second occurrence of a key in bounded space. It keeps two hash tables, and drops the
+ * older one when the newer is full.
  */
 final class RecentKeys {
   private static final int FIRST_PLACES = 256;
@@ -19,15 +19,15 @@ final class RecentKeys {
   private long[] older = new long[1];
   private int size;
 
-  /** Remembers at least so many of the latest keys. */
+  /** Creates a set that remembers at least this many of the latest keys. */
   RecentKeys(int remembered) {
     this.remembered = remembered;
   }
 
   /**
-   * Has this key come exactly once before?
+   * Returns whether this key has occurred exactly once before.
    *
-   * @param keep is it to be remembered if it is new?
+   * @param keep whether to remember the key if it is new
    */
   boolean isSecond(long key, boolean keep) {
     long entry = (Hash.mix(key) | USED) & ~REPEATED;

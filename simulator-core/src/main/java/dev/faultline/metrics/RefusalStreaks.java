@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * which they ended. Times are virtual nanoseconds.
  */
 final class RefusalStreaks {
-  /** Even where nine of ten operations are refused, so many in a row are no accident. */
+  /** The streak length that is significant even if nine in ten operations are refused. */
   private static final int LEAST = 100;
 
   private final long shortest;
@@ -19,7 +19,7 @@ final class RefusalStreaks {
   private long from;
   private long refusals;
 
-  /** For a fault phase that is planned to end at a moment. */
+  /** Creates a finder for a fault phase with this planned length. */
   RefusalStreaks(long planned) {
     shortest = planned / 10;
   }

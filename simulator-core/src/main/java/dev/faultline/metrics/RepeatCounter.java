@@ -17,7 +17,7 @@ final class RepeatCounter {
   private final boolean[] keep = new boolean[BATCH];
   private int size;
 
-  /** Remembers at least so many of the latest keys. */
+  /** Creates a counter that remembers at least this many of the latest keys. */
   RepeatCounter(int remembered) {
     seen = new RecentKeys(remembered);
   }

@@ -19,16 +19,16 @@ import java.util.stream.Stream;
  * cannot dilute it.
  *
  * @param gate an {@link AvailabilityThreshold} or a {@link LatencyThreshold}
- * @param window the length of the sliding window; empty for the stretch of each fault
+ * @param window the length of the sliding window; empty for the impact period of each fault
  */
 public record ScopedThreshold(Validation gate, Optional<Duration> window) implements Validation {
-  /** A window slides by this fraction of its length, so no boundary halves an incident. */
+  /** The steps per window length; overlapping windows keep a boundary from halving an incident. */
   private static final int STEPS = 10;
 
-  private static final Comparator<GateReading> SEVERITY =
-      Comparator.comparing((GateReading reading) -> reading.verdict() == Verdict.VIOLATION)
+  private static final Comparator<GateMeasurement> SEVERITY =
+      Comparator.comparing((GateMeasurement reading) -> reading.verdict() == Verdict.VIOLATION)
           .thenComparing(reading -> reading.verdict() == Verdict.UNDECIDED)
-          .thenComparingDouble(GateReading::severity);
+          .thenComparingDouble(GateMeasurement::severity);
 
   public ScopedThreshold {
     if (!(gate instanceof AvailabilityThreshold || gate instanceof LatencyThreshold)) {
@@ -37,7 +37,7 @@ public record ScopedThreshold(Validation gate, Optional<Duration> window) implem
     window.ifPresent(length -> Require.positive("window", length));
   }
 
-  /** The gate itself, with or without a scope around it. */
+  /** Returns the wrapped gate, or the check itself if it has no scope. */
   public static Validation unscoped(Validation check) {
     return check instanceof ScopedThreshold scoped ? scoped.gate() : check;
   }
@@ -49,23 +49,28 @@ public record ScopedThreshold(Validation gate, Optional<Duration> window) implem
 
   @Override
   public Judgement judge(Ending ending) {
-    OmittedLoad omitted = OmittedLoad.of(ending);
+    CoordinatedOmission omitted = CoordinatedOmission.of(ending);
     Gate limit =
         gate instanceof AvailabilityThreshold availability
             ? availability.gate(ending.readings(), omitted)
             : ((LatencyThreshold) gate).gate(ending.readings());
-    SpanReader reader = new SpanReader(limit, omitted, ending);
+    SpanEvaluator reader = new SpanEvaluator(limit, omitted, ending);
     if (window.isPresent()) {
       return worst(windows(window.get().toNanos(), ending), reader)
-          .map(worst -> judgement(worst, limit, ending, plain -> GateDoubts.ofLoad(plain, ending)))
-          .orElseGet(() -> Measured.nothing("no window has an operation to judge"));
+          .map(worst ->
+              judgement(
+                  worst, limit, ending, plain -> PassDowngrades.ifOnlyRefusals(plain, ending)))
+          .orElseGet(() -> ThresholdResults.undecided("no window has an operation to check"));
     }
-    DuringFaults faults = new DuringFaults(gate, reader, ending);
-    UnaryOperator<Judgement> doubts =
-        plain -> GateDoubts.doubted(GateDoubts.ofFaults(plain, ending), faults::doubt);
+    Optional<ImpactAnalysis> analysis = ImpactAnalysis.of(ending);
+    FaultScope faults = new FaultScope(gate, reader, ImpactAnalysis.perFault(analysis), ending);
+    UnaryOperator<Judgement> downgrade =
+        plain ->
+            PassDowngrades.downgradeIf(
+                PassDowngrades.ifUnattributedLosses(plain, analysis, ending), faults::caveat);
     return worst(faults.spans(), reader)
-        .map(worst -> judgement(worst, limit, ending, doubts))
-        .orElseGet(() -> Measured.nothing("no fault met an operation"));
+        .map(worst -> judgement(worst, limit, ending, downgrade))
+        .orElseGet(() -> ThresholdResults.undecided("no fault affected an operation"));
   }
 
   private static Stream<Span> windows(long length, Ending ending) {
@@ -78,21 +83,21 @@ public record ScopedThreshold(Validation gate, Optional<Duration> window) implem
         .mapToObj(from -> new Span(from, from + length));
   }
 
-  private static Optional<Map.Entry<Span, GateReading>> worst(
-      Stream<Span> spans, SpanReader reader) {
+  private static Optional<Map.Entry<Span, GateMeasurement>> worst(
+      Stream<Span> spans, SpanEvaluator reader) {
     return spans
         .flatMap(span -> reader.read(span).map(reading -> Map.entry(span, reading)).stream())
         .max(Map.Entry.comparingByValue(SEVERITY));
   }
 
   private Judgement judgement(
-      Map.Entry<Span, GateReading> worst,
+      Map.Entry<Span, GateMeasurement> worst,
       Gate limit,
       Ending ending,
-      UnaryOperator<Judgement> doubts) {
+      UnaryOperator<Judgement> downgrade) {
     Span span = worst.getKey();
-    GateReading reading = worst.getValue();
-    Judgement judgement = doubts.apply(reading.judgement(name(), limit.expected(), ending));
+    GateMeasurement reading = worst.getValue();
+    Judgement judgement = downgrade.apply(reading.judgement(name(), limit.expected(), ending));
     if (reading.operations() == 0) {
       return judgement;
     }

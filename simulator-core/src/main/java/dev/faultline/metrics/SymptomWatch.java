@@ -26,10 +26,10 @@ import org.jspecify.annotations.Nullable;
 
 /** Collects the {@link Symptoms} of a run from its facts. */
 public final class SymptomWatch implements FactObserver {
-  /** A fault or a lost message can hold a copy of a request back for long. */
+  /** The keys to remember if faults or message loss can delay a duplicate request for long. */
   private static final int REMEMBERED_WITH_FAULTS = 1 << 18;
 
-  /** Otherwise copies follow each other closely, and the keys fit a processor's cache. */
+  /** The keys to remember otherwise: duplicates arrive soon, and this many fit the CPU cache. */
   private static final int REMEMBERED = 1 << 14;
 
   private final long until;
@@ -38,12 +38,12 @@ public final class SymptomWatch implements FactObserver {
   private final Optional<LostWrites> lostWrites;
   private final RepeatCounter executed;
 
-  /** Asking every fact for several interfaces would be slow. */
+  /** The observers by fact class; testing each fact against several interfaces would be slow. */
   private final ClassTable<FactObserver[]> routes = new ClassTable<>(this::route);
 
   private final List<Symptoms.Suspicion> suspicions = new ArrayList<>();
 
-  /** The slot in which each was suspected last; looked up, never iterated. */
+  /** The slot in which each node was last suspected; never iterated. */
   private final Map<NodeId, Long> suspected = new HashMap<>();
 
   private final SortedMap<Long, Long> writesLost = new TreeMap<>();
@@ -53,14 +53,14 @@ public final class SymptomWatch implements FactObserver {
   private @Nullable NodeId leader;
 
   /**
-   * @param detects does the system say that it reports detections? One that reports some need not
+   * @param detects whether the system declares that it reports detections; reporting one implies it
    */
   public SymptomWatch(
       Period period, boolean hasFaults, boolean detects, Optional<LostWrites> lostWrites) {
     this(period, hasFaults, detects, lostWrites, new FaultTimes());
   }
 
-  /** The same for a run that notes its faults there, so that slots are cut at each of them. */
+  /** Creates a collector whose slots are split wherever a fault begins or ends. */
   public SymptomWatch(
       Period period,
       boolean hasFaults,
@@ -106,7 +106,7 @@ public final class SymptomWatch implements FactObserver {
     return route.toArray(FactObserver[]::new);
   }
 
-  /** Of many that suspect the same node at once, the first is kept. */
+  /** Records a suspicion; only the first one of a node in each slot is kept. */
   private void suspects(NodeId node, @Nullable NodeId suspect, long time) {
     detects = true;
     if (suspect != null
@@ -116,7 +116,7 @@ public final class SymptomWatch implements FactObserver {
     }
   }
 
-  /** The load that goes on in the recovery is not measured. */
+  /** Records an execution; requests first executed in the recovery phase are not tracked. */
   private void executed(Effectuation fact, long time) {
     executes = true;
     executed.add(fact.requestKey(), slotOf(time), time < until);
@@ -128,13 +128,13 @@ public final class SymptomWatch implements FactObserver {
     }
   }
 
-  /** Slots grow with the run, so uncut ones would let its length move a fault's figures. */
+  /** Returns the slot start, split at fault changes so that run length does not affect impacts. */
   private long slotOf(long time) {
     long measured = Math.min(time, until - 1);
     return Math.max(measured - measured % slot, faults.changeUpTo(measured));
   }
 
-  /** What was seen so far. */
+  /** Returns the symptoms observed so far. */
   public Symptoms symptoms() {
     return new Symptoms(
         detects ? Optional.of(List.copyOf(suspicions)) : Optional.empty(),

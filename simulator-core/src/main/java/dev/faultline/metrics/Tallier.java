@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Counts operations as they end, in a space that does not grow with their number. */
+/** An operation counter: it summarizes operations as they end, in constant space. */
 public final class Tallier implements Counter {
   private final Period period;
   private final LedgerTotals totals;
@@ -24,15 +24,15 @@ public final class Tallier implements Counter {
   private final Slots slots;
 
   /**
-   * For a run without faults.
+   * Creates a counter for a fault-free run.
    *
-   * @param severalOpen has no effect: figures are defined alike for all clients
+   * @param severalOpen has no effect: metrics are defined identically for all clients
    */
   public Tallier(Period period, boolean severalOpen) {
     this(period, new LedgerTotals(period, new FaultTimes()));
   }
 
-  /** One that adds values over time and by kind to these totals. */
+  /** Creates a counter that feeds these totals and also counts over time and by kind. */
   public Tallier(Period period, LedgerTotals totals) {
     int count = period.windowsBefore(period.until());
     this.period = period;
@@ -56,7 +56,7 @@ public final class Tallier implements Counter {
     add(entry);
   }
 
-  /** Counts an entry; they come in the order in which they ended. */
+  /** Counts an entry; entries must be added in order of completion. */
   public void add(LedgerEntry entry) {
     long due = entry.operation().intended();
     if (due >= period.until()) {
@@ -73,21 +73,21 @@ public final class Tallier implements Counter {
     slots.add(entry);
   }
 
-  /** What was counted when a run without faults is over, at a moment in virtual nanoseconds. */
+  /** Returns the summary of a fault-free run that ended at {@code end}, in virtual nanoseconds. */
   public Tally tally(long end) {
     return tally(end, FaultTimes.NEVER);
   }
 
   /**
-   * What was counted when the run is over. Times are virtual nanoseconds.
+   * Returns the summary of the finished run. Times are virtual nanoseconds.
    *
-   * @param firstActed when the first fault began that had an effect
+   * @param firstEffectiveFault when the first fault began that had an effect
    */
-  public Tally tally(long end, long firstActed) {
+  public Tally tally(long end, long firstEffectiveFault) {
     int count = period.windowsBefore(end);
     List<Availability.Counts> counts = windows.counts();
     Tally.Breakdown breakdown =
-        totals.breakdown(end, firstActed, windows.business().subList(0, count));
+        totals.breakdown(end, firstEffectiveFault, windows.business().subList(0, count));
     OperationStats measured = breakdown.measured();
     return new Tally(
         breakdown.outcomes(),

@@ -7,11 +7,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What a measured value is held to; written {@code < 800ms}, {@code < 9} or {@code <= 5%}.
+ * A limit on a measured value, written {@code < 800ms}, {@code < 9} or {@code <= 5%}.
  *
  * @param comparison how the measured value relates to the limit
  * @param limit in the unit's own measure: nanoseconds, a number, a share in [0, 1]; at least 0
- * @param unit what the limit is
+ * @param unit the unit of the limit
  */
 public record Threshold(Comparison comparison, double limit, Unit unit) {
   private static final Pattern FORM = Pattern.compile("(<=|>=|<|>)\\s*(.+)");
@@ -40,7 +40,7 @@ public record Threshold(Comparison comparison, double limit, Unit unit) {
     }
   }
 
-  /** What a limit is. */
+  /** The unit of a limit. */
   public enum Unit {
     /** A length of virtual time, in nanoseconds. */
     DURATION("a duration such as '< 800ms'"),
@@ -102,7 +102,7 @@ public record Threshold(Comparison comparison, double limit, Unit unit) {
     return this;
   }
 
-  /** Does a measured value, in the unit's own measure, meet the threshold? */
+  /** Returns whether a measured value, in the threshold's unit, meets the threshold. */
   public boolean admits(double measured) {
     return comparison.holds(measured, limit);
   }

@@ -8,22 +8,22 @@ import java.util.stream.Stream;
 import org.apiguardian.api.API;
 
 /**
- * How long after the beginning of a fault it was detected, or service was back.
+ * A time to detect or to recover, measured from the start of a fault.
  *
- * @param nanos virtual; of what did not come, for how long it was awaited
+ * @param nanos virtual nanoseconds; for an event that did not occur, how long it was awaited
  */
 @API(status = API.Status.STABLE)
 public record TimeTo(Kind kind, long nanos) {
   public static final TimeTo UNTOLD = new TimeTo(Kind.UNTOLD, 0);
   public static final TimeTo NO_DIP = new TimeTo(Kind.NO_DIP, 0);
 
-  /** What is known; from harmless to grave. */
+  /** The outcome of the measurement, from least to most severe. */
   public enum Kind {
-    /** The system reports no detections, an order needed none, or no operation was due. */
+    /** There is no value: detections are not reported or not needed, or there was no operation. */
     UNTOLD,
     /** There was nothing to recover from. */
     NO_DIP,
-    /** It came after this time. */
+    /** The event occurred after this time. */
     MEASURED,
     /** Service was not back when the next fault began, or the run was stopped. */
     CUT_SHORT,
@@ -32,7 +32,7 @@ public record TimeTo(Kind kind, long nanos) {
     /** Service was not back at the end of the fault phase. */
     NEVER;
 
-    /** As results write it: {@code no dip}. */
+    /** Returns the label used in results, such as {@code no dip}. */
     public String word() {
       return name().toLowerCase(Locale.ROOT).replace('_', ' ');
     }
@@ -42,17 +42,17 @@ public record TimeTo(Kind kind, long nanos) {
     return new TimeTo(Kind.MEASURED, nanos);
   }
 
-  /** The time, if it came. */
+  /** Returns the time if the event occurred. */
   public Optional<Long> measured() {
     return kind == Kind.MEASURED ? Optional.of(nanos) : Optional.empty();
   }
 
-  /** Was it awaited in vain? */
+  /** Returns whether the event was expected but did not occur. */
   public boolean stayedOut() {
     return kind.compareTo(Kind.MEASURED) > 0;
   }
 
-  /** The longest, unless one was awaited in vain to the end. */
+  /** Returns the worst time: one that never occurred if there is any, otherwise the longest. */
   public static TimeTo worst(Stream<TimeTo> times) {
     return times
         .max(
@@ -62,7 +62,7 @@ public record TimeTo(Kind kind, long nanos) {
         .orElse(UNTOLD);
   }
 
-  /** For a cell of a table, with nanoseconds written by this. */
+  /** Formats the time for a table cell, using the given formatter for nanoseconds. */
   public String inWords(LongFunction<String> duration) {
     return switch (kind) {
       case UNTOLD -> "-";

@@ -18,11 +18,11 @@ import java.util.SortedMap;
 import org.apiguardian.api.API;
 
 /**
- * What clients saw in the fault phase, whether a history was kept or operations were counted.
- * Latency and availability as a whole leave the warm-up out; counts and values over time do not.
+ * The client-side statistics of the fault phase, with or without a history. Overall latency and
+ * availability exclude the warm-up; counts and time series include it.
  */
 @API(status = API.Status.STABLE)
-public sealed interface Traffic permits KeptTraffic, CountedTraffic {
+public sealed interface Traffic permits HistoryTraffic, CountedTraffic {
   /**
    * @param until the end of the fault phase, as far as the run came; virtual nanoseconds
    * @param planned how long it would have been
@@ -31,36 +31,36 @@ public sealed interface Traffic permits KeptTraffic, CountedTraffic {
     return readings
         .tally()
         .<Traffic>map(tally -> new CountedTraffic(tally, readings))
-        .orElseGet(() -> new KeptTraffic(history, readings, until, planned));
+        .orElseGet(() -> new HistoryTraffic(history, readings, until, planned));
   }
 
-  /** That of a run that is being judged. */
+  /** Returns the statistics of a finished run. */
   static Traffic of(Ending ending) {
     return of(ending.history(), ending.readings(), ending.duration(), ending.duration());
   }
 
-  /** What the run counted; the same with a history as without. */
+  /** Returns the run's totals, which are the same with or without a history. */
   Tally.Breakdown breakdown();
 
-  /** How many operations are in each class; together, all that fell due. */
+  /** Returns the number of operations in each class; they add up to all scheduled operations. */
   default ClassCounts classes() {
     return breakdown().classes();
   }
 
-  /** The classes and latencies of those that were due after the warm-up. */
+  /** Returns the classes and latencies of the operations scheduled after the warm-up. */
   default OperationStats measured() {
     return breakdown().measured();
   }
 
-  /** When operations were not served. */
+  /** Returns the outages and the losses per time bucket. */
   default Disruptions disruptions() {
     return breakdown().disruptions();
   }
 
-  /** The business outcomes of what was due in each of the windows of {@link #availability}. */
+  /** Returns the business outcomes for each window of {@link #availability}. */
   List<Map<BusinessOutcome, Long>> businessPerWindow();
 
-  /** How many {@linkplain Operation#isClientBusy waited behind successes} until their timeout. */
+  /** Returns how many operations timed out {@linkplain Operation#isClientBusy behind successes}. */
   default long clientBusy() {
     return breakdown().clientBusy();
   }
@@ -70,15 +70,15 @@ public sealed interface Traffic permits KeptTraffic, CountedTraffic {
     return breakdown().outcomes();
   }
 
-  /** Did any of them get a result? */
+  /** Returns whether any operation got a result. */
   default boolean anySucceeded() {
     return breakdown().anyAnswered();
   }
 
-  /** How they ended over time, finely. */
+  /** Returns the outcomes over time, at a finer resolution than the windows. */
   Slots slots();
 
-  /** How many of those due after the warm-up never started. */
+  /** Returns how many operations scheduled after the warm-up never started. */
   default long neverStarted() {
     return measured().counts().of(OperationClass.NEVER_STARTED);
   }
@@ -88,27 +88,27 @@ public sealed interface Traffic permits KeptTraffic, CountedTraffic {
     return breakdown().answers();
   }
 
-  /** How long those took that succeeded, from when they were due. */
+  /** Returns the latencies of successful operations, measured from their scheduled time. */
   default Latencies latencies() {
     Latencies copy = Latencies.fine();
     copy.addAll(measured().latencies());
     return copy;
   }
 
-  /** The usual quantiles of that; empty when none succeeded. */
+  /** Returns the standard latency quantiles; empty if no operation succeeded. */
   default Optional<Latency> latency() {
     return Latency.of(latencies());
   }
 
-  /** The mean of that, nanoseconds; empty when none succeeded. */
+  /** Returns the mean latency in nanoseconds; empty if no operation succeeded. */
   default Optional<Long> meanLatency() {
     return Optional.of(latencies()).filter(all -> all.count() > 0).map(Latencies::mean);
   }
 
-  /** How many succeeded, with the outages. */
+  /** Returns the success counts and the outages. */
   Availability availability();
 
-  /** How many succeeded of each kind of operation that was due. */
+  /** Returns the scheduled and successful counts for each kind of operation. */
   SortedMap<String, Tally.Served> byKind();
 
   /** The latency in each of the windows of {@link #availability}; empty where none succeeded. */

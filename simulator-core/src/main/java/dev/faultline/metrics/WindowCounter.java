@@ -19,7 +19,7 @@ final class WindowCounter {
   private final long[] completed;
   private final List<Map<BusinessOutcome, Long>> business = new ArrayList<>();
 
-  /** For the entries that are due before a moment, virtual nanoseconds. */
+  /** Creates a counter for entries scheduled before {@code until}, in virtual nanoseconds. */
   WindowCounter(Windows windows, long until) {
     this.windows = windows;
     this.until = until;
@@ -31,7 +31,7 @@ final class WindowCounter {
     }
   }
 
-  /** Adds an entry and returns the window in which it was due. */
+  /** Adds an entry and returns the window in which it was scheduled. */
   int add(LedgerEntry entry) {
     int window = windows.indexOf(entry.operation().intended());
     due[window] += entry.counted() ? 1 : 0;

@@ -3,8 +3,8 @@ package dev.faultline.metrics;
 import org.apiguardian.api.API;
 
 /**
- * A run cut into stretches of equal, round length, for values over time: about 60 to 120 of them.
- * Times are virtual nanoseconds.
+ * A division of a run into about 60 to 120 windows of equal, round length, for time series. Times
+ * are virtual nanoseconds.
  *
  * @param length of each window, above 0
  * @param count how many; together they cover the run, and the last may reach beyond it
@@ -12,7 +12,7 @@ import org.apiguardian.api.API;
 @API(status = API.Status.STABLE)
 public record Windows(long length, int count) {
   private static final int MAX_COUNT = 120;
-  private static final int LEAST_OPERATIONS = 10;
+  private static final int MIN_OPERATIONS = 10;
   private static final long SECOND = 1_000_000_000L;
   private static final long HOUR = 3600 * SECOND;
 
@@ -38,14 +38,14 @@ public record Windows(long length, int count) {
   }
 
   /**
-   * Like {@link #of(long)}, but long enough for ten operations in each window on average: in
-   * shorter ones most values would be mere chance.
+   * Like {@link #of(long)}, but with at least ten operations per window on average, because shorter
+   * windows would mostly show noise.
    *
    * @param duration of the run, at least 0
    * @param operations in the whole run
    */
   public static Windows of(long duration, int operations) {
-    return atMost(Math.clamp(operations / LEAST_OPERATIONS, 1, MAX_COUNT), duration);
+    return atMost(Math.clamp(operations / MIN_OPERATIONS, 1, MAX_COUNT), duration);
   }
 
   private static Windows atMost(int most, long duration) {

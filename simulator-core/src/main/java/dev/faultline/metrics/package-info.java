@@ -1,4 +1,4 @@
-/** Latency, availability and cost of a run, and the thresholds that a run can be held to. */
+/** The latency, availability and cost metrics of a run, and the gates that check them. */
 @API(status = API.Status.INTERNAL)
 @NullMarked
 package dev.faultline.metrics;

@@ -5,19 +5,19 @@ import java.time.Duration;
 import java.util.Optional;
 import org.apiguardian.api.API;
 
-/** Chooses what one operation of a generated workload is about. */
+/** Supplies the arguments of one generated operation: keys, numbers and values. */
 @API(status = API.Status.STABLE)
 public interface Chooser {
-  /** A key, by the popularity that the workload says; always the same for one operation. */
+  /** Returns a key drawn from the workload's distribution; it is constant for one operation. */
   String key();
 
   /** A key that was not chosen for this operation yet; {@link #key} where there is none left. */
   String otherKey();
 
-  /** A whole number from 1 to a greatest one. */
+  /** Returns a random integer from 1 to {@code most}. */
   long number(long most);
 
-  /** How much work it is for a server, as the workload says; always the same for one operation. */
+  /** Returns the server-side service time from the workload; it is constant for one operation. */
   default Duration work() {
     return Duration.ZERO;
   }

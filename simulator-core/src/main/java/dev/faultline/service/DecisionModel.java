@@ -10,8 +10,8 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * What one copy of a decision service does: of the values proposed for a key, the first is decided.
- * Keys do not affect each other, so the state is what was decided for one key, if anything was.
+ * The sequential model of a decision service: the first value proposed for a key is decided. Keys
+ * are independent, so the state is the decided value of one key, if any.
  */
 public final class DecisionModel
     implements Model<Optional<String>, DecisionOperation, DecisionResult> {
@@ -39,7 +39,7 @@ public final class DecisionModel
     };
   }
 
-  /** Only a proposal that lost tells what it must have found. */
+  /** Only a proposal that lost reveals the state that it saw. */
   @Override
   public Optional<Optional<String>> needs(DecisionOperation operation, DecisionResult result) {
     return won(operation, result) ? Optional.empty() : Optional.of(decided(result));
@@ -55,26 +55,29 @@ public final class DecisionModel
     return won(operation, result.get()) ? new Effect.Leaves<>(own) : new Effect.Nothing<>();
   }
 
-  /** Decided values that no client was told: none of their operations finds any of them. */
+  /** Matches decided values that were returned to no client, and so were never observed. */
   @Override
   public Predicate<Optional<String>> indistinct(
       List<Seen<DecisionOperation, DecisionResult>> history) {
-    Set<Optional<String>> told = new HashSet<>();
-    history.forEach(seen -> seen.result().ifPresent(result -> told.add(decided(result))));
-    return state -> state.isPresent() && !told.contains(state);
+    Set<Optional<String>> returned = new HashSet<>();
+    history.forEach(seen -> seen.result().ifPresent(result -> returned.add(decided(result))));
+    return state -> state.isPresent() && !returned.contains(state);
   }
 
   @Override
   public String describe(DecisionOperation operation, Optional<DecisionResult> result) {
     return switch (operation) {
       case Propose(String key, String value) ->
-          "proposed " + key + Words.value(value) + result.map(DecisionModel::toldThat).orElse("");
+          "proposed "
+              + key
+              + ValueFormat.value(value)
+              + result.map(DecisionModel::describeResult).orElse("");
     };
   }
 
-  private static String toldThat(DecisionResult result) {
+  private static String describeResult(DecisionResult result) {
     return switch (result) {
-      case Decided(String value) -> " and was told that it is " + Words.shorten(value);
+      case Decided(String value) -> " and was told that it is " + ValueFormat.shorten(value);
     };
   }
 

@@ -1,7 +1,7 @@
 package dev.faultline.service;
 
-/** What a decision service answers. */
+/** The results of a decision service. */
 public sealed interface DecisionResult {
-  /** To a proposal: the value that was decided for the key, its own or another's. */
+  /** The result of a proposal: the value decided for the key, which may be another client's. */
   record Decided(String value) implements DecisionResult {}
 }

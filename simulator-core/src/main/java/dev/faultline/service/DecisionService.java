@@ -6,7 +6,7 @@ import dev.faultline.values.Share;
 import java.util.List;
 import java.util.Optional;
 
-/** Decisions {@code decision}: one value for each key, once and for all. */
+/** The service {@code decision}: single-decree consensus on one value per key. */
 final class DecisionService implements Service {
   private static final List<Kind> KINDS =
       List.of(

@@ -6,7 +6,7 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 import org.apiguardian.api.API;
 
-/** Marks a component of an operation that names what it works on, or lists such names. */
+/** Marks the component of an operation that holds its key, or a list of keys. */
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.RECORD_COMPONENT)
 @API(status = API.Status.STABLE)

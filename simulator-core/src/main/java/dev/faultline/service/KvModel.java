@@ -20,8 +20,8 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
- * What one copy of a key-value store does. Keys do not affect each other, so the state is the value
- * of one key: empty while it is absent.
+ * The sequential model of a key-value store. Keys are independent, so the state is the value of one
+ * key, or empty if it is absent.
  */
 public final class KvModel implements Model<Optional<String>, KvOperation, KvResult> {
   @Override
@@ -76,7 +76,7 @@ public final class KvModel implements Model<Optional<String>, KvOperation, KvRes
       case Append append ->
           new Effect.Varies<>(
               state -> state.isPresent() && state.get().endsWith(append.value()),
-              state -> shorter(state, append.value()));
+              state -> withoutSuffix(state, append.value()));
       case CompareAndSet cas ->
           result.isEmpty()
               ? new Effect.MayLeave<>(
@@ -87,8 +87,8 @@ public final class KvModel implements Model<Optional<String>, KvOperation, KvRes
     };
   }
 
-  /** What an append found; unless it may have found either nothing or an empty value. */
-  private static Optional<Optional<String>> shorter(Optional<String> state, String end) {
+  /** Returns the value before an append; empty if it may have been either absent or "". */
+  private static Optional<Optional<String>> withoutSuffix(Optional<String> state, String end) {
     int length = state.orElse("").length() - end.length();
     return length > 0
         ? Optional.of(Optional.of(state.orElse("").substring(0, length)))
@@ -100,7 +100,7 @@ public final class KvModel implements Model<Optional<String>, KvOperation, KvRes
     return operation instanceof Append append && !append.value().isEmpty();
   }
 
-  /** An append that left only its own text found an empty value, or none. */
+  /** An append whose result is only its own text started from an absent or empty value. */
   @Override
   public List<Optional<String>> origins(KvOperation operation, Optional<String> left) {
     return operation instanceof Append append && left.equals(Optional.of(append.value()))
@@ -108,7 +108,7 @@ public final class KvModel implements Model<Optional<String>, KvOperation, KvRes
         : List.of();
   }
 
-  /** Looks up the ends of a value, of each length that was appended. */
+  /** Indexes appends by their text, and looks up each suffix of a value that has such a length. */
   @Override
   public Function<Optional<String>, List<Integer>> authors(List<KvOperation> varying) {
     Map<String, List<Integer>> byText = new HashMap<>();
@@ -133,8 +133,8 @@ public final class KvModel implements Model<Optional<String>, KvOperation, KvRes
   }
 
   /**
-   * Values that no get found and no compare-and-set asked for, and that do not begin one which did:
-   * appends could turn them into it.
+   * Matches values that no get returned and no compare-and-set expected, unless they are a prefix
+   * of such a value, which appends could complete.
    */
   @Override
   public Predicate<Optional<String>> indistinct(List<Seen<KvOperation, KvResult>> history) {
@@ -152,15 +152,15 @@ public final class KvModel implements Model<Optional<String>, KvOperation, KvRes
       return state -> state.isPresent() && !asked.contains(state.get());
     }
     NavigableSet<String> sorted = new TreeSet<>(asked);
-    return state -> state.isPresent() && !beginsOne(sorted, state.get());
+    return state -> state.isPresent() && !isPrefixOfAny(sorted, state.get());
   }
 
-  private static boolean beginsOne(NavigableSet<String> texts, String start) {
+  private static boolean isPrefixOfAny(NavigableSet<String> texts, String start) {
     String next = texts.ceiling(start);
     return next != null && next.startsWith(start);
   }
 
-  /** Appends make new texts, about one byte for each character. */
+  /** Counts one byte per character, because appends create new strings. */
   @Override
   public long words(Optional<String> state) {
     return 1L + state.map(String::length).orElse(0) / Long.BYTES;
@@ -171,12 +171,14 @@ public final class KvModel implements Model<Optional<String>, KvOperation, KvRes
     return switch (operation) {
       case Get get ->
           result.orElse(null) instanceof Found(Optional<String> value)
-              ? "got " + get.key() + Words.value(value)
+              ? "got " + get.key() + ValueFormat.value(value)
               : "asked for " + get.key();
-      case Put put -> "put " + put.key() + Words.value(put.value());
-      case Append append -> "appended " + Words.shorten(append.value()) + " to " + append.key();
+      case Put put -> "put " + put.key() + ValueFormat.value(put.value());
+      case Append append ->
+          "appended " + ValueFormat.shorten(append.value()) + " to " + append.key();
       case CompareAndSet cas ->
-          Words.compareAndSet(cas.key(), cas.expected(), cas.value(), result.map(KvModel::matched));
+          ValueFormat.compareAndSet(
+              cas.key(), cas.expected(), cas.value(), result.map(KvModel::matched));
     };
   }
 

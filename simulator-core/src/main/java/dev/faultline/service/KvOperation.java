@@ -3,7 +3,7 @@ package dev.faultline.service;
 import dev.faultline.values.About;
 import org.apiguardian.api.API;
 
-/** What clients ask of a key-value store. */
+/** The operations of a key-value store. */
 @API(status = API.Status.STABLE)
 public sealed interface KvOperation {
   /** The key it reads or writes. */

@@ -3,15 +3,15 @@ package dev.faultline.service;
 import java.util.Optional;
 import org.apiguardian.api.API;
 
-/** What a key-value store answers. */
+/** The results of a key-value store. */
 @API(status = API.Status.STABLE)
 public sealed interface KvResult {
-  /** To a get: the value, or nothing for an absent key. */
+  /** The result of a get: the value, or empty for an absent key. */
   record Found(Optional<String> value) implements KvResult {}
 
-  /** To a put or an append. */
+  /** The result of a put or an append. */
   record Written() implements KvResult {}
 
-  /** To a compare-and-set: did the value match, and was it replaced? */
+  /** The result of a compare-and-set: whether the value matched and was replaced. */
   record Swapped(boolean matched) implements KvResult {}
 }

@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/** What one register does. The state is its value: empty until it is first written. */
+/** The sequential model of a register. The state is its value, or empty before the first write. */
 public final class RegisterModel
     implements Model<Optional<String>, RegisterOperation, RegisterResult> {
   private static final String ONLY = "the register";
@@ -75,7 +75,7 @@ public final class RegisterModel
     };
   }
 
-  /** Values that no read found and no compare-and-set asked for. */
+  /** Matches values that no read returned and no compare-and-set expected. */
   @Override
   public Predicate<Optional<String>> indistinct(
       List<Seen<RegisterOperation, RegisterResult>> history) {
@@ -95,11 +95,11 @@ public final class RegisterModel
     return switch (operation) {
       case Read read ->
           result.orElse(null) instanceof Found(Optional<String> value)
-              ? "read " + ONLY + Words.value(value)
+              ? "read " + ONLY + ValueFormat.value(value)
               : "asked for " + ONLY;
-      case Write write -> "wrote " + ONLY + Words.value(write.value());
+      case Write write -> "wrote " + ONLY + ValueFormat.value(write.value());
       case CompareAndSet cas ->
-          Words.compareAndSet(
+          ValueFormat.compareAndSet(
               ONLY, cas.expected(), cas.value(), result.map(RegisterModel::matched));
     };
   }
@@ -107,10 +107,10 @@ public final class RegisterModel
   @Override
   public String describeBriefly(RegisterOperation operation, Optional<RegisterResult> result) {
     if (result.orElse(null) instanceof Found(Optional<String> value)) {
-      return "read " + value.map(Words::shorten).orElse("nothing");
+      return "read " + value.map(ValueFormat::shorten).orElse("nothing");
     }
     return operation instanceof Write write
-        ? "wrote " + Words.shorten(write.value())
+        ? "wrote " + ValueFormat.shorten(write.value())
         : describe(operation, result);
   }
 

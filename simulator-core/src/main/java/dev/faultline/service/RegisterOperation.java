@@ -3,7 +3,7 @@ package dev.faultline.service;
 import dev.faultline.values.About;
 import org.apiguardian.api.API;
 
-/** What clients ask of a register. */
+/** The operations of a register. */
 @API(status = API.Status.STABLE)
 public sealed interface RegisterOperation {
   /** Reads the value. */
@@ -14,10 +14,7 @@ public sealed interface RegisterOperation {
   @About("Replaces the value.")
   record Write(@About("the value, any text") String value) implements RegisterOperation {}
 
-  /**
-   * Replaces the value if it is the expected one; a register that was never written matches
-   * nothing.
-   */
+  /** Replaces the value if it is the expected one; an unwritten register matches nothing. */
   @About("Compare-and-set: replaces the value if it is the expected one.")
   record CompareAndSet(
       @About("the value it must find") String expected, @About("the value, any text") String value)

@@ -3,15 +3,15 @@ package dev.faultline.service;
 import java.util.Optional;
 import org.apiguardian.api.API;
 
-/** What a register answers. */
+/** The results of a register. */
 @API(status = API.Status.STABLE)
 public sealed interface RegisterResult {
-  /** To a read: the value, or nothing when it was never written. */
+  /** The result of a read: the value, or empty if it was never written. */
   record Found(Optional<String> value) implements RegisterResult {}
 
-  /** To a write. */
+  /** The result of a write. */
   record Written() implements RegisterResult {}
 
-  /** To a compare-and-set: did the value match, and was it replaced? */
+  /** The result of a compare-and-set: whether the value matched and was replaced. */
   record Swapped(boolean matched) implements RegisterResult {}
 }

@@ -24,49 +24,45 @@ import java.util.function.Function;
 import org.apiguardian.api.API;
 
 /**
- * What clients see, whichever protocol is underneath: which operations there are, how a workload
- * draws them, and what a correct copy would answer. Services hold no state.
+ * A client-facing API, independent of the protocol behind it: its operations, how a workload
+ * generates them, and its sequential model. Services are stateless.
  *
  * <p>Found by name through {@link java.util.ServiceLoader}: list the class in {@code
  * META-INF/services/dev.faultline.service.Service}.
  */
 @API(status = API.Status.STABLE)
 public interface Service {
-  /** The name in scenarios: {@code kv}. */
+  /** Returns the name used in scenarios, such as {@code kv}. */
   String name();
 
-  /** One sentence for people. */
+  /** Returns a one-sentence description for users. */
   String about();
 
-  /** The kinds of operation, always in the same order; one of them at least writes. */
+  /** Returns the kinds of operation in a fixed order; at least one of them writes. */
   List<Kind> kinds();
 
-  /**
-   * What one copy of the service does: histories are judged for whether one could explain them;
-   * empty for a service without a sequential meaning.
-   */
+  /** Returns the sequential model for the linearizability check, if the service has one. */
   Optional<Model<?, ?, ?>> model();
 
   /**
-   * What else every history keeps to, whatever the system: {@code bank/money-conserved}. Each
-   * judges one run.
+   * Creates further checks that every history of this service must pass, such as {@code
+   * bank/money-conserved}. Each instance checks one run.
    */
   default List<Validation> rules() {
     return List.of();
   }
 
   /**
-   * Does the first operation on a key settle what all later ones find? Then a system that has
-   * stopped working may still answer for keys that were used: what is to show that it works, or is
-   * to load it, needs keys of its own.
+   * Returns whether the first operation on a key fixes the result of all later ones. A stalled
+   * system may then still answer for used keys, so probes and load need fresh keys.
    */
   default boolean usesUpKeys() {
     return false;
   }
 
   /**
-   * How much work an operation is for a server, unless a workload says otherwise; empty for a
-   * service whose operations do not ask {@link Chooser#work}.
+   * Returns the default server-side service time of an operation; empty if the operations do not
+   * call {@link Chooser#work}.
    */
   default Optional<Distribution> usualWork() {
     return Optional.empty();
@@ -89,13 +85,13 @@ public interface Service {
     return Collections.unmodifiableSortedMap(mix);
   }
 
-  /** The default mix of a version of simulated behaviour: stored runs may leave theirs out. */
+  /** Returns the default mix under a semantics version, because stored runs may omit theirs. */
   default SortedMap<String, Share> defaultMix(Semantics semantics) {
     return defaultMix();
   }
 
   /**
-   * The kind of that name.
+   * Returns the kind of operation with this name.
    *
    * @throws IllegalArgumentException when there is none; the message names those that exist
    */
@@ -105,7 +101,7 @@ public interface Service {
         return kind;
       }
     }
-    throw Texts.unknownKind(this, name);
+    throw OperationText.unknownKind(this, name);
   }
 
   /**
@@ -131,13 +127,13 @@ public interface Service {
     return kind(operation).name();
   }
 
-  /** Does the operation only read? Then it cannot change what others see. */
+  /** Returns whether the operation is read-only. */
   default boolean readsOnly(Record operation) {
     return kind(operation).readsOnly();
   }
 
   /**
-   * Makes an operation whose fields are texts.
+   * Creates an operation from string values for its fields.
    *
    * @param kind the name of one of {@link #kinds}
    * @param fields a value for each of its fields and for nothing else
@@ -145,11 +141,11 @@ public interface Service {
    *     the message says what was expected
    */
   default Record operation(String kind, Map<String, String> fields) {
-    return Texts.operation(kind(kind), fields);
+    return OperationText.operation(kind(kind), fields);
   }
 
   /**
-   * The fields of an operation in their order, as texts, but for optional ones that it leaves out.
+   * Returns an operation's fields as strings, in order, omitting absent optional fields.
    *
    * @throws ClassCastException when the operation belongs to another service
    */
@@ -157,12 +153,12 @@ public interface Service {
     SequencedMap<String, String> texts = new LinkedHashMap<>();
     kind(operation)
         .values(operation)
-        .forEach((name, value) -> Texts.of(value).ifPresent(text -> texts.put(name, text)));
+        .forEach((name, value) -> OperationText.of(value).ifPresent(text -> texts.put(name, text)));
     return Collections.unmodifiableSequencedMap(texts);
   }
 
   /**
-   * Makes an operation about these; what its kind has no use for is ignored.
+   * Creates an operation from these arguments, ignoring those that its kind does not use.
    *
    * @param kind the name of one of {@link #kinds}
    * @param key what it works on
@@ -171,18 +167,18 @@ public interface Service {
    * @throws IllegalArgumentException when the kind is unknown
    */
   default Record draw(String kind, String key, String uniqueValue, String expectedValue) {
-    return kind(kind).draw(new Chosen(key, uniqueValue, expectedValue));
+    return kind(kind).draw(new FixedChooser(key, uniqueValue, expectedValue));
   }
 
   /**
-   * Simpler operations that may show the same bug, for whoever makes a failure small: of kinds that
-   * say no more than this one, or with less in it.
+   * Returns shrink candidates for an operation: operations of kinds whose fields are a subset of
+   * its own, and copies with smaller values.
    */
   default List<Record> simpler(Record operation) {
-    return Simpler.than(operation, this);
+    return OperationShrinker.candidates(operation, this);
   }
 
-  /** What the operation writes, or adds, if it writes text: the last field that is no key. */
+  /** Returns the text that the operation writes or appends: its last non-key string field. */
   default Optional<String> written(Record operation) {
     Kind kind = kind(operation);
     return kind.readsOnly()
@@ -194,14 +190,14 @@ public interface Service {
   }
 
   /**
-   * A kind of operation. The components of its record are its fields: {@link About} says what they
-   * and the record are, {@link Key} which of them name what it works on.
+   * A kind of operation. The components of its record are its fields; {@link About} documents them
+   * and the record, and {@link Key} marks the keys.
    *
    * @param name {@code put}
-   * @param type its operations
-   * @param readsOnly can none of them change what others see?
-   * @param share how many of the operations are of this kind, unless a workload says otherwise
-   * @param drawn makes an operation of a generated workload
+   * @param type the record class of its operations
+   * @param readsOnly whether its operations never change the state
+   * @param share its default share of a workload's operations
+   * @param drawn generates an operation of this kind
    */
   record Kind(
       String name,
@@ -215,23 +211,23 @@ public interface Service {
       return new Kind(name, type, true, share, drawn);
     }
 
-    /** A kind that can change what others see. */
+    /** Creates a kind of operation that can change the state. */
     public static <R extends Record> Kind writing(
         String name, Class<R> type, Share share, Function<Chooser, R> drawn) {
       return new Kind(name, type, false, share, drawn);
     }
 
-    /** Makes an operation of a generated workload. */
+    /** Generates an operation of this kind. */
     public Record draw(Chooser choose) {
       return drawn.apply(choose);
     }
 
-    /** One sentence for people. */
+    /** Returns a one-sentence description for users. */
     public String about() {
-      return Texts.about(type);
+      return OperationText.about(type);
     }
 
-    /** What it takes, in order. */
+    /** Returns the fields of its operations, in order. */
     public List<Field> fields() {
       return Arrays.stream(type.getRecordComponents()).map(Field::of).toList();
     }
@@ -251,15 +247,15 @@ public interface Service {
    * One input of a kind of operation.
    *
    * @param name {@code key}
-   * @param about a few words for people
+   * @param about a short description for users
    * @param type of its values
-   * @param isKey does it name what the operation works on?
+   * @param isKey whether it holds the operation's key
    */
   record Field(String name, String about, Class<?> type, boolean isKey) {
     private static Field of(RecordComponent component) {
       return new Field(
           RecordShape.key(component),
-          Texts.about(component),
+          OperationText.about(component),
           component.getType(),
           component.isAnnotationPresent(Key.class));
     }

@@ -5,21 +5,21 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.ServiceLoader;
 
-/** The services there are. */
+/** The registry of services. */
 public final class Services {
   private static final List<Service> ALL = visibleTo(Services.class.getClassLoader());
 
   private Services() {}
 
-  /** All that came with the program, or stand beside it on its class path. */
+  /** Returns the built-in services and those on Faultline's own class path. */
   public static List<Service> all() {
     return ALL;
   }
 
   /**
-   * All that a class loader finds, the program's own included, which come first.
+   * Returns the built-in services, followed by those that a class loader provides.
    *
-   * @throws java.util.ServiceConfigurationError when one is announced but cannot be made
+   * @throws java.util.ServiceConfigurationError if a declared service cannot be instantiated
    */
   public static List<Service> visibleTo(ClassLoader loader) {
     List<Service> services =
@@ -32,7 +32,7 @@ public final class Services {
   }
 
   /**
-   * The service of that name.
+   * Returns the service with this name.
    *
    * @throws IllegalArgumentException when there is none; the message names those that exist
    */
@@ -41,7 +41,7 @@ public final class Services {
   }
 
   /**
-   * The service of that name that a system means, wherever its class came from.
+   * Returns the service with this name, also searching the class loader of a system.
    *
    * @param system a class of the system
    * @throws IllegalArgumentException when there is none; the message names those that exist
@@ -60,6 +60,6 @@ public final class Services {
                 "there is no service '"
                     + name
                     + "': expected "
-                    + Texts.either(services.stream().map(Service::name).toList())));
+                    + OperationText.either(services.stream().map(Service::name).toList())));
   }
 }

@@ -1,4 +1,4 @@
-/** What clients see, whichever protocol is underneath: operations, results, models. */
+/** Client-facing services, independent of any protocol: operations, results and models. */
 @API(status = API.Status.INTERNAL)
 @NullMarked
 package dev.faultline.service;

@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Hands entries to a counter in batches, in their order. One at a time, between the handlers of a
- * run, the counter's tables drop out of the processor's caches and counting costs twice as much.
+ * Passes ledger entries to a counter in ordered batches. Unbatched, the counter's tables are
+ * evicted from the CPU cache between handlers, and counting costs twice as much.
  */
 final class BatchingCounter implements Counter {
 
@@ -32,7 +32,7 @@ final class BatchingCounter implements Counter {
 
   @Override
   public void ended(LedgerEntry entry, boolean started) {
-    // A fault may yet begin at this instant, so the size of a batch must not cut one.
+    // A fault may still begin at this instant, so a batch must not end in the middle of it.
     if (batch.size() >= BATCH
         && batch.getLast().operation().completed() < entry.operation().completed()) {
       flush();
@@ -40,7 +40,6 @@ final class BatchingCounter implements Counter {
     batch.add(entry);
   }
 
-  /** Brings the counter up to date. */
   void flush() {
     for (int i = 0; i < batch.size(); i++) {
       target.accept(batch.get(i));

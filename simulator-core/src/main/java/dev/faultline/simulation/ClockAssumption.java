@@ -3,15 +3,15 @@ package dev.faultline.simulation;
 import dev.faultline.values.Drift;
 import org.apiguardian.api.API;
 
-/** What a system relies on to stay safe, as far as clocks are concerned. */
+/** The assumption about clock drift that a system needs for safety. */
 @API(status = API.Status.STABLE)
 public sealed interface ClockAssumption {
-  /** Clocks may do anything. */
+  /** The system tolerates any clock behaviour. */
   record None() implements ClockAssumption {}
 
   /**
-   * Every clock runs at nearly the rate of true time. Wall clocks may be wrong and may jump all the
-   * same: what is measured is how long something takes.
+   * Drift is bounded: every clock runs at nearly the true rate. Wall clocks may still be wrong or
+   * jump, because the system measures only elapsed time.
    *
    * @param most how much faster or slower a clock may run, not negative
    */
@@ -23,7 +23,7 @@ public sealed interface ClockAssumption {
     }
   }
 
-  /** What two systems rely on together. */
+  /** Returns the stricter of the two assumptions. */
   default ClockAssumption and(ClockAssumption other) {
     return switch (this) {
       case None() -> other;
@@ -31,12 +31,12 @@ public sealed interface ClockAssumption {
     };
   }
 
-  /** Does it hold when a clock drifts so much? */
+  /** Returns whether the assumption allows this drift. */
   default boolean allows(Drift drift) {
     return nearest(drift).equals(drift);
   }
 
-  /** The drift that comes nearest to one, of those under which it holds. */
+  /** Clamps a drift to the range that the assumption allows. */
   default Drift nearest(Drift drift) {
     return switch (this) {
       case None() -> drift;

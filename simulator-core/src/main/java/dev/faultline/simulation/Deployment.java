@@ -19,14 +19,17 @@ import java.util.function.Function;
 import org.apiguardian.api.API;
 
 /**
- * A protocol with its configuration and its servers: what one run is made of. It holds no state of
- * the run; every call makes fresh objects.
+ * A system under test: a protocol with its configuration and its servers. It holds no run state;
+ * every call creates fresh objects.
+ *
+ * <p>This interface is frozen and gets no more methods. A further capability is an optional
+ * interface that a deployment also implements, as {@link Extensible} is for a {@link Protocol}.
  *
  * @param <M> the messages of the protocol
  */
 @API(status = API.Status.STABLE)
 public interface Deployment<M> {
-  /** The program of a server's next life. */
+  /** Creates the program for a server's next incarnation. */
   Node<M> node(Context<M> context);
 
   /**
@@ -39,23 +42,23 @@ public interface Deployment<M> {
   default void format(NodeId server, Disk disk) {}
 
   /**
-   * Makes the program that carries out the orders of an operator; empty when the system takes none,
-   * and then there are no spares either.
+   * Returns a factory for the node that executes admin commands; empty if the system accepts none,
+   * in which case it cannot have spares either.
    */
   default Optional<Function<Context<M>, Administrator<M>>> administrator() {
     return Optional.empty();
   }
 
   /**
-   * The program of a client.
+   * Creates the program of a client.
    *
    * @param service one of {@link Protocol#services}
    */
   Client<M, ?, ?> client(String service, Context<M> context);
 
   /**
-   * Does the system promise that one copy of the service explains what all its clients see? One
-   * that answers before others have heard does not.
+   * Returns whether the system promises linearizability for a service. A system that replies before
+   * it has replicated does not.
    *
    * @param service one of {@link Protocol#services}
    */
@@ -63,71 +66,65 @@ public interface Deployment<M> {
     return true;
   }
 
-  /**
-   * Is work spread over all servers? If one may get all of it, campaigns ask no more than one can
-   * do.
-   */
+  /** Returns whether load spreads over all servers; if not, campaigns size it for one server. */
   default boolean spreadsWork() {
     return true;
   }
 
-  /** How many clients a scenario may have, where each takes much memory. */
+  /** Returns the maximum number of clients, for systems whose clients use much memory. */
   default int mostClients() {
     return Integer.MAX_VALUE;
   }
 
-  /** The rules that apply under this configuration, for one run. */
+  /** Creates the invariants that apply under this configuration, for one run. */
   List<Invariant> invariants();
 
   /**
-   * Do nodes report a {@link dev.faultline.trace.Detection} when they take another for failed? Then
-   * a fault without one went unnoticed.
+   * Returns whether nodes report a {@link dev.faultline.trace.Detection} when they suspect another
+   * node. If so, a fault without such a report counts as undetected.
    */
   default boolean detectsFailures() {
     return false;
   }
 
-  /** What counts lost writes in one run, for a system that may lose some. */
+  /** Creates the lost-write counter for one run, if the system may lose writes. */
   default Optional<LostWrites> lostWrites() {
     return Optional.empty();
   }
 
-  /** What a campaign should see happen under this configuration, for one run. */
+  /** Creates the coverage goals that a campaign should reach, for one run. */
   default List<Sometimes> sometimes() {
     return List.of();
   }
 
   /**
-   * The kinds of servers that the system has, for faults to aim at: {@code coordinators}, {@code
-   * participants}; zones. A server may be in several groups, or in none.
+   * Returns the named server groups that faults can target, such as {@code coordinators}, {@code
+   * participants} or zones. A server may be in several groups, or in none.
    *
-   * @return servers of the deployment by the name of their group, in the order in which people read
-   *     them. A name is a word in lower case, and none of those that mean something already, such
-   *     as {@code leader}, {@code all} and {@code clients}
+   * @return the servers by group name, in display order. A name is a lower-case word other than
+   *     reserved ones such as {@code leader}, {@code all} and {@code clients}
    */
   default SequencedMap<String, List<NodeId>> groups() {
     return new LinkedHashMap<>();
   }
 
-  /** What reports call the servers that have a name in the scenario, such as that of a service. */
+  /** Returns the display names of servers that the scenario names, such as after a service. */
   default NodeNames names() {
     return NodeNames.NONE;
   }
 
-  /**
-   * Can a server ever lead the others? Faults that aim at {@code leader} spare those that cannot.
-   */
+  /** Returns whether a server can become leader; the target {@code leader} skips the others. */
   default boolean mayLead(NodeId server) {
     return true;
   }
 
-  /** What the system tolerates. */
+  /** Returns the faults that the system tolerates. */
   FaultBudget budget();
 
   /**
-   * What the system tolerates in one of its groups, on top of {@link #budget()}: how many of its
-   * servers may be stopped and wiped, and what it relies on as to messages from and to them, their
-   * pauses and their wall clocks. Drift and damaged disks go by the whole.
+   * Returns the fault budget of one group, which applies in addition to {@link #budget()}: how many
+   * of its servers may be stopped or wiped, and the timing assumptions about their messages, pauses
+   * and wall clocks. Drift and disk damage are taken from the overall budget.
    *
    * @param group one of {@link #groups}
    */
@@ -135,22 +132,22 @@ public interface Deployment<M> {
     return budget();
   }
 
-  /** For how long nodes wait for others, so that a run can tell when its network is too slow. */
+  /** Returns the system's timeouts, so that a run can warn when its network is too slow. */
   default List<Timeout> timeouts() {
     return List.of();
   }
 
-  /** The settings that do not go with the rest of a run, beyond what {@link #timeouts} tell. */
+  /** Returns the settings that conflict with a run, other than the {@link #timeouts}. */
   default List<Misfit> misfits(RunSettings run) {
     return List.of();
   }
 
-  /** How and how soon the system makes progress once all faults are over. */
+  /** Returns how, and how soon, the system makes progress after all faults have ended. */
   Recovery recovery();
 
   /**
-   * The same for a run of some semantics, which is what a run asks for. A system that has corrected
-   * its bounds overrides this, so that runs stored before keep theirs.
+   * Returns the recovery under a semantics version; runs call this overload. A system that has
+   * corrected its bounds overrides it, so that stored runs keep the old ones.
    */
   default Recovery recovery(Semantics semantics) {
     return recovery();

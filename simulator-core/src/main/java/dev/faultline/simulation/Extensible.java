@@ -3,18 +3,18 @@ package dev.faultline.simulation;
 import java.util.List;
 
 /**
- * A {@link Protocol} to which a class path can add parts, through {@link java.util.ServiceLoader}.
+ * A {@link Protocol} that accepts plugins found through {@link java.util.ServiceLoader}.
  *
- * @param <E> the interface of such a part
+ * @param <E> the plugin interface
  */
 public interface Extensible<E> {
-  /** The interface, after which the file in {@code META-INF/services} is named. */
+  /** Returns the plugin interface, which names the file in {@code META-INF/services}. */
   Class<E> extensionPoint();
 
   /**
-   * The same protocol with these parts.
+   * Returns a copy of the protocol that uses these plugins.
    *
-   * @throws IllegalArgumentException when one cannot be used, saying why
+   * @throws IllegalArgumentException if a plugin cannot be used; the message says why
    */
   Protocol<?> extendedBy(List<E> extensions);
 }

@@ -3,23 +3,22 @@ package dev.faultline.simulation;
 import org.apiguardian.api.API;
 
 /**
- * What a system tolerates without breaking a promise. Duplication and reordering of messages are
- * always within the budget; so is everything else that a network does, unless {@code timing} says
- * otherwise.
+ * The faults that a system tolerates without losing its guarantees. Message duplication and
+ * reordering are always within the budget, and so are all other network faults unless {@code
+ * timing} excludes them.
  *
- * @param stopped how many servers may be down, paused or cut off at once for it to stay available;
- *     one that lost its disk counts as stopped for good, until an order names it
- * @param wiped how many servers may be without the disk that they had, at once: from its loss until
- *     an order names the server, or for good
- * @param clocks what it relies on to stay safe
- * @param diskDamage does it stay safe when synced records turn out damaged?
- * @param timing what it relies on to stay safe of the network, of the pace of its servers, and of
- *     wall clocks
+ * @param stopped how many servers may be down, paused or partitioned at once while it stays
+ *     available; a wiped server counts as stopped until an admin command names it
+ * @param wiped how many servers may have lost their disk at once; a server counts until an admin
+ *     command names it
+ * @param clocks the clock drift assumption that safety depends on
+ * @param diskDamage whether it stays safe when synced records are corrupted
+ * @param timing the assumptions about the network, pauses and wall clocks that safety depends on
  */
 @API(status = API.Status.STABLE)
 public record FaultBudget(
     int stopped, int wiped, ClockAssumption clocks, boolean diskDamage, TimingAssumption timing) {
-  /** For a system that is safe on any network, however long its servers stand still. */
+  /** Creates the budget of a system that is safe on any network and under any pause. */
   public FaultBudget(int stopped, int wiped, ClockAssumption clocks, boolean diskDamage) {
     this(stopped, wiped, clocks, diskDamage, TimingAssumption.NONE);
   }
@@ -29,7 +28,7 @@ public record FaultBudget(
     return new FaultBudget((nodes - 1) / 2, 0, new ClockAssumption.None(), false);
   }
 
-  /** What two systems both tolerate. */
+  /** Returns the budget of the faults that both systems tolerate. */
   public FaultBudget and(FaultBudget other) {
     return new FaultBudget(
         Math.min(stopped, other.stopped),
@@ -39,12 +38,12 @@ public record FaultBudget(
         timing.and(other.timing));
   }
 
-  /** The same budget under another assumption about clocks. */
+  /** Returns a copy with another clock assumption. */
   public FaultBudget assuming(ClockAssumption other) {
     return new FaultBudget(stopped, wiped, other, diskDamage, timing);
   }
 
-  /** The same budget under another assumption about the network, servers and wall clocks. */
+  /** Returns a copy with another timing assumption. */
   public FaultBudget assuming(TimingAssumption other) {
     return new FaultBudget(stopped, wiped, clocks, diskDamage, other);
   }

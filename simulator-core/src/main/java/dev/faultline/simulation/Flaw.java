@@ -3,7 +3,7 @@ package dev.faultline.simulation;
 import org.apiguardian.api.API;
 
 /**
- * A published bug, rebuilt over the correct protocol.
+ * A known bug from a publication that can be injected into the correct protocol.
  *
  * @param id what {@code system.flaw} names: {@code R01}
  * @param about what the bug does, in one sentence

@@ -15,8 +15,8 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * The flawed variants of a class of rules, asked beside the correct rules what they would have
- * decided. A subclass of the rules does the asking, and overrides what variants break:
+ * Evaluates the flawed variants of a rules class next to the correct rules, to find the flaws that
+ * would change a run. A subclass of the rules overrides each rule that a variant breaks:
  *
  * <pre>{@code
  * protected boolean mayGrantVote(Optional<NodeId> votedFor, NodeId candidate) {
@@ -27,11 +27,10 @@ import java.util.stream.Collectors;
  * }
  * }</pre>
  *
- * <p>The correct rule is called on {@code super}, so that rules which it asks in turn are compared
- * as well. Only variants that override a rule are asked, and none again about a rule in which it
- * differed. A rule that acts, rather than decides, cannot be asked without acting: there every
- * variant of it {@linkplain #differAt may differ}. A variant of a rule that is not compared may
- * differ from the start.
+ * <p>The correct rule is called on {@code super}, so that the rules it calls are compared too. Only
+ * variants that override a rule are evaluated, and only until they first differ in it. A rule with
+ * side effects cannot be compared, so all of its variants {@linkplain #differAt may differ} once it
+ * runs. A variant of a rule that is never compared may differ from the start.
  *
  * @param <R> the class of the rules
  */
@@ -40,13 +39,13 @@ public final class FlawedVariants<R> {
   private final SortedMap<String, R> variants;
   private final Consumer<String> differs;
 
-  /** By the name of a rule, the variants that override it and have not differed; looked up only. */
+  /** The variants that override a rule and have not differed, by rule name; never iterated. */
   private final Map<String, SortedMap<String, R>> asked = new HashMap<>();
 
   /**
    * @param rules the class of the correct rules
    * @param variants by the ids of their flaws
-   * @param differs hears the id of a flaw whose variant decides otherwise
+   * @param differs receives the id of each flaw whose variant decides differently
    */
   public FlawedVariants(Class<R> rules, SortedMap<String, R> variants, Consumer<String> differs) {
     this.rules = rules;
@@ -55,7 +54,7 @@ public final class FlawedVariants<R> {
   }
 
   /**
-   * The same, for a class that asks.
+   * Marks each variant as differing if it overrides a rule that the class does not compare.
    *
    * @param asking overrides the rules that it compares
    */
@@ -74,7 +73,7 @@ public final class FlawedVariants<R> {
    *
    * @param rule the name of the method that decides
    * @param correct what the correct rule decided
-   * @param question asks a variant the same
+   * @param question evaluates the same rule on a variant
    * @return what the correct rule decided
    */
   public <T> T compare(String rule, T correct, Function<R, T> question) {
@@ -93,7 +92,7 @@ public final class FlawedVariants<R> {
     return differs;
   }
 
-  /** A rule acts, so that each variant of it may make a difference from now on. */
+  /** Marks all variants of a rule with side effects as differing from now on. */
   public void differAt(String rule) {
     SortedMap<String, R> open = asked.computeIfAbsent(rule, this::overriding);
     open.keySet().forEach(differs);
@@ -101,10 +100,10 @@ public final class FlawedVariants<R> {
   }
 
   /**
-   * The variants of rules that these rules hand out.
+   * Returns the variants of a nested rules object.
    *
-   * @param rule the name of the method that hands them out
-   * @param part their class
+   * @param rule the name of the method that returns the nested rules
+   * @param part the class of the nested rules
    * @param handOut calls that method
    */
   public <S> FlawedVariants<S> of(String rule, Class<S> part, Function<R, S> handOut) {
@@ -119,7 +118,7 @@ public final class FlawedVariants<R> {
     return overriding;
   }
 
-  /** The rules that a variant overrides. */
+  /** Returns the names of the rules that a variant overrides. */
   private Set<String> overridden(R variant) {
     Set<String> overridden = new TreeSet<>();
     for (Class<?> type = variant.getClass(); type != rules; type = type.getSuperclass()) {

@@ -27,50 +27,49 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A system that may break its contract. Where one of its methods throws or returns null, something
- * harmless takes the place of the answer, and the run reports what was wrong: a scenario can be
- * read, drawn and recorded whatever the protocol does.
+ * Wraps a system that may violate its contract. If a method throws or returns null, a harmless
+ * fallback is used and the run reports the violation, so a scenario can always be loaded, generated
+ * and recorded.
  */
 public final class GuardedDeployment<M> implements Deployment<M> {
-  static final FaultBudget NONE = FaultBudget.majority(1);
+  static final FaultBudget FALLBACK_BUDGET = FaultBudget.majority(1);
 
-  static final Recovery SOON =
+  static final Recovery FALLBACK_RECOVERY =
       new Recovery(new Distribution.Constant(Duration.ofMillis(1)), Duration.ofSeconds(1), 1);
 
   private final Deployment<M> system;
   private final Class<?> protocol;
   private final List<NodeId> servers;
   private final Function<Class<?>, OwnThread> threads;
-  private final Breaches breaches;
+  private final ContractViolations violations;
   private final boolean multiplexes;
-  private final Consumer<RunSettings> askProtocol;
+  private final Consumer<RunSettings> callProtocol;
 
   /**
    * @param protocol the class that set the system up
    * @param servers those that it was set up with
-   * @param threads gives each run of a class the one it goes on in
-   * @param breaches what the protocol did wrong when it set the system up; what the system does
-   *     joins it
-   * @param askProtocol calls those methods of the protocol that need the settings of a run
+   * @param threads creates the thread guard for a run of the given class
+   * @param violations the contract violations of the set-up; those of the system are added to it
+   * @param callProtocol calls those methods of the protocol that need the settings of a run
    */
   GuardedDeployment(
       Deployment<M> system,
       Class<?> protocol,
       List<NodeId> servers,
       Function<Class<?>, OwnThread> threads,
-      Breaches breaches,
+      ContractViolations violations,
       boolean multiplexes,
-      Consumer<RunSettings> askProtocol) {
+      Consumer<RunSettings> callProtocol) {
     this.system = system;
     this.protocol = protocol;
     this.servers = servers;
     this.threads = threads;
-    this.breaches = breaches;
+    this.violations = violations;
     this.multiplexes = multiplexes;
-    this.askProtocol = askProtocol;
+    this.callProtocol = callProtocol;
   }
 
-  /** Asks for everything once, for a run may end before it does. */
+  /** Calls every method once to find contract violations, because a run may end earlier. */
   public static void tryOut(Deployment<?> deployment) {
     deployment.invariants();
     deployment.sometimes();
@@ -88,13 +87,13 @@ public final class GuardedDeployment<M> implements Deployment<M> {
     deployment.recovery();
   }
 
-  /** Does a run answer for what the system does wrong? */
+  /** Returns whether runs report the system's contract violations. */
   static boolean isGuarded(Deployment<?> deployment) {
     return deployment instanceof GuardedDeployment<?>
         || (deployment instanceof Upgradable<?> both && isGuarded(both.before()));
   }
 
-  /** What a new run of a system goes on in. */
+  /** Returns the thread guard for a new run of the system. */
   static OwnThread threadOf(Deployment<?> deployment) {
     return switch (deployment) {
       case GuardedDeployment<?> guarded -> guarded.threads.apply(guarded.system.getClass());
@@ -103,19 +102,19 @@ public final class GuardedDeployment<M> implements Deployment<M> {
     };
   }
 
-  /** What a system did wrong so far. */
-  static List<Violation> breaches(Deployment<?> deployment) {
+  /** Returns the system's contract violations so far. */
+  static List<Violation> violations(Deployment<?> deployment) {
     return switch (deployment) {
-      case GuardedDeployment<?> guarded -> guarded.breaches.all();
+      case GuardedDeployment<?> guarded -> guarded.violations.all();
       case Upgradable<?> both ->
-          Stream.concat(breaches(both.before()).stream(), breaches(both.after()).stream())
+          Stream.concat(violations(both.before()).stream(), violations(both.after()).stream())
               .distinct()
               .toList();
       default -> List.of();
     };
   }
 
-  /** The protocol's own class; that of the first version where there are two. */
+  /** Returns the class of the unwrapped system; with an upgrade, that of the first version. */
   public static Class<?> typeOf(Deployment<?> deployment) {
     return switch (deployment) {
       case GuardedDeployment<?> guarded -> guarded.system.getClass();
@@ -124,7 +123,7 @@ public final class GuardedDeployment<M> implements Deployment<M> {
     };
   }
 
-  /** A class that came with the system, and with the services that it offers. */
+  /** Returns a class whose class loader also provides the system's services. */
   static Class<?> originOf(Deployment<?> deployment) {
     return switch (deployment) {
       case GuardedDeployment<?> guarded -> guarded.protocol;
@@ -134,8 +133,8 @@ public final class GuardedDeployment<M> implements Deployment<M> {
   }
 
   /**
-   * Does its protocol say that clients multiplex? A deployment that is not guarded has no protocol
-   * to ask, and its clients get as many operations as the workload says.
+   * Returns whether the protocol's clients multiplex. An unguarded deployment has no protocol, so
+   * its clients get as many concurrent operations as the workload specifies.
    */
   static boolean multiplexes(Deployment<?> deployment) {
     return switch (deployment) {
@@ -145,7 +144,7 @@ public final class GuardedDeployment<M> implements Deployment<M> {
     };
   }
 
-  // Handlers run these two, and answer for them.
+  // These two run inside handlers, which report their exceptions.
 
   @Override
   public Node<M> node(Context<M> context) {
@@ -157,16 +156,16 @@ public final class GuardedDeployment<M> implements Deployment<M> {
     return required("client", system.client(service, context));
   }
 
-  private <T> T required(String method, @Nullable T answer) {
-    if (answer == null) {
-      throw new NullPointerException(Breaches.returnedNull(system, method));
+  private <T> T required(String method, @Nullable T result) {
+    if (result == null) {
+      throw new NullPointerException(ContractViolations.returnedNull(system, method));
     }
-    return answer;
+    return result;
   }
 
   @Override
   public void format(NodeId server, Disk disk) {
-    breaches.ask(
+    violations.call(
         system,
         "format",
         () -> {
@@ -178,101 +177,103 @@ public final class GuardedDeployment<M> implements Deployment<M> {
 
   @Override
   public Optional<Function<Context<M>, Administrator<M>>> administrator() {
-    return breaches.ask(system, "administrator", system::administrator, Optional.empty());
+    return violations.call(system, "administrator", system::administrator, Optional.empty());
   }
 
   @Override
   public boolean isLinearizable(String service) {
-    return breaches.ask(system, "isLinearizable", () -> system.isLinearizable(service), true);
+    return violations.call(system, "isLinearizable", () -> system.isLinearizable(service), true);
   }
 
   @Override
   public boolean spreadsWork() {
-    return breaches.ask(system, "spreadsWork", system::spreadsWork, true);
+    return violations.call(system, "spreadsWork", system::spreadsWork, true);
   }
 
   @Override
   public int mostClients() {
-    return breaches.ask(system, "mostClients", system::mostClients, Integer.MAX_VALUE);
+    return violations.call(system, "mostClients", system::mostClients, Integer.MAX_VALUE);
   }
 
   @Override
   public List<Invariant> invariants() {
     List<Invariant> rules =
-        breaches.ask(system, "invariants", () -> copy(system.invariants()), List.of());
+        violations.call(system, "invariants", () -> copy(system.invariants()), List.of());
     return rules.stream()
-        .filter(rule -> answers(rule, "name", rule::name))
-        .filter(rule -> answers(rule, "observes", rule::observes))
-        .filter(rule -> answers(rule, "watches", rule::watches))
-        .filter(rule -> answers(rule, "since", rule::since))
-        .filter(rule -> answers(rule, "seesCause", rule::seesCause))
-        .filter(rule -> answers(rule, "judgesRest", rule::judgesRest))
-        .filter(rule -> answers(rule, "mayBeIdle", rule::mayBeIdle))
-        .filter(rule -> answers(rule, "reason", rule::reason))
+        .filter(rule -> returnsValue(rule, "name", rule::name))
+        .filter(rule -> returnsValue(rule, "observes", rule::observes))
+        .filter(rule -> returnsValue(rule, "watches", rule::watches))
+        .filter(rule -> returnsValue(rule, "since", rule::since))
+        .filter(rule -> returnsValue(rule, "seesCause", rule::seesCause))
+        .filter(rule -> returnsValue(rule, "judgesRest", rule::judgesRest))
+        .filter(rule -> returnsValue(rule, "mayBeIdle", rule::mayBeIdle))
+        .filter(rule -> returnsValue(rule, "reason", rule::reason))
         .toList();
   }
 
   @Override
   public boolean detectsFailures() {
-    return breaches.ask(system, "detectsFailures", system::detectsFailures, false);
+    return violations.call(system, "detectsFailures", system::detectsFailures, false);
   }
 
   @Override
   public Optional<LostWrites> lostWrites() {
-    return breaches
-        .ask(system, "lostWrites", system::lostWrites, Optional.<LostWrites>empty())
-        .map(lost -> new GuardedLosses(lost, breaches));
+    return violations
+        .call(system, "lostWrites", system::lostWrites, Optional.<LostWrites>empty())
+        .map(lost -> new GuardedLosses(lost, violations));
   }
 
-  private record GuardedLosses(LostWrites lost, Breaches breaches) implements LostWrites {
+  private record GuardedLosses(LostWrites lost, ContractViolations violations)
+      implements LostWrites {
     @Override
     public List<Class<? extends Fact>> observes() {
-      return breaches.ask(lost, "observes", () -> copy(lost.observes()), List.of());
+      return violations.call(lost, "observes", () -> copy(lost.observes()), List.of());
     }
 
     @Override
     public long on(Fact fact, NodeId node) {
-      return breaches.ask(lost, "on", () -> lost.on(fact, node), 0L);
+      return violations.call(lost, "on", () -> lost.on(fact, node), 0L);
     }
 
     @Override
     public long unsettled() {
-      return breaches.ask(lost, "unsettled", lost::unsettled, 0L);
+      return violations.call(lost, "unsettled", lost::unsettled, 0L);
     }
   }
 
   @Override
   public List<Sometimes> sometimes() {
-    List<Sometimes> signs =
-        breaches.ask(system, "sometimes", () -> copy(system.sometimes()), List.of());
-    return signs.stream()
-        .filter(sign -> answers(sign, "name", sign::name))
-        .filter(sign -> answers(sign, "observes", sign::observes))
-        .filter(sign -> answers(sign, "required", sign::required))
-        .<Sometimes>map(sign -> new GuardedSign(sign, breaches))
+    List<Sometimes> goals =
+        violations.call(system, "sometimes", () -> copy(system.sometimes()), List.of());
+    return goals.stream()
+        .filter(goal -> returnsValue(goal, "name", goal::name))
+        .filter(goal -> returnsValue(goal, "observes", goal::observes))
+        .filter(goal -> returnsValue(goal, "required", goal::required))
+        .<Sometimes>map(goal -> new GuardedCoverageGoal(goal, violations))
         .toList();
   }
 
-  /** One that fails is not asked again. */
-  private record GuardedSign(Sometimes sign, Breaches breaches) implements Sometimes {
+  /** Treats a coverage goal that throws as reached, so that it is not called again. */
+  private record GuardedCoverageGoal(Sometimes goal, ContractViolations violations)
+      implements Sometimes {
     @Override
     public String name() {
-      return sign.name();
+      return goal.name();
     }
 
     @Override
     public boolean required() {
-      return sign.required();
+      return goal.required();
     }
 
     @Override
     public List<Class<? extends Fact>> observes() {
-      return sign.observes();
+      return goal.observes();
     }
 
     @Override
     public boolean happens(Fact fact, NodeId node) {
-      return breaches.ask(sign, "happens", () -> sign.happens(fact, node), true);
+      return violations.call(goal, "happens", () -> goal.happens(fact, node), true);
     }
   }
 
@@ -280,54 +281,57 @@ public final class GuardedDeployment<M> implements Deployment<M> {
     return list == null ? null : List.copyOf(list);
   }
 
-  private boolean answers(Object asked, String method, Supplier<?> question) {
-    return breaches.ask(asked, method, () -> question.get() == null ? null : true, false);
+  private boolean returnsValue(Object target, String method, Supplier<?> invocation) {
+    return violations.call(target, method, () -> invocation.get() == null ? null : true, false);
   }
 
   @Override
   public SequencedMap<String, List<NodeId>> groups() {
-    return breaches.ask(
-        system, "groups", () -> Groups.checked(system.groups(), servers), new LinkedHashMap<>());
+    return violations.call(
+        system,
+        "groups",
+        () -> ServerGroups.checked(system.groups(), servers),
+        new LinkedHashMap<>());
   }
 
   @Override
   public NodeNames names() {
-    return breaches.ask(system, "names", system::names, NodeNames.NONE);
+    return violations.call(system, "names", system::names, NodeNames.NONE);
   }
 
   @Override
   public boolean mayLead(NodeId server) {
-    return breaches.ask(system, "mayLead", () -> system.mayLead(server), true);
+    return violations.call(system, "mayLead", () -> system.mayLead(server), true);
   }
 
   @Override
   public FaultBudget budget() {
-    return breaches.ask(system, "budget", system::budget, NONE);
+    return violations.call(system, "budget", system::budget, FALLBACK_BUDGET);
   }
 
   @Override
   public FaultBudget budget(String group) {
-    return breaches.ask(system, "budget", () -> system.budget(group), NONE);
+    return violations.call(system, "budget", () -> system.budget(group), FALLBACK_BUDGET);
   }
 
   @Override
   public List<Timeout> timeouts() {
-    return breaches.ask(system, "timeouts", () -> copy(system.timeouts()), List.of());
+    return violations.call(system, "timeouts", () -> copy(system.timeouts()), List.of());
   }
 
   @Override
   public List<Misfit> misfits(RunSettings run) {
-    askProtocol.accept(run);
-    return breaches.ask(system, "misfits", () -> copy(system.misfits(run)), List.of());
+    callProtocol.accept(run);
+    return violations.call(system, "misfits", () -> copy(system.misfits(run)), List.of());
   }
 
   @Override
   public Recovery recovery() {
-    return breaches.ask(system, "recovery", system::recovery, SOON);
+    return violations.call(system, "recovery", system::recovery, FALLBACK_RECOVERY);
   }
 
   @Override
   public Recovery recovery(Semantics semantics) {
-    return breaches.ask(system, "recovery", () -> system.recovery(semantics), SOON);
+    return violations.call(system, "recovery", () -> system.recovery(semantics), FALLBACK_RECOVERY);
   }
 }

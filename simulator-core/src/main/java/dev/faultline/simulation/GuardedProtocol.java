@@ -17,15 +17,15 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * A protocol that may break its contract: see {@link GuardedDeployment}. What it refuses with an
- * {@link IllegalArgumentException}, as the contract says, is refused.
+ * Wraps a protocol that may violate its contract; see {@link GuardedDeployment}. An {@link
+ * IllegalArgumentException} that the contract allows is propagated as a rejection.
  */
 public final class GuardedProtocol<C extends Record> implements Protocol<C> {
   private final Protocol<C> protocol;
   private final Function<Class<?>, OwnThread> threads;
 
   /**
-   * @param threads gives each run of a class the one it goes on in
+   * @param threads creates the thread guard for a run of the given class
    */
   public GuardedProtocol(Protocol<C> protocol, Function<Class<?>, OwnThread> threads) {
     this.protocol = protocol;
@@ -38,96 +38,96 @@ public final class GuardedProtocol<C extends Record> implements Protocol<C> {
   }
 
   /**
-   * The configuration with every default filled in. Nothing can take its place.
+   * Returns the default configuration, for which there is no fallback.
    *
-   * @throws IllegalArgumentException when the protocol has none to give
+   * @throws IllegalArgumentException if the protocol throws or returns null
    */
   @Override
   public C defaults() {
-    Breaches breaches = new Breaches();
-    return breaches
-        .ask(
+    ContractViolations violations = new ContractViolations();
+    return violations
+        .call(
             protocol,
             "defaults",
             () -> Optional.ofNullable(protocol.defaults()),
             Optional.<C>empty())
-        .orElseThrow(() -> new IllegalArgumentException(why(breaches)));
+        .orElseThrow(() -> new IllegalArgumentException(why(violations)));
   }
 
-  private String why(Breaches breaches) {
-    return breaches.all().stream()
+  private String why(ContractViolations violations) {
+    return violations.all().stream()
         .map(Violation::message)
         .findFirst()
-        .orElse(Breaches.returnedNull(protocol, "defaults"));
+        .orElse(ContractViolations.returnedNull(protocol, "defaults"));
   }
 
-  // Whoever reads a scenario gets an answer. What was wrong with it is told by the runs, each of
-  // which asks again, so that none depends on what was asked before.
+  // Loading a scenario always gets a value. Each run repeats the calls and reports contract
+  // violations itself, so that no run depends on earlier calls.
 
   @Override
   public String about() {
-    return about(new Breaches());
+    return about(new ContractViolations());
   }
 
-  private String about(Breaches breaches) {
-    return breaches.ask(protocol, "about", protocol::about, "");
+  private String about(ContractViolations violations) {
+    return violations.call(protocol, "about", protocol::about, "");
   }
 
   @Override
   public C defaults(Duration roundTrip) {
-    return defaults(roundTrip, new Breaches());
+    return defaults(roundTrip, new ContractViolations());
   }
 
-  private C defaults(Duration roundTrip, Breaches breaches) {
-    return breaches.ask(protocol, "defaults", () -> protocol.defaults(roundTrip), defaults());
+  private C defaults(Duration roundTrip, ContractViolations violations) {
+    return violations.call(protocol, "defaults", () -> protocol.defaults(roundTrip), defaults());
   }
 
-  /** One that does not say may offer any. */
+  /** Falls back to all services if the protocol throws or returns null. */
   @Override
   public List<String> services() {
-    return services(new Breaches());
+    return services(new ContractViolations());
   }
 
-  private List<String> services(Breaches breaches) {
+  private List<String> services(ContractViolations violations) {
     List<String> all = Services.all().stream().map(Service::name).toList();
-    return breaches.ask(protocol, "services", protocol::services, all);
+    return violations.call(protocol, "services", protocol::services, all);
   }
 
   @Override
   public boolean multiplexes() {
-    return multiplexes(new Breaches());
+    return multiplexes(new ContractViolations());
   }
 
-  private boolean multiplexes(Breaches breaches) {
-    return breaches.ask(protocol, "multiplexes", protocol::multiplexes, false);
+  private boolean multiplexes(ContractViolations violations) {
+    return violations.call(protocol, "multiplexes", protocol::multiplexes, false);
   }
 
   @Override
   public List<Tier> tiers() {
-    return tiers(new Breaches());
+    return tiers(new ContractViolations());
   }
 
-  private List<Tier> tiers(Breaches breaches) {
-    return breaches.ask(
+  private List<Tier> tiers(ContractViolations violations) {
+    return violations.call(
         protocol, "tiers", () -> Tier.checked(protocol.tiers()), List.of(Tier.SERVERS));
   }
 
   @Override
   public List<Flaw> flaws() {
-    return flaws(new Breaches());
+    return flaws(new ContractViolations());
   }
 
-  private List<Flaw> flaws(Breaches breaches) {
-    return breaches.ask(protocol, "flaws", protocol::flaws, List.of());
+  private List<Flaw> flaws(ContractViolations violations) {
+    return violations.call(protocol, "flaws", protocol::flaws, List.of());
   }
 
   @Override
   public void check(C config) {
-    check(config, new Breaches());
+    check(config, new ContractViolations());
   }
 
-  private void check(C config, Breaches breaches) {
-    breaches.askOrRefuse(
+  private void check(C config, ContractViolations violations) {
+    violations.callOrReject(
         protocol,
         "check",
         () -> {
@@ -139,21 +139,22 @@ public final class GuardedProtocol<C extends Record> implements Protocol<C> {
 
   @Override
   public C adaptDefaults(C config, Set<String> stated) {
-    return adaptDefaults(config, stated, new Breaches());
+    return adaptDefaults(config, stated, new ContractViolations());
   }
 
-  private C adaptDefaults(C config, Set<String> stated, Breaches breaches) {
-    return breaches.ask(
+  private C adaptDefaults(C config, Set<String> stated, ContractViolations violations) {
+    return violations.call(
         protocol, "adaptDefaults", () -> protocol.adaptDefaults(config, stated), config);
   }
 
   @Override
   public List<InactiveSetting> inactiveSettings(C config, RunSettings run) {
-    return inactiveSettings(config, run, new Breaches());
+    return inactiveSettings(config, run, new ContractViolations());
   }
 
-  private List<InactiveSetting> inactiveSettings(C config, RunSettings run, Breaches breaches) {
-    return breaches.ask(
+  private List<InactiveSetting> inactiveSettings(
+      C config, RunSettings run, ContractViolations violations) {
+    return violations.call(
         protocol,
         "inactiveSettings",
         () -> List.copyOf(protocol.inactiveSettings(config, run)),
@@ -162,11 +163,12 @@ public final class GuardedProtocol<C extends Record> implements Protocol<C> {
 
   @Override
   public List<Misfit> unsuitableDefaults(C config, RunSettings run) {
-    return unsuitableDefaults(config, run, new Breaches());
+    return unsuitableDefaults(config, run, new ContractViolations());
   }
 
-  private List<Misfit> unsuitableDefaults(C config, RunSettings run, Breaches breaches) {
-    return breaches.ask(
+  private List<Misfit> unsuitableDefaults(
+      C config, RunSettings run, ContractViolations violations) {
+    return violations.call(
         protocol,
         "unsuitableDefaults",
         () -> List.copyOf(protocol.unsuitableDefaults(config, run)),
@@ -175,11 +177,11 @@ public final class GuardedProtocol<C extends Record> implements Protocol<C> {
 
   @Override
   public void checkUpgrade(C config, C upgraded) {
-    checkUpgrade(config, upgraded, new Breaches());
+    checkUpgrade(config, upgraded, new ContractViolations());
   }
 
-  private void checkUpgrade(C config, C upgraded, Breaches breaches) {
-    breaches.askOrRefuse(
+  private void checkUpgrade(C config, C upgraded, ContractViolations violations) {
+    violations.callOrReject(
         protocol,
         "checkUpgrade",
         () -> {
@@ -191,57 +193,57 @@ public final class GuardedProtocol<C extends Record> implements Protocol<C> {
 
   @Override
   public Deployment<?> deploy(C config, List<NodeId> nodes, Optional<String> flaw) {
-    Breaches breaches = new Breaches();
+    ContractViolations violations = new ContractViolations();
     return guarded(
-        breaches.<Deployment<?>>askOrRefuse(
+        violations.<Deployment<?>>callOrReject(
             protocol, "deploy", () -> protocol.deploy(config, nodes, flaw), new NoSystem()),
         config,
         nodes,
-        breaches);
+        violations);
   }
 
   @Override
   public Optional<Deployment<?>> deployComparing(
       C config, List<NodeId> nodes, Consumer<String> differs) {
-    Breaches breaches = new Breaches();
-    return breaches
-        .<Optional<Deployment<?>>>askOrRefuse(
+    ContractViolations violations = new ContractViolations();
+    return violations
+        .<Optional<Deployment<?>>>callOrReject(
             protocol,
             "deployComparing",
             () -> protocol.deployComparing(config, nodes, differs),
             Optional.of(new NoSystem()))
-        .map(system -> guarded(system, config, nodes, breaches));
+        .map(system -> guarded(system, config, nodes, violations));
   }
 
   private Deployment<?> guarded(
-      Deployment<?> system, C config, List<NodeId> nodes, Breaches breaches) {
-    about(breaches);
-    services(breaches);
-    flaws(breaches);
-    boolean multiplexes = multiplexes(breaches);
-    tiers(breaches);
-    defaults(Duration.ZERO, breaches);
-    adaptDefaults(defaults(), Set.of(), breaches);
+      Deployment<?> system, C config, List<NodeId> nodes, ContractViolations violations) {
+    about(violations);
+    services(violations);
+    flaws(violations);
+    boolean multiplexes = multiplexes(violations);
+    tiers(violations);
+    defaults(Duration.ZERO, violations);
+    adaptDefaults(defaults(), Set.of(), violations);
     try {
-      check(config, breaches);
-      checkUpgrade(config, config, breaches);
+      check(config, violations);
+      checkUpgrade(config, config, violations);
     } catch (IllegalArgumentException refused) {
-      // Whoever deploys a system that its check refuses wants to see what becomes of it.
+      // The caller deliberately deploys a configuration that the check rejects.
     }
     return new GuardedDeployment<>(
         system,
         protocol.getClass(),
         nodes,
         threads,
-        breaches,
+        violations,
         multiplexes,
         run -> {
-          inactiveSettings(config, run, breaches);
-          unsuitableDefaults(config, run, breaches);
+          inactiveSettings(config, run, violations);
+          unsuitableDefaults(config, run, violations);
         });
   }
 
-  /** Stands for a system that could not be set up. Its runs end before they begin. */
+  /** A placeholder for a system whose set-up failed; its runs end before the first event. */
   private record NoSystem() implements Deployment<Object> {
     @Override
     public Node<Object> node(Context<Object> context) {
@@ -260,12 +262,12 @@ public final class GuardedProtocol<C extends Record> implements Protocol<C> {
 
     @Override
     public FaultBudget budget() {
-      return GuardedDeployment.NONE;
+      return GuardedDeployment.FALLBACK_BUDGET;
     }
 
     @Override
     public Recovery recovery() {
-      return GuardedDeployment.SOON;
+      return GuardedDeployment.FALLBACK_RECOVERY;
     }
   }
 }

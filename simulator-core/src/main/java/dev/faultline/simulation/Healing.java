@@ -2,19 +2,19 @@ package dev.faultline.simulation;
 
 import org.apiguardian.api.API;
 
-/** What ends with the fault phase, before the system has to make progress. */
+/** Selects the faults that are healed before the system has to make progress. */
 @API(status = API.Status.STABLE)
 public enum Healing {
-  /** Nothing: the run is over, and progress is not judged. */
+  /** No faults are healed: the run ends, and progress is not checked. */
   NONE,
 
-  /** All faults; members that stopped for good stay so, as long as enough are up. */
+  /** All faults are healed; permanently stopped members stay down if enough others are up. */
   ALL,
 
   /**
-   * What keeps a quorum of the members from running and from hearing each other, and what keeps
-   * clients from anybody. Cuts, clogs, crashes and pauses stay elsewhere. TigerBeetle's simulator
-   * VOPR tests liveness so.
+   * Only a quorum of members, the links between them and the clients' links are healed. Cuts,
+   * clogs, crashes and pauses remain elsewhere. TigerBeetle's simulator VOPR tests liveness this
+   * way.
    */
   CORE
 }

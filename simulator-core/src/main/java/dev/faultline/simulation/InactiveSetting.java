@@ -4,7 +4,7 @@ import java.util.stream.Stream;
 import org.apiguardian.api.API;
 
 /**
- * A setting or a flaw that has no effect under a configuration. Whoever states it gets a warning.
+ * A setting or flaw that has no effect under a configuration; setting it causes a warning.
  *
  * @param name the path of a setting or of a whole section in the configuration, or the id of a flaw
  * @param needs what would give it an effect, in words that follow "it needs": {@code "mode:
@@ -12,12 +12,12 @@ import org.apiguardian.api.API;
  */
 @API(status = API.Status.STABLE)
 public record InactiveSetting(String name, String needs) {
-  /** These settings and flaws, unless what they need is the case. */
+  /** Returns these settings and flaws as inactive, unless their precondition is met. */
   public static Stream<InactiveSetting> unless(boolean met, String needs, String... names) {
     return met ? Stream.empty() : Stream.of(names).map(name -> new InactiveSetting(name, needs));
   }
 
-  /** Is a path that of this setting, or of one inside this section? */
+  /** Returns whether a path names this setting or a setting inside this section. */
   public boolean covers(String path) {
     return path.equals(name) || path.startsWith(name + ".") || path.startsWith(name + "[");
   }

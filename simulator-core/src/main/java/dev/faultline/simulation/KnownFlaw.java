@@ -8,8 +8,8 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * A published bug that can be switched on: a constant of an enum for each protocol, named by the
- * bug's id.
+ * A published bug that can be enabled. Each protocol has an enum of them, whose constants are named
+ * by the bugs' ids.
  *
  * @param <R> the protocol's rules, one of which the bug breaks
  */
@@ -17,19 +17,19 @@ public interface KnownFlaw<R> {
   /** The bug's id. */
   String name();
 
-  /** The bug as people see it. */
+  /** Returns the description of the bug that users see. */
   Flaw flaw();
 
-  /** The rules, one of them broken. */
+  /** Returns the protocol's rules with this bug in them. */
   R rules();
 
   /**
-   * The rules with a bug, or the correct ones.
+   * Returns the rules with the given bug, or the correct rules if no id is given.
    *
    * @param protocol the name of the protocol, for the message
-   * @param known the bugs that can be switched on in it
-   * @param id of one of them
-   * @throws IllegalArgumentException when it is none of them
+   * @param known the protocol's known bugs
+   * @param id the id of one of the known bugs
+   * @throws IllegalArgumentException if the id is unknown
    */
   static <R> R rules(
       String protocol,
@@ -49,9 +49,9 @@ public interface KnownFlaw<R> {
   }
 
   /**
-   * The rules with each of the bugs, to compare the correct ones with.
+   * Returns one variant of the rules per bug, for comparison with the correct rules.
    *
-   * @param differs hears the id of a bug that would have made a difference
+   * @param differs receives the id of each bug that would have changed the run
    */
   static <R> FlawedVariants<R> variants(
       Class<R> rules, List<? extends KnownFlaw<R>> known, Consumer<String> differs) {
@@ -60,7 +60,7 @@ public interface KnownFlaw<R> {
     return new FlawedVariants<>(rules, flawed, differs);
   }
 
-  /** The bugs as people see them. */
+  /** Returns the descriptions of the bugs. */
   static List<Flaw> flaws(List<? extends KnownFlaw<?>> known) {
     return known.stream().<Flaw>map(KnownFlaw::flaw).toList();
   }

@@ -7,7 +7,7 @@ import dev.faultline.check.Violation;
 import java.util.List;
 import java.util.Optional;
 
-/** Whether a system recovered and, where it stood still, what it did instead. */
+/** The result of the liveness check and, after a stall, what the system did instead. */
 record Liveness(Verdict verdict, String why, Optional<Standstill> standstill) {
   static final String NAME = "liveness";
 

@@ -14,16 +14,16 @@ import java.util.stream.Stream;
 import org.apiguardian.api.API;
 
 /**
- * How a run is watched; nothing here changes what happens in it, but for {@code choices}.
+ * Options for checking and observing a run. Only {@code choices} changes what happens in it.
  *
- * @param invariants the rules to judge; empty for all that the deployment lists
- * @param validations what is judged at the end
- * @param keepGoing does the run go on after a violation?
- * @param withContents do messages enter the fingerprint with all they say?
+ * @param invariants the invariants to check; empty for all that the deployment lists
+ * @param validations the checks that run at the end
+ * @param keepGoing whether the run continues after a violation
+ * @param withContents whether message contents are included in the fingerprint
  * @param trace gets every step, if given
- * @param choices answers random decisions instead of the seed, if given
+ * @param choices overrides the seed as the source of random decisions, if given
  * @param observers see every fact, after the invariants
- * @param tape sees everything that happens, if given; what gives the trace its steps is one
+ * @param tape receives every event, if given; a trace is fed through a tape too
  */
 @API(status = API.Status.STABLE)
 public record Options(
@@ -35,7 +35,7 @@ public record Options(
     Optional<Choices> choices,
     List<FactObserver> observers,
     Optional<Tape> tape) {
-  /** All invariants, nothing else. */
+  /** Checks all invariants, with no validations, trace or observers. */
   public static final Options DEFAULT =
       new Options(
           Optional.empty(), List.of(), false, false, Optional.empty(), Optional.empty(), List.of());
@@ -45,7 +45,7 @@ public record Options(
     observers = List.copyOf(observers);
   }
 
-  /** Options whose steps nobody sees but the trace, if there is one. */
+  /** Creates options whose only tape is the one that feeds the trace, if there is a trace. */
   public Options(
       Optional<List<Invariant>> invariants,
       List<Validation> validations,
@@ -65,13 +65,13 @@ public record Options(
         trace.map(TapeToEntries::new));
   }
 
-  /** The same with a trace. */
+  /** Returns a copy that sends every step to a trace. */
   public Options tracing(Consumer<TraceEntry> sink) {
     return new Options(
         invariants, validations, keepGoing, withContents, Optional.of(sink), choices, observers);
   }
 
-  /** The same, seen by a tape, which takes the place of a trace. */
+  /** Returns a copy that records to a tape instead of a trace. */
   public Options taping(Tape sink) {
     return new Options(
         invariants,
@@ -84,24 +84,24 @@ public record Options(
         Optional.of(sink));
   }
 
-  /** The same with these checks. */
+  /** Returns a copy with these invariants and validations. */
   public Options checking(Optional<List<Invariant>> rules, List<Validation> atEnd) {
     return new Options(rules, atEnd, keepGoing, withContents, trace, choices, observers, tape);
   }
 
-  /** The same, going on after violations or not. */
+  /** Returns a copy that continues, or stops, after a violation. */
   public Options keepGoing(boolean goOn) {
     return new Options(
         invariants, validations, goOn, withContents, trace, choices, observers, tape);
   }
 
-  /** The same, with messages in the fingerprint or not. */
+  /** Returns a copy that includes, or omits, message contents in the fingerprint. */
   public Options withContents(boolean contents) {
     return new Options(
         invariants, validations, keepGoing, contents, trace, choices, observers, tape);
   }
 
-  /** The same with another source of chance. */
+  /** Returns a copy with another source of randomness. */
   public Options choosing(Choices other) {
     return new Options(
         invariants,
@@ -114,7 +114,7 @@ public record Options(
         tape);
   }
 
-  /** The same, with one more who sees every fact. */
+  /** Returns a copy with an additional fact observer. */
   public Options observing(FactObserver another) {
     List<FactObserver> all = Stream.concat(observers.stream(), Stream.of(another)).toList();
     return new Options(invariants, validations, keepGoing, withContents, trace, choices, all, tape);

@@ -17,56 +17,52 @@ import org.apiguardian.api.API;
  */
 @API(status = API.Status.STABLE)
 public interface Protocol<C extends Record> {
-  /** The name in scenarios: {@code raft}. */
+  /** Returns the name used in scenarios, such as {@code raft}. */
   String name();
 
-  /** One sentence for people, with the source. */
+  /** Returns a one-sentence description that cites the source. */
   String about();
 
   /** The configuration with every default filled in. */
   C defaults();
 
   /**
-   * The configuration that fits a network with long round trips, with every default filled in. What
-   * clients and servers wait for should have time to come; what has it anyway is as in {@link
-   * #defaults()}.
+   * Returns the defaults for a network with long round trips. Timeouts that would be too short are
+   * raised; the other settings are as in {@link #defaults()}.
    *
-   * @param roundTrip how long it takes each node, as a rule, until a majority of servers has
-   *     answered it
+   * @param roundTrip the typical time for a node to get responses from a majority of servers
    */
   default C defaults(Duration roundTrip) {
     return defaults();
   }
 
-  /** The services its clients offer, by name; the first is the usual one. */
+  /** Returns the names of the services that its clients offer; the first is the default. */
   List<String> services();
 
-  /** Can a client have many operations open at once? Then it has, unless a workload limits them. */
+  /** Returns whether a client can have many operations open; a workload may limit them. */
   default boolean multiplexes() {
     return false;
   }
 
   /**
-   * The kinds of its servers, each with a letter of its own. Of the first there is one at least: it
-   * is what a plain number of nodes counts, what spares are, and what campaigns have more or fewer
-   * of.
+   * Returns the kinds of servers, each with its own name prefix. The first tier has at least one
+   * server; a plain node count, spares and the sizes that campaigns vary all refer to it.
    */
   default List<Tier> tiers() {
     return List.of(Tier.SERVERS);
   }
 
-  /** Its published bugs that can be switched on, to see them caught. */
+  /** Returns the published bugs that can be enabled to show that the checks catch them. */
   default List<Flaw> flaws() {
     return List.of();
   }
 
   /**
-   * Makes sure that the settings of a configuration work together; what a single setting can be,
-   * its record says. Scenarios are refused otherwise. A program may deploy a system without, to see
-   * what becomes of it.
+   * Validates the combination of settings; the record validates each single setting. Scenarios that
+   * fail are rejected, but a program may skip this check and deploy anyway.
    *
-   * @throws IllegalArgumentException when they do not, beginning with the name of a setting, or a
-   *     path and a colon such as {@code steps[1].undo:}, and saying which rule is broken
+   * @throws IllegalArgumentException if settings conflict; the message begins with the name of a
+   *     setting, or a path and a colon such as {@code steps[1].undo:}, and states the broken rule
    */
   default void check(C config) {}
 
@@ -81,12 +77,12 @@ public interface Protocol<C extends Record> {
     return config;
   }
 
-  /** The settings and flaws that have no effect in a run, whatever their values. */
+  /** Returns the settings and flaws that have no effect in a run, whatever their values. */
   default List<InactiveSetting> inactiveSettings(C config, RunSettings run) {
     return List.of();
   }
 
-  /** Warnings about values that do not suit a run; they are shown only for settings left out. */
+  /** Returns warnings about values that do not suit a run; only those about defaults are shown. */
   default List<Misfit> unsuitableDefaults(C config, RunSettings run) {
     return List.of();
   }
@@ -102,13 +98,12 @@ public interface Protocol<C extends Record> {
   Deployment<?> deploy(C config, List<NodeId> nodes, Optional<String> flaw);
 
   /**
-   * Sets the correct system up so that a run of it tells which flaws would have made a difference:
-   * whenever a rule decides, its flawed variants are asked too. A run in which a flaw does not
-   * differ is the same with it, so a campaign runs a flaw only where it matters. {@link
-   * FlawedVariants} does the asking.
+   * Deploys the correct system so that a run reports which flaws would have changed it: {@link
+   * FlawedVariants} evaluates the flawed variants of each rule too. A flaw that never differs gives
+   * an identical run, so a campaign can skip that run.
    *
-   * @param differs hears the ids of flaws that differ, in no particular order and perhaps again
-   * @return empty when the protocol cannot tell; then a flaw may differ in any run
+   * @param differs receives the ids of flaws that differ, in any order and possibly repeatedly
+   * @return empty if the protocol does not support this; any flaw may then differ in any run
    */
   default Optional<Deployment<?>> deployComparing(
       C config, List<NodeId> nodes, Consumer<String> differs) {
@@ -116,13 +111,12 @@ public interface Protocol<C extends Record> {
   }
 
   /**
-   * Makes sure that servers can be upgraded one after the other, so that both configurations are in
-   * use for a while. Unless a protocol knows better, they can.
+   * Validates that the two configurations can coexist during a rolling upgrade. By default they
+   * can.
    *
-   * @param config what servers are told before
-   * @param upgraded what they are told afterwards
-   * @throws IllegalArgumentException when the two do not work together, saying which rule they
-   *     break
+   * @param config the configuration before the upgrade
+   * @param upgraded the configuration after the upgrade
+   * @throws IllegalArgumentException if the two are incompatible; the message states why
    */
   default void checkUpgrade(C config, C upgraded) {}
 }

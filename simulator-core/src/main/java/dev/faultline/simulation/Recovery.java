@@ -9,23 +9,22 @@ import java.util.Optional;
 import org.apiguardian.api.API;
 
 /**
- * The calm after the faults, and how soon the system must make progress in it.
+ * The fault-free recovery phase, and how soon the system must make progress in it. The components
+ * are frozen: start from a short constructor and use the methods that return a copy.
  *
- * @param latency one-way latency of the calm network; no loss, no duplication
+ * @param latency one-way network latency in this phase; there is no loss or duplication
  * @param sync how long the healthy disks take to sync
  * @param bound the correct system whose servers missed nothing completes an operation within this
  *     time with probability above 1 - 1e-9, on clocks that run true
  * @param catchUp how much longer it may take for each operation of the run that a server missed
  * @param turn how much longer it may take for each client, where they have to wait for each other
  * @param core how many servers are up and connected at least
- * @param settling for a system that needs no more than the core, whatever state the other servers
- *     and their links are in ({@link Healing#CORE}): how long leaders may go on changing after
- *     every client has made progress, on clocks that run true; empty for a system that needs all
- *     faults to end
- * @param rest how long the system takes at most to come to rest once every server is up again and
- *     clients want nothing more, on clocks that run true: until locks are free and nothing is in
- *     doubt. It passes only where an invariant {@link dev.faultline.check.Invariant#judgesRest
- *     judges the rest}
+ * @param settling for a system that needs only the core to be healed ({@link Healing#CORE}): how
+ *     long leaders may keep changing after every client has made progress, on accurate clocks;
+ *     empty for a system that needs all faults to end
+ * @param rest the maximum time to quiescence (locks free, nothing in doubt) once every server is up
+ *     and the load has ended, on accurate clocks. The run waits for it only if an invariant
+ *     {@linkplain dev.faultline.check.Invariant#judgesRest checks the quiescent state}
  * @param proof how the system shows that it works again
  */
 @API(status = API.Status.STABLE)
@@ -43,16 +42,13 @@ public record Recovery(
   public enum Proof {
     /** The load ends, and each client completes a write within the bound. */
     PROBES,
-    /**
-     * The load goes on over the network and the disks of the scenario, and goodput is back within
-     * the bound.
-     */
+    /** The load, network and disks stay as they are; goodput must recover within the bound. */
     GOODPUT,
-    /** The same, and the bound grows with what waits at the servers when the faults end. */
+    /** Like {@link #GOODPUT}, but the servers' backlog after the faults extends the bound. */
     GOODPUT_AFTER_BACKLOG
   }
 
-  /** For a system whose clients probe. */
+  /** Creates a recovery that is checked with probes. */
   public Recovery(
       Distribution latency,
       Distribution sync,
@@ -65,7 +61,7 @@ public record Recovery(
     this(latency, sync, bound, catchUp, turn, core, settling, rest, Proof.PROBES);
   }
 
-  /** For a system that rests as soon as it can be sure to have completed an operation. */
+  /** Creates a recovery whose time to quiescence equals its progress bound. */
   public Recovery(
       Distribution latency,
       Distribution sync,
@@ -77,36 +73,56 @@ public record Recovery(
     this(latency, sync, bound, catchUp, turn, core, settling, bound);
   }
 
-  /** For a system that needs all faults to end. */
+  /** Creates the recovery of a system that needs all faults to end. */
   public Recovery(
       Distribution latency, Distribution sync, Duration bound, Duration catchUp, int core) {
     this(latency, sync, bound, catchUp, Duration.ZERO, core, Optional.empty());
   }
 
-  /** With disks of usual speed, for a system in which nothing has to be caught up with. */
+  /** Creates a recovery with default disk speed and no catch-up time. */
   public Recovery(Distribution latency, Duration bound, int core) {
     this(latency, DiskSettings.DEFAULT.sync(), bound, Duration.ZERO, core);
   }
 
-  /** The same for a system that takes so long to come to rest. */
+  /** Returns a copy whose disks take this long to sync. */
+  public Recovery withSync(Distribution other) {
+    return new Recovery(latency, other, bound, catchUp, turn, core, settling, rest, proof);
+  }
+
+  /** Returns a copy that allows this catch-up time for each operation that a server missed. */
+  public Recovery withCatchUp(Duration time) {
+    return new Recovery(latency, sync, bound, time, turn, core, settling, rest, proof);
+  }
+
+  /** Returns a copy that allows this time for each client that has to wait for its turn. */
+  public Recovery withTurn(Duration time) {
+    return new Recovery(latency, sync, bound, catchUp, time, core, settling, rest, proof);
+  }
+
+  /** Returns a copy that needs only the core healed, with stable leaders after this time. */
+  public Recovery settlingWithin(Duration time) {
+    return new Recovery(latency, sync, bound, catchUp, turn, core, Optional.of(time), rest, proof);
+  }
+
+  /** Returns a copy with this time to quiescence. */
   public Recovery restingWithin(Duration time) {
     return new Recovery(latency, sync, bound, catchUp, turn, core, settling, time, proof);
   }
 
-  /** The same for a system that takes so much longer to make progress. */
+  /** Returns a copy whose progress bound is longer by this time. */
   public Recovery delayedBy(Duration time) {
     return new Recovery(
         latency, sync, bound.plus(time), catchUp, turn, core, settling, rest, proof);
   }
 
-  /** The same for a system that shows in another way that it works. */
+  /** Returns a copy that is checked in another way. */
   public Recovery provenBy(Proof other) {
     return new Recovery(latency, sync, bound, catchUp, turn, core, settling, rest, other);
   }
 
   /**
-   * The calm of this system, with the time and the servers that it and another both get by with:
-   * the longer time, the larger core.
+   * Returns a copy with this network and these disks whose bounds suit both systems: the longer of
+   * each time, and the larger core.
    */
   public Recovery orLater(Recovery other) {
     return new Recovery(

@@ -17,12 +17,13 @@ import java.util.Optional;
  * @param sync how long a disk takes to sync
  */
 record RecoveryEnvironment(Distribution latency, Distribution sync) {
-  /** Of all 64-bit numbers, which are the quantiles of a distribution, half are below. */
+  /** The random bits that sample the median of a distribution. */
   private static final long MEDIAN = 1L << 63;
 
   /**
-   * What the protocol declares. Timeouts that are too short for that may suit the faster network or
-   * disks of the scenario, which then keep their speed: the recovery must not itself be the fault.
+   * Returns the environment that the protocol declares. If the system's timeouts are too short for
+   * it, the scenario's faster network or disks are kept, so that the recovery is not itself a
+   * fault.
    */
   static RecoveryEnvironment of(Simulation simulation, Recovery recovery) {
     RecoveryEnvironment declared = new RecoveryEnvironment(recovery.latency(), recovery.sync());
@@ -36,9 +37,7 @@ record RecoveryEnvironment(Distribution latency, Distribution sync) {
         faster(declared.sync, settings.disk().sync()));
   }
 
-  /**
-   * Is there usually time for a round trip and a sync, which may wait for one that is under way?
-   */
+  /** Returns whether a timeout covers a median round trip and a sync queued behind another. */
   private boolean suits(Timeout timeout) {
     return timeout.longest().toNanos() > 2 * (latency.sample(MEDIAN) + sync.sample(MEDIAN));
   }
@@ -50,7 +49,7 @@ record RecoveryEnvironment(Distribution latency, Distribution sync) {
         : declared;
   }
 
-  /** From now on. */
+  /** Applies these settings to the network and the servers' disks. */
   void begin(Simulation simulation) {
     simulation.network().addNoise(noise());
     Sampler syncs = sync.sampler();

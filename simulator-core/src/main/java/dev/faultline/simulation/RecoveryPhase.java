@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** What follows the faults: the system has to show in time that it works, and comes to rest. */
+/** The phase after the faults: the system must make progress in time and become quiescent. */
 final class RecoveryPhase {
 
   private final Simulation simulation;
@@ -25,21 +25,21 @@ final class RecoveryPhase {
     this.bounds = new RecoveryBounds(simulation);
   }
 
-  /** Ends the faults and goes through it; what was judged on the way. */
+  /** Heals the faults, runs the phase and returns the results of its checks. */
   List<CheckResult> run(Workload workload) {
     Recovery recovery = simulation.deployment().recovery(simulation.settings().semantics());
     List<NodeId> core = heal(recovery);
     boolean works =
         recovery.proof() == Recovery.Proof.PROBES
             ? probe(workload, recovery, core)
-            : keepLoading(recovery);
+            : checkGoodput(recovery);
     if (works && judges.wantRest()) {
-      judgeRest(workload, recovery);
+      checkQuiescentState(workload, recovery);
     }
     return checks;
   }
 
-  /** The servers that hear each other now, where only those are healed. */
+  /** Heals the faults; returns the healed quorum under {@link Healing#CORE}, else no servers. */
   private List<NodeId> heal(Recovery recovery) {
     if (simulation.settings().recovery() == Healing.CORE) {
       return simulation.faults().healCore(recovery.core());
@@ -49,48 +49,46 @@ final class RecoveryPhase {
   }
 
   private boolean probe(Workload workload, Recovery recovery, List<NodeId> core) {
-    Optional<Liveness> found = new Probing(simulation, core).judge(workload, recovery);
-    found.ifPresent(this::note);
+    Optional<Liveness> found = new ProbeRecovery(simulation, core).check(workload, recovery);
+    found.ifPresent(this::report);
     return found.filter(liveness -> liveness.verdict() == Verdict.PASS).isPresent();
   }
 
-  /** Goodput has to come back; where there was no fault, there is nothing to judge. */
-  private boolean keepLoading(Recovery recovery) {
+  /** Checks that goodput recovers; a run without faults is not checked. */
+  private boolean checkGoodput(Recovery recovery) {
     simulation.cluster().servers().forEach(Machine::hasten);
-    Goodput goodput = new Goodput(simulation, recovery);
+    GoodputRecovery goodput = new GoodputRecovery(simulation, recovery);
     Optional<Liveness> found =
         simulation.faults().spans().isEmpty()
             ? Optional.empty()
-            : Optional.of(goodput.judge(bounds.forGoodput(recovery), bounds::backlog))
+            : Optional.of(goodput.check(bounds.forGoodput(recovery), bounds::backlog))
                 .filter(liveness -> !simulation.isStopped());
     goodput.drain();
-    found.ifPresent(this::note);
+    found.ifPresent(this::report);
     return !simulation.isStopped()
         && !goodput.hasCollapsed()
         && found.stream().noneMatch(liveness -> liveness.verdict() == Verdict.VIOLATION);
   }
 
-  private void note(Liveness found) {
+  private void report(Liveness found) {
     if (found.verdict() == Verdict.VIOLATION) {
       judges.add(found.asViolation(simulation.engine().now(), simulation.recorder().events()));
     }
     checks.add(found.asCheck());
   }
 
-  /**
-   * Lets the system finish what is under way, without faults and clients, and looks what is left.
-   */
-  private void judgeRest(Workload workload, Recovery recovery) {
+  /** Lets the system become quiescent without faults or load, then checks its final state. */
+  private void checkQuiescentState(Workload workload, Recovery recovery) {
     workload.rest();
     simulation.faults().healServers();
-    long rest = bounds.forRest(recovery, workload.ledger().begun());
+    long rest = bounds.forQuiescence(recovery, workload.ledger().begun());
     simulation.runUntil(Duration.ofNanos(simulation.engine().now() + rest));
     if (!simulation.isStopped()) {
 
       judges.atRest(
           simulation.engine().now(),
           simulation.recorder().events(),
-          Overload.remarkAtRest(simulation));
+          OverloadDiagnosis.suffixAtQuiescence(simulation));
     }
   }
 }

@@ -2,11 +2,11 @@ package dev.faultline.simulation;
 
 import org.apiguardian.api.API;
 
-/** What a run keeps of its operations. Nothing that happens in it depends on that. */
+/** How much of its operation history a run keeps; this does not affect the run. */
 @API(status = API.Status.STABLE)
 public enum Retention {
-  /** Each of them. */
+  /** Keeps every operation. */
   FULL,
-  /** Counts and histograms, unless a check reads single operations. */
+  /** Keeps only counts and histograms, unless a check reads individual operations. */
   SUMMARY
 }

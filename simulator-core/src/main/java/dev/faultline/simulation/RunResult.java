@@ -14,6 +14,7 @@ import dev.faultline.history.Readings;
 import dev.faultline.metrics.Availability;
 import dev.faultline.metrics.ClientLoad;
 import dev.faultline.metrics.FaultImpact;
+import dev.faultline.metrics.ImpactReport;
 import dev.faultline.metrics.Latency;
 import dev.faultline.metrics.LevelSummary;
 import dev.faultline.metrics.Traffic;
@@ -24,30 +25,29 @@ import java.util.Optional;
 import org.apiguardian.api.API;
 
 /**
- * What came of a run. Everybody who tells of latency, availability or outages asks here, so that
- * terminal, files and charts agree.
+ * The result of a run. The terminal, files and charts all take latency, availability and outages
+ * from here, so they agree. The components are frozen; create instances with {@link #builder}.
  *
  * @param seed its seed
- * @param verdict the gravest of all checks
- * @param violations the broken rules, in order of discovery
+ * @param verdict the most severe verdict of all checks
+ * @param violations the violations, in order of discovery
  * @param checks every check, by name
- * @param undecided why the run as a whole decided nothing, one sentence each
+ * @param undecided the reasons why the run as a whole is undecided, one sentence each
  * @param history every operation, by invocation, and then those that were still queued when the
  *     load ended; none where they were only counted
- * @param faults what went wrong and when, in order
+ * @param faults the injected faults and their times, in order
  * @param fingerprint a hash over every event, fact and operation
  * @param duration length of the fault phase, virtual nanoseconds
  * @param end when the run ended, recovery included, virtual nanoseconds
  * @param events handler invocations and other numbered steps
  * @param messages messages sent
  * @param syncs disk syncs completed
- * @param actions the faults as they were carried out, with concrete targets: a replay's list
- * @param operations the operations as they were due: a replay's list; none where they were only
- *     counted
+ * @param actions the faults as injected, with concrete targets, for replay
+ * @param operations the operations as scheduled, for replay; none if they were only counted
  * @param idleFaults the faults of the scenario that did nothing; none for a run that was cut short
  * @param leaders who led when, in order of time; empty where the system has no leaders
- * @param levels the levels that nodes reported, by name
- * @param readings what was measured on the way
+ * @param levels the gauges that nodes reported, by name
+ * @param readings the measurements taken during the run
  */
 @API(status = API.Status.STABLE)
 public record RunResult(
@@ -70,7 +70,7 @@ public record RunResult(
     List<LeaderSpan> leaders,
     List<LevelCurve> levels,
     Readings readings) {
-  /** Among the reasons of {@code undecided}: clients wanted something, and nothing succeeded. */
+  /** The reason in {@code undecided} for a run with a workload but no successful operation. */
   public static final String NOTHING_SUCCEEDED = "no operation succeeded";
 
   /** A result without readings. */
@@ -115,7 +115,7 @@ public record RunResult(
         Readings.NONE);
   }
 
-  /** A result without levels. */
+  /** A result without gauges. */
   public RunResult(
       long seed,
       Verdict verdict,
@@ -155,7 +155,7 @@ public record RunResult(
         List.of());
   }
 
-  /** A result without idle faults, leaders and levels. */
+  /** A result without idle faults, leaders and gauges. */
   public RunResult(
       long seed,
       Verdict verdict,
@@ -192,27 +192,27 @@ public record RunResult(
         List.of());
   }
 
-  /** How long the run was measured, virtual nanoseconds: its fault phase, as far as it came. */
+  /** Returns the elapsed part of the fault phase, in virtual nanoseconds. */
   public long measured() {
     return Math.min(duration, end);
   }
 
-  /** Are {@link #history} and {@link #operations} whole, rather than empty for a summary? */
+  /** Returns whether {@link #history} and {@link #operations} were kept, not just counted. */
   public boolean hasHistory() {
     return readings.tally().isEmpty();
   }
 
-  /** Was it stopped in its warm-up, before anything was measured? */
+  /** Returns whether the run stopped during its warm-up, before anything was measured. */
   public boolean endedInWarmUp() {
     return measured() < readings.period().from();
   }
 
-  /** Did any operation end, kept or counted? */
+  /** Returns whether any operation ended, with or without a history. */
   public boolean hasOperations() {
     return !history.isEmpty() || traffic().outcomes().total() > 0;
   }
 
-  /** What clients saw, with a history or without. */
+  /** Returns the client-side statistics, with or without a history. */
   public Traffic traffic() {
     return Traffic.of(history, readings, measured(), duration);
   }
@@ -227,21 +227,26 @@ public record RunResult(
     return traffic().latency();
   }
 
-  /** What each fault did, in order, without those that did nothing. Worked out at each call. */
+  /** Computes the impact of each fault that had an effect, in order. */
   public List<FaultImpact> impacts() {
     return FaultImpact.of(ending());
   }
 
-  /** The dips after the first fault that belong to no fault. Worked out at each call. */
+  /** Computes the service dips after the first fault that are attributed to no fault. */
   public List<UnexplainedLoss> unexplainedLosses() {
-    return UnexplainedLoss.of(ending());
+    return impactReport().unexplained();
+  }
+
+  /** Computes the {@link #impacts} together with the dips that are attributed to no fault. */
+  public ImpactReport impactReport() {
+    return ImpactReport.of(ending());
   }
 
   private Ending ending() {
     return new Ending(history, measured(), end, messages, syncs, levels, readings, faults);
   }
 
-  /** How high a level rose and how long it lasted. */
+  /** Returns the maximum of a gauge and its longest time above zero. */
   public LevelSummary summary(LevelCurve level) {
     return LevelSummary.of(level, measured(), end);
   }
@@ -251,10 +256,104 @@ public record RunResult(
     return traffic().clientBusy();
   }
 
-  /** Whether the clients had time for the load of the fault phase, as far as a history tells. */
+  /** Estimates from the history whether the clients kept up with the load of the fault phase. */
   public ClientLoad clientLoad() {
     return hasHistory()
         ? ClientLoad.of(operations, history, measured())
         : ClientLoad.withoutEstimate(0, 0, clientBusy());
+  }
+
+  /** Starts a result with the history, faults, counts and measurements of a finished run. */
+  public static Builder builder(long seed, Verdict verdict, Ending ending) {
+    return new Builder(seed, verdict, ending);
+  }
+
+  /** Builds a {@link RunResult}; lists that are not set are empty. */
+  public static final class Builder {
+    private final long seed;
+    private final Verdict verdict;
+    private final Ending ending;
+    private List<Violation> violations = List.of();
+    private List<CheckResult> checks = List.of();
+    private List<String> undecided = List.of();
+    private long duration;
+    private long events;
+    private long fingerprint;
+    private List<FaultAction> actions = List.of();
+    private List<PlannedOperation> operations = List.of();
+    private List<IdleFault> idleFaults = List.of();
+    private List<LeaderSpan> leaders = List.of();
+
+    private Builder(long seed, Verdict verdict, Ending ending) {
+      this.seed = seed;
+      this.verdict = verdict;
+      this.ending = ending;
+      this.duration = ending.duration();
+    }
+
+    /** Sets the violations, the results of all checks and the reasons for an undecided run. */
+    public Builder findings(
+        List<Violation> violations, List<CheckResult> checks, List<String> undecided) {
+      this.violations = List.copyOf(violations);
+      this.checks = List.copyOf(checks);
+      this.undecided = List.copyOf(undecided);
+      return this;
+    }
+
+    /** Sets the planned length of the fault phase; the default is its elapsed length. */
+    public Builder duration(long nanos) {
+      this.duration = nanos;
+      return this;
+    }
+
+    /** Sets the number of events and their fingerprint; both are 0 by default. */
+    public Builder events(long events, long fingerprint) {
+      this.events = events;
+      this.fingerprint = fingerprint;
+      return this;
+    }
+
+    /** Sets the faults and operations that replay the run. */
+    public Builder recording(List<FaultAction> actions, List<PlannedOperation> operations) {
+      this.actions = List.copyOf(actions);
+      this.operations = List.copyOf(operations);
+      return this;
+    }
+
+    /** Sets the faults of the scenario that had no effect. */
+    public Builder idleFaults(List<IdleFault> idleFaults) {
+      this.idleFaults = List.copyOf(idleFaults);
+      return this;
+    }
+
+    /** Sets the periods of leadership. */
+    public Builder leaders(List<LeaderSpan> leaders) {
+      this.leaders = List.copyOf(leaders);
+      return this;
+    }
+
+    /** Returns the result. */
+    public RunResult build() {
+      return new RunResult(
+          seed,
+          verdict,
+          violations,
+          checks,
+          undecided,
+          ending.history(),
+          ending.faults(),
+          fingerprint,
+          duration,
+          ending.end(),
+          events,
+          ending.messages(),
+          ending.syncs(),
+          actions,
+          operations,
+          idleFaults,
+          leaders,
+          ending.levels(),
+          ending.readings());
+    }
   }
 }

@@ -22,13 +22,15 @@ import java.util.stream.Stream;
 import org.apiguardian.api.API;
 
 /**
- * Everything that decides a run, but for the system and its configuration.
+ * All inputs of a run other than the system and its configuration. The components are frozen: start
+ * from {@link #calm} and use the {@code with} methods.
  *
  * @param seed the seed of every random decision
- * @param chance how random decisions are answered, other than by the seed alone
+ * @param chance how random decisions deviate from those of the plain seed
  * @param duration length of the fault phase
  * @param nodes the servers that are members of the system from the start, in order
- * @param spares servers that are up from the start and members of nothing until an order adds them
+ * @param spares servers that run from the start but are not members until an admin command adds
+ *     them
  * @param upgrade the system as upgraded servers run it; empty when there is nothing to upgrade to
  * @param network links between all nodes
  * @param disk disks of all servers
@@ -41,8 +43,8 @@ import org.apiguardian.api.API;
  *     {@code replayed} says so
  * @param replayed the actions and operations are a recording: rules and the workload's generator
  *     stay off
- * @param recovery what ends with the fault phase, before progress is judged
- * @param bounds where a run gives up
+ * @param recovery which faults are healed before progress is checked
+ * @param bounds the event limits at which the run is aborted
  * @param warmUp latency, availability and the load of servers are measured from then on
  * @param history what is kept of the operations
  * @param semantics the version of simulated behaviour
@@ -77,7 +79,7 @@ public record RunSettings(
     operations = List.copyOf(operations);
   }
 
-  /** For a run with the current semantics. */
+  /** Creates settings with the current semantics version. */
   public RunSettings(
       long seed,
       Chance chance,
@@ -121,7 +123,7 @@ public record RunSettings(
         Semantics.CURRENT);
   }
 
-  /** For a run that is measured from its start and keeps its history. */
+  /** Creates settings that have no warm-up and keep the full history. */
   public RunSettings(
       long seed,
       Chance chance,
@@ -162,7 +164,7 @@ public record RunSettings(
         Retention.FULL);
   }
 
-  /** A world without faults and clients, with default disks and true clocks. */
+  /** Returns settings without faults or clients, with default disks and accurate clocks. */
   public static RunSettings calm(long seed, Duration duration, List<NodeId> nodes) {
     return new RunSettings(
         seed,
@@ -189,7 +191,7 @@ public record RunSettings(
     return Stream.concat(nodes.stream(), spares.stream()).toList();
   }
 
-  /** Where servers and clients stand. */
+  /** Returns the region, zone and rack of each server and client. */
   public Placement placement() {
     Domains domains = network.geography().domains();
     if (domains.isEmpty()) {
@@ -198,53 +200,53 @@ public record RunSettings(
     return new Placement(domains, servers(), clients());
   }
 
-  /** Those of the workload. */
+  /** Returns the ids of the workload's clients. */
   public List<NodeId> clients() {
     int clients = workload.map(WorkloadSettings::clients).orElse(0);
     return IntStream.rangeClosed(1, clients).mapToObj(i -> NodeId.of("c" + i)).toList();
   }
 
-  /** The same with another network. */
+  /** Returns a copy with these network settings. */
   public RunSettings with(NetworkSettings other) {
     return edited(draft -> draft.network = other);
   }
 
-  /** The same with other disks. */
+  /** Returns a copy with these disk settings. */
   public RunSettings with(DiskSettings other) {
     return edited(draft -> draft.disk = other);
   }
 
-  /** The same with other clocks. */
+  /** Returns a copy with these clock settings. */
   public RunSettings with(ClockSettings other) {
     return edited(draft -> draft.clock = other);
   }
 
-  /** The same with clients. */
+  /** Returns a copy with this workload. */
   public RunSettings with(WorkloadSettings other) {
     return edited(draft -> draft.workload = Optional.of(other));
   }
 
-  /** The same with other bounds. */
+  /** Returns a copy with these event limits. */
   public RunSettings with(Bounds other) {
     return edited(draft -> draft.bounds = other);
   }
 
-  /** The same, keeping so much of its operations. */
+  /** Returns a copy with this history retention. */
   public RunSettings with(Retention other) {
     return edited(draft -> draft.history = other);
   }
 
-  /** The same under another version of simulated behaviour. */
+  /** Returns a copy with this semantics version. */
   public RunSettings with(Semantics other) {
     return edited(draft -> draft.semantics = other);
   }
 
-  /** The same, measured from a moment on. */
+  /** Returns a copy that starts measuring after this warm-up. */
   public RunSettings withWarmUp(Duration other) {
     return edited(draft -> draft.warmUp = other);
   }
 
-  /** The same with these faults. */
+  /** Returns a copy with these explicit and repeating faults. */
   public RunSettings withFaults(List<FaultAction> explicit, List<FaultRule> repeated) {
     return edited(draft -> {
       draft.actions = explicit;
@@ -252,7 +254,7 @@ public record RunSettings(
     });
   }
 
-  /** A replay of recorded faults and operations: nothing is drawn in their place. */
+  /** Returns a copy that replays recorded faults and operations instead of generating them. */
   public RunSettings replaying(
       List<FaultAction> recordedActions, List<PlannedOperation> recordedOperations) {
     return edited(draft -> {
@@ -263,34 +265,69 @@ public record RunSettings(
     });
   }
 
+  /** Returns a copy with this source of random decisions. */
+  public RunSettings with(Chance other) {
+    return edited(draft -> draft.chance = other);
+  }
+
+  /** Returns a copy that heals these faults before the recovery phase. */
+  public RunSettings with(Healing other) {
+    return edited(draft -> draft.recovery = other);
+  }
+
+  /** Returns a copy with these spare servers. */
+  public RunSettings withSpares(List<NodeId> other) {
+    return edited(draft -> draft.spares = other);
+  }
+
+  /** Returns a copy whose servers run this system after an upgrade. */
+  public RunSettings withUpgrade(Deployment<?> other) {
+    return edited(draft -> draft.upgrade = Optional.of(other));
+  }
+
+  /** Returns a copy whose servers take this long to serve one message. */
+  public RunSettings withService(Distribution other) {
+    return edited(draft -> draft.service = Optional.of(other));
+  }
+
+  /** Returns a copy that runs these operations instead of generated ones. */
+  public RunSettings withOperations(List<PlannedOperation> other) {
+    return edited(draft -> draft.operations = other);
+  }
+
   private RunSettings edited(Consumer<Draft> edit) {
     Draft draft = new Draft(this);
     edit.accept(draft);
     return new RunSettings(
         seed,
-        chance,
+        draft.chance,
         duration,
         nodes,
-        spares,
-        upgrade,
+        draft.spares,
+        draft.upgrade,
         draft.network,
         draft.disk,
         draft.clock,
-        service,
+        draft.service,
         draft.actions,
         draft.rules,
         draft.workload,
         draft.operations,
         draft.replayed,
-        recovery,
+        draft.recovery,
         draft.bounds,
         draft.warmUp,
         draft.history,
         draft.semantics);
   }
 
-  /** Settings while some of them are being replaced. */
+  /** A mutable copy of the components that the {@code with} methods replace. */
   private static final class Draft {
+    private Chance chance;
+    private List<NodeId> spares;
+    private Optional<Deployment<?>> upgrade;
+    private Optional<Distribution> service;
+    private Healing recovery;
     private NetworkSettings network;
     private DiskSettings disk;
     private ClockSettings clock;
@@ -305,6 +342,11 @@ public record RunSettings(
     private Semantics semantics;
 
     Draft(RunSettings from) {
+      chance = from.chance;
+      spares = from.spares;
+      upgrade = from.upgrade;
+      service = from.service;
+      recovery = from.recovery;
       network = from.network;
       disk = from.disk;
       clock = from.clock;
@@ -321,7 +363,7 @@ public record RunSettings(
   }
 
   /**
-   * Where a run gives up and is undecided.
+   * The event limits at which a run is aborted as undecided.
    *
    * @param events in the whole run
    * @param eventsPerInstant at one moment of virtual time

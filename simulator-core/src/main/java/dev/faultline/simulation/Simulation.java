@@ -1,6 +1,5 @@
 package dev.faultline.simulation;
 
-import dev.faultline.check.FactObserver;
 import dev.faultline.check.Judges;
 import dev.faultline.check.Violation;
 import dev.faultline.engine.Engine;
@@ -9,35 +8,18 @@ import dev.faultline.engine.QueueFull;
 import dev.faultline.fault.Cluster;
 import dev.faultline.fault.FaultAction;
 import dev.faultline.fault.FaultInjector;
-import dev.faultline.fault.RuleExpander;
-import dev.faultline.network.LinkClass;
 import dev.faultline.network.Network;
-import dev.faultline.node.Machine;
-import dev.faultline.node.World;
-import dev.faultline.random.Choices;
-import dev.faultline.random.Ordinals;
-import dev.faultline.service.Service;
-import dev.faultline.service.Services;
-import dev.faultline.trace.Crashed;
 import dev.faultline.trace.Fact;
-import dev.faultline.trace.Level;
 import dev.faultline.trace.Recorder;
-import dev.faultline.trace.Tape;
-import dev.faultline.trace.TraceEntry;
 import dev.faultline.values.Durations;
 import dev.faultline.values.NodeId;
-import dev.faultline.values.Semantics;
-import dev.faultline.workload.PlannedOperation;
 import dev.faultline.workload.SessionPool;
 import dev.faultline.workload.Workload;
-import dev.faultline.workload.WorkloadSettings;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongConsumer;
 import java.util.function.Predicate;
@@ -45,7 +27,7 @@ import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One run, step by step. An object without threads or statics: many live in one JVM.
+ * One simulated run. It uses no threads or static state, so many can exist in one JVM.
  *
  * <p>{@link #run} goes to the end. Protocol tests and debuggers go in steps instead: {@link #step},
  * {@link #runFor}, {@link #runUntil(Class, Duration)}, with {@link #apply} and {@link #deliver} in
@@ -53,35 +35,24 @@ import org.jspecify.annotations.Nullable;
  */
 @API(status = API.Status.STABLE)
 public final class Simulation {
-  /** The node that carries out orders, in a system that takes some. */
+  /** The node that executes admin commands, in a system that accepts them. */
   public static final NodeId ADMINISTRATOR = NodeId.of("admin");
 
   private final Deployment<?> deployment;
   private final RunSettings settings;
   private final Options options;
-  private final Engine engine = new Engine();
+  private final Wiring wiring;
+  private final Engine engine;
   private final Recorder recorder;
-  private final Network network;
-  private final Cluster cluster = new Cluster();
-  private final Levels levels = new Levels();
-  private final FaultInjector faults;
   private final Judges judges;
-  private final FactObserver[] observers;
-  private final Conduct conduct;
-  private final Instruments instruments;
-  private final @Nullable Workload workload;
+  private final ContractChecker contract;
   private final List<FactWatch> watches = new ArrayList<>();
-  private final long end;
-
-  /** Do clients open additional sessions, to have several operations open? */
-  private final boolean pooled;
-
-  private @Nullable LongConsumer gate;
+  private @Nullable LongConsumer beforeEach;
 
   /** The latest run {@linkplain #withoutFaults without faults}. */
-  private @Nullable Simulation twin;
+  private @Nullable Simulation baseline;
 
-  /** Somebody waits for a fact. */
+  /** A pending wait for a fact that matches a predicate. */
   private static final class FactWatch {
     private final Predicate<Fact> wanted;
     private @Nullable Fact found;
@@ -100,202 +71,14 @@ public final class Simulation {
     this.deployment = deployment;
     this.settings = settings;
     this.options = options;
-
-    this.end = settings.duration().toNanos();
-    this.judges = new Judges(options.invariants().orElseGet(deployment::invariants));
-    this.pooled =
-        settings.workload().filter(WorkloadSettings::allowsSeveralOpen).isPresent()
-            && !GuardedDeployment.multiplexes(deployment);
-    this.conduct = new Conduct(deployment);
-    this.recorder =
-        new Recorder(
-            options.withContents(),
-            settings.bounds().events(),
-            settings.bounds().eventsPerInstant(),
-            new FactRouter(),
-            options.tape().orElse(null));
-    recorder.watch(judges.watched(), node -> cluster.get(node).disk().unsynced());
-    Choices choices =
-        options
-            .choices()
-            .orElseGet(() -> settings.chance().choices(settings.seed(), settings.duration()));
-    Ordinals ordinals = new Ordinals();
-    this.network =
-        new Network(engine, recorder, choices, ordinals, settings.network(), settings.placement());
-    World world =
-        new World(
-            engine,
-            network,
-            recorder,
-            choices,
-            ordinals,
-            settings.disk(),
-            settings.clock(),
-            new Hooks(),
-            conduct.thread());
-    world.follow(settings.semantics());
-    this.faults = new FaultInjector(cluster, engine, network, recorder, choices, end);
-    this.instruments = new Instruments(deployment, settings, options, faults);
-    this.observers =
-        options.observing(instruments.watch()).observers().toArray(FactObserver[]::new);
-    world.measure(instruments.period());
-    conduct.thread().tell(new Escapes(world, judges));
-    addServers(deployment, world);
-    addAdministrator(deployment, world);
-    this.workload = settings.workload().map(load -> addClients(load, world)).orElse(null);
-    requireKnown(settings.network().classes());
-    faults.plan(settings.actions());
-    if (!settings.replayed()) {
-      new RuleExpander(faults, engine, choices).plan(settings.rules());
-    }
-    if (workload != null && settings.recovery() != Healing.NONE) {
-      Goodput.prepare(deployment, workload.ledger());
-    }
-    conduct.judgeSetUp(judges);
-    if (!conduct.isUnfit()) {
-      conduct.thread().during(this::begin);
-    }
+    this.wiring = new Wiring(deployment, settings, options, this::notifyWatches);
+    this.engine = wiring.engine;
+    this.recorder = wiring.recorder;
+    this.judges = wiring.judges;
+    this.contract = wiring.contract;
   }
 
-  private boolean begin() {
-    cluster.all().forEach(machine -> machine.start(0));
-    if (workload != null) {
-      workload.begin();
-    }
-    return true;
-  }
-
-  private final class FactRouter implements Recorder.FactListener {
-    @Override
-    public void on(Fact fact, NodeId node, long time, long event) {
-      judge(fact, node, time, event);
-    }
-
-    @Override
-    public void onSilent(Fact fact, NodeId node, long time, long event) {
-      int before = judges.violationCount();
-      judges.on(fact, node, time, event);
-      Tape tape = recorder.tape();
-      // Traces and stories have to show the step that broke a rule.
-      if (tape != null && judges.violationCount() > before) {
-        tape.reported(new TraceEntry.Reported(event, time, node.machine(), fact));
-      }
-    }
-  }
-
-  private final class Hooks implements World.Hooks {
-    @Override
-    public void atSyncPoint(NodeId node, boolean complete) {
-      faults.atSyncPoint(node, complete);
-    }
-
-    @Override
-    public void threw(NodeId node, String handler, Throwable thrown) {
-      String what = node + " threw " + thrown + " while handling " + handler;
-      judges.add(Violation.thrown(what, thrown, engine.now(), recorder.current()));
-    }
-
-    @Override
-    public void stopped(NodeId node) {
-      judges.on(new Crashed(), node, engine.now(), recorder.events());
-      levels.stopped(node, engine.now());
-      network.stopped(node);
-      if (workload != null && settings.semantics().isAtLeast(Semantics.V3)) {
-        workload.crashed(node);
-      }
-    }
-  }
-
-  private <M> void addServers(Deployment<M> system, World world) {
-    Set<NodeId> members = new HashSet<>(settings.nodes());
-    for (NodeId id : settings.servers()) {
-      boolean member = members.contains(id);
-      Machine<M> machine =
-          new Machine<>(world, id, network.size(), system::node, settings.service());
-      settings
-          .upgrade()
-          .ifPresent(upgrade -> machine.offerUpgrade(Simulation.<M>same(upgrade)::node));
-      if (member) {
-        machine.format(disk -> system.format(id, disk));
-      }
-      network.connect(machine);
-      cluster.addServer(machine, member);
-    }
-    Groups.checked(system.groups(), settings.nodes())
-        .forEach((name, servers) ->
-            cluster.addGroup(name, servers, servers.size() - system.budget(name).stopped()));
-  }
-
-  @SuppressWarnings("unchecked") // One protocol deployed twice has the same messages.
-  private static <M> Deployment<M> same(Deployment<?> upgrade) {
-    return (Deployment<M>) upgrade;
-  }
-
-  private <M> void addAdministrator(Deployment<M> system, World world) {
-    if (system.administrator().isPresent()) {
-      Machine<M> machine =
-          new Machine<>(
-              world, ADMINISTRATOR, network.size(), system.administrator().get(), Optional.empty());
-      network.connect(machine);
-      cluster.addAdministrator(machine);
-    } else if (!settings.spares().isEmpty()) {
-      throw new IllegalArgumentException("spares are of no use: the system takes no orders");
-    }
-  }
-
-  private Workload addClients(WorkloadSettings load, World world) {
-    Service service = Services.named(load.service(), GuardedDeployment.originOf(deployment));
-    List<Machine<?>> machines = new ArrayList<>();
-    for (int i = 1; i <= load.clients(); i++) {
-      machines.add(addClient(deployment, NodeId.of("c" + i), load.service(), world));
-    }
-    boolean explicit = settings.replayed() || !settings.operations().isEmpty();
-    Optional<List<PlannedOperation>> operations =
-        explicit ? Optional.of(settings.operations()) : Optional.empty();
-    return new Workload(
-        engine,
-        recorder,
-        world.choices(),
-        service,
-        pooled ? SessionPool.limit(load) : load,
-        machines,
-        operations,
-        instruments.ledger());
-  }
-
-  private <M> Machine<M> addClient(Deployment<M> system, NodeId id, String service, World world) {
-    Machine<M> machine =
-        new Machine<>(
-            world,
-            id,
-            network.size(),
-            context ->
-                pooled
-                    ? new SessionPool<>(context, own -> system.client(service, own), engine::now)
-                    : system.client(service, context),
-            Optional.empty());
-    network.connect(machine);
-    cluster.addClient(machine);
-    return machine;
-  }
-
-  private void requireKnown(List<LinkClass> classes) {
-    for (LinkClass each : classes) {
-      each.from().forEach(cluster::get);
-      each.to().forEach(cluster::get);
-    }
-  }
-
-  private void judge(Fact fact, NodeId reporter, long time, long event) {
-    judges.on(fact, reporter, time, event);
-    NodeId node = pooled ? reporter.machine() : reporter;
-    for (FactObserver observer : observers) {
-      observer.on(fact, node, time, event);
-    }
-    faults.on(fact, node, time);
-    if (fact instanceof Level level && cluster.get(node).isUp()) {
-      levels.on(level, reporter, node, time);
-    }
+  private void notifyWatches(Fact fact) {
     for (int i = 0; i < watches.size(); i++) {
       FactWatch watch = watches.get(i);
       if (watch.found == null && watch.wanted.test(fact)) {
@@ -306,21 +89,21 @@ public final class Simulation {
 
   // The whole run.
 
-  /** Runs to the end and judges. */
+  /** Runs to the end and returns the checked result. */
   public RunResult run() {
-    return conduct.thread().during(() -> new Course(this).toEnd());
+    return contract.thread().during(() -> new RunPhases(this).toEnd());
   }
 
-  /** Ends the run here and judges what has happened. */
+  /** Ends the run now and checks what has happened so far. */
   public RunResult finish() {
-    return conduct.thread().during(() -> new Course(this).endNow());
+    return contract.thread().during(() -> new RunPhases(this).endNow());
   }
 
   // Steps.
 
   /** Runs the next entry of the queue; false when nothing is left or the run was stopped. */
   public boolean step() {
-    return !isStopped() && !engine.isIdle() && conduct.thread().during(this::fireNext);
+    return !isStopped() && !engine.isIdle() && contract.thread().during(this::fireNext);
   }
 
   /** Runs everything up to and including a moment after the start, and moves time there. */
@@ -332,8 +115,7 @@ public final class Simulation {
   }
 
   /**
-   * Runs until so many events have happened: to the event of this number, as traces and violations
-   * give it.
+   * Runs up to the event with this number, as shown in traces and violations.
    *
    * @return false when the run was over before
    */
@@ -342,7 +124,7 @@ public final class Simulation {
     return recorder.events() >= number;
   }
 
-  /** Lets so much time pass. */
+  /** Advances virtual time by this duration. */
   public void runFor(Duration duration) {
     runUntil(now().plus(duration));
   }
@@ -369,22 +151,23 @@ public final class Simulation {
     return Optional.ofNullable(watch.found).map(type::cast);
   }
 
-  /** Runs every entry that is due up to a time; time stays at the last of them. */
+  /** Runs every queue entry scheduled up to a time; the clock stays at the last of them. */
   void runTo(long time) {
-    conduct.thread().during(() -> fireUntil(time));
+    contract.thread().during(() -> fireUntil(time));
   }
 
   /** Runs what is left of the fault phase, and moves time to its end unless the run is stopped. */
   void runFaultPhase() {
+    long end = settings.duration().toNanos();
     runTo(end - 1);
     if (!isStopped()) {
       engine.advanceTo(end);
     }
   }
 
-  /** Runs entries as long as something is so, and there are any. */
+  /** Runs queue entries while the condition holds and the queue is not empty. */
   void runWhile(BooleanSupplier condition) {
-    conduct
+    contract
         .thread()
         .during(() -> {
           while (condition.getAsBoolean() && !isStopped() && !engine.isIdle()) {
@@ -402,8 +185,8 @@ public final class Simulation {
   }
 
   private boolean fireNext() {
-    if (gate != null && !engine.isIdle()) {
-      gate.accept(engine.nextTime());
+    if (beforeEach != null && !engine.isIdle()) {
+      beforeEach.accept(engine.nextTime());
     }
     try {
       return engine.step();
@@ -414,26 +197,23 @@ public final class Simulation {
   }
 
   /**
-   * Lets somebody in before each entry of the queue, in steps and in {@link #run} alike: a debugger
-   * holds the run there, and looks at it. Not every entry is an event.
+   * Sets a callback that runs before each queue entry, both when stepping and in {@link #run}. A
+   * debugger uses it to pause and inspect the run. Not every entry is an event.
    *
    * @param visitor gets the time of the entry, virtual nanoseconds
    */
   public void beforeEach(LongConsumer visitor) {
-    gate = visitor;
+    beforeEach = visitor;
   }
 
-  /**
-   * Goes on with the trace or the tape that the options ask for, or without it: what nobody sees
-   * takes no time.
-   */
+  /** Enables or mutes the trace or tape set in the options; a muted one costs no time. */
   public void trace(boolean on) {
     recorder.mute(!on);
   }
 
-  /** Has a violation or a bound ended the run? */
+  /** Returns whether a violation or an event limit has ended the run. */
   public boolean isStopped() {
-    return (judges.hasViolations() && (!options.keepGoing() || conduct.isUnfit()))
+    return (judges.hasViolations() && (!options.keepGoing() || contract.setUpFailed()))
         || recorder.isExceeded();
   }
 
@@ -441,24 +221,24 @@ public final class Simulation {
 
   /** Begins a fault now. */
   public void apply(FaultAction action) {
-    faults.apply(action);
+    wiring.faults.apply(action);
   }
 
   /** Stops a node. */
   public void crash(NodeId node) {
-    cluster.get(node).crash();
+    wiring.cluster.get(node).crash();
   }
 
   /** Starts a node that is down. */
   public void restart(NodeId node) {
-    cluster.get(node).start(0);
+    wiring.cluster.get(node).start(0);
   }
 
-  /** The messages on their way, by arrival. */
+  /** Returns the in-flight messages in order of arrival. */
   public List<Flight> inFlight() {
     List<Flight> flights = new ArrayList<>();
     engine.forEachPending((event, time, sequence) -> {
-      if (Engine.receiverOf(event) == network) {
+      if (Engine.receiverOf(event) == wiring.network) {
         flights.add(flight(event, time, sequence));
       }
     });
@@ -466,10 +246,10 @@ public final class Simulation {
     return flights;
   }
 
-  /** The message that arrives next, if that is what happens next. */
+  /** Returns the in-flight message whose arrival is the next queue entry, if it is one. */
   Optional<Flight> nextArrival() {
     Event event = engine.next();
-    return event != null && Engine.receiverOf(event) == network
+    return event != null && Engine.receiverOf(event) == wiring.network
         ? Optional.of(flight(event, engine.nextTime(), 0))
         : Optional.empty();
   }
@@ -492,10 +272,10 @@ public final class Simulation {
    * @throws IllegalArgumentException when it is no longer on its way
    */
   public void deliver(Flight flight) {
-    network.deliverNow(find(flight));
+    wiring.network.deliverNow(find(flight));
   }
 
-  /** Loses a message. */
+  /** Drops an in-flight message. */
   public void drop(Flight flight) {
     Engine.defuse(find(flight));
   }
@@ -503,12 +283,12 @@ public final class Simulation {
   private Event find(Flight flight) {
     List<Event> found = new ArrayList<>();
     engine.forEachPending((event, time, sequence) -> {
-      if (Engine.receiverOf(event) == network && sequence == flight.number()) {
+      if (Engine.receiverOf(event) == wiring.network && sequence == flight.number()) {
         found.add(event);
       }
     });
     if (found.size() != 1) {
-      throw new IllegalArgumentException("not on its way: " + flight);
+      throw new IllegalArgumentException("the message is not in flight: " + flight);
     }
     return found.get(0);
   }
@@ -520,17 +300,17 @@ public final class Simulation {
     return Duration.ofNanos(engine.now());
   }
 
-  /** A node's picture of itself; empty while it is down. */
+  /** Returns a snapshot of a node's state; empty while it is down. */
   public Optional<Record> view(NodeId node) {
-    return cluster.get(node).view();
+    return wiring.cluster.get(node).view();
   }
 
-  /** Is the node up? */
+  /** Returns whether the node is running. */
   public boolean isUp(NodeId node) {
-    return cluster.get(node).isUp();
+    return wiring.cluster.get(node).isUp();
   }
 
-  /** The broken rules so far. */
+  /** Returns the violations found so far. */
   public List<Violation> violations() {
     return judges.violations();
   }
@@ -546,17 +326,17 @@ public final class Simulation {
   }
 
   /**
-   * A number that changes with each event, also with those of the run without faults that this one
-   * is compared with. While it stays the same, one handler or one check is at work.
+   * Returns a counter for hang detection. It advances with each event of this run or of its
+   * fault-free baseline, so it is constant only while one handler or check is executing.
    */
   public long progress() {
-    Simulation other = twin;
+    Simulation other = baseline;
     return events() + (other == null ? 0 : other.events());
   }
 
-  // For the course of the run.
+  // For the phases of the run.
 
-  /** The same run from its start, without faults, and without anybody who watches or judges. */
+  /** Creates a new run with the same seed and no faults, observers or checks. */
   Simulation withoutFaults() {
     Options unwatched = Options.DEFAULT.checking(Optional.of(List.of()), List.of());
     Simulation other =
@@ -567,14 +347,15 @@ public final class Simulation {
                 .with(Retention.SUMMARY)
                 .withWarmUp(Duration.ZERO),
             options.choices().map(unwatched::choosing).orElse(unwatched));
-    twin = other;
+    baseline = other;
     return other;
   }
 
-  /** How many sessions all clients have together; a client without a pool has one. */
+  /** Returns the total number of client sessions; a client without a pool has one. */
   long sessions() {
     return settings.clients().stream()
-        .mapToLong(id -> cluster.get(id).program() instanceof SessionPool<?> pool ? pool.size() : 1)
+        .mapToLong(
+            id -> wiring.cluster.get(id).program() instanceof SessionPool<?> pool ? pool.size() : 1)
         .sum();
   }
 
@@ -599,35 +380,35 @@ public final class Simulation {
   }
 
   Network network() {
-    return network;
+    return wiring.network;
   }
 
   Cluster cluster() {
-    return cluster;
+    return wiring.cluster;
   }
 
   FaultInjector faults() {
-    return faults;
+    return wiring.faults;
   }
 
-  Instruments instruments() {
-    return instruments;
+  RunMetrics metrics() {
+    return wiring.metrics;
   }
 
-  Levels levels() {
-    return levels;
+  Gauges gauges() {
+    return wiring.gauges;
   }
 
   Judges judges() {
     return judges;
   }
 
-  Conduct conduct() {
-    return conduct;
+  ContractChecker contract() {
+    return contract;
   }
 
   @Nullable Workload workload() {
-    return workload;
+    return wiring.workload;
   }
 
   @Override

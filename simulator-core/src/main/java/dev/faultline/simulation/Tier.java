@@ -10,14 +10,15 @@ import org.jspecify.annotations.Nullable;
 /**
  * A kind of server that scenarios count by itself: {@code nodes: { servers: 100, balancers: 2 }}.
  *
- * @param name of several of them, a word in lower case
- * @param letter with which their names begin, before a number from 1; {@code c} is that of clients
- * @param usual how many there are unless a scenario says
- * @param least how many there have to be
+ * @param name the plural name, a lower-case word
+ * @param letter the prefix of the server names, which are numbered from 1; {@code c} is reserved
+ *     for clients
+ * @param usual the default number of servers
+ * @param least the minimum number of servers
  */
 @API(status = API.Status.STABLE)
 public record Tier(String name, char letter, int usual, int least) {
-  /** The only one of most systems: {@code n1} onwards. */
+  /** The single tier of most systems, with servers named {@code n1} onwards. */
   public static final Tier SERVERS = new Tier("servers", 'n', 3, 1);
 
   public Tier {
@@ -28,26 +29,26 @@ public record Tier(String name, char letter, int usual, int least) {
     Require.atLeast(least, "usual", usual);
   }
 
-  /** The names of so many. */
+  /** Returns the ids of the first {@code count} servers of this tier. */
   public List<NodeId> numbered(int count) {
     return IntStream.rangeClosed(1, count)
         .mapToObj(i -> NodeId.of(letter + Integer.toString(i)))
         .toList();
   }
 
-  /** Those of some servers that are in this tier, in their order. */
+  /** Returns the given servers that belong to this tier, in their order. */
   public List<NodeId> among(List<NodeId> servers) {
     return servers.stream().filter(server -> server.name().charAt(0) == letter).toList();
   }
 
-  /** The tiers of a protocol, if scenarios can count them; null stays null. */
+  /** Validates a protocol's tiers and returns them; null is passed through. */
   static @Nullable List<Tier> checked(@Nullable List<Tier> tiers) {
     if (tiers != null
         && (tiers.isEmpty()
             || tiers.getFirst().least == 0
             || tiers.stream().map(Tier::letter).distinct().count() < tiers.size())) {
       throw new IllegalArgumentException(
-          "each tier has its own letter, and the first a server at least, got " + tiers);
+          "each tier needs its own letter, and the first needs at least one server, got " + tiers);
     }
     return tiers;
   }

@@ -7,19 +7,18 @@ import java.util.stream.Stream;
 import org.apiguardian.api.API;
 
 /**
- * What a system relies on to stay safe, as far as the network, the pace of nodes and the hands of
- * wall clocks are concerned. Crashes are no part of it: a system that relies on all of this may
- * still bear them.
+ * The synchrony assumptions that a system needs for safety: about the network, node pauses and wall
+ * clocks. Crashes are separate; a system that assumes all of this may still tolerate them.
  *
  * <p>In the budget of a whole system it is about every node, clients included. In that of a group
  * it is about the servers of the group, and about messages from and to them.
  *
- * @param delay within which every message arrives that is sent to a running node; one that is lost
- *     would come later than any bound. Empty for a system that bears any delay and any loss
- * @param connected is the network never partitioned?
- * @param pause the longest time for which a node stands still, be it frozen, slow, or waiting for
- *     its disk. Empty for a system that bears pauses of any length
- * @param steadyClocks do wall clocks never jump? They may be wrong from the start all the same
+ * @param delay the bound on the delay of every message to a running node; a lost message exceeds
+ *     any bound. Empty for a system that tolerates any delay and any loss
+ * @param connected whether the network is assumed never to partition
+ * @param pause the longest time for which a node may pause, whether frozen, slow or waiting for its
+ *     disk. Empty for a system that tolerates pauses of any length
+ * @param steadyClocks whether wall clocks are assumed never to jump; they may still be offset
  */
 @API(status = API.Status.STABLE)
 public record TimingAssumption(
@@ -33,27 +32,27 @@ public record TimingAssumption(
     pause.ifPresent(most -> Require.positive("the longest pause", most));
   }
 
-  /** The same, and every message arrives within a time. */
+  /** Returns a copy that also assumes that every message arrives within this time. */
   public TimingAssumption messagesWithin(Duration most) {
     return new TimingAssumption(Optional.of(most), connected, pause, steadyClocks);
   }
 
-  /** The same, and the network is never partitioned. */
+  /** Returns a copy that also assumes that the network is never partitioned. */
   public TimingAssumption withoutPartitions() {
     return new TimingAssumption(delay, true, pause, steadyClocks);
   }
 
-  /** The same, and no node stands still for longer than this. */
+  /** Returns a copy that also assumes that no node pauses for longer than this. */
   public TimingAssumption pausesWithin(Duration most) {
     return new TimingAssumption(delay, connected, Optional.of(most), steadyClocks);
   }
 
-  /** The same, and no wall clock jumps. */
+  /** Returns a copy that also assumes that no wall clock jumps. */
   public TimingAssumption withoutClockJumps() {
     return new TimingAssumption(delay, connected, pause, true);
   }
 
-  /** What two systems rely on together. */
+  /** Returns the combined assumptions of two systems: the stricter of each. */
   public TimingAssumption and(TimingAssumption other) {
     return new TimingAssumption(
         shorter(delay, other.delay),

@@ -19,16 +19,16 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * A system whose servers may be upgraded one by one in a run. It starts as the first of two
- * versions, and promises what both do: the rules of either are judged, it tolerates what both
- * tolerate, and it may take as long as the slower.
+ * A system that may get a rolling upgrade during a run. It starts as the first of two versions. The
+ * invariants of both are checked, it tolerates only what both tolerate, and it may recover as
+ * slowly as the slower one.
  *
  * @param <M> the messages of the protocol
  * @param before what every server runs at first, and clients and the administrator always
  * @param after what a server runs once it was upgraded
  */
 public record Upgradable<M>(Deployment<M> before, Deployment<M> after) implements Deployment<M> {
-  /** Two versions of one protocol, which have the same messages. */
+  /** Combines two versions of one protocol, which must use the same message type. */
   @SuppressWarnings("unchecked")
   public static <M> Upgradable<M> of(Deployment<M> before, Deployment<?> after) {
     return new Upgradable<>(before, (Deployment<M>) after);
@@ -71,7 +71,7 @@ public record Upgradable<M>(Deployment<M> before, Deployment<M> after) implement
 
   @Override
   public List<Invariant> invariants() {
-    return eachOnce(before.invariants(), after.invariants(), Invariant::name);
+    return distinctByName(before.invariants(), after.invariants(), Invariant::name);
   }
 
   @Override
@@ -86,7 +86,7 @@ public record Upgradable<M>(Deployment<M> before, Deployment<M> after) implement
 
   @Override
   public List<Sometimes> sometimes() {
-    return eachOnce(before.sometimes(), after.sometimes(), Sometimes::name);
+    return distinctByName(before.sometimes(), after.sometimes(), Sometimes::name);
   }
 
   @Override
@@ -101,8 +101,9 @@ public record Upgradable<M>(Deployment<M> before, Deployment<M> after) implement
         .toList();
   }
 
-  /** One of each name, those of the first version first. */
-  private static <T> List<T> eachOnce(List<T> first, List<T> second, Function<T, String> name) {
+  /** Concatenates two lists, keeping the first element of each name. */
+  private static <T> List<T> distinctByName(
+      List<T> first, List<T> second, Function<T, String> name) {
     TreeSet<String> seen = new TreeSet<>();
     return Stream.concat(first.stream(), second.stream())
         .filter(each -> seen.add(name.apply(each)))

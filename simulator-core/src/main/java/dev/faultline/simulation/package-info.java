@@ -1,4 +1,4 @@
-/** One run, wired together: protocol, world, workload, faults, judges. */
+/** Wires a protocol, the simulated world, a workload, faults and checkers into one run. */
 @API(status = API.Status.INTERNAL)
 @NullMarked
 package dev.faultline.simulation;

@@ -4,16 +4,16 @@ import dev.faultline.history.Latencies;
 import dev.faultline.history.Operation;
 
 /**
- * How old an operation may be that is cut off, before it counts against availability. The limits
- * are learned from early successes: later ones grow with the very backlog that is to be found.
- * Times are virtual nanoseconds.
+ * The ages from which a cut-off operation counts against availability. They are learned from early
+ * successes, because later latencies grow with the backlog that is to be detected. Times are
+ * virtual nanoseconds.
  */
 final class AgeLimits {
 
-  /** A run always ends with some operations in progress; these say nothing of availability. */
+  /** Caps the grace period for operations in progress at the end, which every run has. */
   private static final long LONGEST_GRACE = 100_000_000;
 
-  /** A shorter wait is neither a backlog nor a hang, however fast the system was. */
+  /** The minimum wait that counts as a backlog or a hang, however fast the system was. */
   private static final long LONG_WAIT = 1_000_000_000;
 
   private static final int USUAL_MEANS = 3;
@@ -24,12 +24,11 @@ final class AgeLimits {
   private double firstTenthNanos;
   private long fastest = Long.MAX_VALUE;
 
-  /** For a fault phase that is planned to end at a moment. */
   AgeLimits(long end) {
     this.end = end;
   }
 
-  /** Takes note of an operation that has just succeeded. */
+  /** Records the latency of an operation that has just succeeded. */
   void learn(Operation success, long firstFault) {
     long now = success.completed();
     long took = now - success.invoked();
@@ -37,7 +36,7 @@ final class AgeLimits {
       fastest = Math.min(fastest, took);
     }
     if (now < end / 4 && now < firstFault) {
-      // Only a p99 above half a long wait matters, and the others then share one cache line.
+      // Only a p99 above half of LONG_WAIT matters; storing 0 for the rest keeps them in cache.
       firstQuarter.add(took < LONG_WAIT / 2 ? 0 : took);
     }
     if (now < end / 10) {
@@ -46,17 +45,17 @@ final class AgeLimits {
     }
   }
 
-  /** Younger operations were merely in progress. */
+  /** Returns the age below which a cut-off operation counts as merely in progress. */
   long grace(boolean started) {
     return Math.max(usual(), Math.min(started ? LONGEST_GRACE : LONG_WAIT, end / 100));
   }
 
-  /** From this age on a client's queue is a backlog. */
+  /** Returns the age from which a client's queue counts as a backlog. */
   long backlog() {
     return Math.max(LONG_WAIT, usual());
   }
 
-  /** From this age on an operation has waited far longer than operations normally take. */
+  /** Returns the age from which an operation has waited far longer than normal. */
   long overdue() {
     return Math.max(LONG_WAIT, Math.max(2 * firstQuarter.percentile(99), least()));
   }
@@ -66,7 +65,7 @@ final class AgeLimits {
     return Math.max(least(), Math.min(early, end / 10));
   }
 
-  /** Where every operation is slow, there may be no early one to go by. */
+  /** Returns a floor based on the fastest success, for runs too slow to have early successes. */
   private long least() {
     return fastest == Long.MAX_VALUE ? 0 : fastest + Math.min(fastest, end / 10);
   }

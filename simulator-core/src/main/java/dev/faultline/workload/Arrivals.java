@@ -9,26 +9,24 @@ import java.time.Duration;
 import java.util.List;
 import org.apiguardian.api.API;
 
-/** When the operations of an open loop are due. */
+/** The arrival process of an open loop, which schedules its operations. */
 @API(status = API.Status.STABLE)
 public sealed interface Arrivals {
-  /**
-   * Do they need the rate of the workload? The others say how many come, and a rate scales them.
-   */
+  /** Returns whether the workload must set a rate; otherwise a rate only scales the arrivals. */
   default boolean needRate() {
     return !(this instanceof Curve || this instanceof Times);
   }
 
-  /** Each independently of all others, as from many users. */
+  /** Poisson arrivals, as from many independent users. */
   record Poisson() implements Arrivals {}
 
-  /** At equal distances; clients take turns. */
+  /** Evenly spaced arrivals, assigned to the clients round-robin. */
   record Constant() implements Arrivals {}
 
-  /** At random for a while, then none, and so on; the rate is the mean over both. */
+  /** Poisson arrivals in bursts separated by pauses; the rate is the mean over both. */
   record Bursts(
       @About("How long a burst lasts.") Duration on,
-      @About("How long nothing comes after it.") Duration off)
+      @About("How long the pause between bursts lasts.") Duration off)
       implements Arrivals {
     public Bursts {
       Require.positive("on", on);
@@ -44,15 +42,15 @@ public sealed interface Arrivals {
   }
 
   /**
-   * At random, at a rate that goes straight from point to point. Before the first and after the
-   * last it stays as it is there; two points of one moment make a step.
+   * Poisson arrivals whose rate is interpolated linearly between points, and constant before the
+   * first and after the last. Two points at the same time make a step.
    */
   record Curve(List<Point> points) implements Arrivals {
     public Curve {
       points = List.copyOf(points);
       requireSorted(points.stream().map(Point::at).toList());
       if (points.stream().allMatch(point -> point.perSecond() == 0)) {
-        throw new IllegalArgumentException("a curve has a rate above 0/s somewhere");
+        throw new IllegalArgumentException("a curve needs at least one rate above 0/s");
       }
     }
   }
@@ -68,7 +66,7 @@ public sealed interface Arrivals {
     }
   }
 
-  /** At these moments after the start; clients take turns. */
+  /** Arrivals at these times after the start, assigned to the clients round-robin. */
   record Times(List<Duration> times) implements Arrivals {
     public Times {
       times = List.copyOf(times);

@@ -8,12 +8,11 @@ import org.apiguardian.api.API;
 /**
  * A node that performs operations of a service on behalf of one user.
  *
- * <p>One operation is open at a time. Retrying the <em>same</em> operation is this client's
- * business until the time limit; then the caller takes the outcome as {@link Outcome.Unknown} and
- * may invoke the next operation, which abandons the open one: the client stops retrying it and
- * never completes it.
+ * <p>One operation is open at a time. The client retries the <em>same</em> operation until the
+ * timeout. The caller then records {@link Outcome.Unknown} and may invoke the next operation, which
+ * abandons the open one: the client stops retrying it and never completes it.
  *
- * <p>Where a protocol says that its clients <em>multiplex</em>, many operations are open at once,
+ * <p>If a protocol declares that its clients <em>multiplex</em>, many operations are open at once,
  * and none abandons another.
  *
  * @param <M> the protocol's messages
@@ -31,11 +30,11 @@ public interface Client<M, O, R> extends Node<M> {
   void invoke(O operation, Consumer<Outcome<R>> done);
 
   /**
-   * The same for a client that wants to know the deadline. This is what a run calls.
+   * Starts an operation with a known timeout; runs call this overload.
    *
-   * @param patienceNanos so long from now the operation is given up
+   * @param timeoutNanos the timeout, counted from now
    */
-  default void invoke(O operation, long patienceNanos, Consumer<Outcome<R>> done) {
+  default void invoke(O operation, long timeoutNanos, Consumer<Outcome<R>> done) {
     invoke(operation, done);
   }
 }

@@ -20,12 +20,12 @@ import java.util.function.LongFunction;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
-/** Makes one client perform its operations, so many at a time, each within the time limit. */
+/** Drives one client: starts its operations up to the concurrency limit and times them out. */
 final class ClientDriver {
-  /** A closed loop whose operations fail at once must not stop time. */
+  /** The pause after a failure, so that a closed loop that fails at once still advances time. */
   private static final long PAUSE_AFTER_FAILURE = 1_000_000;
 
-  /** Between the operations of a closed loop whose client crashed before its first answer. */
+  /** The gap between operations of a closed loop whose client crashed before any response. */
   private static final long UNKNOWN_PACE = 100_000_000;
 
   private final Engine engine;
@@ -34,65 +34,66 @@ final class ClientDriver {
   private final Machine<?> machine;
   private final int index;
   private final Capacity capacity;
-  private final Processes processes;
+  private final ProcessIds processes;
   private final LongFunction<Record> probes;
   private final Receiver whenDue = this::due;
-  private final Deque<Due> queue = new ArrayDeque<>();
+  private final Deque<Scheduled> queue = new ArrayDeque<>();
 
-  private final List<Leftover> leftovers = new ArrayList<>();
+  private final List<Unstarted> unstarted = new ArrayList<>();
   private OperationSource source;
 
-  /** Nothing is due from then on. */
+  /** The time from which no more operations are scheduled. */
   private long end;
 
   private long timeout;
 
-  // What is open, in the order of starts and so of deadlines.
-  private @Nullable Open oldest;
-  private @Nullable Open newest;
+  // A linked list of the open operations, in order of start and therefore of deadline.
+  private @Nullable OpenOperation oldest;
+  private @Nullable OpenOperation newest;
   private int open;
 
   private boolean starting;
   private @Nullable Event watchdog;
-  private @Nullable Due probe;
+  private @Nullable Scheduled probe;
   private long attempts;
   private boolean progressed;
 
-  /** Has a crash ended its operations? */
+  /** Whether the client has crashed at least once, ending its operations. */
   private boolean hasCrashed;
 
   private long answers;
   private long answerNanos;
 
   /** When an operation last ended without success. */
-  private long troubled = -1;
+  private long lastFailureTime = -1;
 
   /** The operation that ended last. */
   private @Nullable Operation last;
 
   /**
-   * An operation and when it was due.
+   * An operation and its scheduled time.
    *
    * @param time virtual nanoseconds
    */
-  private record Due(long time, Record operation) {}
+  private record Scheduled(long time, Record operation) {}
 
   /** An operation that was still queued when the load ended; see {@link Ledger#cutOff}. */
-  private record Leftover(Due due, long droppedAt, long behind, long timeout, boolean clientDied) {}
+  private record Unstarted(
+      Scheduled due, long droppedAt, long behind, long timeout, boolean clientDied) {}
 
-  /** An operation whose turn has come: the handler that starts it, and who hears its outcome. */
-  private final class Open implements Runnable, Consumer<Outcome<Object>> {
-    private final Due due;
-    private final long process = processes.take();
+  /** A dequeued operation: both the handler that invokes it and the callback for its outcome. */
+  private final class OpenOperation implements Runnable, Consumer<Outcome<Object>> {
+    private final Scheduled due;
+    private final long process = processes.acquire();
     private final long invoked = engine.now();
     private final long deadline = invoked + timeout;
     private final long incarnation = machine.incarnation();
     private final long id;
     private boolean isOpen;
-    private @Nullable Open older;
-    private @Nullable Open newer;
+    private @Nullable OpenOperation older;
+    private @Nullable OpenOperation newer;
 
-    Open(Due due) {
+    OpenOperation(Scheduled due) {
       this.due = due;
       this.id = ledger.begin(machine.id(), process, due.operation(), due.time(), invoked);
     }
@@ -113,7 +114,7 @@ final class ClientDriver {
     @Override
     public void accept(Outcome<Object> outcome) {
       if (isOpen) {
-        over(this, outcome);
+        complete(this, outcome);
       }
     }
 
@@ -128,8 +129,8 @@ final class ClientDriver {
   }
 
   /**
-   * @param index the place of the client among all, from 0
-   * @param probes the n-th attempt to show that the system works, from 1
+   * @param index the client's index, from 0
+   * @param probes creates the n-th probe operation, from 1
    */
   ClientDriver(
       Engine engine,
@@ -146,7 +147,7 @@ final class ClientDriver {
     this.machine = machine;
     this.index = index;
     this.capacity = settings.open();
-    this.processes = new Processes(index, settings.clients());
+    this.processes = new ProcessIds(index, settings.clients());
     this.source = source;
     this.probes = probes;
     this.timeout = settings.timeout().toNanos();
@@ -184,12 +185,12 @@ final class ClientDriver {
     if (engine.now() >= end) {
       return;
     }
-    Due due = new Due(engine.now(), source.operation(Optional.ofNullable(last)));
-    ledger.fellDue(due.time(), machine.id(), due.operation());
+    Scheduled due = new Scheduled(engine.now(), source.operation(Optional.ofNullable(last)));
+    ledger.scheduled(due.time(), machine.id(), due.operation());
     if (!source.isClosedLoop()) {
       scheduleNext(0);
     }
-    if (hasRoom() && !starting && queue.isEmpty()) {
+    if (hasCapacity() && !starting && queue.isEmpty()) {
       start(due, event);
     } else {
       queue.add(due);
@@ -197,7 +198,7 @@ final class ClientDriver {
     }
   }
 
-  private boolean hasRoom() {
+  private boolean hasCapacity() {
     if (probe != null && machine.program() instanceof SessionPool<?>) {
       // As with one client per session, the run goes on until open operations have ended.
       return open == 0;
@@ -206,7 +207,7 @@ final class ClientDriver {
   }
 
   private void startSoon() {
-    if (!queue.isEmpty() && hasRoom() && !starting) {
+    if (!queue.isEmpty() && hasCapacity() && !starting) {
       starting = true;
       engine.scheduleOperation(engine.now(), index, this::startNext);
     }
@@ -215,37 +216,37 @@ final class ClientDriver {
   private void startNext(Event event) {
     starting = false;
     dropExpired(!machine.isUp());
-    Due due = queue.poll();
+    Scheduled due = queue.poll();
     if (due != null) {
       start(due, event);
       startSoon();
     }
   }
 
-  private void start(Due due, Event event) {
-    Open begun = new Open(due);
+  private void start(Scheduled due, Event event) {
+    OpenOperation begun = new OpenOperation(due);
     if (!machine.isUp()) {
-      over(begun, new Outcome.Failed<>(Operation.CLIENT_DOWN));
+      complete(begun, new Outcome.Failed<>(Operation.CLIENT_DOWN));
       return;
     }
     link(begun);
     ledger.start(engine.now());
-    watch();
+    armTimeout();
     machine.call(event, due.operation(), begun);
   }
 
   /**
-   * What waited for its client longer than the time limit never starts. Whom that speaks against
-   * depends on what it waited for.
+   * Fails the queued operations that have exceeded their timeout. The reason depends on whether
+   * they waited behind a failure or behind successes.
    */
   private void dropExpired(boolean clientDied) {
-    Due first = queue.peek();
+    Scheduled first = queue.peek();
     while (first != null && first != probe && first.time() + timeout < engine.now()) {
-      Open expired = new Open(queue.remove());
+      OpenOperation expired = new OpenOperation(queue.remove());
       Operation ended = expired.ended(new Outcome.Failed<>(Operation.WAITED_TOO_LONG));
       recorder.add(engine.now(), ended);
-      if (troubled < first.time()) {
-        // Named only after it was hashed: fingerprints of older versions do not know it.
+      if (lastFailureTime < first.time()) {
+        // The reason is set after hashing, to keep the fingerprints of older versions.
         ended = expired.ended(new Outcome.Failed<>(Operation.CLIENT_BUSY));
       }
       if (clientDied) {
@@ -253,27 +254,27 @@ final class ClientDriver {
       } else {
         ledger.end(ended, false);
       }
-      processes.giveBack(expired.process);
+      processes.release(expired.process);
       first = queue.peek();
     }
   }
 
-  private void over(Open which, Outcome<?> outcome) {
-    last = close(which, outcome, false);
+  private void complete(OpenOperation operation, Outcome<?> outcome) {
+    last = close(operation, outcome, false);
     Tape tape = recorder.tape();
     if (tape != null && !isDead()) {
-      tape.ended(recorder.current(), which.id);
+      tape.ended(recorder.current(), operation.id);
     }
     if (outcome instanceof Outcome.Ok<?>) {
       answers++;
-      answerNanos += engine.now() - which.invoked;
+      answerNanos += engine.now() - operation.invoked;
     } else {
-      troubled = engine.now();
+      lastFailureTime = engine.now();
     }
     if (!(outcome instanceof Outcome.Unknown<?>)) {
-      processes.giveBack(which.process);
+      processes.release(operation.process);
     }
-    if (which.due == probe) {
+    if (operation.due == probe) {
       progressed = outcome instanceof Outcome.Ok<?>;
       if (!progressed && machine.isUp()) {
         engine.schedule(engine.now() + PAUSE_AFTER_FAILURE, event -> probeAgain());
@@ -285,13 +286,13 @@ final class ClientDriver {
   }
 
   /**
-   * In a replay, what is due at this instant comes before the answer that it followed. With room
-   * for one operation it waits for that answer; with more it would not, so it is due a nanosecond
-   * later.
+   * Returns the closed loop's pause before its next operation. A replay runs an operation before a
+   * response of the same instant. A client limited to one operation still waits for that response;
+   * any other would not, so it pauses for a nanosecond.
    */
   private long pauseAfter(Outcome<?> outcome) {
     if (isDead()) {
-      // At its usual pace, so that the ledger shows how much load was lost with the client.
+      // Keep the usual pace, so that the ledger shows how much load was lost with the client.
       return answers == 0 ? UNKNOWN_PACE : Math.max(PAUSE_AFTER_FAILURE, answerNanos / answers);
     }
     if (outcome instanceof Outcome.Failed<?>) {
@@ -300,25 +301,25 @@ final class ClientDriver {
     return capacity.most() == 1 ? 0 : 1;
   }
 
-  private Operation close(Open which, Outcome<?> outcome, boolean isCutOff) {
-    Operation ended = which.ended(outcome);
+  private Operation close(OpenOperation operation, Outcome<?> outcome, boolean isCutOff) {
+    Operation ended = operation.ended(outcome);
     if (isDead()) {
-      ledger.endAtCrash(ended, which.isOpen);
-    } else if (outcome instanceof Outcome.Unknown<?> && which.hasLostItsClient()) {
-      ledger.endWithClient(ended, which.isOpen);
+      ledger.endAtCrash(ended, operation.isOpen);
+    } else if (outcome instanceof Outcome.Unknown<?> && operation.hasLostItsClient()) {
+      ledger.endWithClient(ended, operation.isOpen);
     } else if (isCutOff) {
-      ledger.cutOff(ended, true, engine.now() - which.due.time(), timeout);
+      ledger.cutOff(ended, true, engine.now() - operation.due.time(), timeout);
     } else {
-      ledger.end(ended, which.isOpen);
+      ledger.end(ended, operation.isOpen);
     }
-    if (which.isOpen) {
-      unlink(which);
+    if (operation.isOpen) {
+      unlink(operation);
     }
     recorder.add(engine.now(), ended);
     return ended;
   }
 
-  private void link(Open begun) {
+  private void link(OpenOperation begun) {
     begun.isOpen = true;
     begun.older = newest;
     if (newest == null) {
@@ -330,33 +331,33 @@ final class ClientDriver {
     open++;
   }
 
-  private void unlink(Open over) {
-    if (over.older == null) {
-      oldest = over.newer;
+  private void unlink(OpenOperation complete) {
+    if (complete.older == null) {
+      oldest = complete.newer;
     } else {
-      over.older.newer = over.newer;
+      complete.older.newer = complete.newer;
     }
-    if (over.newer == null) {
-      newest = over.older;
+    if (complete.newer == null) {
+      newest = complete.older;
     } else {
-      over.newer.older = over.older;
+      complete.newer.older = complete.older;
     }
-    over.isOpen = false;
-    over.older = null;
-    over.newer = null;
+    complete.isOpen = false;
+    complete.older = null;
+    complete.newer = null;
     open--;
   }
 
-  /** One entry in the queue watches over all time limits; it moves on when it comes up early. */
-  private void watch() {
+  /** Arms one timer for the oldest deadline; it is rescheduled if it fires early. */
+  private void armTimeout() {
     if (watchdog == null && oldest != null) {
-      watchdog = engine.schedule(oldest.deadline, this::limitReached);
+      watchdog = engine.schedule(oldest.deadline, this::onTimeout);
     }
   }
 
-  private void limitReached(Event event) {
+  private void onTimeout(Event event) {
     while (oldest != null && oldest.deadline <= engine.now()) {
-      over(oldest, new Outcome.Unknown<>());
+      complete(oldest, new Outcome.Unknown<>());
     }
     if (oldest == null) {
       watchdog = null;
@@ -365,15 +366,15 @@ final class ClientDriver {
     }
   }
 
-  /** What is open has an unknown outcome, and what is queued is lost with the process. */
+  /** Ends open operations with an unknown outcome, and fails the queued ones. */
   void crashed() {
     dropExpired(false);
     hasCrashed = true;
     while (oldest != null) {
-      over(oldest, new Outcome.Unknown<>());
+      complete(oldest, new Outcome.Unknown<>());
     }
     while (!queue.isEmpty()) {
-      over(new Open(queue.remove()), new Outcome.Failed<>(Operation.CLIENT_DOWN));
+      complete(new OpenOperation(queue.remove()), new Outcome.Failed<>(Operation.CLIENT_DOWN));
     }
   }
 
@@ -381,10 +382,10 @@ final class ClientDriver {
     return hasCrashed && !machine.isUp();
   }
 
-  /** When the open operations were due that a live client waits for. */
+  /** Returns the scheduled times of the open operations whose client is still alive. */
   LongStream openSince() {
     LongStream.Builder times = LongStream.builder();
-    for (Open each = oldest; each != null; each = each.newer) {
+    for (OpenOperation each = oldest; each != null; each = each.newer) {
       if (!each.hasLostItsClient()) {
         times.add(each.due.time());
       }
@@ -392,7 +393,7 @@ final class ClientDriver {
     return times.build();
   }
 
-  /** The faults are over, and these operations follow, until {@link #endLoad}. */
+  /** Continues with these operations after the fault phase, until {@link #endLoad}. */
   void goOn(OperationSource more) {
     source = more;
     end = OperationSource.NEVER;
@@ -400,39 +401,39 @@ final class ClientDriver {
   }
 
   /**
-   * The faults are over: as soon as there is room for it, shows that the system works.
+   * Stops the load and queues a probe operation to show that the system has recovered.
    *
-   * @param patience how long each attempt is kept up, nanoseconds
+   * @param timeoutNanos the timeout of each attempt, in nanoseconds
    */
-  void probe(long patience) {
+  void probe(long timeoutNanos) {
     rest();
-    timeout = patience;
+    timeout = timeoutNanos;
     probeAgain();
   }
 
   private void probeAgain() {
-    Due due = new Due(engine.now(), probes.apply(++attempts));
+    Scheduled due = new Scheduled(engine.now(), probes.apply(++attempts));
     probe = due;
     queue.add(due);
     startSoon();
   }
 
-  /** Has this client shown that the system works? */
+  /** Returns whether this client's probe has succeeded. */
   boolean hasProgressed() {
     return progressed;
   }
 
-  /** Has this client not yet shown that the system works, though it could? */
+  /** Returns whether this client is up and its probe has not succeeded yet. */
   boolean isStuck() {
     return !progressed && machine.isUp();
   }
 
-  /** Nothing more falls due. */
+  /** Stops scheduling operations. */
   void endLoad() {
     end = 0;
   }
 
-  /** Begins nothing any more, not even if its machine comes back. */
+  /** Stops the load and drops the queue, so nothing starts even if the machine restarts. */
   void rest() {
     endLoad();
     dropQueue();
@@ -445,38 +446,38 @@ final class ClientDriver {
     long behind = engine.now() - (oldest == null ? queue.element() : oldest.due).time();
     // Before semantics 3 a queue outlives its client, which the recovery restarts at this moment.
     boolean clientDied = !machine.isUp() || machine.startedAt() == ledger.until();
-    for (Due due : queue) {
+    for (Scheduled due : queue) {
       if (due.time() < ledger.until()) {
-        leftovers.add(new Leftover(due, engine.now(), behind, timeout, clientDied));
+        unstarted.add(new Unstarted(due, engine.now(), behind, timeout, clientDied));
       }
     }
     queue.clear();
   }
 
-  /** The run is over: what is open has an unknown outcome, and what is queued never starts. */
+  /** Ends the run: open operations get an unknown outcome, and queued ones never start. */
   void end() {
     dropQueue();
     while (oldest != null) {
       close(oldest, new Outcome.Unknown<>(), true);
     }
-    leftovers.forEach(this::enter);
-    leftovers.clear();
+    unstarted.forEach(this::enter);
+    unstarted.clear();
   }
 
   /** Leftovers get their ids last and are not hashed, so they change no fingerprint. */
-  private void enter(Leftover leftover) {
-    Due due = leftover.due();
-    long time = leftover.droppedAt();
-    long process = processes.take();
+  private void enter(Unstarted dropped) {
+    Scheduled due = dropped.due();
+    long time = dropped.droppedAt();
+    long process = processes.acquire();
     long id = ledger.begin(machine.id(), process, due.operation(), due.time(), time);
     Outcome<?> outcome = new Outcome.Failed<>(Operation.LOAD_ENDED);
     Operation ended =
         new Operation(id, machine.id(), process, due.operation(), outcome, due.time(), time, time);
-    if (leftover.clientDied()) {
+    if (dropped.clientDied()) {
       ledger.endWithClient(ended, false);
     } else {
-      ledger.cutOff(ended, false, leftover.behind(), leftover.timeout());
+      ledger.cutOff(ended, false, dropped.behind(), dropped.timeout());
     }
-    processes.giveBack(process);
+    processes.release(process);
   }
 }

@@ -5,7 +5,7 @@ import dev.faultline.history.Outcome;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 
-/** What becomes of operations, by the slot of time in which they were due. */
+/** Counts operations and their outcomes by the time slot in which they were scheduled. */
 public final class Cohorts {
   /** The length of a slot; the first begins with the run. */
   public static final long SLOT_NANOS = 10_000_000;
@@ -15,19 +15,19 @@ public final class Cohorts {
   private final long start;
   private final NavigableMap<Long, Cohort> bySlot = new TreeMap<>();
 
-  /** Operations that were due at about the same time. */
+  /** The counts of the operations that were scheduled in the same range of slots. */
   public record Cohort(long due, long ended, long succeeded) {
     private Cohort plus(Cohort other) {
       return new Cohort(due + other.due, ended + other.ended, succeeded + other.succeeded);
     }
   }
 
-  /** For those that are due from a moment on, virtual nanoseconds. */
+  /** Tracks the operations scheduled from {@code start} on, in virtual nanoseconds. */
   Cohorts(long start) {
     this.start = start;
   }
 
-  void fellDue(long time) {
+  void scheduled(long time) {
     add(time, new Cohort(1, 0, 0));
   }
 
@@ -43,12 +43,12 @@ public final class Cohorts {
     }
   }
 
-  /** Those of one slot. */
+  /** Returns the counts of one slot. */
   public Cohort in(long slot) {
     return bySlot.getOrDefault(slot, NONE);
   }
 
-  /** Those from a slot up to, and without, another; slots count from 0. */
+  /** Returns the counts of the slots in {@code [from, to)}; slots are numbered from 0. */
   public Cohort between(long from, long to) {
     return bySlot.subMap(from, to).values().stream().reduce(NONE, Cohort::plus);
   }

@@ -3,19 +3,19 @@ package dev.faultline.workload;
 import dev.faultline.history.LedgerEntry;
 import dev.faultline.history.Operation;
 
-/** Counts operations as they come and go, beside a history or in its place. */
+/** A listener that counts operations as they start and end, with or without a history. */
 public interface Counter {
-  /** A client that is up starts an operation now, virtual nanoseconds. */
+  /** Called when a running client starts an operation; the time is in virtual nanoseconds. */
   void started(long now);
 
   /**
-   * An operation has ended just now.
+   * Called when an operation has ended.
    *
-   * @param started was {@link #started} called for it?
+   * @param started whether {@link #started} was called for it
    */
   void ended(Operation operation, boolean started);
 
-  /** The same with the operation's class. This is what a run calls. */
+  /** Called when a classified operation has ended; runs call this overload. */
   default void ended(LedgerEntry entry, boolean started) {
     ended(entry.operation(), started);
   }

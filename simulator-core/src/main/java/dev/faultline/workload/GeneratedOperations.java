@@ -14,38 +14,43 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The operations of one client, drawn by (client, i): what other clients do does not change them,
- * nor how earlier operations ended, unless their service asks for that.
+ * Generates one client's operations from draws keyed by (client, i). They are independent of other
+ * clients, and of earlier outcomes unless the service uses those.
  */
 final class GeneratedOperations implements OperationSource {
   private static final long WORK = -1;
   private static final long KEY = 0;
   private static final long KIND = 1;
 
-  /** Operations that begin later than the run have numbers of their own. */
+  /** The number offset for operations generated after the fault phase, to keep them distinct. */
   private static final long FIRST_LATE = 1_000_000_000_000L;
 
   private final NodeId client;
   private final boolean isClosedLoop;
-  private final Menu menu;
+  private final OperationMix mix;
   private final Choices choices;
-  private final Timetable timetable;
+  private final ArrivalSchedule schedule;
   private final Map<String, String> lastWritten = new HashMap<>();
   private long timed;
   private long number;
   private long time;
 
   /**
-   * @param index the place of the client among all, from 0
-   * @param start nothing is due earlier, virtual nanoseconds
+   * @param index the client's index, from 0
+   * @param start the earliest scheduled time, in virtual nanoseconds
    */
   GeneratedOperations(
-      NodeId client, int index, WorkloadSettings settings, Menu menu, Choices choices, long start) {
+      NodeId client,
+      int index,
+      WorkloadSettings settings,
+      OperationMix mix,
+      Choices choices,
+      long start) {
     this.client = client;
     this.isClosedLoop = settings.isClosedLoop();
-    this.menu = menu;
+    this.mix = mix;
     this.choices = choices;
-    this.timetable = Timetable.of(settings, index, start);
+    this.schedule = ArrivalSchedule.of(settings, index, start);
     this.time = start;
     this.number = start == 0 ? 0 : FIRST_LATE;
     this.timed = number;
@@ -54,7 +59,7 @@ final class GeneratedOperations implements OperationSource {
   @Override
   public long next(long free) {
     long bits = choices.bits(Decision.OPERATION_TIME, client.key(), ++timed, 0);
-    time = timetable.after(isClosedLoop ? free : time, bits);
+    time = schedule.after(isClosedLoop ? free : time, bits);
     return time;
   }
 
@@ -62,14 +67,14 @@ final class GeneratedOperations implements OperationSource {
   public Record operation(Optional<Operation> last) {
     number++;
     Choice choice = new Choice(last);
-    Record operation = menu.kind(bits(KIND)).draw(choice);
+    Record operation = mix.kind(bits(KIND)).draw(choice);
     if (choice.writes) {
       lastWritten.put(choice.key(), choice.text());
     }
     return operation;
   }
 
-  /** What one operation is about; what nobody asks for is not drawn. */
+  /** Draws the arguments of one operation lazily. */
   private final class Choice implements Chooser {
     private final Optional<Operation> last;
     private @Nullable String key;
@@ -84,7 +89,7 @@ final class GeneratedOperations implements OperationSource {
     @Override
     public String key() {
       if (key == null) {
-        key = menu.keys().pick(bits(KEY));
+        key = mix.keys().pick(bits(KEY));
       }
       return key;
     }
@@ -94,14 +99,14 @@ final class GeneratedOperations implements OperationSource {
       if (chosen == null) {
         chosen = new HashSet<>(Set.of(key()));
       }
-      String other = menu.keys().pickOther(chosen, bits(++asked)).orElse(key());
+      String other = mix.keys().pickOther(chosen, bits(++asked)).orElse(key());
       chosen.add(other);
       return other;
     }
 
     @Override
     public Duration work() {
-      return menu.work(bits(WORK));
+      return mix.work(bits(WORK));
     }
 
     @Override

@@ -9,7 +9,7 @@ import java.util.Set;
 final class KeyPicker {
   private final String[] names;
 
-  /** The share of keys up to each, from above 0 to 1. */
+  /** The cumulative probability of each key, in (0, 1]. */
   private final double[] upTo;
 
   KeyPicker(WorkloadSettings.Keys keys) {
@@ -32,7 +32,7 @@ final class KeyPicker {
 
   String pick(long bits) {
     double share = Draws.unit(bits);
-    // Where keys are equally popular, this is the one, and a search through many is saved.
+    // This guess is right for uniform keys, and saves the binary search.
     int guess = Math.min((int) (share * names.length), names.length - 1);
     if (share < upTo[guess] && (guess == 0 || upTo[guess - 1] <= share)) {
       return names[guess];
@@ -42,7 +42,7 @@ final class KeyPicker {
     return names[Math.min(place, names.length - 1)];
   }
 
-  /** A key that is not among those chosen, if there is one; how popular it is does not matter. */
+  /** Returns a key not chosen yet, ignoring popularity; empty if there is none. */
   Optional<String> pickOther(Set<String> chosen, long bits) {
     if (chosen.size() >= names.length) {
       return Optional.empty();

@@ -20,11 +20,11 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The one account of all operations: each that falls due gets exactly one {@link LedgerEntry},
- * which is kept in the history or counted.
+ * Accounts for all operations: each scheduled operation gets exactly one {@link LedgerEntry}, which
+ * is kept in the history or counted.
  */
 public final class Ledger {
-  /** The tail of a healthy system has a few overdue operations; a stall has one in so many. */
+  /** A stall needs one in this many open operations to be overdue; a normal tail has fewer. */
   private static final int STALLED_ONE_IN = 4;
 
   private final SortedMap<Long, LedgerEntry> interrupted = new TreeMap<>();
@@ -41,18 +41,18 @@ public final class Ledger {
   private long owed;
   private long dueInFaultPhase;
 
-  /** Did the fault phase end in a stall? */
+  /** Whether the fault phase ended in a stall. */
   private boolean stalled;
 
   /**
    * @param end of the fault phase, virtual nanoseconds
-   * @param counter sees the operations, of which none is kept then
+   * @param counter receives the operations; if it is present, no history is kept
    */
   public Ledger(long end, Optional<? extends Counter> counter) {
     this(end, counter, counter.isEmpty(), new FaultTimes());
   }
 
-  /** The same with a choice whether operations are also kept, for a run that notes its faults. */
+  /** Creates a ledger that knows the fault times, and may both count and keep operations. */
   public Ledger(
       long end, Optional<? extends Counter> counter, boolean keepsHistory, FaultTimes faults) {
     this.end = end;
@@ -62,7 +62,7 @@ public final class Ledger {
     this.ages = new AgeLimits(end);
   }
 
-  void fellDue(long time, NodeId client, Record operation) {
+  void scheduled(long time, NodeId client, Record operation) {
     due++;
     if (time < end) {
       owed++;
@@ -72,11 +72,11 @@ public final class Ledger {
       }
     }
     if (cohorts != null) {
-      cohorts.fellDue(time);
+      cohorts.scheduled(time);
     }
   }
 
-  /** The number of an operation whose turn has come. */
+  /** Registers a dequeued operation and returns its id. */
   long begin(NodeId client, long process, Record operation, long intended, long now) {
     if (keepsHistory) {
       history.start(client, process, operation, intended, now);
@@ -84,14 +84,14 @@ public final class Ledger {
     return begun++;
   }
 
-  /** The system is asked for the operation that has just got its number. */
+  /** Records that the operation just registered is sent to the system. */
   void start(long now) {
     if (counter != null) {
       counter.started(now);
     }
   }
 
-  /** An operation has ended by itself: with a result, an error or its timeout. */
+  /** Records an operation that ended normally: with a result, an error or its timeout. */
   void end(Operation operation, boolean started) {
     if (stalled && operation.outcome() instanceof Outcome.Ok<?>) {
       long age = end - operation.intended();
@@ -110,8 +110,8 @@ public final class Ledger {
   }
 
   /**
-   * The fault phase is over. After a stall, an answer says that the recovery ended the faults or
-   * the load, and nothing of the service under them.
+   * Determines whether the fault phase ended in a stall. If so, later responses show only that the
+   * faults or the load ended, and do not count as successes.
    *
    * @param dueTimes of the operations that are open, virtual nanoseconds
    * @param saturated whether an open loop left a server no idle time, so that even early successes
@@ -123,14 +123,12 @@ public final class Ledger {
     stalled = overdue > 0 && overdue * STALLED_ONE_IN >= dueTimes.length;
   }
 
-  /** An operation has ended without a result, at some time after its client crashed. */
+  /** Records an operation that ended without a result some time after its client crashed. */
   void endWithClient(Operation operation, boolean started) {
     interrupt(LedgerEntry.of(operation, OperationClass.CLIENT_DIED), started);
   }
 
-  /**
-   * The same at the moment of the crash, which does not excuse a wait that was too long by then.
-   */
+  /** Records an operation ended by its client's crash; it counts as lost if already overdue. */
   void endAtCrash(Operation operation, boolean started) {
     boolean counted =
         operation.completed() - Math.max(operation.intended(), faults.first()) >= ages.overdue();
@@ -140,9 +138,9 @@ public final class Ledger {
   }
 
   /**
-   * An operation was open when the run ended, or queued when the load did.
+   * Records an operation that was open when the run ended, or queued when the load ended.
    *
-   * @param behind how long it, or the oldest one ahead of it, had been due; nanoseconds
+   * @param behind nanoseconds since it, or the oldest operation ahead of it, was scheduled
    * @param timeout of operations, nanoseconds
    */
   void cutOff(Operation operation, boolean started, long behind, long timeout) {
@@ -185,7 +183,7 @@ public final class Ledger {
   }
 
   /**
-   * Checks, when the run is over, that the classes add up to the operations that fell due.
+   * Checks at the end of the run that the classes add up to the scheduled operations.
    *
    * @throws IllegalStateException when they do not, which is a bug of the simulator
    */
@@ -205,17 +203,17 @@ public final class Ledger {
     return end;
   }
 
-  /** How many operations fell due so far, probes left out. */
+  /** Returns the number of operations scheduled so far, excluding probes. */
   long due() {
     return due;
   }
 
-  /** How many have had their turn. */
+  /** Returns the number of operations dequeued so far. */
   public long begun() {
     return begun;
   }
 
-  /** Follows what is due from a moment on that has not passed, unless it follows more already. */
+  /** Starts tracking cohorts from a time that has not passed, unless tracking has started. */
   public Cohorts follow(long from) {
     if (cohorts == null) {
       cohorts = new Cohorts(from);
@@ -223,7 +221,7 @@ public final class Ledger {
     return cohorts;
   }
 
-  /** How many of those of the fault phase have not ended. */
+  /** Returns the number of operations of the fault phase that have not ended. */
   public long owed() {
     return owed;
   }

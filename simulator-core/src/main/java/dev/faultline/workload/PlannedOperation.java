@@ -7,7 +7,7 @@ import org.apiguardian.api.API;
 /**
  * One operation of an explicit workload.
  *
- * @param at when it starts (or is due, while the client is busy)
+ * @param at when it starts (or is scheduled, while the client is busy)
  * @param client who performs it
  * @param operation a record of the service
  */

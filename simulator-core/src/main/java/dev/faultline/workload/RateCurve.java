@@ -11,15 +11,15 @@ import java.util.Optional;
  * curve has grown by an exponentially distributed amount. So each takes one random number, whatever
  * the curve.
  */
-final class RateCurve implements Timetable {
+final class RateCurve implements ArrivalSchedule {
   private static final double NANOS_PER_SECOND = 1e9;
 
   private final List<Arrivals.Point> points;
 
-  /** From the rate of a point to that of one client, per nanosecond. */
+  /** The factor from the rate of a point to one client's rate per nanosecond. */
   private final double scale;
 
-  /** The first point that lies ahead. */
+  /** The index of the first point in the future. */
   private int next;
 
   RateCurve(Arrivals.Curve curve, Optional<Rate> peak, int clients) {
@@ -52,7 +52,7 @@ final class RateCurve implements Timetable {
         : time + Math.min(Distribution.MAX_NANOS, untilArea(area, rate, 0));
   }
 
-  /** Solves rate·t + slope·t²/2 = area, in the form that bears a slope of 0. */
+  /** Solves rate·t + slope·t²/2 = area, in a form that is stable for a slope of 0. */
   private static long untilArea(double area, double rate, double slope) {
     return (long)
         (2 * area / (rate + StrictMath.sqrt(Math.max(0, rate * rate + 2 * slope * area))));

@@ -28,10 +28,10 @@ import org.jspecify.annotations.Nullable;
  * @param <M> the protocol's messages
  */
 public final class SessionPool<M> implements Client<M, Object, Object>, SessionHost<M> {
-  /** The most sessions of one client. Further operations wait. */
+  /** The maximum number of sessions per client; further operations wait. */
   public static final int LIMIT = 1_000;
 
-  /** The name of the level that {@link PoolSize} reports. */
+  /** The name of the gauge that {@link PoolSize} reports. */
   public static final String LEVEL = "sessionsPerClient";
 
   private final Context<M> context;
@@ -41,7 +41,7 @@ public final class SessionPool<M> implements Client<M, Object, Object>, SessionH
 
   private final Map<NodeId, Session<M>> byName = new LinkedHashMap<>();
 
-  /** A client has opened another session. The run's level is the size of the largest pool. */
+  /** Reports that a client opened another session; the run's gauge shows the largest pool. */
   public record PoolSize(long value) implements Level {
     @Override
     public String level() {
@@ -71,11 +71,11 @@ public final class SessionPool<M> implements Client<M, Object, Object>, SessionH
       this.client = client;
     }
 
-    void invoke(Object operation, long patienceNanos, Consumer<Outcome<Object>> done) {
+    void invoke(Object operation, long timeoutNanos, Consumer<Outcome<Object>> done) {
       long invocation = ++invocations;
       client.invoke(
           operation,
-          patienceNanos,
+          timeoutNanos,
           outcome -> {
             if (invocation == invocations) {
               busyUntil = 0;
@@ -98,7 +98,7 @@ public final class SessionPool<M> implements Client<M, Object, Object>, SessionH
     add(context);
   }
 
-  /** The same load, with no more operations open than a pool has sessions. */
+  /** Returns the workload with its open operations capped at the pool's session limit. */
   public static WorkloadSettings limit(WorkloadSettings load) {
     if (load.open().isUnlimited() && load.isClosedLoop()) {
       return load; // It keeps one operation open.
@@ -106,7 +106,7 @@ public final class SessionPool<M> implements Client<M, Object, Object>, SessionH
     return load.open().most() > LIMIT ? load.withOpen(new Capacity(LIMIT)) : load;
   }
 
-  /** How many sessions it has, the first included. */
+  /** Returns the number of sessions, including the first. */
   public int size() {
     return sessions.size();
   }
@@ -129,24 +129,24 @@ public final class SessionPool<M> implements Client<M, Object, Object>, SessionH
     throw new UnsupportedOperationException("a pool needs the timeout to reuse a session");
   }
 
-  /** The first idle session takes it, so a light load uses few sessions and keeps them warm. */
+  /** Uses the first idle session, so that a light load uses few sessions and keeps them warm. */
   @Override
-  public void invoke(Object operation, long patienceNanos, Consumer<Outcome<Object>> done) {
+  public void invoke(Object operation, long timeoutNanos, Consumer<Outcome<Object>> done) {
     long time = now.getAsLong();
     for (Session<M> session : sessions) {
       if (session.busyUntil <= time) {
-        session.busyUntil = time + patienceNanos;
-        session.invoke(operation, patienceNanos, done);
+        session.busyUntil = time + timeoutNanos;
+        session.invoke(operation, timeoutNanos, done);
         return;
       }
     }
     Session<M> opened =
         add(SessionHost.context(context, context.self().session(sessions.size() + 1)));
-    opened.busyUntil = time + patienceNanos;
+    opened.busyUntil = time + timeoutNanos;
     context.report(new PoolSize(sessions.size()));
     opened.client.start();
-    // What start defers comes first, as it does on a machine of its own.
-    context.defer(() -> opened.invoke(operation, patienceNanos, done));
+    // Work deferred by start() runs first, as it would on a separate machine.
+    context.defer(() -> opened.invoke(operation, timeoutNanos, done));
   }
 
   @Override
@@ -178,7 +178,7 @@ public final class SessionPool<M> implements Client<M, Object, Object>, SessionH
     return sessions.getFirst().client instanceof ConnectionListener;
   }
 
-  /** The machine exits with the first session that does. */
+  /** Stops every session; the machine exits as soon as one of them does. */
   @Override
   public void stop(Shutdown shutdown) {
     sessions.forEach(session -> session.client.stop(shutdown));
@@ -189,7 +189,7 @@ public final class SessionPool<M> implements Client<M, Object, Object>, SessionH
     sessions.forEach(session -> session.client.terminated(how));
   }
 
-  /** That of the first session: a trace takes a view after every event. */
+  /** Returns only the first session's view, because a trace takes a view after every event. */
   @Override
   public Record view() {
     return sessions.getFirst().client.view();

@@ -22,21 +22,21 @@ public final class Workload {
   private final Service service;
   private final List<ClientDriver> drivers = new ArrayList<>();
 
-  /** Looked up, never iterated. */
+  /** The driver of each client; never iterated. */
   private final Map<NodeId, ClientDriver> driverOf = new HashMap<>();
 
   private final WorkloadSettings settings;
   private final Choices choices;
-  private final Menu menu;
+  private final OperationMix mix;
   private final Ledger ledger;
 
-  /** Those that were asked to probe last. */
+  /** The drivers in the current wave of probes. */
   private List<ClientDriver> probing = drivers;
 
   /**
    * @param machines the machines of the clients, in order
    * @param operations explicit operations instead of generated ones
-   * @param end when the fault phase ends, virtual nanoseconds: nothing is due later
+   * @param end when the fault phase ends, virtual nanoseconds: nothing is scheduled later
    * @throws IllegalArgumentException when an explicit operation names a client that does not exist
    */
   public Workload(
@@ -59,7 +59,7 @@ public final class Workload {
         new Ledger(end, Optional.empty()));
   }
 
-  /** The same with a ledger that may count operations rather than keep them. */
+  /** Creates a workload with a ledger that may count operations instead of keeping them. */
   public Workload(
       Engine engine,
       Recorder recorder,
@@ -72,7 +72,7 @@ public final class Workload {
     this.service = service;
     this.settings = settings;
     this.choices = choices;
-    this.menu = new Menu(settings, service);
+    this.mix = new OperationMix(settings, service);
     this.ledger = ledger;
     Map<NodeId, List<PlannedOperation>> listed = byClient(operations.orElse(List.of()), machines);
     for (int i = 0; i < machines.size(); i++) {
@@ -80,7 +80,7 @@ public final class Workload {
       OperationSource source =
           operations.isPresent()
               ? new ListedOperations(listed.getOrDefault(client, List.of()))
-              : new GeneratedOperations(client, i, settings, menu, choices, 0);
+              : new GeneratedOperations(client, i, settings, mix, choices, 0);
       drivers.add(
           new ClientDriver(
               engine,
@@ -95,7 +95,7 @@ public final class Workload {
     }
   }
 
-  /** Each client's in order of time; looked up, never iterated. */
+  /** Groups operations by client, each in time order; the map is never iterated. */
   private static Map<NodeId, List<PlannedOperation>> byClient(
       List<PlannedOperation> operations, List<Machine<?>> machines) {
     Set<NodeId> known = machines.stream().map(Machine::id).collect(Collectors.toSet());
@@ -114,7 +114,7 @@ public final class Workload {
     drivers.forEach(ClientDriver::begin);
   }
 
-  /** A node has crashed. If it is a client, its open and queued operations end with it. */
+  /** Handles a node's crash: if it is a client, its open and queued operations end. */
   public void crashed(NodeId node) {
     ClientDriver driver = driverOf.get(node);
     if (driver != null) {
@@ -123,7 +123,7 @@ public final class Workload {
   }
 
   /**
-   * The fault phase is over, and a recovery follows.
+   * Marks the end of a fault phase that is followed by a recovery phase.
    *
    * @param saturated whether an open loop left a server no idle time
    */
@@ -133,21 +133,21 @@ public final class Workload {
   }
 
   /**
-   * The faults are over, and the load of some clients goes on until {@link #endLoad}. It is drawn
-   * from the settings alone, so it is the same after a recorded list as after what drew that list.
+   * Continues the load of these clients after the faults, until {@link #endLoad}. It is generated
+   * from the settings alone, so a replay gets the same load as the original run.
    */
   public void goOn(Set<NodeId> clients) {
-    WorkloadSettings load = endless();
+    WorkloadSettings load = unboundedLoad();
     for (int i = 0; i < drivers.size(); i++) {
       ClientDriver driver = drivers.get(i);
       if (clients.contains(driver.client())) {
         driver.goOn(
-            new GeneratedOperations(driver.client(), i, load, menu, choices, ledger.until()));
+            new GeneratedOperations(driver.client(), i, load, mix, choices, ledger.until()));
       }
     }
   }
 
-  /** The clients that are up; to be looked up, never iterated. */
+  /** Returns the running clients as a set that must never be iterated. */
   public Set<NodeId> clientsUp() {
     return drivers.stream()
         .filter(ClientDriver::isUp)
@@ -155,13 +155,13 @@ public final class Workload {
         .collect(Collectors.toSet());
   }
 
-  /** Nothing more falls due; what waits still has its turn. */
+  /** Stops scheduling operations; queued ones still start. */
   public void endLoad() {
     drivers.forEach(ClientDriver::endLoad);
   }
 
-  /** Arrivals that come to an end are followed by as many a second as there were on average. */
-  private WorkloadSettings endless() {
+  /** Returns the settings, with finite arrivals replaced by Poisson ones at their mean rate. */
+  private WorkloadSettings unboundedLoad() {
     boolean ends =
         switch (settings.arrivals().orElse(null)) {
           case Arrivals.Times times -> true;
@@ -176,27 +176,27 @@ public final class Workload {
   }
 
   /**
-   * The faults are over: every client drops what it has not started, lets what is open end, and
-   * then performs one write to show that the system works; another one if that does not succeed.
+   * Starts the probes: every client drops its queue, lets open operations end, and then performs
+   * one write to show that the system works, retrying with a new one if it fails.
    *
-   * @param patienceNanos how long such a write is kept up
+   * @param timeoutNanos the timeout of each write
    */
-  public void probe(long patienceNanos) {
-    probe(patienceNanos, 0, drivers.size());
+  public void probe(long timeoutNanos) {
+    probe(timeoutNanos, 0, drivers.size());
   }
 
   /**
-   * The same for some of the clients; progress is awaited of these from now on.
+   * Starts the probes of a range of clients; only their progress is awaited from now on.
    *
-   * @param first the place of the first among all, from 0
-   * @param most how many
+   * @param first the index of the first client, from 0
+   * @param most the maximum number of clients
    */
-  public void probe(long patienceNanos, int first, int most) {
+  public void probe(long timeoutNanos, int first, int most) {
     probing = List.copyOf(drivers.subList(first, Math.min(first + most, drivers.size())));
-    probing.forEach(driver -> driver.probe(patienceNanos));
+    probing.forEach(driver -> driver.probe(timeoutNanos));
   }
 
-  /** All clients write to one key, so that servers that get into each other's way are found out. */
+  /** Creates a probe; all clients write to one key, which exposes livelock between servers. */
   private Record probe(String client, long attempt) {
     String key = service.usesUpKeys() ? "probe-" + attempt : "k1";
     String value = client + "-probe-" + attempt;
@@ -212,7 +212,7 @@ public final class Workload {
     return probing.stream().filter(ClientDriver::isStuck).map(ClientDriver::client).toList();
   }
 
-  /** Is any client up whose probe has not succeeded yet? Asked after every event. */
+  /** Returns whether a running client's probe has yet to succeed; called after every event. */
   public boolean awaitsProgress() {
     for (int i = 0; i < probing.size(); i++) {
       if (probing.get(i).isStuck()) {
@@ -222,22 +222,22 @@ public final class Workload {
     return false;
   }
 
-  /** Has any client shown that the system works? */
+  /** Returns whether any client's probe has succeeded. */
   public boolean hasProgressed() {
     return drivers.stream().anyMatch(ClientDriver::hasProgressed);
   }
 
-  /** Nobody begins anything any more. */
+  /** Stops the load and drops all queued operations. */
   public void rest() {
     drivers.forEach(ClientDriver::rest);
   }
 
-  /** Ends what is open: its outcome is unknown. */
+  /** Ends all open operations with an unknown outcome. */
   public void end() {
     drivers.forEach(ClientDriver::end);
   }
 
-  /** How many operations there were so far. */
+  /** Returns the ledger that accounts for the operations. */
   public Ledger ledger() {
     return ledger;
   }
@@ -247,7 +247,7 @@ public final class Workload {
     return ledger.history();
   }
 
-  /** The operations as they were due, those of the recovery left out: a replay's list. */
+  /** Returns the operations scheduled in the fault phase, for replay. */
   public List<PlannedOperation> recording() {
     return ledger.recording();
   }

@@ -13,23 +13,23 @@ import java.util.TreeMap;
 import org.apiguardian.api.API;
 
 /**
- * What clients do.
+ * The settings of the client workload.
  *
  * @param service the name of the service they use
  * @param clients how many, {@code c1} onwards; at least 1
  * @param rate operations per second of all clients together, as an open loop: each starts when it
- *     is due or, if its client is busy, as soon as that client is free. Without it and without
- *     {@code arrivals} the loop is closed: a client starts the next operation when the last has
- *     ended
+ *     is scheduled or, if its client is busy, as soon as that client is free. Without it and
+ *     without {@code arrivals} the loop is closed: a client starts the next operation when the last
+ *     has ended
  * @param keys how many keys there are, and how often each is used
  * @param mix the share of each kind of operation, by its name
  * @param timeout when an open operation is given up and counts as unknown, and one that still waits
  *     for its client fails without having started; above 0
  * @param open how many operations a client has open at most; at least 1. A closed loop keeps so
  *     many open, or one where there is no limit
- * @param arrivals when operations are due; empty for Poisson arrivals, or a closed loop
+ * @param arrivals when operations are scheduled; empty for Poisson arrivals, or a closed loop
  * @param think how long a client of a closed loop waits before each operation
- * @param work how much work an operation is for a server; empty for what is usual in the service
+ * @param work the server-side service time of an operation; empty for the service's default
  */
 @API(status = API.Status.STABLE)
 public record WorkloadSettings(
@@ -43,7 +43,7 @@ public record WorkloadSettings(
     Optional<Arrivals> arrivals,
     Optional<Distribution> think,
     Optional<Distribution> work) {
-  private static final int MOST_LOOPS = 1_000_000;
+  private static final int MAX_LOOPS = 1_000_000;
 
   public WorkloadSettings {
     if (clients < 1) {
@@ -57,7 +57,7 @@ public record WorkloadSettings(
     if (rate.isEmpty()
         && arrivals.isEmpty()
         && !open.isUnlimited()
-        && (long) clients * open.most() > MOST_LOOPS) {
+        && (long) clients * open.most() > MAX_LOOPS) {
       throw new IllegalArgumentException(
           "open: a closed loop keeps at most a million going, got "
               + open
@@ -71,7 +71,7 @@ public record WorkloadSettings(
     mix = Collections.unmodifiableMap(new TreeMap<>(mix));
   }
 
-  /** Clients that do one operation at a time, at random moments or one right after the other. */
+  /** Creates a workload with one open operation per client: Poisson arrivals or a closed loop. */
   public WorkloadSettings(
       String service,
       int clients,
@@ -95,8 +95,7 @@ public record WorkloadSettings(
   private static void requireOneLoop(
       Optional<Rate> rate, Optional<Arrivals> arrivals, Optional<Distribution> think) {
     if (arrivals.isPresent() && arrivals.get().needRate() && rate.isEmpty()) {
-      throw new IllegalArgumentException(
-          "arrivals: these need a rate beside them, such as rate: 200/s");
+      throw new IllegalArgumentException("arrivals: these also need a rate, such as rate: 200/s");
     }
     if (think.isPresent() && (rate.isPresent() || arrivals.isPresent())) {
       throw new IllegalArgumentException(
@@ -104,7 +103,7 @@ public record WorkloadSettings(
     }
   }
 
-  /** Does the next operation of a client wait for one to end? */
+  /** Returns whether a client's next operation waits for a previous one to end. */
   public boolean isClosedLoop() {
     return rate.isEmpty() && arrivals.isEmpty();
   }
@@ -114,24 +113,24 @@ public record WorkloadSettings(
     return isClosedLoop() ? clients * (open.isUnlimited() ? 1 : open.most()) : 0;
   }
 
-  /** May a client have several operations open? */
+  /** Returns whether a client may have several operations open. */
   public boolean allowsSeveralOpen() {
     return open.most() > 1;
   }
 
-  /** The same load from so many clients. */
+  /** Returns a copy with this number of clients. */
   public WorkloadSettings withClients(int count) {
     return new WorkloadSettings(
         service, count, rate, keys, mix, timeout, open, arrivals, think, work);
   }
 
-  /** The same with so many operations open at most. */
+  /** Returns a copy with this limit on the open operations of a client. */
   public WorkloadSettings withOpen(Capacity most) {
     return new WorkloadSettings(
         service, clients, rate, keys, mix, timeout, most, arrivals, think, work);
   }
 
-  /** The same as an open loop with these arrivals. */
+  /** Returns a copy that is an open loop with these arrivals. */
   public WorkloadSettings withArrivals(Optional<Rate> otherRate, Arrivals other) {
     return new WorkloadSettings(
         service,
@@ -146,7 +145,7 @@ public record WorkloadSettings(
         work);
   }
 
-  /** The same with operations that are so much work. */
+  /** Returns a copy with this distribution of service times. */
   public WorkloadSettings withWork(Distribution other) {
     return new WorkloadSettings(
         service, clients, rate, keys, mix, timeout, open, arrivals, think, Optional.of(other));
@@ -167,9 +166,9 @@ public record WorkloadSettings(
 
   /** How often each key is used. */
   public enum Popularity {
-    /** All equally often. */
+    /** All keys are used equally often. */
     UNIFORM,
-    /** The k-th key in proportion to 1/k. */
+    /** The k-th key is used in proportion to 1/k. */
     ZIPF
   }
 }

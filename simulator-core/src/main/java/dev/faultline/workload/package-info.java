@@ -1,4 +1,4 @@
-/** Clients at work: which operations they start, and when. */
+/** The load generator: which operations clients start and when, and the ledger of them. */
 @API(status = API.Status.INTERNAL)
 @NullMarked
 package dev.faultline.workload;

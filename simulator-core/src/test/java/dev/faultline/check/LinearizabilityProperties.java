@@ -112,10 +112,10 @@ class LinearizabilityProperties {
     return index == 0 ? List.of() : until(history, completed.get(index - 1));
   }
 
-  private static Part<?, ?, ?> part(List<Operation> history) {
+  private static SubHistory<?, ?, ?> part(List<Operation> history) {
     List<Operation> effective = new ArrayList<>(history);
     effective.removeIf(operation -> operation.outcome() instanceof Outcome.Failed);
-    return new Part<>(new KvModel(), effective, List.of());
+    return new SubHistory<>(new KvModel(), effective, List.of());
   }
 
   @Provide

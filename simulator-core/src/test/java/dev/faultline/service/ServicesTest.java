@@ -115,7 +115,7 @@ class ServicesTest {
     assertThatThrownBy(
             () -> new Accounts().operation("move", Map.of("from", "a", "to", "b", "amount", "7")))
         .isInstanceOf(IllegalArgumentException.class)
-        .hasMessage("move has fields that are no texts: make a Move");
+        .hasMessage("move has fields that are not strings: construct a Move");
   }
 
   @Test

@@ -100,7 +100,7 @@ class StoryTest {
             "1ms n2 hears second from n1");
     assertThatIllegalArgumentException()
         .isThrownBy(() -> run.deliver(flights.get(2)))
-        .withMessageContaining("not on its way");
+        .withMessageContaining("not in flight");
     assertThatIllegalArgumentException().isThrownBy(() -> run.drop(flights.get(1)));
   }
 
@@ -152,7 +152,8 @@ class StoryTest {
     Stage stage = new Stage();
     Simulation run = stage.play(new Runs());
     run.runUntil(millis(10));
-    run.apply(fault("cut", 0, 20, partition(new Cut.Groups(List.of(ids("n1"), ids("n2", "n3"))))));
+    run.apply(
+        fault("cut", 0, 20, partition(new Cut.Groups(List.of(ids("n1"), ids("n2", "n3"))))));
     for (long at : new long[] {10, 15, 35}) {
       run.runUntil(millis(at));
       stage.say("n1", "n2", "at " + at);

@@ -37,7 +37,7 @@ class GeneratedOperationsTest {
             CLIENT,
             0,
             load,
-            new Menu(load, ACCOUNTS),
+            new OperationMix(load, ACCOUNTS),
             Chance.PLAIN.choices(7, Duration.ofSeconds(1)),
             0);
     return Stream.generate(

@@ -32,6 +32,7 @@ final class Differences {
   /** As the product rounded it, so that everything else must agree to the nanosecond. */
   private final long threshold;
 
+  private final DipReference dipReference;
   private final ImpactReference impactReference;
   private final GateReference gateReference;
 
@@ -51,8 +52,9 @@ final class Differences {
     this.reference = reference;
     this.json = run.json();
     this.threshold = nanos("/availability/outageThresholdMillis");
-    this.impactReference = new ImpactReference(reference, threshold);
-    this.gateReference = new GateReference(reference, threshold);
+    this.dipReference = new DipReference(reference, threshold);
+    this.impactReference = new ImpactReference(reference, dipReference, threshold);
+    this.gateReference = new GateReference(reference, dipReference, threshold);
     this.measured = new Span(reference.measured().from(), run.measured());
   }
 
@@ -139,8 +141,7 @@ final class Differences {
     near("/availability/outageThresholdMillis", millis, millis / 100);
     outages(
         "/availability/outages",
-        Reference.within(
-            new DipReference(reference, threshold).outages(), measured.from(), measured.to()));
+        Reference.within(dipReference.outages(), measured.from(), measured.to()));
     List<Impact> impacts =
         impactReference.impacts().stream()
             .limit(run.faults().size())

@@ -26,15 +26,21 @@ final class DipReference {
   private final Reference reference;
   private final BucketReference buckets;
   private final long threshold;
+  private final List<Span> outages;
 
   DipReference(Reference reference, long threshold) {
     this.reference = reference;
     this.buckets = new BucketReference(reference, threshold);
     this.threshold = threshold;
+    this.outages = List.copyOf(findOutages());
   }
 
   /** Includes those of the warm-up. */
   List<Span> outages() {
+    return outages;
+  }
+
+  private List<Span> findOutages() {
     TreeSet<Long> successes = new TreeSet<>(List.of(-1L, NEVER));
     reference.ops.stream().filter(Op::served).forEach(op -> successes.add(op.end()));
     List<Span> outages = new ArrayList<>();

@@ -32,10 +32,10 @@ final class GateReference {
   private final List<Span> outages;
   private final long threshold;
 
-  GateReference(Reference reference, long threshold) {
+  GateReference(Reference reference, DipReference dips, long threshold) {
     this.reference = reference;
     this.buckets = new BucketReference(reference, threshold);
-    this.outages = new DipReference(reference, threshold).outages();
+    this.outages = dips.outages();
     this.threshold = threshold;
   }
 

@@ -31,11 +31,11 @@ final class ImpactReference {
   private final List<Dip> allDips;
   private final long threshold;
 
-  ImpactReference(Reference reference, long threshold) {
+  ImpactReference(Reference reference, DipReference dips, long threshold) {
     this.reference = reference;
     this.buckets = new BucketReference(reference, threshold);
-    this.outages = new DipReference(reference, threshold).outages();
-    this.allDips = new DipReference(reference, threshold).dips();
+    this.outages = dips.outages();
+    this.allDips = dips.dips();
     this.threshold = threshold;
   }
 

@@ -1,0 +1,270 @@
+package dev.faultline.check;
+
+import dev.faultline.history.Operation;
+import dev.faultline.history.Outcome;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+
+/**
+ * Classifies the anomaly of a non-linearizable history. The violation's message is left unchanged,
+ * because stored failures are matched by it.
+ */
+final class AnomalyClassifier<S, O, R> {
+  private final Model<S, O, R> model;
+
+  private final List<Operation> history;
+
+  AnomalyClassifier(SubHistory<S, O, R> part) {
+    this.model = part.model();
+    this.history = part.effective();
+  }
+
+  Anomaly of(Contradiction found, LongestPrefix prefix) {
+    // A write that occurs twice in a value misleads the search about the order of the others.
+    return repeatedIn(prefix.next()).orElseGet(() -> byKind(found, prefix));
+  }
+
+  /** Finds a write that was applied twice by undoing an incremental state, such as appends. */
+  private Optional<Anomaly> repeatedIn(Operation reader) {
+    List<Operation> varying =
+        history.stream().filter(each -> effect(each) instanceof Model.Effect.Varies).toList();
+    Function<S, List<Integer>> authors =
+        model.authors(varying.stream().map(this::request).toList());
+    Set<S> whole = new HashSet<>();
+    whole.add(model.initial());
+    for (Operation each : history) {
+      if (effect(each) instanceof Model.Effect.Leaves<S> leaves) {
+        whole.add(leaves.state());
+      } else if (effect(each) instanceof Model.Effect.MayLeave<S> may) {
+        whole.add(may.state());
+      }
+    }
+    Set<Long> seen = new HashSet<>();
+    Optional<S> state = result(reader).flatMap(result -> model.needs(request(reader), result));
+    while (state.isPresent()) {
+      S left = state.get();
+      List<Operation> writers =
+          authors.apply(left).stream()
+              .map(varying::get)
+              .filter(each -> mayLeave(each, left))
+              .toList();
+      // If a value was also written as a whole, its parts prove nothing.
+      if (writers.size() != 1 || whole.contains(left)) {
+        return Optional.empty();
+      }
+      Operation writer = writers.getFirst();
+      if (!seen.add(writer.id())) {
+        String headline =
+            "Applied twice: "
+                + describe(writer)
+                + " once, but "
+                + reader.client()
+                + " saw it twice";
+        return Optional.of(new Anomaly(headline, reader, List.of(writer, reader)));
+      }
+      state =
+          effect(writer) instanceof Model.Effect.Varies<S> varies
+              ? varies.from().apply(left)
+              : Optional.empty();
+    }
+    return Optional.empty();
+  }
+
+  private boolean mayLeave(Operation operation, S state) {
+    return effect(operation) instanceof Model.Effect.Varies<S> varies
+        && varies.mayLeave().test(state);
+  }
+
+  private Model.Effect<S> effect(Operation operation) {
+    return model.effect(request(operation), result(operation));
+  }
+
+  private Anomaly byKind(Contradiction found, LongestPrefix prefix) {
+    List<Operation> named = found.named();
+    Operation first = named.getFirst();
+    Operation last = named.getLast();
+    return switch (found.kind()) {
+      case TOO_EARLY ->
+          new Anomaly(
+              "Read from the future: " + describe(first) + " before " + describe(last),
+              first,
+              found.operations());
+      case FAILED_WRITE ->
+          anomaly(
+              "Aborted read: " + describe(first) + ", which failed, and yet " + describe(last),
+              found,
+              prefix);
+      case NEVER_WRITTEN -> anomaly("Value never written: " + describe(first), found, prefix);
+      case TWICE ->
+          anomaly(
+              "Applied twice: "
+                  + describe(first)
+                  + " once, but "
+                  + describe(named.get(1))
+                  + " and "
+                  + describe(last),
+              found,
+              prefix);
+      case OUTDATED -> anomaly(outdated(found), found, prefix);
+      case BOTH_ORDERS ->
+          anomaly(
+              "Conflicting orders: "
+                  + sequence(named.subList(0, 2))
+                  + "; but "
+                  + sequence(named.subList(2, 4)),
+              found,
+              prefix);
+      case NO_ORDER -> unexplained(found, prefix);
+    };
+  }
+
+  /** Prefers the first result that does not fit as the offender; the contradiction may be later. */
+  private static Anomaly anomaly(String headline, Contradiction found, LongestPrefix prefix) {
+    List<Operation> all = found.operations();
+    Operation offender =
+        all.contains(prefix.next())
+            ? prefix.next()
+            : all.stream()
+                .filter(operation -> operation.outcome() instanceof Outcome.Ok)
+                .max(Comparator.comparingLong(Operation::completed))
+                .orElse(all.getLast());
+    return new Anomaly(headline, offender, all);
+  }
+
+  /** Returns the headline for an operation that observed an already overwritten state. */
+  private String outdated(Contradiction found) {
+    Operation last = found.named().getLast();
+    String sequence = sequence(found.named());
+    if (effect(last) instanceof Model.Effect.Nothing || fitsAsRead(last)) {
+      return "Stale read: " + sequence;
+    }
+    // The state before a blind write is only inferred from another operation's result.
+    return found.witnesses().isEmpty()
+        ? "Lost update: " + sequence
+        : "Lost or reordered write: " + sequence + ", but " + describe(found.witnesses().getLast());
+  }
+
+  /** Returns whether an operation acts as a read, for models that do not declare effects. */
+  private boolean fitsAsRead(Operation operation) {
+    return result(operation)
+        .flatMap(result -> model.needs(request(operation), result))
+        .filter(state -> after(state, operation).equals(Optional.of(state)))
+        .isPresent();
+  }
+
+  /** Classifies a result by testing it against the states of the longest linearizable prefix. */
+  private Anomaly unexplained(Contradiction found, LongestPrefix prefix) {
+    Operation next = prefix.next();
+    if (!prefix.certain()) {
+      return new Anomaly(
+          "Not linearizable: no order explains all results, perhaps from where " + describe(next),
+          next,
+          found.operations());
+    }
+    List<S> states = states(prefix.order());
+    S latest = states.getLast();
+    boolean twice = after(model.stepUnseen(latest, request(next)), next).isPresent();
+    Optional<Anomaly> stale = stale(prefix.order(), states, next);
+    if (stale.isPresent() && !twice) {
+      return stale.get();
+    }
+    String headline =
+        twice && stale.isEmpty()
+            ? "Applied twice: " + describe(next) + ", as if it had taken effect before"
+            : "Impossible result: "
+                + describe(next)
+                + ", which no order of the operations explains";
+    return new Anomaly(headline, next, found.operations());
+  }
+
+  /** Returns an anomaly if the result fits a state replaced before the operation began. */
+  private Optional<Anomaly> stale(List<Operation> order, List<S> states, Operation next) {
+    int fits = order.size();
+    while (fits >= 0 && after(states.get(fits), next).isEmpty()) {
+      fits--;
+    }
+    if (fits < 0) {
+      return Optional.empty();
+    }
+    S old = states.get(fits);
+    String name = after(old, next).equals(Optional.of(old)) ? "Stale read: " : "Lost update: ";
+    // The proof is an earlier, completed operation after which the result no longer fits.
+    for (int i = fits; i < order.size(); i++) {
+      Operation newer = order.get(i);
+      boolean conflicts = after(old, newer).flatMap(state -> after(state, next)).isEmpty();
+      if (conflicts && precedes(newer, next)) {
+        List<Operation> both = List.of(newer, next);
+        return Optional.of(new Anomaly(name + sequence(both), next, both));
+      }
+    }
+    return Optional.empty();
+  }
+
+  private static boolean precedes(Operation one, Operation other) {
+    return one.outcome() instanceof Outcome.Ok
+        && (one.completed() < other.invoked()
+            || (one.completed() == other.invoked() && one.process() == other.process()));
+  }
+
+  /** Returns the state before each operation, followed by the final state. */
+  private List<S> states(List<Operation> order) {
+    List<S> states = new ArrayList<>();
+    states.add(model.initial());
+    for (Operation operation : order) {
+      S state = states.getLast();
+      states.add(after(state, operation).orElse(state));
+    }
+    return states;
+  }
+
+  /** Returns the next state; empty if the operation cannot return its result in this state. */
+  private Optional<S> after(S state, Operation operation) {
+    Optional<R> result = result(operation);
+    return result.isPresent()
+        ? model.step(state, request(operation), result.get())
+        : Optional.of(model.stepUnseen(state, request(operation)));
+  }
+
+  /** Formats a sequence without repeating client or verb: {@code "c2 read v5, then nothing"}. */
+  private String sequence(List<Operation> operations) {
+    StringBuilder text = new StringBuilder(describe(operations.getFirst()));
+    for (int i = 1; i < operations.size(); i++) {
+      Operation before = operations.get(i - 1);
+      Operation next = operations.get(i);
+      String words = words(next);
+      String verb = words.substring(0, words.indexOf(' ') + 1);
+      text.append(", then ");
+      if (!next.client().equals(before.client())) {
+        text.append(describe(next));
+      } else {
+        text.append(words(before).startsWith(verb) ? words.substring(verb.length()) : words);
+      }
+    }
+    return text.toString();
+  }
+
+  private String describe(Operation operation) {
+    return operation.client() + " " + words(operation);
+  }
+
+  private String words(Operation operation) {
+    return model.describeBriefly(request(operation), result(operation));
+  }
+
+  @SuppressWarnings("unchecked") // a history of a service holds the service's operations
+  private O request(Operation operation) {
+    return (O) operation.operation();
+  }
+
+  @SuppressWarnings("unchecked") // and their results
+  private Optional<R> result(Operation operation) {
+    return operation.outcome() instanceof Outcome.Ok<?> ok
+        ? Optional.of((R) ok.result())
+        : Optional.empty();
+  }
+}

@@ -1,0 +1,282 @@
+package dev.faultline.check;
+
+import static dev.faultline.check.HistoryPartition.NONE;
+
+import dev.faultline.check.Contradiction.Kind;
+import dev.faultline.history.Operation;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Finds small proofs that a partition is not linearizable: an operation that needs a state not yet
+ * produced, or two {@link StateClusters} that real time forces into both orders.
+ *
+ * <p>The search is sound but not complete.
+ */
+final class ContradictionFinder {
+  private final HistoryPartition<?, ?, ?> partition;
+  private final StateClusters clusters;
+
+  ContradictionFinder(HistoryPartition<?, ?, ?> partition) {
+    this.partition = partition;
+    this.clusters = new StateClusters(partition);
+  }
+
+  /** Returns the earliest contradiction of the first kind that applies, if any. */
+  Optional<Contradiction> find() {
+    int[] needing = lastNeeding();
+    return readBeforeWrite()
+        .or(() -> staleWithinCluster(needing))
+        .or(() -> appliedTwice(needing))
+        .or(this::unobservedChange)
+        .or(this::bothOrders);
+  }
+
+  /** Finds an operation that needed a state before any producer of it was invoked. */
+  private Optional<Contradiction> readBeforeWrite() {
+    return IntStream.range(0, partition.completed())
+        .filter(i -> partition.needed(i) != NONE && isTooEarly(i, partition.needed(i)))
+        .boxed()
+        .min(Comparator.comparingLong(partition::returned))
+        .map(this::describeTooEarly);
+  }
+
+  private boolean isTooEarly(int i, int state) {
+    if (clusters.producer(state) == NONE) {
+      return state != partition.initial();
+    }
+    return clusters.once(state)
+        && partition.returned(i) < partition.invoked(clusters.producer(state));
+  }
+
+  private Contradiction describeTooEarly(int i) {
+    int later = clusters.producer(partition.needed(i));
+    if (later != NONE) {
+      return contradiction(
+          Kind.TOO_EARLY, partition.describe(i) + " before " + partition.describe(later), i, later);
+    }
+    Optional<Operation> failed = partition.failedProducer(partition.needed(i));
+    String who = partition.describe(i);
+    return failed.isPresent()
+        ? contradiction(Kind.FAILED_WRITE, partition.describe(failed.get()) + ", and yet " + who, i)
+            .and(failed.get())
+        : contradiction(Kind.NEVER_WRITTEN, who + ", but nobody ever wrote what it found", i);
+  }
+
+  /** Finds an operation that needed a state after another in its cluster had replaced it. */
+  private Optional<Contradiction> staleWithinCluster(int[] last) {
+    int[] first = firstToSeeOrPass();
+    return IntStream.range(0, partition.knownStates())
+        .filter(state -> first[state] != NONE && last[clusters.before(state)] != NONE)
+        .filter(state -> clusters.before(state) != state)
+        .mapToObj(state -> new Inversion(first[state], last[clusters.before(state)]))
+        .filter(
+            inversion -> partition.returned(inversion.first) < partition.invoked(inversion.last))
+        .min(Comparator.comparingLong(inversion -> partition.invoked(inversion.last)))
+        .map(inversion -> describeInversion(NONE, inversion.first, inversion.last));
+  }
+
+  /** Finds an operation that would have to take effect twice, to produce two observed states. */
+  private Optional<Contradiction> appliedTwice(int[] needing) {
+    int[] known = new int[partition.size()];
+    Arrays.fill(known, NONE);
+    for (int state = 0; state < partition.knownStates(); state++) {
+      int producer = clusters.producer(state);
+      if (producer != NONE && clusters.once(state) && needing[state] != NONE) {
+        if (known[producer] != NONE) {
+          return Optional.of(describeTwice(producer, needing[known[producer]], needing[state]));
+        }
+        known[producer] = state;
+      }
+    }
+    return Optional.empty();
+  }
+
+  private Contradiction describeTwice(int producer, int one, int other) {
+    return contradiction(
+        Kind.TWICE,
+        partition.describe(producer)
+            + " once, but "
+            + partition.describe(one)
+            + " and "
+            + partition.describe(other),
+        producer,
+        one,
+        other);
+  }
+
+  /** Finds a state change inside a span that no operation of that cluster observed. */
+  private Optional<Contradiction> unobservedChange() {
+    return IntStream.range(0, partition.completed())
+        .filter(i -> clusters.of(i) == NONE && partition.alwaysChanges(i))
+        .filter(i -> spanAround(i) != NONE)
+        .boxed()
+        .min(Comparator.comparingLong(partition::returned))
+        .map(i -> describeUnobservedChange(i, spanAround(i)));
+  }
+
+  /** Returns the cluster whose span strictly contains an operation. */
+  private int spanAround(int i) {
+    int span = clusters.furthestOf(clusters.spansBefore(partition.invoked(i)));
+    return span != NONE && clusters.lastBegin(span) > partition.returned(i) ? span : NONE;
+  }
+
+  private Contradiction describeUnobservedChange(int i, int span) {
+    return describeInversion(firstToEnd(span), i, firstToBeginAfter(i, span));
+  }
+
+  /** Two operations whose real-time order is the reverse of the order of their states. */
+  private record Inversion(int first, int last) {}
+
+  /** Returns, for each state, the last-invoked operation that needs it. */
+  private int[] lastNeeding() {
+    int[] last = noneForEachState();
+    for (int i = 0; i < partition.size(); i++) {
+      int state = partition.needed(i);
+      if (state != NONE
+          && (last[state] == NONE || partition.invoked(i) > partition.invoked(last[state]))) {
+        last[state] = i;
+      }
+    }
+    return last;
+  }
+
+  /** Returns, for each state, the first operation to complete that saw it or a successor. */
+  private int[] firstToSeeOrPass() {
+    int[] first = noneForEachState();
+    IntStream.range(0, partition.completed())
+        .filter(i -> partition.needed(i) != NONE)
+        .boxed()
+        .sorted(Comparator.comparingLong(partition::returned))
+        .forEach(i -> {
+          int state = partition.needed(i);
+          while (clusters.once(state) && first[state] == NONE) {
+            first[state] = i;
+            state = clusters.before(state);
+          }
+        });
+    return first;
+  }
+
+  private int[] noneForEachState() {
+    int[] operations = new int[partition.knownStates()];
+    Arrays.fill(operations, NONE);
+    return operations;
+  }
+
+  /** Finds two clusters that would each have to precede the other. */
+  private Optional<Contradiction> bothOrders() {
+    int[] spans = clusters.spans();
+    // If two spans overlap, the later one starts inside the earlier one.
+    Stream<Pair> ofSpans =
+        IntStream.range(1, spans.length).mapToObj(k -> new Pair(clusters.furthestOf(k), spans[k]));
+    Stream<Pair> ofOthers =
+        IntStream.range(0, partition.knownStates())
+            .filter(state ->
+                clusters.once(state) && clusters.root(state) == state && !clusters.isSpan(state))
+            .mapToObj(state -> new Pair(spanBefore(state), state));
+    return Stream.concat(ofSpans, ofOthers)
+        .filter(pair -> pair.span != NONE)
+        .filter(pair -> clusters.firstEnd(pair.state) < clusters.lastBegin(pair.span))
+        .min(Comparator.comparingLong(this::detectionTime))
+        .map(this::describeBothOrders);
+  }
+
+  /** A cluster with a span, and a state whose cluster comes after the start of that span. */
+  private record Pair(int span, int state) {}
+
+  private int spanBefore(int state) {
+    return clusters.furthestOf(clusters.spansBefore(clusters.lastBegin(state)));
+  }
+
+  private long detectionTime(Pair pair) {
+    return Math.max(clusters.firstEnd(pair.span), clusters.firstEnd(pair.state));
+  }
+
+  private Contradiction describeBothOrders(Pair pair) {
+    int firstOfOne = firstToEnd(pair.span);
+    int firstOfOther = firstToEnd(pair.state);
+    int thenOther = firstToBeginAfter(firstOfOne, pair.state);
+    int thenOne = firstToBeginAfter(firstOfOther, pair.span);
+    if (firstOfOne == NONE || thenOther == firstOfOther) {
+      return describeInversion(firstOfOne, firstOfOther, thenOne);
+    }
+    if (thenOne == firstOfOne) {
+      return describeInversion(firstOfOther, firstOfOne, thenOther);
+    }
+    return contradiction(
+        Kind.BOTH_ORDERS,
+        partition.describe(firstOfOne)
+            + " before "
+            + partition.describe(thenOther)
+            + ", but "
+            + partition.describe(firstOfOther)
+            + " before "
+            + partition.describe(thenOne),
+        firstOfOne,
+        thenOther,
+        firstOfOther,
+        thenOne);
+  }
+
+  private Contradiction describeInversion(int first, int between, int last) {
+    if (first == NONE) {
+      return contradiction(
+          Kind.OUTDATED,
+          partition.describe(between) + ", and after that " + partition.describe(last),
+          between,
+          last);
+    }
+    return contradiction(
+        Kind.OUTDATED,
+        partition.describe(first)
+            + ", then "
+            + partition.describe(between)
+            + ", and after that "
+            + partition.describe(last),
+        first,
+        between,
+        last);
+  }
+
+  /** Returns the first operation of a cluster to complete; none for the initial state. */
+  private int firstToEnd(int state) {
+    return state == partition.initial()
+        ? NONE
+        : cluster(state).min(Comparator.comparingLong(partition::returned)).orElseThrow();
+  }
+
+  private int firstToBeginAfter(int operation, int state) {
+    long end = operation == NONE ? StateClusters.BEFORE_ALL : partition.returned(operation);
+    return cluster(state)
+        .filter(i -> partition.invoked(i) > end)
+        .min(Comparator.comparingLong(partition::invoked))
+        .orElseThrow();
+  }
+
+  private Stream<Integer> cluster(int state) {
+    return clusters.members(state).boxed();
+  }
+
+  /** Creates a contradiction between operations, adding the witnesses of each. */
+  private Contradiction contradiction(Kind kind, String message, int... operations) {
+    int[] others =
+        Arrays.stream(operations)
+            .map(partition::witness)
+            .filter(i ->
+                i != NONE && Arrays.stream(operations).noneMatch(knownStates -> knownStates == i))
+            .distinct()
+            .toArray();
+    String shown =
+        Arrays.stream(others).mapToObj(partition::describe).collect(Collectors.joining(" and "));
+    return new Contradiction(
+        kind,
+        Arrays.stream(operations).mapToObj(partition::at).toList(),
+        Arrays.stream(others).mapToObj(partition::at).toList(),
+        shown.isEmpty() ? message : message + "; compare " + shown);
+  }
+}

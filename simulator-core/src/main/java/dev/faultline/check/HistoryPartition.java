@@ -1,0 +1,431 @@
+package dev.faultline.check;
+
+import dev.faultline.check.Model.Effect;
+import dev.faultline.history.Operation;
+import dev.faultline.history.Outcome;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+
+/**
+ * One partition of a history, with operations and states numbered for the search. Operations with a
+ * result come first, then those with an unknown outcome, each by invocation. Failed operations are
+ * omitted, as are those with an unknown outcome that only read or whose effect was not observed.
+ *
+ * @param <S> the states of the model
+ * @param <O> its operations
+ * @param <R> its results
+ */
+final class HistoryPartition<S, O, R> {
+  /** Marks the absence of a state or an operation. */
+  static final int NONE = -1;
+
+  /** Marks an operation that never changes the state. */
+  static final int NOTHING = -2;
+
+  /** Marks an operation whose resulting state depends on the previous one. */
+  static final int VARIES = -3;
+
+  /** The completion time of an operation with an unknown outcome. */
+  static final long NEVER = Long.MAX_VALUE;
+
+  /** The approximate size of a cached step, and the overhead of a state, in words. */
+  private static final long STEP_WORDS = 4;
+
+  private static final long STATE_WORDS = 8;
+
+  private final Model<S, O, R> model;
+  private final Operation[] operations;
+  private final List<Operation> failed;
+  private final int completed;
+  private final long[] invoked;
+  private final long[] returned;
+  private final int[] prior;
+  private final int[] needed;
+  private final int[] produced;
+  private final boolean[] isUnconditional;
+  private final List<Effect.Varies<S>> varying;
+
+  private final Predicate<S> indistinct;
+  private final Map<S, Integer> ids = new HashMap<>();
+  private final List<S> states = new ArrayList<>();
+  private final LongIntMap steps;
+  private final int initial;
+  private final ProducerIndex<S> producers;
+  private final StateInference deductions;
+  private final int knownStates;
+  private int indistinctId = NONE;
+
+  /** The words retained by computed states, and the words written to compute them. */
+  private long kept;
+
+  private long written;
+
+  /**
+   * Numbers the operations.
+   *
+   * @param history operations of one partition that may have had an effect, by invocation
+   * @param failed operations of this partition that had none, for explanations
+   * @param merged whether indistinguishable states get the same number
+   * @param maxWords the memory limit for inference, in words; a lower one may slow the search
+   */
+  HistoryPartition(
+      Model<S, O, R> model,
+      List<Operation> history,
+      List<Operation> failed,
+      boolean merged,
+      long maxWords) {
+    this.model = model;
+    this.failed = failed;
+    List<Operation> noticed = noticed(history);
+    completed = (int) noticed.stream().filter(HistoryPartition::isCompleted).count();
+    operations = inOrder(noticed, completed);
+    int size = operations.length;
+    invoked = Arrays.stream(operations).mapToLong(Operation::invoked).toArray();
+    returned = new long[size];
+    Arrays.fill(returned, NEVER);
+    prior = new int[size];
+    needed = new int[size];
+    produced = new int[size];
+    isUnconditional = new boolean[size];
+    varying = new ArrayList<>();
+    indistinct = merged ? model.indistinct(seen(Arrays.asList(operations))) : state -> false;
+    steps = new LongIntMap(size);
+    initial = id(model.initial());
+    for (int i = 0; i < size; i++) {
+      classify(i);
+    }
+    producers = findProducers();
+    deductions = new StateInference(this, needed, maxWords);
+    knownStates = states.size();
+    findPriors();
+  }
+
+  private List<Operation> noticed(List<Operation> history) {
+    Predicate<O> unnoticed = model.unnoticed(seen(history));
+    return history.stream()
+        .filter(each -> isCompleted(each) || !unnoticed.test(operation(each)))
+        .toList();
+  }
+
+  private static boolean isCompleted(Operation operation) {
+    return operation.outcome() instanceof Outcome.Ok;
+  }
+
+  private static Operation[] inOrder(List<Operation> history, int completed) {
+    Operation[] ordered = new Operation[history.size()];
+    int nextCompleted = 0;
+    int nextUnknown = completed;
+    for (Operation operation : history) {
+      ordered[isCompleted(operation) ? nextCompleted++ : nextUnknown++] = operation;
+    }
+    return ordered;
+  }
+
+  private List<Model.Seen<O, R>> seen(List<Operation> history) {
+    List<Model.Seen<O, R>> seen = new ArrayList<>(history.size());
+    for (Operation operation : history) {
+      seen.add(new Model.Seen<>(operation(operation), result(operation)));
+    }
+    return seen;
+  }
+
+  private void classify(int i) {
+    O operation = operation(i);
+    Optional<R> result = result(i);
+    needed[i] = NONE;
+    if (result.isPresent()) {
+      returned[i] = operations[i].completed();
+      needed[i] = model.needs(operation, result.get()).map(this::id).orElse(NONE);
+    }
+    switch (model.effect(operation, result)) {
+      case Effect.Nothing<S> nothing -> produced[i] = NOTHING;
+      case Effect.Leaves<S>(S state) -> {
+        produced[i] = id(state);
+        isUnconditional[i] = true;
+      }
+      case Effect.MayLeave<S>(S state, Optional<S> from) -> produced[i] = id(state);
+      case Effect.Varies<S> varies -> {
+        produced[i] = VARIES - varying.size();
+        varying.add(varies);
+      }
+    }
+  }
+
+  private ProducerIndex<S> findProducers() {
+    int[] varies = IntStream.range(0, operations.length).filter(this::varies).toArray();
+    List<O> request = Arrays.stream(varies).mapToObj(this::operation).toList();
+    return new ProducerIndex<>(this, states.size(), varies, model.authors(request));
+  }
+
+  /** Returns the only state from which an operation produces a state, or {@link #NONE}. */
+  int origin(int i, int state) {
+    Optional<S> origin =
+        switch (model.effect(operation(i), result(i))) {
+          case Effect.Nothing<S> nothing -> Optional.empty();
+          case Effect.Leaves<S> leaves -> Optional.empty();
+          case Effect.MayLeave<S>(S produced, Optional<S> from) -> from;
+          case Effect.Varies<S> varies ->
+              varies.from().apply(states.get(state)).or(() -> onlyPossibleOrigin(i, state));
+        };
+    return origin.map(this::internComputed).orElse(NONE);
+  }
+
+  /** Returns the only candidate predecessor state that can occur, if there is exactly one. */
+  private Optional<S> onlyPossibleOrigin(int i, int state) {
+    List<S> possible =
+        model.origins(operation(i), states.get(state)).stream().filter(this::isPossible).toList();
+    return possible.size() == 1 ? Optional.of(possible.getFirst()) : Optional.empty();
+  }
+
+  private boolean isPossible(S state) {
+    int id = internComputed(state);
+    return id == initial || producers.some(id) != NONE;
+  }
+
+  /**
+   * Orders two operations of one process when the second starts at the instant at which the first
+   * ended, since their times alone make them look concurrent.
+   */
+  private void findPriors() {
+    LongIntMap last = new LongIntMap(16);
+    Arrays.fill(prior, NONE);
+    for (int i = 0; i < completed; i++) {
+      prior[i] = immediatePredecessor(i, last.get(operations[i].process()));
+      last.put(operations[i].process(), i);
+    }
+    for (int i = completed; i < operations.length; i++) {
+      prior[i] = immediatePredecessor(i, last.get(operations[i].process()));
+    }
+  }
+
+  private int immediatePredecessor(int i, int candidate) {
+    return candidate != LongIntMap.ABSENT
+            && returned[candidate] == invoked[i]
+            && operations[candidate].client().equals(operations[i].client())
+        ? candidate
+        : NONE;
+  }
+
+  int size() {
+    return operations.length;
+  }
+
+  /** Returns the number of operations that returned a result; these are numbered first. */
+  int completed() {
+    return completed;
+  }
+
+  Operation at(int i) {
+    return operations[i];
+  }
+
+  long invoked(int i) {
+    return invoked[i];
+  }
+
+  /** When the operation ended; {@link #NEVER} for one of unknown outcome. */
+  long returned(int i) {
+    return returned[i];
+  }
+
+  /** Returns the same process's operation that ended when this one began, or {@link #NONE}. */
+  int prior(int i) {
+    return prior[i];
+  }
+
+  /**
+   * Returns the only state in which the operation can take effect, or {@link #NONE}. An operation
+   * with an unknown outcome that needs a state certainly takes effect.
+   */
+  int needed(int i) {
+    return needed[i];
+  }
+
+  /** Returns whether the operation takes effect certainly, possibly, or unobserved. */
+  StateInference.Role role(int i) {
+    return deductions.role(i);
+  }
+
+  /** Returns the other operation whose result reveals this one's input or output state. */
+  int witness(int i) {
+    return deductions.witness(i);
+  }
+
+  ProducerIndex<S> producers() {
+    return producers;
+  }
+
+  /** Returns the state that the operation produces; negative if there is no single such state. */
+  int produced(int i) {
+    return produced[i];
+  }
+
+  /** Returns whether the operation's resulting state depends on the previous state. */
+  boolean varies(int i) {
+    return produced[i] <= VARIES;
+  }
+
+  /** Returns whether the operation always produces an indistinguishable state. */
+  boolean isInterchangeable(int i) {
+    return produced[i] == indistinctId
+        && produced[i] != NONE
+        && isUnconditional[i]
+        && needed[i] == NONE;
+  }
+
+  /** Returns whether the operation changes every possible state. */
+  boolean alwaysChanges(int i) {
+    return model.alwaysChanges(operation(i));
+  }
+
+  /** Returns whether the operation produces {@link #produced} regardless of the previous state. */
+  boolean isUnconditional(int i) {
+    return isUnconditional[i];
+  }
+
+  /** Returns false if the operation certainly cannot change another state into this one. */
+  boolean mayLeave(int i, int state) {
+    return varies(i)
+        ? varying.get(VARIES - produced[i]).mayLeave().test(states.get(state))
+        : produced[i] == state;
+  }
+
+  int initial() {
+    return initial;
+  }
+
+  /** Returns an upper bound on the ids of the initial, needed and produced states. */
+  int knownStates() {
+    return knownStates;
+  }
+
+  /** Returns whether this id stands for all indistinguishable states. */
+  boolean isIndistinct(int state) {
+    return state == indistinctId;
+  }
+
+  S state(int id) {
+    return states.get(id);
+  }
+
+  /** Returns the memory used by computed states and cached steps, in words. */
+  long words() {
+    return kept + STEP_WORDS * steps.size();
+  }
+
+  /** Returns the words written to compute states and find producers, retained or not. */
+  long written() {
+    return written;
+  }
+
+  /** Counts words that were written elsewhere. */
+  void wrote(long words) {
+    written += words;
+  }
+
+  /**
+   * Performs an operation.
+   *
+   * @return the state afterwards, or {@link #NONE} when it is not possible in this state
+   */
+  int step(int state, int i) {
+    if (needed[i] != NONE && needed[i] != state) {
+      return NONE;
+    }
+    if (needed[i] == state && produced[i] == NOTHING) {
+      return state;
+    }
+    long key = (long) state * operations.length + i;
+    int known = steps.get(key);
+    if (known != LongIntMap.ABSENT) {
+      return known;
+    }
+    int next = perform(states.get(state), i);
+    steps.put(key, next);
+    return next;
+  }
+
+  private int perform(S state, int i) {
+    Optional<R> result = result(i);
+    return result.isEmpty()
+        ? internComputed(model.stepUnseen(state, operation(i)))
+        : model.step(state, operation(i), result.get()).map(this::internComputed).orElse(NONE);
+  }
+
+  /** Returns the id of a computed state, and accounts for its memory if it is new. */
+  private int internComputed(S state) {
+    long words = model.words(state);
+    int known = ids.size();
+    int id = id(state);
+    written += words;
+    kept += ids.size() > known ? words + STATE_WORDS : 0;
+    return id;
+  }
+
+  private int id(S state) {
+    Integer known = ids.get(state);
+    if (known != null) {
+      return known;
+    }
+    int id = states.size();
+    if (indistinct.test(state)) {
+      id = indistinctId == NONE ? id : indistinctId;
+      indistinctId = id;
+    }
+    ids.put(state, id);
+    if (id == states.size()) {
+      states.add(state);
+    }
+    return id;
+  }
+
+  /** Returns a failed operation that would have produced the state. */
+  Optional<Operation> failedProducer(int state) {
+    return failed.stream()
+        .filter(operation ->
+            model.effect(operation(operation), Optional.empty())
+                    instanceof Effect.Leaves<S>(S produced)
+                && produced.equals(states.get(state)))
+        .findFirst();
+  }
+
+  /** Describes an operation with its client and its times. */
+  String describe(int i) {
+    return describe(operations[i]);
+  }
+
+  String describe(Operation operation) {
+    return operation.client()
+        + " "
+        + model.describe(operation(operation), result(operation))
+        + " ("
+        + TimeFormat.span(operation)
+        + ")";
+  }
+
+  O operation(int i) {
+    return operation(operations[i]);
+  }
+
+  private Optional<R> result(int i) {
+    return result(operations[i]);
+  }
+
+  @SuppressWarnings("unchecked") // a history of a service holds the service's operations
+  private O operation(Operation operation) {
+    return (O) operation.operation();
+  }
+
+  @SuppressWarnings("unchecked") // and its results
+  private Optional<R> result(Operation operation) {
+    return operation.outcome() instanceof Outcome.Ok<?>(Object result)
+        ? Optional.of((R) result)
+        : Optional.empty();
+  }
+}

@@ -1,0 +1,133 @@
+package dev.faultline.metrics;
+
+import dev.faultline.history.Disruptions;
+import dev.faultline.history.Disruptions.Bucket;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/** The background loss rate of a system without faults, sampled shortly before the first one. */
+record BackgroundLoss(long lost, long succeeded) {
+
+  /** The z-score that a single bucket must exceed; it is high because a run has many buckets. */
+  private static final double BUCKET_Z_SCORE = 4;
+
+  /** The z-score for a single test over many buckets together. */
+  private static final double POOLED_Z_SCORE = 2.5;
+
+  /** The number of consecutive buckets that count as a steady state. */
+  private static final int STEADY_BUCKETS = 4;
+
+  /** Measures the background loss without outlier buckets, which could hide a later loss. */
+  static BackgroundLoss of(Disruptions found, long warmUp, long firstFault) {
+    BackgroundLoss recent = withoutSpikes(beforeFaults(found, warmUp, firstFault));
+    // The recent sample may miss a rare error by chance; a frequent one is a start-up effect.
+    BackgroundLoss whole = ofWholeBaseline(found, warmUp, firstFault);
+    return recent.lost == 0 && whole.lost > 0 && whole.share() <= DipFinder.MARGIN ? whole : recent;
+  }
+
+  /** Measures from the warm-up to the first fault: a larger sample that may include start-up. */
+  static BackgroundLoss ofWholeBaseline(Disruptions found, long warmUp, long firstFault) {
+    return withoutSpikes(between(found, warmUp, firstFault));
+  }
+
+  private static BackgroundLoss withoutSpikes(List<BackgroundLoss> beforeFaults) {
+    BackgroundLoss all = sum(beforeFaults);
+    return sum(beforeFaults.stream().filter(each -> !each.isSpikeIn(all)).toList());
+  }
+
+  /**
+   * Returns whether the losses before the first fault were a start-up transient: they were falling,
+   * or are lower after the last fault's impact period.
+   */
+  static boolean isTransient(Disruptions found, long warmUp, long firstFault, long lastPeriodEnd) {
+    List<BackgroundLoss> beforeFaults = beforeFaults(found, warmUp, firstFault);
+    int half = beforeFaults.size() / 2;
+    return sum(beforeFaults.subList(half, beforeFaults.size()))
+            .isExceededBy(sum(beforeFaults.subList(0, half)), 2)
+        || sum(between(found, lastPeriodEnd, Long.MAX_VALUE))
+            .isExceededBy(of(found, warmUp, firstFault), 2);
+  }
+
+  /** Returns whether this rate is a peak: some earlier run of buckets lost significantly less. */
+  boolean isPeak(Disruptions found, long warmUp, long firstFault) {
+    List<BackgroundLoss> before = between(found, warmUp, firstFault);
+    int tests = before.size() - STEADY_BUCKETS + 1;
+    return IntStream.range(0, Math.max(0, tests))
+        .anyMatch(i -> sum(before.subList(i, i + STEADY_BUCKETS)).isExceededBy(this, tests));
+  }
+
+  /** Samples the second half of the time before the first fault, to skip the start-up. */
+  private static List<BackgroundLoss> beforeFaults(
+      Disruptions found, long warmUp, long firstFault) {
+    List<BackgroundLoss> warm = between(found, Math.max(warmUp, firstFault / 2), firstFault);
+    return warm.isEmpty() ? between(found, firstFault / 2, firstFault) : warm;
+  }
+
+  private static List<BackgroundLoss> between(Disruptions found, long from, long to) {
+    return found.buckets().stream()
+        .filter(bucket -> bucket.from() >= from && bucket.to() <= to)
+        .map(BackgroundLoss::of)
+        .filter(each -> each.due() > 0)
+        .toList();
+  }
+
+  /** Sums the buckets, excluding operations that the next fault interrupted and is charged with. */
+  static BackgroundLoss of(List<Bucket> buckets) {
+    return sum(buckets.stream().map(BackgroundLoss::of).toList());
+  }
+
+  private static BackgroundLoss of(Bucket bucket) {
+    return new BackgroundLoss(bucket.lost() - bucket.interrupted(), bucket.succeeded());
+  }
+
+  private static BackgroundLoss sum(List<BackgroundLoss> parts) {
+    return new BackgroundLoss(
+        parts.stream().mapToLong(BackgroundLoss::lost).sum(),
+        parts.stream().mapToLong(BackgroundLoss::succeeded).sum());
+  }
+
+  private boolean isSpikeIn(BackgroundLoss all) {
+    BackgroundLoss others = new BackgroundLoss(all.lost - lost, all.succeeded - succeeded);
+    return others.due() > 0
+        && isOutlier(lost, succeeded, Math.max(DipFinder.MARGIN, others.share()));
+  }
+
+  private long due() {
+    return lost + succeeded;
+  }
+
+  double share() {
+    return (double) lost / (double) Math.max(1, due());
+  }
+
+  /** Returns whether a bucket's losses significantly exceed an expected loss ratio. */
+  static boolean isOutlier(long lost, long succeeded, double share) {
+    double expected = (double) (lost + succeeded) * share;
+    return lost > expected + 1 + BUCKET_Z_SCORE * StrictMath.sqrt(expected * (1 - share));
+  }
+
+  /**
+   * Returns whether the buckets together lose more than this, by a two-proportion z-test.
+   *
+   * @param tests the number of tests in the run, for a multiple-comparison correction
+   */
+  boolean isExceededBy(List<Bucket> buckets, int tests) {
+    BackgroundLoss later = of(buckets);
+    // As for a single bucket, no noise is assumed where none was seen.
+    return (lost == 0
+            && succeeded > 0
+            && later.lost > DipFinder.STRAY
+            && later.share() > DipFinder.MARGIN)
+        || isExceededBy(later, tests);
+  }
+
+  private boolean isExceededBy(BackgroundLoss later, int tests) {
+    if (due() == 0 || later.lost <= DipFinder.STRAY) {
+      return false;
+    }
+    double pooled = sum(List.of(this, later)).share();
+    double variance = pooled * (1 - pooled) * (1 / (double) due() + 1 / (double) later.due());
+    double squared = POOLED_Z_SCORE * POOLED_Z_SCORE + 2 * StrictMath.log(tests);
+    return later.share() - share() > StrictMath.sqrt(squared * variance);
+  }
+}

@@ -1,0 +1,124 @@
+package dev.faultline.metrics;
+
+import dev.faultline.check.Ending;
+import dev.faultline.check.Validation;
+import dev.faultline.check.Verdict;
+import dev.faultline.history.Disruptions;
+import dev.faultline.history.Tally.Span;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.ToLongFunction;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+
+/**
+ * Selects the spans on which a gate with {@code during: faults} is evaluated, and finds reasons why
+ * a pass on them is inconclusive.
+ */
+final class FaultScope {
+  /** The minimum span in nanoseconds; a shorter one has too few operations for a ratio. */
+  private static final long SHORTEST_PART = 1_000_000_000;
+
+  private final Validation gate;
+  private final SpanEvaluator reader;
+  private final Ending ending;
+  private final List<FaultImpact> impacts;
+  private final long warmUp;
+
+  FaultScope(Validation gate, SpanEvaluator reader, List<FaultImpact> impacts, Ending ending) {
+    this.gate = gate;
+    this.reader = reader;
+    this.ending = ending;
+    this.impacts = impacts;
+    this.warmUp = ending.readings().period().from();
+  }
+
+  Stream<Span> spans() {
+    ImpactPeriods periods = new ImpactPeriods(impacts, ending.duration());
+    return impacts.stream()
+        .flatMap(impact ->
+            Stream.concat(
+                spans(impact, impact.until(), periods.nextFault(impact)), whileItLasts(impact)));
+  }
+
+  private Stream<Span> spans(FaultImpact impact, long until, long next) {
+    return LongStream.of(until, slowUntil(until, next))
+        .distinct()
+        .mapToObj(to -> new Span(Math.max(warmUp, impact.fault().from()), Math.max(warmUp, to)));
+  }
+
+  /** Extends a latency gate's span over the slow buckets that follow, which are not dips. */
+  private long slowUntil(long until, long next) {
+    if (!(gate instanceof LatencyThreshold latency)) {
+      return until;
+    }
+    ToLongFunction<Disruptions.Bucket> slow =
+        bucket ->
+            reader
+                .dueIn(bucket.from(), bucket.to())
+                .filter(entry ->
+                    entry.succeeded() && !latency.threshold().admits((double) entry.latency()))
+                .count();
+    double share = Math.min(Disruptions.SLOW_SHARE, latency.tolerated());
+    return Traffic.of(ending).disruptions().slowUntil(until, next, slow, share);
+  }
+
+  /** Adds the fault's own duration as a span, so that a slow recovery cannot dilute the value. */
+  private Stream<Span> whileItLasts(FaultImpact impact) {
+    long from = impact.fault().from();
+    Span span =
+        new Span(Math.max(warmUp, from), Math.max(impact.fault().spent(), from + SHORTEST_PART));
+    return span.from() < span.to() && span.to() < impact.until() ? Stream.of(span) : Stream.empty();
+  }
+
+  /** Returns the first reason why a pass is inconclusive. */
+  Optional<String> caveat() {
+    return faultInWarmUp().or(this::interrupted).or(this::dilution);
+  }
+
+  private Optional<String> faultInWarmUp() {
+    return impacts.stream()
+        .filter(impact -> impact.until() <= warmUp && impact.lost() > 0)
+        .findFirst()
+        .map(impact -> impact.inWords() + " lost operations in the warm-up, which is not measured");
+  }
+
+  /**
+   * Re-evaluates with the operations that were open at the fault's start. They can only make the
+   * gate undecided, because operations that hang for other reasons are over-represented among them.
+   */
+  private Optional<String> interrupted() {
+    return withOpen(spans())
+        .filter(reading -> reading.verdict() != Verdict.PASS)
+        .map(GateMeasurement::words)
+        .findFirst()
+        .map(words -> "with those that were open at the fault's start: " + words);
+  }
+
+  /** Also checks the dips of a fault that never ends, because a longer run dilutes its value. */
+  private Optional<String> dilution() {
+    return impacts.stream()
+        .filter(impact -> impact.fault().spent() >= ending.duration())
+        .flatMap(impact -> {
+          long back = impact.fault().from() + impact.recover().nanos();
+          List<Span> dips = spans(impact, back, ending.duration()).toList();
+          return Stream.concat(
+                  dips.stream().flatMap(span -> reader.read(span).stream()),
+                  withOpen(dips.stream()))
+              .filter(reading -> reading.verdict() == Verdict.VIOLATION)
+              .map(GateMeasurement::words)
+              .map(words ->
+                  impact.inWords()
+                      + " lasts to the end of the run, which dilutes the figure ("
+                      + words
+                      + "); end the fault sooner, or use window");
+        })
+        .findFirst();
+  }
+
+  private Stream<GateMeasurement> withOpen(Stream<Span> spans) {
+    return spans
+        .filter(span -> span.from() < span.to())
+        .flatMap(span -> reader.readWithOpen(span).stream());
+  }
+}

@@ -1,0 +1,72 @@
+package dev.faultline.metrics;
+
+import dev.faultline.check.Ending;
+import dev.faultline.check.Validation;
+import dev.faultline.check.Verdict;
+import dev.faultline.history.OperationClass;
+import dev.faultline.history.OperationStats;
+import dev.faultline.history.Readings;
+
+/**
+ * The availability or latency that a gate measured on a set of operations.
+ *
+ * @param figure the measured value: a share in [0, 1], or nanoseconds
+ * @param severity ranks measurements with the same verdict; greater is worse
+ * @param isLowerBound whether unanswered operations could have made the value greater
+ */
+record GateMeasurement(
+    Verdict verdict,
+    long operations,
+    double figure,
+    double severity,
+    String words,
+    boolean isLowerBound) {
+  /** Creates a measurement that has no single value. */
+  GateMeasurement(Verdict verdict, long operations, String words) {
+    this(verdict, operations, 0, 0, words, false);
+  }
+
+  GateMeasurement withText(String other) {
+    return with(verdict, other);
+  }
+
+  GateMeasurement undecided(String why) {
+    return with(Verdict.UNDECIDED, words + ", but " + why);
+  }
+
+  private GateMeasurement with(Verdict otherVerdict, String otherWords) {
+    return new GateMeasurement(
+        otherVerdict, operations, figure, severity, otherWords, isLowerBound);
+  }
+
+  /** Downgrades a pass if operations never started or were mostly lost with their clients. */
+  GateMeasurement onAppliedLoad(OperationStats stats, Readings readings) {
+    return onStartedLoad(stats, readings).onLiveClients(stats);
+  }
+
+  GateMeasurement onLiveClients(OperationStats stats) {
+    long died = stats.counts().of(OperationClass.CLIENT_DIED);
+    return verdict == Verdict.PASS && died > stats.counts().counted()
+        ? undecided(died + " more were lost with their clients")
+        : this;
+  }
+
+  GateMeasurement onStartedLoad(OperationStats stats, Readings readings) {
+    long neverStarted = stats.counts().of(OperationClass.NEVER_STARTED);
+    if (neverStarted == 0) {
+      return this;
+    }
+    String cause =
+        readings.saturated().isPresent() ? "the system is saturated" : "their clients were busy";
+    return with(
+        verdict == Verdict.PASS ? Verdict.UNDECIDED : verdict,
+        words + ", " + neverStarted + " never started because " + cause);
+  }
+
+  Validation.Judgement judgement(String check, String expected, Ending ending) {
+    return verdict == Verdict.UNDECIDED
+        ? ThresholdResults.undecided(words)
+        : ThresholdResults.judgement(
+            check, verdict == Verdict.PASS, operations, words, expected, ending);
+  }
+}

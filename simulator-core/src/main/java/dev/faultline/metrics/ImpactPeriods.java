@@ -1,0 +1,79 @@
+package dev.faultline.metrics;
+
+import dev.faultline.history.Disruptions;
+import dev.faultline.history.Disruptions.Bucket;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
+import java.util.stream.LongStream;
+
+/** An index by time of the impact periods of a run's faults. Times are virtual nanoseconds. */
+final class ImpactPeriods {
+
+  private final NavigableMap<Long, Long> endByStart = new TreeMap<>();
+  private final long end;
+
+  ImpactPeriods(List<FaultImpact> impacts, long end) {
+    impacts.forEach(each -> endByStart.merge(each.fault().from(), each.until(), Math::max));
+    this.end = end;
+  }
+
+  /** Returns the first fault start after this impact period, or else the end of the fault phase. */
+  long nextFault(FaultImpact impact) {
+    return Objects.requireNonNullElse(endByStart.ceilingKey(impact.until()), end);
+  }
+
+  /**
+   * Returns whether a fault's buckets are slow over a range, or over its first seconds, which a
+   * longer run cannot dilute.
+   */
+  boolean isSlow(
+      Disruptions found, FaultImpact impact, long from, long to, Predicate<List<Bucket>> areSlow) {
+    return LongStream.of(Math.min(to, from + Disruptions.QUIET), to)
+        .mapToObj(until -> withoutLaterFaults(found.bucketsIn(from, until), impact))
+        .anyMatch(areSlow);
+  }
+
+  /** Returns a test of whether more than a tenth of the successes were slow. */
+  static Predicate<List<Bucket>> byCount(ToLongFunction<Bucket> slow) {
+    return buckets -> {
+      long count = buckets.stream().mapToLong(slow).sum();
+      long all = buckets.stream().mapToLong(Bucket::succeeded).sum();
+      return count > DipFinder.STRAY && (double) count > Disruptions.SLOW_SHARE * (double) all;
+    };
+  }
+
+  /** Whether closed loops spent more than a tenth of their time on slow successes. */
+  static Predicate<List<Bucket>> byTime(int loops) {
+    return buckets -> {
+      double length =
+          buckets.stream().mapToDouble(each -> (double) (each.to() - each.from())).sum();
+      double slow = buckets.stream().mapToDouble(each -> (double) each.slowNanos()).sum();
+      return loops > 0
+          && buckets.stream().mapToLong(Bucket::slow).sum() > DipFinder.STRAY
+          && slow > Disruptions.SLOW_SHARE * loops * length;
+    };
+  }
+
+  /** Returns the buckets that overlap no impact period of a later fault, in order. */
+  List<Bucket> withoutLaterFaults(List<Bucket> buckets, FaultImpact impact) {
+    List<Bucket> own = new ArrayList<>();
+    long seen = impact.fault().from();
+    long coveredUntil = 0;
+    for (Bucket bucket : buckets) {
+      long to = Math.max(seen, bucket.to());
+      for (long until : endByStart.subMap(seen, false, to, true).values()) {
+        coveredUntil = Math.max(coveredUntil, until);
+      }
+      seen = to;
+      if (coveredUntil <= bucket.from()) {
+        own.add(bucket);
+      }
+    }
+    return own;
+  }
+}

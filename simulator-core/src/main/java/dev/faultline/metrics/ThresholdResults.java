@@ -1,0 +1,69 @@
+package dev.faultline.metrics;
+
+import dev.faultline.check.Ending;
+import dev.faultline.check.Validation.Judgement;
+import dev.faultline.check.Verdict;
+import dev.faultline.check.Violation;
+import dev.faultline.values.Durations;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** Builds the results of threshold checks and formats their numbers. */
+final class ThresholdResults {
+  private ThresholdResults() {}
+
+  /** Returns an undecided result with this reason. */
+  static Judgement undecided(String why) {
+    return new Judgement(Verdict.UNDECIDED, 0, Optional.of(why), Optional.empty());
+  }
+
+  /** Returns the phrase " after the warm-up" if the run has one. */
+  static String afterWarmUp(Ending ending) {
+    return ending.readings().period().from() > 0 ? " after the warm-up" : "";
+  }
+
+  /** Returns a pass or a violation with the description of the measured value. */
+  static Judgement judgement(
+      String check, boolean met, long evaluations, String measured, String expected, Ending end) {
+    if (met) {
+      return new Judgement(Verdict.PASS, evaluations, Optional.of(measured), Optional.empty());
+    }
+    String message = measured + ", expected " + expected;
+    Violation violation =
+        new Violation(check, message, end.end(), Violation.AT_THE_END, List.of(), Optional.empty());
+    return new Judgement(
+        Verdict.VIOLATION, evaluations, Optional.of(message), Optional.of(violation));
+  }
+
+  /** Appends the remarks that are present to a measured value, in parentheses. */
+  static String with(String measured, List<Optional<String>> remarks) {
+    String all = remarks.stream().flatMap(Optional::stream).collect(Collectors.joining("; "));
+    return all.isEmpty() ? measured : measured + " (" + all + ")";
+  }
+
+  /** A share in percent; never rounded up, so that 94.999 % does not read as 95 %. */
+  static String percent(long part, long whole) {
+    return decimal(part * 100, whole) + "%";
+  }
+
+  /** A quotient with at most two decimals, never rounded up. */
+  static String decimal(long dividend, long divisor) {
+    return BigDecimal.valueOf(dividend)
+        .divide(BigDecimal.valueOf(divisor), 2, RoundingMode.DOWN)
+        .stripTrailingZeros()
+        .toPlainString();
+  }
+
+  /** Formats a time interval. */
+  static String span(long from, long to) {
+    return time(from) + ".." + time(to);
+  }
+
+  /** Formats a time, truncated to microseconds from one millisecond on. */
+  static String time(long nanos) {
+    return Durations.format(nanos < 1_000_000 ? nanos : nanos - nanos % 1_000);
+  }
+}

@@ -1,0 +1,67 @@
+package dev.faultline.simulation;
+
+import dev.faultline.check.Judges;
+import dev.faultline.check.Violation;
+import dev.faultline.fault.Cluster;
+import dev.faultline.node.Machine;
+import dev.faultline.node.Node;
+import dev.faultline.node.OwnThread;
+import java.util.List;
+
+/**
+ * Reports the contract violations of a {@link GuardedDeployment} outside its handlers as violations
+ * of the run. An unguarded system is not checked, so that a test may omit what it does not need.
+ */
+final class ContractChecker {
+  private final Deployment<?> system;
+  private final boolean isChecked;
+  private final OwnThread thread;
+  private boolean setUpFailed;
+
+  ContractChecker(Deployment<?> system) {
+    this.system = system;
+    this.isChecked = GuardedDeployment.isGuarded(system);
+    this.thread = GuardedDeployment.threadOf(system);
+  }
+
+  /** Returns the guard for the thread that executes the run. */
+  OwnThread thread() {
+    return thread;
+  }
+
+  /** Reports the contract violations found before the first event. */
+  void checkSetUp(Judges judges) {
+    List<Violation> violations = GuardedDeployment.violations(system);
+    violations.forEach(judges::add);
+    setUpFailed = !violations.isEmpty();
+  }
+
+  /** Returns whether set-up violated the contract, so that the run cannot start. */
+  boolean setUpFailed() {
+    return setUpFailed;
+  }
+
+  /** Reports the contract violations that are found only at the end of the run. */
+  void checkEnd(Cluster cluster, Judges judges, long now) {
+    if (!isChecked || setUpFailed) {
+      return;
+    }
+    thread
+        .trespass()
+        .ifPresent(refusal ->
+            judges.add(
+                Violation.thrown(
+                    String.valueOf(refusal.getMessage()), refusal, now, Violation.AT_THE_END)));
+    ContractViolations views = new ContractViolations(now, Violation.AT_THE_END);
+    for (Machine<?> machine : cluster.all()) {
+      Node<?> program = machine.program();
+      if (program != null) {
+        views.call(program, "view", () -> program.view() == null ? null : true, false);
+      }
+    }
+    views.all().forEach(judges::add);
+    for (Violation violation : GuardedDeployment.violations(system)) {
+      judges.add(violation.foundAtTheEnd(now));
+    }
+  }
+}

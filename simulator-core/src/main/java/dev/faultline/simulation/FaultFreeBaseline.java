@@ -1,0 +1,112 @@
+package dev.faultline.simulation;
+
+import dev.faultline.check.Verdict;
+import dev.faultline.values.NodeId;
+import dev.faultline.workload.Cohorts.Cohort;
+import dev.faultline.workload.WorkloadSettings;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Compares the goodput after the faults with that of the same seed without faults. */
+final class FaultFreeBaseline {
+  /** Goodput has recovered when it reaches this share of the fault-free goodput. */
+  private static final double RECOVERED_SHARE = 0.95;
+
+  /** A shortfall of fewer standard deviations may be random noise. */
+  private static final int DEVIATIONS = 4;
+
+  /** A server that is busier than this without faults has no time to catch up. */
+  static final double SATURATED = 0.93;
+
+  private final Simulation simulation;
+  private final WorkloadSettings load;
+  private final Set<NodeId> clients;
+  private final long interval;
+  private final boolean isStrict;
+
+  /** The run with the same seed and no faults; it is started lazily. */
+  private @Nullable PostFaultLoad faultFree;
+
+  /**
+   * @param clients the clients whose load continues
+   * @param interval slots between two samples of the backlog
+   * @param isStrict whether the user set the bound; a busy server then does not excuse a miss
+   */
+  FaultFreeBaseline(Simulation simulation, Set<NodeId> clients, long interval, boolean isStrict) {
+    this.simulation = simulation;
+    this.load = simulation.settings().workload().orElseThrow();
+    this.clients = clients;
+    this.interval = interval;
+    this.isStrict = isStrict;
+  }
+
+  /** Returns false for a closed loop, which sends less to a slow system and so hides losses. */
+  boolean servesNearlyAll(Cohort cohort) {
+    return !load.isClosedLoop()
+        && cohort.succeeded() > 0
+        && cohort.succeeded() >= RECOVERED_SHARE * cohort.due();
+  }
+
+  /** Returns whether goodput has recovered; losses that also occur without faults are ignored. */
+  boolean hasRecovered(GoodputSample window) {
+    long succeeded = window.cohort().succeeded();
+    return servesNearlyAll(window.cohort())
+        || (succeeded > 0 && succeeded >= RECOVERED_SHARE * withoutFaults(window).succeeded());
+  }
+
+  Cohort withoutFaults(GoodputSample window) {
+    return faultFree().settled(window.from(), window.to(), cohort -> false);
+  }
+
+  /** Returns the fault-free run, advanced at least to the end of its fault phase. */
+  PostFaultLoad faultFree() {
+    if (faultFree == null) {
+      Simulation fresh = simulation.withoutFaults();
+      fresh.runFaultPhase();
+      faultFree = new PostFaultLoad(fresh, clients, interval);
+    }
+    return faultFree;
+  }
+
+  /** Returns an undecided verdict if the load is too high even without faults. */
+  Optional<Liveness> undecidedByLoad(GoodputSample last) {
+    if (withoutFaults(last).succeeded() == 0) {
+      return Optional.of(undecided("without faults nothing succeeds by then either"));
+    }
+    return faultFree()
+        .busierThan(SATURATED)
+        .filter(server -> !isStrict && !load.isClosedLoop())
+        .map(server ->
+            undecided(server + " is so busy without faults that it has no time to catch up"));
+  }
+
+  boolean mayBeNoise(GoodputSample last) {
+    long succeeded = last.cohort().succeeded();
+    long usual = withoutFaults(last).succeeded();
+    return usual - succeeded < DEVIATIONS * deviation(succeeded + usual, last.cohort().due());
+  }
+
+  String counts(GoodputSample last) {
+    return "in "
+        + GoodputSample.time(last.to() - last.from())
+        + " then, "
+        + last.cohort().succeeded()
+        + " operations succeed, and "
+        + withoutFaults(last).succeeded()
+        + " without faults";
+  }
+
+  /**
+   * Returns the standard deviation of the difference of two success counts, which are binomial in
+   * an open loop and Poisson in a closed one.
+   */
+  private double deviation(long succeededInBoth, long due) {
+    double failing = load.isClosedLoop() ? 1 : 1 - succeededInBoth / (2.0 * due);
+    return StrictMath.sqrt(succeededInBoth * failing);
+  }
+
+  static Liveness undecided(String why) {
+    return new Liveness(Verdict.UNDECIDED, "goodput is not back, but " + why);
+  }
+}

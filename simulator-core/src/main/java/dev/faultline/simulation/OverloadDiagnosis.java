@@ -1,0 +1,55 @@
+package dev.faultline.simulation;
+
+import dev.faultline.check.Violation;
+import dev.faultline.node.Machine;
+import dev.faultline.values.Durations;
+import dev.faultline.values.Semantics;
+import java.util.Comparator;
+import java.util.Optional;
+
+/** Finds out whether overload is the reason why a system has not recovered. */
+final class OverloadDiagnosis {
+  /** A queue below this length, or below the next duration, is normal for a healthy server. */
+  private static final int MIN_WAITING = 10;
+
+  private static final long MIN_NANOS = 100_000_000;
+
+  private static final long MILLISECOND = 1_000_000;
+
+  private OverloadDiagnosis() {}
+
+  /** Describes the server with the longest backlog; empty if no server has one. */
+  static Optional<String> backlog(Simulation simulation) {
+    return simulation.cluster().servers().stream()
+        .filter(server -> server.waiting() >= MIN_WAITING)
+        .filter(server -> server.backlogNanos(0) >= MIN_NANOS)
+        .max(Comparator.comparingLong(server -> server.backlogNanos(0)))
+        .map(OverloadDiagnosis::describe);
+  }
+
+  private static String describe(Machine<?> server) {
+    long nanos = server.backlogNanos(0);
+    return server.id()
+        + " has a backlog of "
+        + server.waiting()
+        + " requests, or "
+        + Durations.format(nanos - nanos % MILLISECOND)
+        + " of work";
+  }
+
+  /** Returns the suffix for a violation message that cites overload; empty without evidence. */
+  static String suffix(Simulation simulation, Optional<String> evidence) {
+    return simulation.settings().semantics().isAtLeast(Semantics.V2)
+        ? evidence.map(words -> Violation.OVERLOADED + words).orElse("")
+        : "";
+  }
+
+  /** Returns the suffix for a violation at quiescence, which a backlog may explain. */
+  static String suffixAtQuiescence(Simulation simulation) {
+    return simulation.settings().semantics().isAtLeast(Semantics.V4)
+        ? backlog(simulation)
+            .map(words -> "; overload kept the system from coming to rest: " + words)
+            .orElse("")
+        : "";
+  }
+}

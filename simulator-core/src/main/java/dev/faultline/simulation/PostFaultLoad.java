@@ -1,0 +1,134 @@
+package dev.faultline.simulation;
+
+import dev.faultline.node.Machine;
+import dev.faultline.values.NodeId;
+import dev.faultline.workload.Cohorts;
+import dev.faultline.workload.Cohorts.Cohort;
+import dev.faultline.workload.Ledger;
+import dev.faultline.workload.Workload;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+
+/**
+ * Keeps the workload running after the fault phase, and advances the run only as far as callers
+ * ask. Time is counted in the slots of {@link Cohorts}.
+ */
+final class PostFaultLoad {
+  private final Simulation simulation;
+  private final Workload workload;
+  private final Cohorts cohorts;
+  private final long healed;
+
+  private final long[] busyBefore;
+
+  /** The backlog at the end of the fault phase, and after each interval since. */
+  private final List<BacklogSample> samples = new ArrayList<>();
+
+  private final long interval;
+  private BooleanSupplier endCondition = () -> false;
+  private boolean ended;
+
+  /**
+   * Resumes the load of the given clients.
+   *
+   * @param interval slots between two samples of the backlog
+   */
+  PostFaultLoad(Simulation simulation, Set<NodeId> clients, long interval) {
+    this.interval = interval;
+    this.simulation = simulation;
+    this.workload = Objects.requireNonNull(simulation.workload());
+
+    this.healed = simulation.settings().duration().toNanos();
+    this.cohorts = workload.ledger().follow(healed);
+    this.busyBefore =
+        simulation.cluster().servers().stream().mapToLong(Machine::busyNanos).toArray();
+    samples.add(BacklogSample.of(healed / Cohorts.SLOT_NANOS, simulation.cluster().servers()));
+    workload.goOn(clients);
+  }
+
+  /** Sets a condition that ends the run; it is tested after each backlog sample. */
+  void endWhen(BooleanSupplier condition) {
+    endCondition = condition;
+  }
+
+  int samples() {
+    return samples.size();
+  }
+
+  /** Returns the backlog sampled this many intervals after the fault phase. */
+  BacklogSample sample(int number) {
+    runUntil(samples.getFirst().slot() + number * interval);
+    return samples.get(Math.min(number, samples.size() - 1));
+  }
+
+  /** Returns the current counts of the operations scheduled in a range of slots. */
+  Cohort currentCounts(long from, long to) {
+    return cohorts.between(from, to);
+  }
+
+  /** Returns whether the run was stopped or has no events left. */
+  boolean isOver() {
+    return ended || simulation.isStopped() || simulation.engine().isIdle();
+  }
+
+  /** Returns the current time slot. */
+  long slot() {
+    return simulation.engine().now() / Cohorts.SLOT_NANOS;
+  }
+
+  /** Runs through a slot and returns the number of operations scheduled in it. */
+  long dueIn(long slot) {
+    runUntil(slot + 1);
+    return cohorts.in(slot).due();
+  }
+
+  /** Runs until the operations of a slot range have ended or satisfy the predicate. */
+  Cohort settled(long from, long to, Predicate<Cohort> isEnough) {
+    for (long wait = 0; ; wait += 1 + wait / 4) {
+      runUntil(to + wait);
+      Cohort cohort = cohorts.between(from, to);
+      if (cohort.ended() == cohort.due() || isEnough.test(cohort) || isOver()) {
+        return cohort;
+      }
+    }
+  }
+
+  private void runUntil(long slot) {
+    while (!isOver() && samples.getLast().slot() + interval <= slot) {
+      long next = samples.getLast().slot() + interval;
+      simulation.runTo(next * Cohorts.SLOT_NANOS - 1);
+      samples.add(BacklogSample.of(next, simulation.cluster().servers()));
+      ended = !simulation.isStopped() && endCondition.getAsBoolean();
+    }
+    if (!ended) {
+      simulation.runTo(slot * Cohorts.SLOT_NANOS - 1);
+    }
+  }
+
+  /** Returns a server whose utilisation since the faults ended exceeds this share. */
+  Optional<NodeId> busierThan(double share) {
+    List<Machine<?>> servers = simulation.cluster().servers();
+    double limit = share * (simulation.engine().now() - healed);
+    return IntStream.range(0, servers.size())
+        .filter(i -> servers.get(i).busyNanos() - busyBefore[i] > limit)
+        .mapToObj(i -> servers.get(i).id())
+        .findFirst();
+  }
+
+  /**
+   * Keeps the load up until the operations of the fault phase have ended. A lost operation may wait
+   * for a long time, so the extra load lasts at most as long as the fault phase.
+   */
+  void drain() {
+    Ledger ledger = workload.ledger();
+    simulation.runWhile(() -> ledger.owed() > 0 && simulation.engine().now() < 2 * healed);
+    workload.endLoad();
+    simulation.runWhile(() -> ledger.owed() > 0);
+  }
+}

@@ -1,0 +1,174 @@
+package dev.faultline.simulation;
+
+import dev.faultline.check.Standstill;
+import dev.faultline.check.Verdict;
+import dev.faultline.check.Violation;
+import dev.faultline.values.Durations;
+import dev.faultline.values.NodeId;
+import dev.faultline.values.Semantics;
+import dev.faultline.workload.Workload;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** Checks recovery without load: after the faults, every client must complete a probe write. */
+final class ProbeRecovery {
+  /** Leadership is unstable if it changes in this many consecutive periods. */
+  private static final int UNSTABLE_PERIODS = 3;
+
+  /** With more clock drift than this, a follower may time out on a healthy leader. */
+  private static final long MAX_DRIFT_PPB = 50_000_000;
+
+  /** Up to this many clients always probe at the same time. */
+  private static final int FEW_CLIENTS = 50;
+
+  /** More clients than this always probe in waves, because they all write to one key. */
+  private static final int MANY_CLIENTS = 1000;
+
+  /** Clients time out and retry if one message from each keeps a server busy for longer. */
+  private static final long CONGESTION_NANOS = Duration.ofMillis(20).toNanos();
+
+  /** The random bits that sample the 75th percentile of a distribution. */
+  private static final long UPPER_QUARTILE = 3L << 62;
+
+  /** The number of clients in one wave of probes; each wave gets the whole bound. */
+  private static final int WAVE = 4;
+
+  private final Simulation simulation;
+  private final RecoveryBounds bounds;
+
+  /** The healed quorum under {@link Healing#CORE}; otherwise empty. */
+  private final List<NodeId> core;
+
+  ProbeRecovery(Simulation simulation, List<NodeId> core) {
+    this.simulation = simulation;
+    this.bounds = new RecoveryBounds(simulation);
+    this.core = core;
+  }
+
+  /** Runs until all probes succeed or the bound passes; empty if the run was stopped first. */
+  Optional<Liveness> check(Workload workload, Recovery recovery) {
+    long bound = bounds.forProbes(recovery, workload.ledger().begun());
+    StallObserver last = probe(workload, recovery, bound);
+    return simulation.isStopped()
+        ? Optional.empty()
+        : Optional.of(checkProgress(workload, bound, recovery, last));
+  }
+
+  private StallObserver probe(Workload workload, Recovery recovery, long bound) {
+    int clients = simulation.settings().workload().orElseThrow().clients();
+    int wave = needsWaves(clients) ? WAVE : clients;
+    RecoveryEnvironment.of(simulation, recovery).begin(simulation);
+    workload.rest();
+    StallObserver last = probeWave(workload, bound, 0, wave);
+    for (int first = wave; first < clients && !workload.awaitsProgress(); first += wave) {
+      last = probeWave(workload, bound, first, wave);
+    }
+    return last;
+  }
+
+  /**
+   * Returns whether probes also fail in a fresh system without faults or load. This distinguishes
+   * an unworkable configuration from a failed recovery, for any protocol.
+   */
+  private boolean failsWithoutFaults(Recovery recovery, long bound) {
+    if (!simulation.settings().semantics().isAtLeast(Semantics.V3)) {
+      return false;
+    }
+    Simulation fresh = simulation.withoutFaults();
+    Workload workload = Objects.requireNonNull(fresh.workload());
+    new ProbeRecovery(fresh, List.of()).probe(workload, recovery, bound);
+    return !fresh.isStopped() && workload.awaitsProgress();
+  }
+
+  /** Returns whether this many simultaneous probes would themselves overload the system. */
+  private boolean needsWaves(int clients) {
+    long each = simulation.settings().service().map(time -> time.sample(UPPER_QUARTILE)).orElse(0L);
+    return clients > MANY_CLIENTS || (clients > FEW_CLIENTS && each > CONGESTION_NANOS / clients);
+  }
+
+  private StallObserver probeWave(Workload workload, long bound, int first, int clients) {
+    long begin = simulation.engine().now();
+    workload.probe(bound + 1, first, clients);
+    awaitProgress(workload, begin + bound / 2, () -> {});
+    StallObserver last =
+        new StallObserver(simulation, core.isEmpty() ? simulation.settings().servers() : core);
+    awaitProgress(workload, begin + bound, last::observe);
+    return last;
+  }
+
+  private void awaitProgress(Workload workload, long until, Runnable beforeEach) {
+    while (workload.awaitsProgress()
+        && !simulation.isStopped()
+        && simulation.engine().nextTime() <= until) {
+      beforeEach.run();
+      simulation.step();
+    }
+  }
+
+  /** Returns the liveness verdict based on the clients' probes. */
+  private Liveness checkProgress(
+      Workload workload, long bound, Recovery recovery, StallObserver last) {
+    List<NodeId> stuck = workload.withoutProgress();
+    if (!workload.hasProgressed() && stuck.isEmpty()) {
+      return new Liveness(Verdict.UNDECIDED, "no client is up to show progress");
+    }
+    if (!stuck.isEmpty()) {
+      Standstill standstill = last.standstill();
+      String words = standstill.inWords();
+      return new Liveness(
+          Verdict.VIOLATION,
+          "no write of "
+              + names(stuck)
+              + " succeeded within "
+              + Durations.format(bound)
+              + ended()
+              + OverloadDiagnosis.suffix(simulation, OverloadDiagnosis.backlog(simulation))
+              + (words.isEmpty() ? "" : ": " + words)
+              + (failsWithoutFaults(recovery, bound) ? Violation.WITHOUT_FAULTS : ""),
+          Optional.of(standstill));
+    }
+    String progress = "progress " + Durations.format(sinceHeal()) + ended();
+    Optional<String> leaderChurn =
+        core.isEmpty() ? Optional.empty() : recovery.settling().flatMap(this::leaderChurn);
+    return leaderChurn
+        .map(why -> new Liveness(Verdict.VIOLATION, why, Optional.of(Standstill.UNREST)))
+        .orElse(new Liveness(Verdict.PASS, progress));
+  }
+
+  /**
+   * Waits for the settling time, then for further periods of that length until one has no leader
+   * change. A single change is no violation, because a briefly slow leader may be replaced.
+   */
+  private Optional<String> leaderChurn(Duration settling) {
+    if (simulation.settings().clock().drift().partsPerBillion() > MAX_DRIFT_PPB) {
+      return Optional.empty();
+    }
+    long pause = bounds.onSlowClock(settling.toNanos());
+    simulation.runTo(simulation.engine().now() + pause);
+    for (int observe = 0; observe < UNSTABLE_PERIODS; observe++) {
+      long settled = simulation.faults().leaderships();
+      simulation.runTo(simulation.engine().now() + pause);
+      if (simulation.faults().leaderships() == settled || simulation.isStopped()) {
+        return Optional.empty();
+      }
+    }
+    return Optional.of("leaders still changed " + Durations.format(sinceHeal()) + ended());
+  }
+
+  private String ended() {
+    return core.isEmpty()
+        ? " after the faults ended"
+        : " after the faults ended for " + names(core);
+  }
+
+  private static String names(List<NodeId> nodes) {
+    return nodes.stream().map(NodeId::name).collect(Collectors.joining(", "));
+  }
+
+  private long sinceHeal() {
+    return simulation.engine().now() - simulation.settings().duration().toNanos();
+  }
+}

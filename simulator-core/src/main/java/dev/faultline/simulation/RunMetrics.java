@@ -1,0 +1,154 @@
+package dev.faultline.simulation;
+
+import dev.faultline.check.FactObserver;
+import dev.faultline.check.Validation;
+import dev.faultline.fault.Cluster;
+import dev.faultline.fault.FaultInjector;
+import dev.faultline.fault.FaultSpan;
+import dev.faultline.history.FaultTimes;
+import dev.faultline.history.LedgerContext;
+import dev.faultline.history.Readings;
+import dev.faultline.history.Saturation;
+import dev.faultline.metrics.LedgerTotals;
+import dev.faultline.metrics.SymptomWatch;
+import dev.faultline.metrics.Tallier;
+import dev.faultline.metrics.Windows;
+import dev.faultline.network.Network;
+import dev.faultline.service.Services;
+import dev.faultline.values.NodeId;
+import dev.faultline.work.Period;
+import dev.faultline.work.ServerLoad;
+import dev.faultline.workload.Ledger;
+import dev.faultline.workload.WorkloadSettings;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** Collects the measurements of a run while it executes. */
+final class RunMetrics {
+  private final Period period;
+  private final boolean severalOpen;
+  private final Optional<Tallier> tallier;
+  private final LedgerTotals totals;
+  private final BatchingCounter counter;
+  private final int closedLoops;
+  private final Ledger ledger;
+  private final FaultInjector faults;
+  private final SymptomWatch watch;
+  private final Deployment<?> system;
+  private final Optional<String> service;
+
+  RunMetrics(Deployment<?> system, RunSettings settings, Options options, FaultInjector faults) {
+    long end = settings.duration().toNanos();
+    boolean keepsHistory =
+        settings.history() == Retention.FULL
+            || options.validations().stream().anyMatch(Validation::readsHistory);
+    this.period = new Period(settings.warmUp().toNanos(), end, Windows.of(end).length());
+    this.severalOpen = settings.workload().filter(WorkloadSettings::allowsSeveralOpen).isPresent();
+    boolean hasFaults =
+        !settings.actions().isEmpty()
+            || !settings.rules().isEmpty()
+            || settings.network().isLossy();
+    this.watch =
+        new SymptomWatch(
+            period, hasFaults, system.detectsFailures(), system.lostWrites(), faults.times());
+    this.system = system;
+    this.service = settings.workload().map(WorkloadSettings::service);
+    this.faults = faults;
+    this.closedLoops =
+        settings
+            .workload()
+            .filter(load -> settings.replayed() || settings.operations().isEmpty())
+            .map(WorkloadSettings::closedLoops)
+            .orElse(0);
+    long timeout = settings.workload().map(load -> load.timeout().toNanos()).orElse(0L);
+    this.totals = new LedgerTotals(period, faults.times(), timeout, closedLoops > 0);
+    this.tallier = keepsHistory ? Optional.empty() : Optional.of(new Tallier(period, totals));
+    this.counter = new BatchingCounter(tallier.isPresent() ? tallier.get()::add : totals::add);
+    this.ledger = new Ledger(end, Optional.of(counter), keepsHistory, faults.times());
+  }
+
+  Period period() {
+    return period;
+  }
+
+  FactObserver watch() {
+    return watch;
+  }
+
+  Ledger ledger() {
+    return ledger;
+  }
+
+  /** Returns whether an open loop has saturated a server; a closed loop does so by design. */
+  boolean isSaturated(Cluster cluster) {
+    return closedLoops == 0 && saturation(cluster).isPresent();
+  }
+
+  private static Optional<Saturation> saturation(Cluster cluster) {
+    return cluster.servers().stream()
+        .map(server -> new Saturation(server.id(), server.utilisation()))
+        .filter(server -> server.utilisation() >= Saturation.THRESHOLD)
+        .max(Comparator.comparingDouble(Saturation::utilisation));
+  }
+
+  /** Returns the measurements of a run that ended at {@code end}, in virtual nanoseconds. */
+  Readings read(Cluster cluster, Network network, long end) {
+    counter.flush();
+    SequencedMap<NodeId, ServerLoad> servers = new LinkedHashMap<>();
+    cluster
+        .servers()
+        .forEach(server -> server.load().ifPresent(load -> servers.put(server.id(), load)));
+    long firstActed =
+        faults.spans().stream()
+            .filter(fault -> fault.skipped().isEmpty())
+            .mapToLong(FaultSpan::from)
+            .min()
+            .orElse(FaultTimes.NEVER);
+    return new Readings(
+        period,
+        tallier.map(counted -> counted.tally(end, firstActed)),
+        List.copyOf(servers.values()),
+        servers.isEmpty() ? List.of() : groups(system, servers),
+        severalOpen,
+        watch.symptoms(),
+        kinds(),
+        network.hasIdleBandwidth(),
+        new LedgerContext(
+            ledger.interrupted(),
+            tallier.isPresent()
+                ? Optional.empty()
+                : Optional.of(totals.breakdown(end, firstActed, List.of())),
+            closedLoops,
+            saturation(cluster)));
+  }
+
+  private SortedMap<String, String> kinds() {
+    SortedMap<String, String> kinds = new TreeMap<>();
+    service.ifPresent(name ->
+        Services.named(name, GuardedDeployment.originOf(system))
+            .kinds()
+            .forEach(kind -> kinds.putIfAbsent(kind.type().getName(), kind.name())));
+    return kinds;
+  }
+
+  private static List<ServerLoad> groups(Deployment<?> system, Map<NodeId, ServerLoad> servers) {
+    List<ServerLoad> groups = new ArrayList<>();
+    system
+        .groups()
+        .forEach((name, members) -> {
+          List<ServerLoad> loads =
+              members.stream().filter(servers::containsKey).map(servers::get).toList();
+          if (!loads.isEmpty()) {
+            groups.add(ServerLoad.together(name, loads));
+          }
+        });
+    return groups;
+  }
+}

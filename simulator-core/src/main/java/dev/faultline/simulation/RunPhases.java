@@ -1,0 +1,134 @@
+package dev.faultline.simulation;
+
+import dev.faultline.check.CheckResult;
+import dev.faultline.check.Ending;
+import dev.faultline.check.Judges;
+import dev.faultline.check.Validation;
+import dev.faultline.check.Verdict;
+import dev.faultline.history.Operation;
+import dev.faultline.metrics.Traffic;
+import dev.faultline.node.Machine;
+import dev.faultline.workload.Workload;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Takes a run through its phases: faults, recovery and final checks. */
+final class RunPhases {
+  private final Simulation simulation;
+  private final Judges judges;
+  private final List<CheckResult> checks = new ArrayList<>();
+  private final List<String> undecided = new ArrayList<>();
+
+  private long messages;
+  private long syncs;
+
+  RunPhases(Simulation simulation) {
+    this.simulation = simulation;
+    this.judges = simulation.judges();
+  }
+
+  RunResult toEnd() {
+    simulation.runFaultPhase();
+    count();
+    Workload workload = simulation.workload();
+    if (!simulation.isStopped()
+        && simulation.settings().recovery() != Healing.NONE
+        && workload != null) {
+      workload.endFaultPhase(simulation.metrics().isSaturated(simulation.cluster()));
+      checks.addAll(new RecoveryPhase(simulation).run(workload));
+    }
+    return result();
+  }
+
+  RunResult endNow() {
+    count();
+    return result();
+  }
+
+  private void count() {
+    messages = simulation.network().sent();
+    syncs = 0;
+    for (Machine<?> machine : simulation.cluster().all()) {
+      syncs += machine.syncs();
+    }
+  }
+
+  // Final checks.
+
+  private RunResult result() {
+    Workload workload = simulation.workload();
+    if (workload != null) {
+      workload.end();
+    }
+    List<Operation> history = workload == null ? List.of() : workload.history().operations();
+    RunSettings settings = simulation.settings();
+    long now = simulation.engine().now();
+    simulation.contract().checkEnd(simulation.cluster(), judges, now);
+    Ending ending =
+        new Ending(
+            history,
+            Math.min(now, settings.duration().toNanos()),
+            now,
+            messages,
+            syncs,
+            simulation.gauges().curves(),
+            simulation.metrics().read(simulation.cluster(), simulation.network(), now),
+            simulation.faults().spans());
+    if (workload != null) {
+      workload.ledger().reconcile(Traffic.of(ending).classes());
+    }
+    checks.addAll(0, judges.results());
+    for (Validation validation : simulation.options().validations()) {
+      judge(validation, ending);
+    }
+    findUndecidedReasons(workload, ending);
+    long planned = settings.duration().toNanos();
+    return RunResult.builder(settings.seed(), verdict(), ending)
+        .findings(judges.violations(), checks, undecided)
+        .duration(planned)
+        .events(simulation.recorder().events(), simulation.recorder().fingerprint())
+        .recording(
+            simulation.faults().recording(), workload == null ? List.of() : workload.recording())
+        .idleFaults(now < planned ? List.of() : simulation.faults().idle())
+        .leaders(simulation.faults().leaders(now))
+        .build();
+  }
+
+  private void judge(Validation validation, Ending ending) {
+    Validation.Judgement judgement = validation.judge(ending);
+    judgement.violation().ifPresent(judges::add);
+    checks.add(
+        new CheckResult(
+            validation.name(),
+            judgement.verdict(),
+            judgement.evaluations(),
+            judgement.why(),
+            judgement.worst()));
+  }
+
+  private void findUndecidedReasons(@Nullable Workload workload, Ending ending) {
+    simulation.recorder().exceeded().ifPresent(undecided::add);
+    boolean purposeful =
+        simulation.options().validations().stream().anyMatch(Validation::seesPurpose);
+    if (workload != null && !purposeful && !anySucceeded(ending)) {
+      undecided.add(RunResult.NOTHING_SUCCEEDED);
+    }
+  }
+
+  /** Ignores the recovery phase, whose successes would hide a fault phase without any. */
+  private static boolean anySucceeded(Ending ending) {
+    return Traffic.of(ending).anySucceeded();
+  }
+
+  private Verdict verdict() {
+    if (judges.hasViolations() || anyCheck(Verdict.VIOLATION)) {
+      return Verdict.VIOLATION;
+    }
+    return undecided.isEmpty() && !anyCheck(Verdict.UNDECIDED) ? Verdict.PASS : Verdict.UNDECIDED;
+  }
+
+  private boolean anyCheck(Verdict verdict) {
+    return checks.stream().anyMatch(check -> check.verdict() == verdict);
+  }
+}

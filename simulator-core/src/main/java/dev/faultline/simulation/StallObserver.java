@@ -1,0 +1,99 @@
+package dev.faultline.simulation;
+
+import dev.faultline.check.Standstill;
+import dev.faultline.check.Standstill.Lead;
+import dev.faultline.history.LeaderSpan;
+import dev.faultline.network.Envelope;
+import dev.faultline.trace.TypeName;
+import dev.faultline.values.NodeId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * Records leader changes and recurring messages while a system fails to serve its clients. It
+ * starts halfway to the recovery bound, so passing runs rarely pay for it.
+ */
+final class StallObserver {
+  /** With more leader changes than this, leadership counts as unstable. */
+  private static final int MAX_STABLE_CHANGES = 1;
+
+  private final Simulation simulation;
+  private final List<NodeId> servers;
+  private final long begin;
+  private final long leaderships;
+
+  /** The first and last arrival time of each message type, in virtual nanoseconds. */
+  private final Map<String, Arrivals> kinds = new TreeMap<>();
+
+  private static final class Arrivals {
+    private final long first;
+    private long last;
+
+    Arrivals(long first) {
+      this.first = first;
+    }
+  }
+
+  /**
+   * Starts observing now.
+   *
+   * @param servers the servers that should be serving, without those still partitioned or paused
+   */
+  StallObserver(Simulation simulation, List<NodeId> servers) {
+    this.simulation = simulation;
+    this.servers = servers;
+    this.begin = simulation.engine().now();
+    this.leaderships = simulation.faults().leaderships();
+  }
+
+  /** Records the next event if it is a message between the observed servers. */
+  void observe() {
+    simulation
+        .nextArrival()
+        .filter(this::isAmongServers)
+        .ifPresent(flight -> {
+          String name = TypeName.of(Envelope.typeOf(flight.message())).name();
+          kinds.computeIfAbsent(name, added -> new Arrivals(flight.arrives())).last =
+              flight.arrives();
+        });
+  }
+
+  private boolean isAmongServers(Flight flight) {
+    return servers.contains(flight.from()) && servers.contains(flight.to());
+  }
+
+  /** Summarizes what was observed so far. */
+  Standstill standstill() {
+    long now = simulation.engine().now();
+    long middle = begin + (now - begin) / 2;
+    List<String> recurring = new ArrayList<>();
+    kinds.forEach((name, kind) -> {
+      if (kind.first <= middle && kind.last > middle) {
+        recurring.add(name);
+      }
+    });
+    List<LeaderSpan> spans = simulation.faults().leaders(now);
+    List<NodeId> leaders =
+        spans.stream()
+            .filter(span -> span.to() == now)
+            .map(LeaderSpan::node)
+            .filter(servers::contains)
+            .distinct()
+            .toList();
+    Lead lead = lead(spans, leaders);
+    return new Standstill(lead, lead == Lead.STEADY ? leaders : List.of(), recurring);
+  }
+
+  private Lead lead(List<LeaderSpan> spans, List<NodeId> leaders) {
+    long all = simulation.faults().leaderships();
+    if (all - leaderships > MAX_STABLE_CHANGES) {
+      return Lead.CHANGING;
+    }
+    if (spans.isEmpty()) {
+      return all == 0 ? Lead.NEVER : Lead.MANY;
+    }
+    return leaders.isEmpty() ? Lead.LOST : Lead.STEADY;
+  }
+}

@@ -1,0 +1,55 @@
+package dev.faultline.workload;
+
+import dev.faultline.random.Distribution;
+import dev.faultline.random.Draws;
+import dev.faultline.random.Sampler;
+import dev.faultline.service.Service;
+import dev.faultline.values.Share;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The distributions of operation kinds, keys and service times, shared by all clients. */
+final class OperationMix {
+  private final KeyPicker keys;
+  private final Sampler work;
+  private final List<Service.Kind> kinds = new ArrayList<>();
+  private final List<Share> shares = new ArrayList<>();
+
+  OperationMix(WorkloadSettings settings, Service service) {
+    this.keys = new KeyPicker(settings.keys());
+    this.work =
+        settings
+            .work()
+            .or(service::usualWork)
+            .orElse(new Distribution.Constant(Duration.ZERO))
+            .sampler();
+    settings
+        .mix()
+        .forEach((name, share) -> {
+          if (!share.isNone()) {
+            kinds.add(service.kind(name));
+            shares.add(share);
+          }
+        });
+  }
+
+  KeyPicker keys() {
+    return keys;
+  }
+
+  Duration work(long bits) {
+    return Duration.ofNanos(work.sample(bits));
+  }
+
+  Service.Kind kind(long bits) {
+    double left = Draws.unit(bits);
+    for (int i = 0; i < kinds.size() - 1; i++) {
+      left -= shares.get(i).value();
+      if (left < 0) {
+        return kinds.get(i);
+      }
+    }
+    return kinds.getLast();
+  }
+}

@@ -1,0 +1,78 @@
+package dev.faultline.simulation;
+
+import static dev.faultline.fixtures.Faults.crash;
+import static dev.faultline.fixtures.Faults.fault;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.faultline.fault.FaultRule;
+import dev.faultline.fixtures.Runs;
+import dev.faultline.fixtures.Stage;
+import dev.faultline.history.FaultTimes;
+import dev.faultline.history.Operation;
+import dev.faultline.history.Outcome;
+import dev.faultline.history.Symptoms;
+import dev.faultline.metrics.LedgerTotals;
+import dev.faultline.trace.Effectuation;
+import dev.faultline.values.NodeId;
+import dev.faultline.work.Period;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/** What keeps measuring cheap changes no figure. */
+class RunMetricsTest {
+  private static final long SECOND = 1_000_000_000;
+
+  /** More than a run without faults remembers. */
+  private static final int REQUESTS = 40_000;
+
+  record Executed(long requestKey) implements Effectuation {}
+
+  private static Optional<Long> duplicatesAfterManyOthers(Runs runs) {
+    Stage stage =
+        new Stage()
+            .opening((node, context) -> {
+              if (node.name().equals("n3")) {
+                for (int key = 0; key < REQUESTS; key++) {
+                  context.report(new Executed(key));
+                }
+                context.report(new Executed(0));
+              }
+            });
+    return stage.play(runs).run().readings().symptoms().executedTwice().map(Symptoms.Counts::total);
+  }
+
+  @Test
+  void aLateDuplicateIsSeenInARunWithASingleFault() {
+    assertThat(duplicatesAfterManyOthers(new Runs().fault(fault("a", 1000, crash("n1")))))
+        .contains(1L);
+  }
+
+  @Test
+  void aLateDuplicateIsSeenInARunWithOnlyRecurringFaults() {
+    FaultRule.Every every =
+        new FaultRule.Every(Duration.ofSeconds(6), Duration.ZERO, Optional.empty());
+    FaultRule rule = new FaultRule("a", every, Optional.empty(), crash("n1"));
+
+    assertThat(duplicatesAfterManyOthers(new Runs().rule(rule))).contains(1L);
+  }
+
+  @Test
+  void aFaultInterruptsWhatEndsAtItsInstantWhateverTheSizeOfABatch() {
+    FaultTimes faults = new FaultTimes();
+    LedgerTotals totals = new LedgerTotals(new Period(0, 10 * SECOND, SECOND), faults);
+    BatchingCounter counter = new BatchingCounter(totals::add);
+    Record request = new Stage.Note("request");
+    Outcome<Object> timeout = new Outcome.Unknown<>();
+    for (int id = 0; id < 2000; id++) {
+      counter.ended(new Operation(id, NodeId.of("c1"), id, request, timeout, 0, 0, SECOND), true);
+    }
+    faults.began(SECOND);
+    counter.flush();
+
+    assertThat(totals.breakdown(10 * SECOND, SECOND, List.of()).disruptions().buckets())
+        .singleElement()
+        .satisfies(bucket -> assertThat(bucket.interrupted()).isEqualTo(2000));
+  }
+}
