@@ -1,5 +1,6 @@
 package dev.faultline.scenario;
 
+import dev.faultline.scenario.form.RenamedKeys;
 import dev.faultline.scenario.form.Value;
 import dev.faultline.scenario.tree.Tree;
 import dev.faultline.scenario.tree.Tree.Entry;
@@ -125,14 +126,15 @@ final class Abbreviation {
     RecordShape shape = RecordShape.of(present.getClass());
     List<Entry> entries = new ArrayList<>();
     for (int i : shape.differing(present, usual)) {
+      String key = RenamedKeys.of(present.getClass()).current(shape.key(i));
       written
-          .find(shape.key(i))
+          .find(key)
           .map(Entry::value)
           .map(full ->
               shape
                   .inSection(present, usual, i, (inner, defaults) -> nested(full, inner, defaults))
                   .orElse(full))
-          .ifPresent(brief -> entries.add(Tree.entry(shape.key(i), brief)));
+          .ifPresent(brief -> entries.add(Tree.entry(key, brief)));
     }
     return Tree.mapping(entries);
   }

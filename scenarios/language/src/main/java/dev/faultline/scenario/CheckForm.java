@@ -4,6 +4,7 @@ import dev.faultline.check.Validation;
 import dev.faultline.scenario.form.Form;
 import dev.faultline.scenario.form.Forms;
 import dev.faultline.scenario.form.OneOfForm;
+import dev.faultline.scenario.form.RenamedKeys;
 import dev.faultline.scenario.form.Schemas;
 import dev.faultline.scenario.form.Value;
 import dev.faultline.scenario.tree.Spelling;
@@ -19,6 +20,8 @@ import tools.jackson.databind.node.ObjectNode;
  * or a limit for something measured.
  */
 final class CheckForm implements Form<Check> {
+  private static final RenamedKeys RENAMED = RenamedKeys.of(Check.class);
+
   private final Judged judged;
   private final OneOfForm<Validation> limits;
 
@@ -44,7 +47,7 @@ final class CheckForm implements Form<Check> {
   @Override
   public Check read(Value value) {
     return value.tree() instanceof Mapping
-        ? new Check.Limit(limits.read(value))
+        ? new Check.Limit(limits.read(RENAMED.normalize(value)))
         : named(value, Forms.TEXT.read(value));
   }
 
@@ -81,6 +84,8 @@ final class CheckForm implements Form<Check> {
   @Override
   public ObjectNode schema(Schemas schemas) {
     return schemas.anyOf(
-        List.of(schemas.text("^[a-z][A-Za-z0-9-]*(/[A-Za-z0-9-]+)?$"), limits.schema(schemas)));
+        List.of(
+            schemas.text("^[a-z][A-Za-z0-9-]*(/[A-Za-z0-9-]+)?$"),
+            RENAMED.addTo(limits.schema(schemas))));
   }
 }

@@ -32,7 +32,8 @@ record FuzzConfigForm(Optional<RecordForm<?>> settings)
     Keys keys = known.keys(value);
     SortedMap<String, Possible<?>> possible = new TreeMap<>();
     for (String name : known.names()) {
-      keys.read(name, form(name)).ifPresent(values -> possible.put(name, values));
+      keys.read(name, form(name))
+          .ifPresent(values -> possible.put(known.renamed().former(name), values));
     }
     return possible;
   }
@@ -40,7 +41,10 @@ record FuzzConfigForm(Optional<RecordForm<?>> settings)
   @Override
   public Tree write(SortedMap<String, Possible<?>> value) {
     List<Entry> entries = new ArrayList<>();
-    value.forEach((name, values) -> entries.add(Tree.entry(name, write(form(name), values))));
+    value.forEach((component, values) -> {
+      String name = settings.orElseThrow().renamed().current(component);
+      entries.add(Tree.entry(name, write(form(name), values)));
+    });
     return Tree.mapping(entries);
   }
 

@@ -3,6 +3,7 @@ package dev.faultline.scenario;
 import dev.faultline.check.Invariant;
 import dev.faultline.scenario.fault.FaultKind;
 import dev.faultline.scenario.form.Forms;
+import dev.faultline.scenario.form.RenamedKeys;
 import dev.faultline.scenario.form.Roster;
 import dev.faultline.scenario.tree.Tree;
 import dev.faultline.scenario.tree.TreePrinter;
@@ -75,12 +76,13 @@ public final class Glossary {
     RecordComponent[] components = defaults.getClass().getRecordComponents();
     List<Setting> settings = new ArrayList<>();
     for (int i = 0; i < components.length; i++) {
-      String name = prefix + shape.key(i);
+      String key = RenamedKeys.of(defaults.getClass()).current(shape.key(i));
+      String name = prefix + key;
       About about = components[i].getAnnotation(About.class);
       Optional<Record> section = shape.section(defaults, i);
       Optional<String> usual =
           written
-              .find(shape.key(i))
+              .find(key)
               .map(entry -> section.isPresent() ? "{}" : TreePrinter.inLine(entry.value()));
       settings.add(new Setting(name, usual, about == null ? "" : about.value()));
       shape

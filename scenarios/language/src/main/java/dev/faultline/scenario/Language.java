@@ -168,7 +168,7 @@ final class Language {
         .leftOut("semantics")
         .with("seed", Forms.SEED)
         .orElse("seed", 1L)
-        .with("chance", chance())
+        .with("randomness", chance())
         .with("duration", Forms.LENGTH)
         .orElse("duration", USUAL_LENGTH)
         .with("system", system)

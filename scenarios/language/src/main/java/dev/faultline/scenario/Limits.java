@@ -43,7 +43,7 @@ final class Limits {
             check -> ScopedThreshold.unscoped(check) instanceof LatencyThreshold,
             new LatencyForm())
         .or("outcomes", OutcomeThreshold.class, new OutcomesForm())
-        .or("level", LevelThreshold.class, new LevelForm())
+        .or("gauge", LevelThreshold.class, new LevelForm())
         .or(
             "messagesPerOperation",
             MessagesPerOperation.class,

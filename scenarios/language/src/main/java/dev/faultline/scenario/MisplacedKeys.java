@@ -2,6 +2,7 @@ package dev.faultline.scenario;
 
 import dev.faultline.scenario.form.Forms;
 import dev.faultline.scenario.form.RecordForm;
+import dev.faultline.scenario.form.RenamedKeys;
 import dev.faultline.scenario.form.Value;
 import dev.faultline.scenario.form.Words;
 import dev.faultline.scenario.tree.InputException;
@@ -12,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** Tells where a key belongs that was written into another section. */
@@ -24,8 +26,10 @@ final class MisplacedKeys {
   /** The keys of each section, by what their paths begin with. */
   private final SequencedMap<String, List<String>> sections = new LinkedHashMap<>();
 
+  private final Map<String, RenamedKeys> renamed = new TreeMap<>();
+
   private MisplacedKeys(Optional<Record> config, Forms forms) {
-    sections.put("", forms.record(Scenario.class).names());
+    add("", forms.record(Scenario.class), MOST_DEPTH);
     sections.put("system.", SystemForm.KNOWN);
     config.ifPresent(own -> add(CONFIG, forms.record(own.getClass()), 0));
     sections.put("workload.", forms.record(WorkloadSection.class).names());
@@ -35,6 +39,7 @@ final class MisplacedKeys {
 
   private void add(String section, RecordForm<?> form, int depth) {
     sections.put(section, form.names());
+    renamed.put(section, form.renamed());
     if (depth < MOST_DEPTH) {
       for (String key : form.names()) {
         form.section(key).ifPresent(inner -> add(section + key + ".", inner, depth + 1));
@@ -56,7 +61,7 @@ final class MisplacedKeys {
       return;
     }
     for (Tree.Entry entry : mapping.entries()) {
-      if (known.contains(entry.key())) {
+      if (known.contains(current(section, entry.key()))) {
         check(section + entry.key() + ".", entry.value());
       } else {
         advice(section, entry.key(), known)
@@ -68,12 +73,22 @@ final class MisplacedKeys {
     }
   }
 
+  private String current(String section, String key) {
+    RenamedKeys keys = renamed.get(section);
+    return keys == null ? key : keys.current(key);
+  }
+
   private Optional<String> advice(String section, String key, List<String> known) {
     String hint = Spelling.hint(key, known);
     List<String> homes =
         sections.entrySet().stream()
-            .filter(other -> mayBeMeant(other.getKey(), section) && other.getValue().contains(key))
-            .map(other -> other.getKey().isEmpty() ? "the top level" : other.getKey() + key)
+            .filter(other ->
+                mayBeMeant(other.getKey(), section)
+                    && other.getValue().contains(current(other.getKey(), key)))
+            .map(other ->
+                other.getKey().isEmpty()
+                    ? "the top level"
+                    : other.getKey() + current(other.getKey(), key))
             .toList();
     if (!homes.isEmpty()) {
       return Optional.of(" here, it belongs at " + Words.either(homes) + hint);

@@ -1,6 +1,7 @@
 package dev.faultline.scenario;
 
 import dev.faultline.check.Validation;
+import dev.faultline.scenario.form.RenamedKeys;
 import dev.faultline.scenario.form.Value;
 import dev.faultline.scenario.form.Words;
 import dev.faultline.scenario.tree.InputException;
@@ -51,7 +52,7 @@ public record ProtocolChange(List<String> overrides, List<String> dropped) {
     try {
       tree = ScenarioLoader.tree(file.toString(), SourceText.read(file));
       for (String setting : settings) {
-        tree = Overrides.apply(setting, tree);
+        tree = ScenarioLoader.override(setting, tree, protocols);
       }
       for (String setting : variant) {
         tree = setting.startsWith(PROTOCOL) ? Overrides.apply(setting, tree) : tree;
@@ -82,13 +83,16 @@ public record ProtocolChange(List<String> overrides, List<String> dropped) {
     List<String> dropped = new ArrayList<>();
     String first = original.system().protocol();
     List<String> changed = changedKeys(original, protocols);
-    for (String key : written) {
-      String path = CONFIG + "." + key;
+    RenamedKeys renamed = renamed(first, protocols);
+    for (String spelling : written) {
+      String key = renamed.former(spelling);
+      String path = CONFIG + "." + spelling;
       if (!sharedKeys(first, protocols).contains(key)) {
         overrides.add(path + "=null");
         // A stored scenario spells out every default; the user chose only what differs.
         boolean chosen = !original.isStored() || changed.contains(key);
-        if (chosen && !sets(variant, path) && !sets(variant, CONFIG)) {
+        String alias = CONFIG + "." + renamed.alias(spelling).orElse(spelling);
+        if (chosen && !sets(variant, path) && !sets(variant, alias) && !sets(variant, CONFIG)) {
           dropped.add(path);
         }
       } else if (!changed.contains(key) && !sharedKeys(other, protocols).contains(key)) {
@@ -139,8 +143,7 @@ public record ProtocolChange(List<String> overrides, List<String> dropped) {
       return;
     }
     List<String> left = new ArrayList<>(configKeys(root));
-    left.retainAll(keys(earlier, protocols));
-    left.removeAll(keys(present.get(), protocols));
+    left.removeIf(key -> !hasKey(earlier, key, protocols) || hasKey(present.get(), key, protocols));
     if (!left.isEmpty()) {
       throw new InputException(
           inSystem(root, "protocol").orElseThrow().tree().place(),
@@ -150,7 +153,12 @@ public record ProtocolChange(List<String> overrides, List<String> dropped) {
 
   private static String refusal(
       String earlier, String present, List<String> left, Protocols protocols) {
-    List<String> shared = left.stream().filter(sharedKeys(earlier, protocols)::contains).toList();
+    RenamedKeys renamed = renamed(earlier, protocols);
+    List<String> shared =
+        left.stream()
+            .map(renamed::former)
+            .filter(sharedKeys(earlier, protocols)::contains)
+            .toList();
     if (shared.isEmpty()) {
       return present
           + " has no setting "
@@ -168,7 +176,7 @@ public record ProtocolChange(List<String> overrides, List<String> dropped) {
             .toList();
     return present
         + " cannot run the scenario's own "
-        + String.join(", ", shared)
+        + renamed.inMessage(String.join(", ", shared))
         + ": it has only its built-in ones. Expected "
         + Words.either(able)
         + ", or also set "
@@ -186,8 +194,14 @@ public record ProtocolChange(List<String> overrides, List<String> dropped) {
         : List.of();
   }
 
-  private static List<String> keys(String protocol, Protocols protocols) {
-    return components(protocol, protocols).map(RecordShape::key).toList();
+  private static boolean hasKey(String protocol, String key, Protocols protocols) {
+    return components(protocol, protocols)
+        .map(RecordShape::key)
+        .anyMatch(renamed(protocol, protocols).former(key)::equals);
+  }
+
+  private static RenamedKeys renamed(String protocol, Protocols protocols) {
+    return RenamedKeys.of(defaults(protocol, protocols).getClass());
   }
 
   private static List<String> sharedKeys(String protocol, Protocols protocols) {

@@ -1,6 +1,7 @@
 package dev.faultline.scenario;
 
 import dev.faultline.scenario.form.DataFiles;
+import dev.faultline.scenario.form.RenamedKeys;
 import dev.faultline.scenario.form.Value;
 import dev.faultline.scenario.tree.InputException;
 import dev.faultline.scenario.tree.LookAlikes;
@@ -8,6 +9,7 @@ import dev.faultline.scenario.tree.Overrides;
 import dev.faultline.scenario.tree.Place;
 import dev.faultline.scenario.tree.Tree;
 import dev.faultline.scenario.tree.TreeReader;
+import dev.faultline.simulation.Protocol;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
@@ -91,12 +93,32 @@ public final class ScenarioLoader {
                 new Place(source, 1, 1), "expected a scenario, got an empty document"));
   }
 
+  /** Applies an override, which may use either name of a renamed key. */
+  static Tree override(String override, Tree tree, Protocols protocols) {
+    Optional<Protocol<?>> protocol =
+        ProtocolChange.protocol(tree, protocols).map(protocols::require);
+    return Overrides.apply(override, tree, path -> alias(path, protocol));
+  }
+
+  /** Returns the other name of the last key of a path, if that key was renamed. */
+  static Optional<String> alias(List<String> path, Optional<Protocol<?>> protocol) {
+    Optional<Class<?>> owner =
+        switch (path.size() == 1 ? "" : path.getFirst()) {
+          case "" -> Optional.of(Scenario.class);
+          case "checks" -> path.size() == 3 ? Optional.of(Check.class) : Optional.empty();
+          case "system", "fuzz" ->
+              path.size() > 2 ? protocol.map(Object::getClass) : Optional.empty();
+          default -> Optional.empty();
+        };
+    return owner.flatMap(type -> RenamedKeys.of(type).alias(path.getLast()));
+  }
+
   private Tree overridden(Tree original, List<String> overrides) {
     Tree tree = original;
     Optional<String> replaced = Optional.empty();
     for (String override : overrides) {
       Optional<String> before = ProtocolChange.protocol(tree, protocols);
-      tree = Overrides.apply(override, tree);
+      tree = override(override, tree, protocols);
       if (!before.equals(ProtocolChange.protocol(tree, protocols))) {
         replaced = before;
       }

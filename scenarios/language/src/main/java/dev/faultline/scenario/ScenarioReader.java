@@ -6,6 +6,7 @@ import dev.faultline.scenario.form.Forms;
 import dev.faultline.scenario.form.GeographyForms;
 import dev.faultline.scenario.form.Keys;
 import dev.faultline.scenario.form.RecordForm;
+import dev.faultline.scenario.form.RenamedKeys;
 import dev.faultline.scenario.form.Roster;
 import dev.faultline.scenario.form.Value;
 import dev.faultline.scenario.tree.InputException;
@@ -125,7 +126,10 @@ final class ScenarioReader {
     }
     Preparation.refusal(scenario, protocols)
         .ifPresent(misfit -> {
-          throw root.refusal("system.config." + misfit.sentence());
+          throw root.refusal(
+              "system.config."
+                  + RenamedKeys.of(scenario.system().config().getClass())
+                      .inMessage(misfit.sentence()));
         });
   }
 

@@ -3,9 +3,11 @@ package dev.faultline.scenario;
 import dev.faultline.scenario.form.EnumForm;
 import dev.faultline.scenario.tree.Tree;
 import dev.faultline.scenario.tree.TreePrinter;
+import dev.faultline.simulation.Protocol;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Prints scenarios as YAML that reads back equal. */
 public final class ScenarioWriter {
@@ -49,6 +51,39 @@ public final class ScenarioWriter {
   /** A scenario about the same protocol and service that says nothing else. */
   public Scenario defaults(Scenario scenario) {
     return new Abbreviation(scenario, protocols).defaults();
+  }
+
+  /**
+   * Prints a scenario in full with the former names of renamed keys. Hashes that seed random draws
+   * use this text, so that renaming a key changes no draw.
+   */
+  public String printWithFormerKeys(Scenario scenario) {
+    Optional<Protocol<?>> protocol = protocols.find(scenario.system().protocol());
+    return TreePrinter.print((Tree.Mapping) withFormerKeys(tree(scenario), List.of(), protocol));
+  }
+
+  private static Tree withFormerKeys(Tree tree, List<String> path, Optional<Protocol<?>> protocol) {
+    return switch (tree) {
+      case Tree.Scalar scalar -> scalar;
+      case Tree.Sequence list ->
+          Tree.list(
+              list.items().stream()
+                  .map(item -> withFormerKeys(item, append(path, "[]"), protocol))
+                  .toList());
+      case Tree.Mapping mapping ->
+          Tree.mapping(
+              mapping.entries().stream()
+                  .map(entry -> {
+                    List<String> inner = append(path, entry.key());
+                    String key = ScenarioLoader.alias(inner, protocol).orElse(entry.key());
+                    return Tree.entry(key, withFormerKeys(entry.value(), inner, protocol));
+                  })
+                  .toList());
+    };
+  }
+
+  private static List<String> append(List<String> path, String step) {
+    return Stream.concat(path.stream(), Stream.of(step)).toList();
   }
 
   private Tree.Mapping tree(Scenario scenario) {

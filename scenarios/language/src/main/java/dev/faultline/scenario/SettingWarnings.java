@@ -1,5 +1,6 @@
 package dev.faultline.scenario;
 
+import dev.faultline.scenario.form.RenamedKeys;
 import dev.faultline.simulation.InactiveSetting;
 import dev.faultline.simulation.Misfit;
 import dev.faultline.simulation.Protocol;
@@ -42,7 +43,9 @@ public final class SettingWarnings {
         protocol.unsuitableDefaults(config, run).stream()
             .filter(misfit -> !stated.contains(misfit.setting()))
             .map(Misfit::sentence);
-    return Stream.concat(inactive, unsuitable).toList();
+    return Stream.concat(inactive, unsuitable)
+        .map(RenamedKeys.of(config.getClass())::inMessage)
+        .toList();
   }
 
   private static Optional<String> warning(

@@ -1,5 +1,6 @@
 package dev.faultline.scenario;
 
+import dev.faultline.scenario.form.RenamedKeys;
 import dev.faultline.scenario.tree.Tree;
 import dev.faultline.scenario.tree.Tree.Entry;
 import dev.faultline.scenario.tree.Tree.Mapping;
@@ -10,11 +11,10 @@ import java.util.List;
 import java.util.Map;
 
 /** Finds the settings that the author of a scenario wrote. */
-final class StatedSettings {
-  private StatedSettings() {}
+record StatedSettings(RenamedKeys renamed) {
 
   /** The paths of all values in a configuration: {@code phi.window}, {@code steps[1].undo}. */
-  static List<String> in(Tree config) {
+  List<String> in(Tree config) {
     return List.copyOf(values(config).keySet());
   }
 
@@ -22,7 +22,7 @@ final class StatedSettings {
    * The same, but of a configuration that spells out every default, as the program writes it, only
    * the values that differ.
    */
-  static List<String> chosenIn(Tree config, Tree defaults) {
+  List<String> chosenIn(Tree config, Tree defaults) {
     Map<String, String> written = values(config);
     Map<String, String> usual = values(defaults);
     if (sections(config).containsAll(sections(defaults))) {
@@ -31,25 +31,30 @@ final class StatedSettings {
     return List.copyOf(written.keySet());
   }
 
-  private static List<String> sections(Tree tree) {
+  private List<String> sections(Tree tree) {
     return tree instanceof Mapping mapping
-        ? mapping.entries().stream().map(Entry::key).toList()
+        ? mapping.entries().stream().map(Entry::key).map(renamed::former).toList()
         : List.of();
   }
 
-  private static Map<String, String> values(Tree config) {
+  private Map<String, String> values(Tree config) {
     Map<String, String> values = new LinkedHashMap<>();
     if (config instanceof Mapping mapping) {
-      mapping.entries().forEach(entry -> collect(entry.key(), entry.value(), values));
+      mapping
+          .entries()
+          .forEach(entry -> collect(renamed.former(entry.key()), entry.value(), values));
     }
     return values;
   }
 
-  private static void collect(String path, Tree tree, Map<String, String> to) {
+  private void collect(String path, Tree tree, Map<String, String> to) {
     switch (tree) {
       case Scalar scalar -> to.put(path, scalar.text());
       case Mapping mapping when !mapping.entries().isEmpty() ->
-          mapping.entries().forEach(entry -> collect(path + "." + entry.key(), entry.value(), to));
+          mapping
+              .entries()
+              .forEach(
+                  entry -> collect(path + "." + renamed.former(entry.key()), entry.value(), to));
       case Sequence list when !list.items().isEmpty() -> {
         for (int i = 0; i < list.items().size(); i++) {
           collect(path + "[" + i + "]", list.items().get(i), to);

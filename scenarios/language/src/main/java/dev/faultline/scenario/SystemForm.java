@@ -5,6 +5,7 @@ import dev.faultline.scenario.form.Form;
 import dev.faultline.scenario.form.Forms;
 import dev.faultline.scenario.form.Keys;
 import dev.faultline.scenario.form.RecordForm;
+import dev.faultline.scenario.form.RenamedKeys;
 import dev.faultline.scenario.form.Roster;
 import dev.faultline.scenario.form.Schemas;
 import dev.faultline.scenario.form.Value;
@@ -63,12 +64,13 @@ record SystemForm(Protocols protocols, Forms forms, Optional<Duration> roundTrip
     C defaults = NetworkPace.defaults(protocol, roundTrip);
     RecordForm<C> form = config(defaults, members);
     Optional<Tree> written = keys.get("config").map(Value::tree);
+    StatedSettings settings = new StatedSettings(form.renamed());
     C config =
         protocol.adaptDefaults(
             keys.read("config", form).orElse(defaults),
-            Set.copyOf(written.map(StatedSettings::in).orElse(List.of())));
+            Set.copyOf(written.map(settings::in).orElse(List.of())));
     List<String> stated =
-        written.map(tree -> StatedSettings.chosenIn(tree, form.write(defaults))).orElse(List.of());
+        written.map(tree -> settings.chosenIn(tree, form.write(defaults))).orElse(List.of());
     SystemSection system =
         new SystemSection(
             protocol.name(),
@@ -85,15 +87,20 @@ record SystemForm(Protocols protocols, Forms forms, Optional<Duration> roundTrip
 
   /** The system can be set up, before an upgrade and after. */
   private static void check(Protocol<?> protocol, SystemSection system, Keys keys) {
-    Value config = keys.get("config").orElse(keys.mapping());
-    Deployment<?> deployment = config.checked(() -> Preparation.checkedVersion(protocol, system));
+    RenamedKeys renamed = RenamedKeys.of(system.config().getClass());
+    Value config = keys.get("config").map(renamed::normalize).orElse(keys.mapping());
+    Deployment<?> deployment =
+        config.checked(() -> Preparation.checkedVersion(protocol, system), renamed::inMessage);
     if (deployment.administrator().isEmpty() && !system.spares().isEmpty()) {
       throw keys.get("spares")
           .orElseThrow()
           .error(protocol.name() + " takes no orders, so that no spare could ever be added");
     }
     keys.get("upgrade")
-        .ifPresent(upgrade -> upgrade.checked(() -> Preparation.checkedUpgrade(protocol, system)));
+        .map(renamed::normalize)
+        .ifPresent(upgrade ->
+            upgrade.checked(
+                () -> Preparation.checkedUpgrade(protocol, system), renamed::inMessage));
   }
 
   @Override

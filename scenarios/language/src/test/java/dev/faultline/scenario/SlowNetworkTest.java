@@ -139,7 +139,7 @@ class SlowNetworkTest {
                 + " clients ask another server before the first can answer");
     assertThat(warnings(read("system: { protocol: paxos, config: { patience: 25ms } }\n" + SLOW)))
         .containsExactly(
-            "a round trip takes 200ms, patience is at most 200ms: no ballot can succeed");
+            "a round trip takes 200ms, timeout is at most 200ms: no ballot can succeed");
   }
 
   @ParameterizedTest
@@ -156,7 +156,7 @@ class SlowNetworkTest {
   void impatientCoordinators(String protocol, String consequence) {
     String system = "system: { protocol: " + protocol + ", nodes: 5";
     assertThat(warnings(read(system + ", config: { patience: 200ms } }\n" + SLOW)))
-        .containsExactly("a round trip takes 200ms, patience is at most 200ms: " + consequence);
+        .containsExactly("a round trip takes 200ms, timeout is at most 200ms: " + consequence);
     assertThat(warnings(read(system + " }\n" + SLOW))).isEmpty();
   }
 

@@ -7,7 +7,9 @@ import dev.faultline.network.LinkClass;
 import dev.faultline.network.LinkSettings;
 import dev.faultline.network.NetworkSettings;
 import dev.faultline.network.RoundTrips;
+import dev.faultline.scenario.form.RenamedKeys;
 import dev.faultline.simulation.Deployment;
+import dev.faultline.simulation.GuardedDeployment;
 import dev.faultline.simulation.Misfit;
 import dev.faultline.simulation.RunSettings;
 import dev.faultline.simulation.Timeout;
@@ -42,11 +44,14 @@ public final class NetworkOutlook {
    */
   public static List<String> warnings(RunSettings settings, Deployment<?> deployment) {
     NetworkOutlook outlook = new NetworkOutlook(settings);
+    RenamedKeys renamed = RenamedKeys.of(GuardedDeployment.typeOf(deployment));
     return Stream.of(
             outlook.implausibleDistance().stream(),
             outlook.ignoredByTcp(),
-            deployment.timeouts().stream().flatMap(timeout -> outlook.warning(timeout).stream()),
-            deployment.misfits(settings).stream().map(Misfit::sentence))
+            deployment.timeouts().stream()
+                .flatMap(timeout -> outlook.warning(timeout).stream())
+                .map(renamed::inMessage),
+            deployment.misfits(settings).stream().map(Misfit::sentence).map(renamed::inMessage))
         .flatMap(all -> all)
         .toList();
   }

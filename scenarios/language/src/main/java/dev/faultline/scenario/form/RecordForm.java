@@ -32,6 +32,7 @@ import tools.jackson.databind.node.ObjectNode;
 public final class RecordForm<R extends Record> implements Form<R> {
   private final Class<R> type;
   private final Forms forms;
+  private final RenamedKeys renamed;
   private final Map<String, Form<?>> special = new TreeMap<>();
   private final Map<String, Object> defaults = new TreeMap<>();
   private final Set<String> leftOut = new TreeSet<>();
@@ -39,6 +40,17 @@ public final class RecordForm<R extends Record> implements Form<R> {
   RecordForm(Class<R> type, Forms forms) {
     this.type = type;
     this.forms = forms;
+    this.renamed = RenamedKeys.of(type);
+  }
+
+  /** Returns the documented key of a component. */
+  String key(RecordComponent component) {
+    return renamed.current(RecordShape.key(component));
+  }
+
+  /** Returns the keys of the record that have two names. */
+  public RenamedKeys renamed() {
+    return renamed;
   }
 
   /** Each component that is left out has the value that it has in this record. */
@@ -46,7 +58,7 @@ public final class RecordForm<R extends Record> implements Form<R> {
     for (RecordComponent component : type.getRecordComponents()) {
       Object value = get(component, record);
       if (!(value instanceof Optional<?> optional && optional.isEmpty())) {
-        defaults.put(RecordShape.key(component), value);
+        defaults.put(key(component), value);
       }
     }
     return this;
@@ -77,7 +89,7 @@ public final class RecordForm<R extends Record> implements Form<R> {
 
   /** The keys of a mapping that is to be read; all are known. */
   public Keys keys(Value value) {
-    return Keys.of(value, names(), this);
+    return Keys.of(renamed.normalize(value), names(), this);
   }
 
   @Override
@@ -87,11 +99,11 @@ public final class RecordForm<R extends Record> implements Form<R> {
     for (RecordComponent component : type.getRecordComponents()) {
       components.add(read(component, keys));
     }
-    return value.checked(() -> make(components.toArray()));
+    return keys.mapping().checked(() -> make(components.toArray()), renamed::inMessage);
   }
 
   private Object read(RecordComponent component, Keys keys) {
-    String key = RecordShape.key(component);
+    String key = key(component);
     Form<Object> form = form(component);
     Optional<Object> given = keys.read(key, form);
     Object otherwise = defaults.get(key);
@@ -116,7 +128,7 @@ public final class RecordForm<R extends Record> implements Form<R> {
     for (RecordComponent component : type.getRecordComponents()) {
       Object value = get(component, record);
       Object given = isSection(component) ? value : held(value);
-      String key = RecordShape.key(component);
+      String key = key(component);
       if (given != null && !(List.of().equals(value) && isEmptyAnyway(key))) {
         entries.add(Tree.entry(key, form(component).write(given)));
       }
@@ -171,20 +183,20 @@ public final class RecordForm<R extends Record> implements Form<R> {
 
   private RecordComponent component(String key) {
     return Arrays.stream(type.getRecordComponents())
-        .filter(component -> RecordShape.key(component).equals(key))
+        .filter(component -> key(component).equals(key))
         .findFirst()
         .orElseThrow();
   }
 
   /** The keys of all components, in order. */
   public List<String> names() {
-    return Arrays.stream(type.getRecordComponents()).map(RecordShape::key).toList();
+    return Arrays.stream(type.getRecordComponents()).map(this::key).toList();
   }
 
   // A component's form reads and writes values of the component's type.
   @SuppressWarnings("unchecked")
   private Form<Object> form(RecordComponent component) {
-    Form<?> own = special.get(RecordShape.key(component));
+    Form<?> own = special.get(key(component));
     return (Form<Object>) (own != null ? own : usualForm(component));
   }
 
@@ -194,14 +206,14 @@ public final class RecordForm<R extends Record> implements Form<R> {
       return form;
     }
     RecordForm<?> keys =
-        held(defaults.get(RecordShape.key(component))) instanceof Record inherited
+        held(defaults.get(key(component))) instanceof Record inherited
             ? forms.record(inherited)
             : (RecordForm<?>) form;
     return isOptional(component) ? new SectionForm<>(keys) : keys;
   }
 
   private boolean isSection(RecordComponent component) {
-    return !special.containsKey(RecordShape.key(component))
+    return !special.containsKey(key(component))
         && valueType(component) instanceof Class<?> held
         && held.isRecord()
         && RecordShape.defaults(held).isPresent()

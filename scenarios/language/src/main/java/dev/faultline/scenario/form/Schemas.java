@@ -12,7 +12,6 @@ import com.github.victools.jsonschema.generator.SchemaVersion;
 import dev.faultline.scenario.tree.Tree;
 import dev.faultline.scenario.tree.Tree.Scalar;
 import dev.faultline.values.About;
-import dev.faultline.values.RecordShape;
 import java.math.BigDecimal;
 import java.util.Arrays;
 import java.util.Collection;
@@ -59,7 +58,7 @@ public final class Schemas {
     config
         .forFields()
         .withCustomDefinitionProvider((field, context) -> component(field))
-        .withPropertyNameOverrideResolver(Schemas::key)
+        .withPropertyNameOverrideResolver(this::key)
         .withRequiredCheck(field -> form(field).isRequired(key(field)));
     records = new SchemaGenerator(config.build()).buildMultipleSchemaDefinitions();
   }
@@ -100,6 +99,7 @@ public final class Schemas {
         .properties()
         .forEach(entry -> sorted.put(entry.getKey(), entry.getValue()));
     sorted.forEach(definitions::set);
+    forms.forEach((type, form) -> form.renamed().addTo(definitions.withObjectProperty(name(type))));
     return definitions;
   }
 
@@ -215,10 +215,10 @@ public final class Schemas {
         });
   }
 
-  private static String key(FieldScope field) {
+  private String key(FieldScope field) {
     return Arrays.stream(field.getDeclaringType().getErasedType().getRecordComponents())
         .filter(component -> component.getName().equals(field.getDeclaredName()))
-        .map(RecordShape::key)
+        .map(form(field)::key)
         .findFirst()
         .orElseThrow();
   }

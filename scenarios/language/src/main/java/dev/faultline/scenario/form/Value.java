@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 
 /**
@@ -48,15 +49,20 @@ public record Value(Tree tree, String path, Optional<DataFiles> files) {
    * colon, {@code steps[1].undo: …}, as far as the path leads.
    */
   public <T> T checked(Supplier<T> made) {
+    return checked(made, UnaryOperator.identity());
+  }
+
+  /** Like {@link #checked(Supplier)}, but rewords the message first. */
+  public <T> T checked(Supplier<T> made, UnaryOperator<String> reword) {
     try {
       return made.get();
     } catch (UnknownWordException e) {
       String hint = Spelling.hint(e.word(), e.known());
       throw refusal(
-          e.getMessage()
+          reword.apply(String.valueOf(e.getMessage()))
               + (hint.isEmpty() ? e.advice().map(advice -> "; " + advice).orElse("") : hint));
     } catch (IllegalArgumentException e) {
-      throw refusal(String.valueOf(e.getMessage()));
+      throw refusal(reword.apply(String.valueOf(e.getMessage())));
     }
   }
 

@@ -8,6 +8,7 @@ import dev.faultline.scenario.tree.Tree.Sequence;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -22,11 +23,17 @@ public final class Overrides {
   private final Place place;
   private final List<String> steps;
   private final Tree value;
+  private final Function<List<String>, Optional<String>> aliases;
 
-  private Overrides(Place place, List<String> steps, Tree value) {
+  private Overrides(
+      Place place,
+      List<String> steps,
+      Tree value,
+      Function<List<String>, Optional<String>> aliases) {
     this.place = place;
     this.steps = steps;
     this.value = value;
+    this.aliases = aliases;
   }
 
   /**
@@ -36,6 +43,16 @@ public final class Overrides {
    * @throws InputException when it has another form or its path leads nowhere
    */
   public static Tree apply(String override, Tree tree) {
+    return apply(override, tree, path -> Optional.empty());
+  }
+
+  /**
+   * Replaces a part of a tree, which may have a key under another name than the override.
+   *
+   * @param aliases returns the other name of the last key of a path, if it has one
+   */
+  public static Tree apply(
+      String override, Tree tree, Function<List<String>, Optional<String>> aliases) {
     Place place = Place.whole(OPTION + override);
     int equals = override.indexOf('=');
     List<String> steps = TreePath.steps(override.substring(0, Math.max(equals, 0)));
@@ -46,7 +63,7 @@ public final class Overrides {
         TreeReader.option(place.origin(), override.substring(equals + 1))
             .orElseThrow(
                 () -> new InputException(place, "expected a value after '=', or null for none"));
-    return new Overrides(place, steps, value).descend(tree, 0);
+    return new Overrides(place, steps, value, aliases).descend(tree, 0);
   }
 
   private Tree descend(Tree tree, int step) {
@@ -56,7 +73,7 @@ public final class Overrides {
     String name = steps.get(step);
     return switch (tree) {
       case Sequence sequence when name.startsWith("[") -> inItem(sequence, step);
-      case Mapping mapping when !name.startsWith("[") -> inKey(mapping, step);
+      case Mapping mapping when !name.startsWith("[") -> inKey(respelled(mapping, step), step);
       case Scalar scalar when !name.startsWith("[") && opens(scalar) ->
           isRemoval() ? scalar : inKey(new Mapping(List.of(), place), step);
       case Scalar scalar -> throw nowhere(step, "is " + scalar.description());
@@ -86,6 +103,26 @@ public final class Overrides {
       items.set(index, descend(items.get(index), step + 1));
     }
     return new Sequence(items, sequence.place());
+  }
+
+  /**
+   * Renames an entry that has the other name of a step's key. An entry that an earlier override set
+   * is left for the reader to refuse: a sweep would otherwise vary one setting along two axes.
+   */
+  private Mapping respelled(Mapping mapping, int step) {
+    String key = steps.get(step);
+    Optional<Entry> alias =
+        aliases
+            .apply(steps.subList(0, step + 1))
+            .flatMap(mapping::find)
+            .filter(entry -> isRemoval() || !entry.place().origin().startsWith(OPTION));
+    if (alias.isEmpty() || mapping.find(key).isPresent()) {
+      return mapping;
+    }
+    List<Entry> entries = new ArrayList<>(mapping.entries());
+    entries.set(
+        entries.indexOf(alias.get()), new Entry(key, alias.get().value(), alias.get().place()));
+    return new Mapping(entries, mapping.place());
   }
 
   private Tree inKey(Mapping mapping, int step) {
