@@ -15,8 +15,8 @@ import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Does for programs on the ordinary class path, such as those of tests, what {@link WatchingLoader}
- * does for others. The JVM starts it: {@code java -javaagent:scenarios.jar}.
+ * A Java agent that instruments classes on the ordinary class path, such as in tests, as {@link
+ * WatchingLoader} does for others. Start it with {@code java -javaagent:scenarios.jar}.
  */
 @API(status = API.Status.STABLE)
 public final class Agent implements ClassFileTransformer {
@@ -24,7 +24,7 @@ public final class Agent implements ClassFileTransformer {
 
   private static final String OPTION = "-javaagent:";
 
-  /** Set in a JVM that has the agent. */
+  /** The system property that is set in a JVM that runs the agent. */
   private static final String PROPERTY = "faultline.agent";
 
   private final Instrumentation jvm;
@@ -39,17 +39,17 @@ public final class Agent implements ClassFileTransformer {
     jvm.addTransformer(new Agent(jvm));
   }
 
-  /** The options by which another JVM has the agent as well; none when this one does without. */
+  /** Returns the options that start the agent in another JVM; empty if this JVM lacks it. */
   public static List<String> options() {
     return Boolean.getBoolean(PROPERTY)
         ? ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
-            .filter(Agent::startsUs)
+            .filter(Agent::startsThisAgent)
             .map(option -> OPTION + Path.of(jar(option)).toAbsolutePath())
             .toList()
         : List.of();
   }
 
-  private static boolean startsUs(String option) {
+  private static boolean startsThisAgent(String option) {
     if (!option.startsWith(OPTION)) {
       return false;
     }
@@ -62,7 +62,7 @@ public final class Agent implements ClassFileTransformer {
     }
   }
 
-  /** The option may go on with those of the agent itself. */
+  /** Returns the jar's path, without any {@code =options} for the agent. */
   private static String jar(String option) {
     return option.substring(OPTION.length()).replaceFirst("=.*", "");
   }
@@ -75,7 +75,7 @@ public final class Agent implements ClassFileTransformer {
       @Nullable Class<?> redefined,
       @Nullable ProtectionDomain origin,
       byte[] classFile) {
-    if (!seesUs(loader) || className == null || isOurs(className)) {
+    if (!canSeeFaultline(loader) || className == null || isOurs(className)) {
       return null;
     }
     byte[] rewritten = Rewriter.rewritten(classFile);
@@ -89,10 +89,8 @@ public final class Agent implements ClassFileTransformer {
     return rewritten;
   }
 
-  /**
-   * Classes of the JDK and of programs beside this one do not; other loaders rewrite by themselves.
-   */
-  private static boolean seesUs(@Nullable ClassLoader loader) {
+  /** Excludes loaders that cannot see Faultline, such as the JDK's, and those that rewrite. */
+  private static boolean canSeeFaultline(@Nullable ClassLoader loader) {
     ClassLoader each = loader;
     while (each != null && each != OURS) {
       each = each.getParent();

@@ -13,34 +13,31 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.random.RandomGenerator;
 import java.util.stream.BaseStream;
 
-/**
- * What rewritten classes call where they call the JDK: see {@link Rewriter}. Of no use to anybody
- * else.
- */
+/** The hooks that classes call once {@link Rewriter} has instrumented them; not for other use. */
 public final class Outside {
   private Outside() {}
 
-  /** A method that reads the clock is called next. */
+  /** Called before a method that reads the real clock. */
   public static void clock(String call) {
-    RunThread.leaves(Exit.CLOCK, call);
+    RunThread.reportCall(Nondeterminism.CLOCK, call);
   }
 
-  /** A method that draws chance is called next. */
+  /** Called before a method that uses unseeded randomness. */
   public static void chance(String call) {
-    RunThread.leaves(Exit.CHANCE, call);
+    RunThread.reportCall(Nondeterminism.RANDOMNESS, call);
   }
 
-  /** A method that starts a thread, or hands work to one, is called next. */
+  /** Called before a method that starts a thread, or submits work to one. */
   public static void thread(String call) {
-    RunThread.leaves(Exit.THREAD, call);
+    RunThread.reportCall(Nondeterminism.THREAD, call);
   }
 
-  /** A method that sleeps is called next. */
+  /** Called before a method that sleeps. */
   public static void sleep(String call) {
-    RunThread.leaves(Exit.SLEEP, call);
+    RunThread.reportCall(Nondeterminism.SLEEP, call);
   }
 
-  /** A method is called next that starts a thread or uses another one, if it is the JDK's. */
+  /** Called before a method that uses another thread if its receiver is a JDK thread or pool. */
   public static void receiver(Object receiver, String call) {
     if (receiver instanceof Thread
         || receiver instanceof ForkJoinTask
@@ -50,43 +47,43 @@ public final class Outside {
     }
   }
 
-  /** A method is called next that gives a future a time limit. One that is done needs none. */
+  /** Called before a method that sets a future's timeout; a completed future is ignored. */
   public static void deadline(Object future, String call) {
     if (future instanceof CompletableFuture<?> open && !open.isDone()) {
       receiver(future, call);
     }
   }
 
-  /** Executors of others may run tasks as they like, in handlers for instance. */
+  /** Matches only JDK pools, because custom executors may run tasks inside handlers. */
   private static boolean isPool(Object executor) {
     return executor instanceof ThreadPoolExecutor
         || executor instanceof ForkJoinPool
-        // The default of futures on a machine with one processor.
+        // The default executor of CompletableFuture on a single-processor machine.
         || (executor instanceof Executor
             && executor.getClass().getName().endsWith(".CompletableFuture$ThreadPerTaskExecutor"));
   }
 
-  /** A clock that tells when it is read. */
+  /** Returns a clock that reports each read. */
   public static Clock watched(Clock real) {
     return new WatchedClock(real);
   }
 
-  /** A clock that tells when it is read. */
+  /** Returns a clock that reports each read. */
   public static InstantSource watched(InstantSource real) {
     return new WatchedClock(Clock.systemUTC());
   }
 
-  /** A generator that tells when it is drawn from. */
+  /** Returns a generator that reports each draw. */
   public static SecureRandom watched(SecureRandom real) {
     return new WatchedSecureRandom(real);
   }
 
-  /** In a handler no stream uses other threads: it does the same, one after the other. */
+  /** Makes a stream sequential inside a handler, so that it uses no other threads. */
   public static BaseStream<?, ?> watched(BaseStream<?, ?> stream) {
     return RunThread.random() == null ? stream : stream.sequential();
   }
 
-  /** In a handler the seed decides the order. */
+  /** Shuffles a list; inside a handler, the run's seed determines the order. */
   public static void shuffle(List<?> list) {
     RandomGenerator chance = RunThread.random();
     if (chance == null) {

@@ -10,23 +10,20 @@ import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 
 /**
- * Rewrites a class so that {@link Outside} is told of its calls into the JDK that lead out of a
- * simulation. What it does stays the same, and so do its lines.
+ * Instruments a class so that it reports nondeterministic JDK calls to {@link Outside}. Its
+ * behavior and line numbers do not change.
  */
 final class Rewriter extends ClassVisitor {
   private final String parent;
-  private final Bridges bridges;
+  private final BridgeMethods bridges;
 
   private Rewriter(ClassReader source, ClassVisitor next) {
     super(Opcodes.ASM9, next);
     this.parent = source.getSuperName();
-    this.bridges = new Bridges(source);
+    this.bridges = new BridgeMethods(source);
   }
 
-  /**
-   * A class file as it is to be loaded: the same when nothing in it leads outside, or when it has
-   * no room for what would be added.
-   */
+  /** Returns the instrumented class; the same array if it has no such calls or would overflow. */
   static byte[] rewritten(byte[] classFile) {
     ClassReader source;
     try {
@@ -34,7 +31,7 @@ final class Rewriter extends ClassVisitor {
     } catch (IllegalArgumentException newerThanWeKnow) {
       return classFile;
     }
-    if (!leadsOutside(source)) {
+    if (!hasNondeterministicCalls(source)) {
       return classFile;
     }
     ClassWriter result = new ClassWriter(source, ClassWriter.COMPUTE_MAXS);
@@ -46,18 +43,18 @@ final class Rewriter extends ClassVisitor {
     }
   }
 
-  /** Few classes do: their constants tell, without a look at the code. */
-  private static boolean leadsOutside(ClassReader source) {
+  /** Scans only the constant pool, which is fast and rules out most classes. */
+  private static boolean hasNondeterministicCalls(ClassReader source) {
     char[] buffer = new char[source.getMaxStringLength()];
     for (int i = 1; i < source.getItemCount(); i++) {
       int item = source.getItem(i);
       if (item > 0 && isMethod(source.readByte(item - 1))) {
         int name = source.getItem(source.readUnsignedShort(item + 2));
-        if (Treatment.of(
+        if (RewriteAction.of(
                 source.readClass(item, buffer),
                 source.readUTF8(name, buffer),
                 source.readUTF8(name + 2, buffer))
-            != Treatment.NONE) {
+            != RewriteAction.NONE) {
           return true;
         }
       }
@@ -65,12 +62,12 @@ final class Rewriter extends ClassVisitor {
     return false;
   }
 
-  /** Of the kinds of constants, the methods of classes and of interfaces. */
+  /** Returns whether a constant-pool tag is Methodref or InterfaceMethodref. */
   private static boolean isMethod(int tag) {
     return tag == 10 || tag == 11;
   }
 
-  /** A generator of the program's own has ours above it. */
+  /** Makes a subclass of Random extend {@link WatchedRandom} instead. */
   @Override
   public void visit(
       int version,
@@ -79,7 +76,7 @@ final class Rewriter extends ClassVisitor {
       @Nullable String signature,
       @Nullable String superName,
       String @Nullable [] interfaces) {
-    String above = Calls.RANDOM.equals(superName) ? Calls.WATCHED_RANDOM : superName;
+    String above = CallRewriter.RANDOM.equals(superName) ? CallRewriter.WATCHED_RANDOM : superName;
     super.visit(version, access, name, signature, above, interfaces);
   }
 
@@ -90,7 +87,7 @@ final class Rewriter extends ClassVisitor {
       String descriptor,
       @Nullable String signature,
       String @Nullable [] exceptions) {
-    return new Calls(
+    return new CallRewriter(
         super.visitMethod(access, name, descriptor, signature, exceptions), parent, bridges);
   }
 

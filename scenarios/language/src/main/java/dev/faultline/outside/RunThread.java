@@ -9,27 +9,27 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A thread of this JVM, as the one of a run. What a handler does there that leads out of the
- * simulation is found where it happens, in every run alike, before a race can begin.
+ * Tracks the thread that executes a run. A nondeterministic call in a handler is detected where it
+ * happens, identically in every run, and before a race can begin.
  */
 public final class RunThread implements OwnThread {
   /**
-   * The run that the present thread is in. Static, because the JDK and rewritten classes have
-   * nothing else to ask; it is set for as long as code of the run is on the stack. A new thread
-   * asks for what it inherits from the one that makes it.
+   * The run that the current thread executes, set while its code is on the stack. It is static
+   * because the JDK and rewritten classes have no other way to reach it, and inheritable because
+   * {@code childValue} reveals the creation of a thread.
    */
   private static final InheritableThreadLocal<@Nullable RunThread> CURRENT =
       new InheritableThreadLocal<>() {
         @Override
         protected @Nullable RunThread childValue(@Nullable RunThread run) {
           if (run != null) {
-            run.makesThread();
+            run.onThreadCreated();
           }
           return null;
         }
       };
 
-  /** A class of the system that is run. */
+  /** A class of the system under test. */
   private final Class<?> program;
 
   private @Nullable Witness witness;
@@ -37,7 +37,7 @@ public final class RunThread implements OwnThread {
   private volatile @Nullable IllegalStateException trespass;
 
   /**
-   * @param program a class of the system that is run
+   * @param program a class of the system under test
    */
   public RunThread(Class<?> program) {
     this.program = program;
@@ -65,39 +65,38 @@ public final class RunThread implements OwnThread {
   }
 
   /**
-   * The program is about to take a way out of the simulation, which is no matter outside of
-   * handlers.
+   * Reports an imminent nondeterministic call; does nothing outside of handlers.
    *
-   * @param call the method of the JDK that it calls
-   * @throws IllegalStateException when the way is closed
+   * @param call the JDK method that is called
+   * @throws IllegalStateException when the call is forbidden
    */
-  static void leaves(Exit exit, String call) {
+  static void reportCall(Nondeterminism source, String call) {
     RunThread run = CURRENT.get();
     Witness handler = run == null ? null : run.handler();
     if (run != null && handler != null) {
-      run.take(exit, Trail.here(), call, handler);
+      run.report(source, CallStack.capture(), call, handler);
     }
   }
 
-  /** Chance that the seed decides, in a handler; null outside. */
+  /** Returns the seeded random generator inside a handler; null outside. */
   static @Nullable RandomGenerator random() {
     RunThread run = CURRENT.get();
     Witness handler = run == null ? null : run.handler();
     return handler == null ? null : handler.chanceAside();
   }
 
-  /** Whoever watches the handler that is running; null between handlers. */
+  /** Returns the observer of the running handler; null between handlers. */
   private @Nullable Witness handler() {
     return witness != null && witness.acting() != null ? witness : null;
   }
 
   /**
-   * Made is not started, which rewritten classes tell. Of a thread that the JDK makes for somebody,
-   * and of one that the system makes in a class as it was written, this is all that can be seen.
+   * Handles the creation of a thread. Rewritten classes report its start instead, but creation is
+   * all that is visible for threads that the JDK or an uninstrumented class creates.
    */
-  private void makesThread() {
-    Trail trail = Trail.here();
-    Optional<Class<?>> maker = trail.caller().map(StackFrame::getDeclaringClass);
+  private void onThreadCreated() {
+    CallStack stack = CallStack.capture();
+    Optional<Class<?>> maker = stack.caller().map(StackFrame::getDeclaringClass);
     boolean isSystem =
         maker
             .filter(type -> type.getProtectionDomain() == program.getProtectionDomain())
@@ -105,33 +104,35 @@ public final class RunThread implements OwnThread {
     boolean isRewritten =
         maker.filter(type -> type.getClassLoader() instanceof WatchingLoader).isPresent();
     Witness handler = handler();
-    if (handler == null ? isSystem : trail.isThreadOfJdk() || (isSystem && !isRewritten)) {
-      take(Exit.THREAD, trail, "new Thread()", handler);
+    if (handler == null ? isSystem : stack.isJdkInternalThread() || (isSystem && !isRewritten)) {
+      report(Nondeterminism.THREAD, stack, "new Thread()", handler);
     }
   }
 
-  private void take(Exit exit, Trail trail, String call, @Nullable Witness handler) {
-    if (trail.isHarmless() || Harmless.covers(program, trail.method())) {
+  private void report(
+      Nondeterminism source, CallStack stack, String call, @Nullable Witness handler) {
+    if (stack.isHarmless() || Allowlist.covers(program, stack.method())) {
       return;
     }
-    IllegalStateException refusal = new IllegalStateException(exit.remedy());
+    IllegalStateException refusal = new IllegalStateException(source.remedy());
     if (handler != null) {
-      handler.sees(exit.deed() + ": " + trail.tell(call), remedy(exit, trail), refusal);
+      handler.sees(
+          source.description() + ": " + stack.describe(call), remedy(source, stack), refusal);
     }
-    if (exit.isClosed()) {
+    if (source.isForbidden()) {
       throw refusal;
     }
   }
 
-  /** Clocks and chance are often read for statistics only. */
-  private static String remedy(Exit exit, Trail trail) {
-    return exit.isClosed()
-        ? exit.remedy()
-        : exit.remedy()
+  /** Suggests the allowlist for clocks and randomness, which are often used only for statistics. */
+  private static String remedy(Nondeterminism source, CallStack stack) {
+    return source.isForbidden()
+        ? source.remedy()
+        : source.remedy()
             + "; if nothing comes of it, vouch for "
-            + trail.method()
+            + stack.method()
             + " in "
-            + Harmless.FILE;
+            + Allowlist.FILE;
   }
 
   @Override

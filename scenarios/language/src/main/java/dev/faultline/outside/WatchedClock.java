@@ -5,7 +5,7 @@ import java.time.Instant;
 import java.time.ZoneId;
 import org.jspecify.annotations.Nullable;
 
-/** A clock of the JDK that tells when it is read: a program may have one and never use it. */
+/** Wraps a JDK clock and reports each read, because merely holding a clock is deterministic. */
 final class WatchedClock extends Clock {
   private final Clock real;
 
@@ -15,13 +15,13 @@ final class WatchedClock extends Clock {
 
   @Override
   public Instant instant() {
-    RunThread.leaves(Exit.CLOCK, "Clock.instant()");
+    RunThread.reportCall(Nondeterminism.CLOCK, "Clock.instant()");
     return real.instant();
   }
 
   @Override
   public long millis() {
-    RunThread.leaves(Exit.CLOCK, "Clock.millis()");
+    RunThread.reportCall(Nondeterminism.CLOCK, "Clock.millis()");
     return real.millis();
   }
 

@@ -2,17 +2,14 @@ package dev.faultline.outside;
 
 import java.util.Random;
 
-/**
- * Takes the place of {@link Random}, and tells when it is drawn from without ever having got a
- * seed.
- */
+/** Replaces {@link Random}, and reports each draw unless it was seeded explicitly. */
 public class WatchedRandom extends Random {
   private static final long serialVersionUID = 1;
 
   private boolean isSeeded;
 
   public WatchedRandom() {
-    isSeeded = false; // the constructor above sets a seed of its own
+    isSeeded = false; // the superclass constructor has called setSeed
   }
 
   public WatchedRandom(long seed) {
@@ -28,7 +25,7 @@ public class WatchedRandom extends Random {
   @Override
   protected int next(int bits) {
     if (!isSeeded) {
-      RunThread.leaves(Exit.CHANCE, "Random.next()");
+      RunThread.reportCall(Nondeterminism.RANDOMNESS, "Random.next()");
     }
     return super.next(bits);
   }

@@ -3,7 +3,7 @@ package dev.faultline.outside;
 import java.security.SecureRandom;
 import java.security.SecureRandomSpi;
 
-/** Takes the place of {@link SecureRandom}, and tells when it is drawn from. */
+/** Replaces {@link SecureRandom}, and reports each draw. */
 public class WatchedSecureRandom extends SecureRandom {
   private static final long serialVersionUID = 1;
 
@@ -43,13 +43,13 @@ public class WatchedSecureRandom extends SecureRandom {
 
     @Override
     protected void engineNextBytes(byte[] bytes) {
-      RunThread.leaves(Exit.CHANCE, "SecureRandom.nextBytes()");
+      RunThread.reportCall(Nondeterminism.RANDOMNESS, "SecureRandom.nextBytes()");
       real.nextBytes(bytes);
     }
 
     @Override
     protected byte[] engineGenerateSeed(int count) {
-      RunThread.leaves(Exit.CHANCE, "SecureRandom.generateSeed()");
+      RunThread.reportCall(Nondeterminism.RANDOMNESS, "SecureRandom.generateSeed()");
       return real.generateSeed(count);
     }
   }

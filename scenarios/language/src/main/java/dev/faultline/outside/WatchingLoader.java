@@ -14,8 +14,8 @@ import java.util.jar.Manifest;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Loads programs so that a run notices when they reach out of the simulation. All else is as its
- * parent class has it: where classes come from, who signed them, packages, resources.
+ * A class loader that instruments classes to detect nondeterministic calls. Code sources, signers,
+ * packages and resources behave as in {@link URLClassLoader}.
  */
 public final class WatchingLoader extends URLClassLoader {
   static {
@@ -23,8 +23,8 @@ public final class WatchingLoader extends URLClassLoader {
   }
 
   /**
-   * @param places jars and folders
-   * @param parent knows this class
+   * @param places the jars and folders to load from
+   * @param parent a loader that can see this class
    */
   public WatchingLoader(URL[] places, ClassLoader parent) {
     super(places, parent);
@@ -49,7 +49,7 @@ public final class WatchingLoader extends URLClassLoader {
     try (InputStream bytes = connection.getInputStream()) {
       code = Rewriter.rewritten(bytes.readAllBytes());
     }
-    // Who signed an entry is known once it was read.
+    // The signers of a jar entry are available only after it has been read.
     URL origin =
         connection instanceof JarURLConnection jar
             ? jar.getJarFileURL()
@@ -64,13 +64,13 @@ public final class WatchingLoader extends URLClassLoader {
     return defineClass(name, code, 0, code.length, new CodeSource(origin, signers));
   }
 
-  /** The folder in which a class file has its place. */
+  /** Returns the class-path root of a class file. */
   private static URL folder(URL classFile, String file) throws IOException {
     String up = "../".repeat((int) file.chars().filter(each -> each == '/').count());
     return URI.create(classFile.toString()).resolve("./" + up).toURL();
   }
 
-  /** Makes the package of a class known, which nobody may add to once it is sealed. */
+  /** Defines the package of a class, and enforces package sealing. */
   private void enter(String name, @Nullable Manifest manifest, URL origin) {
     Package known = getDefinedPackage(name);
     if (known == null) {

@@ -1,4 +1,4 @@
-/** Notices programs that reach out of the simulation: to real clocks, chance and threads. */
+/** Detects nondeterminism in user code: real clocks, unseeded randomness, sleeps and threads. */
 @API(status = API.Status.INTERNAL)
 @NullMarked
 package dev.faultline.outside;

@@ -3,10 +3,10 @@ package dev.faultline.scenario;
 import dev.faultline.simulation.RunSettings.Bounds;
 import dev.faultline.values.About;
 
-/** Where a run gives up and is undecided, as scenarios write it. */
+/** The YAML keys of the event limits at which a run is aborted as undecided. */
 record BoundsSection(
-    @About("So many events in the whole run.") long events,
-    @About("So many events at one moment of virtual time.") long eventsPerInstant) {
+    @About("The maximum number of events in a run.") long events,
+    @About("The maximum number of events at one instant of virtual time.") long eventsPerInstant) {
   static BoundsSection of(Bounds bounds) {
     return new BoundsSection(bounds.events(), bounds.eventsPerInstant());
   }

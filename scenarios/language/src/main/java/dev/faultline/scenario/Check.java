@@ -3,10 +3,10 @@ package dev.faultline.scenario;
 import dev.faultline.check.Validation;
 import org.apiguardian.api.API;
 
-/** Something that a scenario wants judged. */
+/** A check that a scenario applies to its runs. */
 @API(status = API.Status.STABLE)
 public sealed interface Check {
-  /** The history is explained by one copy of the service: {@code linearizable}. */
+  /** The client history is linearizable: {@code linearizable}. */
   record Linearizable() implements Check {}
 
   /** All applicable invariants of the protocol: {@code raft}. */

@@ -5,7 +5,7 @@ import dev.faultline.values.About;
 import dev.faultline.values.Drift;
 import java.time.Duration;
 
-/** The clocks of all nodes, as scenarios write them. Each node draws its own values. */
+/** The YAML keys of the clock settings. Each node draws its own drift and offset. */
 record ClocksSection(
     @About("The greatest drift of a clock, either way.") Drift drift,
     @About("The greatest error of a wall clock at the start, either way.") Duration offset) {

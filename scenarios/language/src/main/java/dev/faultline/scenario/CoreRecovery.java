@@ -6,26 +6,23 @@ import dev.faultline.simulation.Healing;
 import java.util.List;
 import java.util.Optional;
 
-/** When it makes sense to heal no more than a core after the faults. */
+/** Decides whether {@code recovery: core}, which heals only a quorum, is valid for a scenario. */
 public final class CoreRecovery {
   private CoreRecovery() {}
 
-  /** Does a system promise to make progress then, upgraded servers included? */
+  /** Returns whether the system, upgraded or not, guarantees progress with only a quorum healed. */
   public static boolean suffices(SystemSection system, Protocols protocols) {
     return protocols.deploy(system).recovery().settling().isPresent();
   }
 
-  /**
-   * Is there an order that changes the members? While one is under way, nobody can tell from
-   * outside whose majority is needed.
-   */
+  /** Returns whether a membership change makes it unknown which quorum is needed. */
   public static boolean isUncertain(List<Fault> faults) {
     return faults.stream()
         .anyMatch(fault ->
             fault.effect() instanceof Effect.Order order && !(order.ask() instanceof Ask.Transfer));
   }
 
-  /** Why a scenario cannot ask for it; empty when it can, or does not. */
+  /** Returns why {@code recovery: core} is invalid here; empty if it is valid or not requested. */
   static Optional<String> refusal(Scenario scenario, Protocols protocols) {
     if (scenario.recovery() != Healing.CORE) {
       return Optional.empty();
@@ -38,8 +35,8 @@ public final class CoreRecovery {
     }
     return isUncertain(scenario.faults())
         ? Optional.of(
-            "a core goes with no order that changes the members, for nobody can tell whose majority"
-                + " is needed then")
+            "core cannot be combined with membership changes, during which the required quorum"
+                + " is unknown")
         : Optional.empty();
   }
 }

@@ -5,7 +5,7 @@ import dev.faultline.random.Distribution;
 import dev.faultline.values.About;
 import dev.faultline.values.Share;
 
-/** The disks of all servers, as scenarios write them. */
+/** The YAML keys of the disk settings, which apply to all servers. */
 record DiskSection(
     @About("How long a sync takes.") Distribution sync,
     @About("Share of unsynced writes that a crash damages rather than keeps or loses.")

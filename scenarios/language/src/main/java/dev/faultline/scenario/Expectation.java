@@ -7,18 +7,18 @@ import dev.faultline.simulation.RunResult;
 import java.util.Optional;
 import org.apiguardian.api.API;
 
-/** How a run is expected to end. */
+/** The expected verdict of a run. */
 @API(status = API.Status.STABLE)
 public sealed interface Expectation {
-  /** Did the run end this way? */
+  /** Returns whether the run ended as expected. */
   boolean metBy(RunResult result);
 
-  /** Would an invariant end the run at the cause, before the rule breaks that is to be broken? */
+  /** Returns whether this root-cause invariant would end the run before the expected violation. */
   default boolean isForestalledBy(Invariant invariant) {
     return false;
   }
 
-  /** All checks were made and held. */
+  /** All checks were evaluated and passed. */
   record Pass() implements Expectation {
     @Override
     public boolean metBy(RunResult result) {
@@ -26,7 +26,7 @@ public sealed interface Expectation {
     }
   }
 
-  /** The run decides nothing. */
+  /** The verdict is undecided. */
   record Undecided() implements Expectation {
     @Override
     public boolean metBy(RunResult result) {
@@ -35,9 +35,9 @@ public sealed interface Expectation {
   }
 
   /**
-   * A rule is broken.
+   * A check is violated.
    *
-   * @param check which rule; empty for any
+   * @param check its name; empty for any check
    */
   record Broken(Optional<String> check) implements Expectation {
     @Override
@@ -50,7 +50,7 @@ public sealed interface Expectation {
       return invariant.seesCause() && !covers(invariant.name());
     }
 
-    /** Is this the rule that is to be broken? */
+    /** Returns whether a violation of the named check meets this expectation. */
     public boolean covers(String broken) {
       return check.isEmpty() || check.get().equals(broken);
     }

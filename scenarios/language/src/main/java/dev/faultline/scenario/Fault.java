@@ -5,19 +5,19 @@ import dev.faultline.fault.FaultAction;
 import dev.faultline.fault.FaultRule;
 import org.apiguardian.api.API;
 
-/** One entry of a scenario's faults. */
+/** One entry of a scenario's {@code faults} list. */
 @API(status = API.Status.STABLE)
 public sealed interface Fault {
-  /** Unique in the scenario. */
+  /** Returns the id, which is unique within the scenario. */
   String id();
 
-  /** What it does. */
+  /** Returns the effect that is injected. */
   Effect effect();
 
-  /** The same fault under another id. */
+  /** Returns a copy with another id. */
   Fault named(String id);
 
-  /** A fault that happens once. */
+  /** A fault that is injected once. */
   record Once(FaultAction action) implements Fault {
     @Override
     public String id() {
@@ -35,7 +35,7 @@ public sealed interface Fault {
     }
   }
 
-  /** A fault that comes again and again. */
+  /** A fault that is injected repeatedly. */
   record Repeated(FaultRule rule) implements Fault {
     @Override
     public String id() {

@@ -26,9 +26,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The ids of faults. They enter the keys of what is drawn, so an id says what the fault is and not
- * where it stands in the list: {@code crash-32s}, {@code pause-every-5s}. Of several with the same
- * words the later ones get a number.
+ * Generates and validates fault ids. Ids key random draws, so an id describes the fault rather than
+ * its list position: {@code crash-32s}, {@code pause-every-5s}. Duplicates get a numeric suffix.
  */
 final class FaultIds {
   static final Form<String> FORM =
@@ -36,23 +35,23 @@ final class FaultIds {
           "an id of up to 100 letters, digits, '-', '_' and '.', a letter or a digit first",
           "^[A-Za-z0-9][A-Za-z0-9_.-]{0,99}$");
 
-  private static final Pattern OF_RULE = Pattern.compile("(.+)\\.[0-9]+");
+  private static final Pattern INJECTION_ID = Pattern.compile("(.+)\\.[0-9]+");
 
   private FaultIds() {}
 
   /**
-   * Checks the ids that are given, and gives one to each fault that has none.
+   * Validates the explicit ids, and generates one for each fault that has none.
    *
-   * @param kind the word for what a fault does
-   * @param list where the faults were read
+   * @param kind returns the key of a fault's effect
+   * @param list the source of the faults, for error positions
    */
   static List<Fault> complete(List<Fault> faults, Function<Fault, String> kind, Value list) {
     List<Fault> complete = named(faults, kind, new HashSet<>(given(faults, list).keySet()));
-    refuseIdsOfRules(complete, list);
+    rejectInjectionIds(complete, list);
     return complete;
   }
 
-  /** The same faults with the ids that they get when none is given. */
+  /** Returns the faults with generated ids in place of their own. */
   static List<Fault> usual(List<Fault> faults, Function<Fault, String> kind) {
     return named(faults.stream().map(fault -> fault.named("")).toList(), kind, new HashSet<>());
   }
@@ -64,7 +63,7 @@ final class FaultIds {
     for (Fault fault : faults) {
       Fault named =
           fault.id().isEmpty()
-              ? fault.named(free(kind.apply(fault) + words(fault), taken, latest))
+              ? fault.named(unusedId(kind.apply(fault) + baseName(fault), taken, latest))
               : fault;
       taken.add(named.id());
       complete.add(named);
@@ -84,11 +83,11 @@ final class FaultIds {
     return given;
   }
 
-  private static void refuseIdsOfRules(List<Fault> faults, Value list) {
+  private static void rejectInjectionIds(List<Fault> faults, Value list) {
     Set<String> rules = new HashSet<>();
     faults.stream().filter(Fault.Repeated.class::isInstance).forEach(rule -> rules.add(rule.id()));
     for (int i = 0; i < faults.size(); i++) {
-      Matcher matcher = OF_RULE.matcher(faults.get(i).id());
+      Matcher matcher = INJECTION_ID.matcher(faults.get(i).id());
       if (matcher.matches() && rules.contains(matcher.group(1))) {
         String rule = matcher.group(1);
         throw idOf(list, i)
@@ -103,51 +102,51 @@ final class FaultIds {
   }
 
   /**
-   * An id that no fault has.
+   * Returns an unused id.
    *
-   * @param latest the numbers that were given last, by words; the search goes on from there
+   * @param latest the last suffix used for each base name, where the search continues
    */
-  private static String free(String words, Set<String> taken, Map<String, Integer> latest) {
-    int number = latest.getOrDefault(words, 0) + 1;
-    while (taken.contains(numbered(words, number))) {
+  private static String unusedId(String baseName, Set<String> taken, Map<String, Integer> latest) {
+    int number = latest.getOrDefault(baseName, 0) + 1;
+    while (taken.contains(numbered(baseName, number))) {
       number++;
     }
-    latest.put(words, number);
-    return numbered(words, number);
+    latest.put(baseName, number);
+    return numbered(baseName, number);
   }
 
-  private static String numbered(String words, int number) {
-    return number == 1 ? words : words + "-" + number;
+  private static String numbered(String baseName, int number) {
+    return number == 1 ? baseName : baseName + "-" + number;
   }
 
-  private static String words(Fault fault) {
+  private static String baseName(Fault fault) {
     return switch (fault) {
-      case Fault.Once once -> words(once.action().anchor());
+      case Fault.Once once -> baseName(once.action().anchor());
       case Fault.Repeated repeated ->
           switch (repeated.rule().schedule()) {
             case Every every -> "-every-" + Durations.format(every.period());
             case AtRandom random -> "-random";
-            case Each each -> "-each" + words(each.trigger());
+            case Each each -> "-each" + baseName(each.trigger());
           };
     };
   }
 
-  private static String words(Anchor anchor) {
+  private static String baseName(Anchor anchor) {
     return switch (anchor) {
       case Anchor.At at -> "-" + Durations.format(at.time());
-      case Anchor.OnFact on -> words(on.node(), on.fact());
-      case Anchor.OnDisk on -> words(on.node(), word(on.point()));
+      case Anchor.OnFact on -> baseName(on.node(), on.fact());
+      case Anchor.OnDisk on -> baseName(on.node(), word(on.point()));
     };
   }
 
-  private static String words(Trigger trigger) {
+  private static String baseName(Trigger trigger) {
     return switch (trigger) {
-      case FactReported on -> words(on.node(), on.fact());
-      case DiskReached on -> words(on.node(), word(on.point()));
+      case FactReported on -> baseName(on.node(), on.fact());
+      case DiskReached on -> baseName(on.node(), word(on.point()));
     };
   }
 
-  private static String words(Optional<NodeId> node, String what) {
+  private static String baseName(Optional<NodeId> node, String what) {
     return node.map(name -> "-" + name).orElse("") + "-" + what;
   }
 

@@ -7,10 +7,10 @@ import java.util.List;
 import org.apiguardian.api.API;
 
 /**
- * The mark of a scenario that shows a bug which a search found. It is run as a test: as long as a
- * run gets as far as the witness says, it tests for the bug.
+ * Regression metadata: marks a scenario that reproduces a bug found by a campaign. The scenario
+ * tests for that bug as long as its run still reports the witness facts.
  *
- * @param witness the last of them is the one that must not happen
+ * @param witness the facts that lead to the bug; the last one must not occur
  */
 @API(status = API.Status.STABLE)
 public record Found(
@@ -20,14 +20,14 @@ public record Found(
             "The facts that lead to the contradiction, in order and in words; a run that misses any"
                 + " but the last is undecided.")
         List<String> witness) {
-  /** The check that a run gets as far as the witness says. */
+  /** The name of the check that a run still reports the witness facts. */
   public static final String WITNESS = "witness";
 
   public Found {
     witness = List.copyOf(witness);
   }
 
-  /** Did a run miss what leads to the bug, so that it tests for the bug no more? */
+  /** Returns whether a run missed the facts that lead to the bug, and so no longer tests for it. */
   public static boolean isMissedBy(RunResult result) {
     return result.checks().stream()
         .anyMatch(check -> check.name().equals(WITNESS) && check.verdict() == Verdict.UNDECIDED);

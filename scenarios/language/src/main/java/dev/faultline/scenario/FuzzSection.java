@@ -11,8 +11,8 @@ import java.util.SortedMap;
 import org.apiguardian.api.API;
 
 /**
- * What a swarm may draw for each seed. What is left out is drawn from what is usual for the
- * protocol.
+ * The {@code fuzz} section: the values that swarm testing may draw for each seed. An omitted key is
+ * drawn from the protocol's default range.
  */
 @API(status = API.Status.STABLE)
 public record FuzzSection(
@@ -55,7 +55,7 @@ public record FuzzSection(
     keep = List.copyOf(keep);
   }
 
-  /** Nothing but what is usual. */
+  /** The section that uses the default range for every key. */
   public static final FuzzSection USUAL =
       new FuzzSection(
           Optional.empty(),
@@ -82,16 +82,16 @@ public record FuzzSection(
           Optional.empty(),
           List.of());
 
-  /** A section of the scenario that nothing is drawn for. */
+  /** A section of the scenario that swarm testing leaves unchanged. */
   public enum Kept {
     /** The servers, their number and their settings. */
     SYSTEM,
     NETWORK,
     DISK,
     CLOCKS,
-    /** What clients do, explicit operations included. */
+    /** The workload, including explicit operations. */
     WORKLOAD,
-    /** The scenario's own faults; what is drawn comes on top. */
+    /** The scenario's own faults; drawn faults are added to them. */
     FAULTS,
     CHECKS
   }

@@ -14,9 +14,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import tools.jackson.databind.node.ObjectNode;
 
-/**
- * The keys that narrow a gate to a part of the run: {@code window: 10s}, {@code during: faults}.
- */
+/** The keys that limit a gate to part of a run: {@code window: 10s}, {@code during: faults}. */
 final class GateScope {
   static final String WINDOW = "window";
   private static final String DURING = "during";
@@ -25,12 +23,12 @@ final class GateScope {
 
   private GateScope() {}
 
-  /** The keys of a gate, and these. */
+  /** Returns a gate's own keys followed by the scope keys. */
   static List<String> beside(List<String> keys) {
     return Stream.concat(keys.stream(), Stream.of(WINDOW, DURING)).toList();
   }
 
-  /** The gate, in the scope that the keys give it. */
+  /** Restricts a gate to the scope that the keys specify, if any. */
   static Validation read(Keys keys, Validation gate) {
     Optional<Duration> window = keys.read(WINDOW, Forms.DURATION);
     if (window.filter(Duration::isZero).isPresent()) {
@@ -45,7 +43,7 @@ final class GateScope {
     return new ScopedThreshold(gate, Optional.empty());
   }
 
-  /** The entries of a gate, and those of its scope. */
+  /** Writes a gate's own entries followed by those of its scope. */
   static Tree write(Stream<Tree.Entry> entries, Validation check) {
     Stream<Tree.Entry> scope = Stream.empty();
     if (check instanceof ScopedThreshold scoped) {

@@ -22,13 +22,13 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.SequencedSet;
 
-/** The words that scenarios can use, each with a sentence for people. */
+/** Lists the faults, checks and settings that scenarios can use, with their descriptions. */
 public final class Glossary {
-  private static final int USUAL_SERVERS = 5;
+  private static final int DEFAULT_SERVERS = 5;
 
   private Glossary() {}
 
-  /** The kinds of fault, by their keys. */
+  /** Returns the description of each fault kind, by key. */
   public static SequencedMap<String, String> faults() {
     SequencedMap<String, String> faults = new LinkedHashMap<>();
     for (FaultKind kind : FaultKind.values()) {
@@ -37,7 +37,7 @@ public final class Glossary {
     return faults;
   }
 
-  /** What can be judged of any protocol. */
+  /** Returns the description of each check that applies to any protocol, by key. */
   public static SequencedMap<String, String> checks() {
     SequencedMap<String, String> checks = new LinkedHashMap<>();
     checks.put(Judged.LINEARIZABLE, "One copy of the service explains what all clients saw.");
@@ -48,13 +48,13 @@ public final class Glossary {
   /**
    * A setting of a protocol.
    *
-   * @param name what {@code system.config} calls it
-   * @param usual its default as a scenario would write it, if it has one
-   * @param about a sentence for people
+   * @param name its path under {@code system.config}
+   * @param usual its default in YAML, if it has one
+   * @param about its description
    */
   public record Setting(String name, Optional<String> usual, String about) {}
 
-  /** What {@code system.config} can say of a protocol, each with its default in brackets. */
+  /** Returns the description of each setting, keyed by its name and its default in parentheses. */
   public static <C extends Record> SequencedMap<String, String> settings(Protocol<C> protocol) {
     SequencedMap<String, String> settings = new LinkedHashMap<>();
     for (Setting setting : configuration(protocol)) {
@@ -64,12 +64,12 @@ public final class Glossary {
     return settings;
   }
 
-  /** What {@code system.config} can say of a protocol. */
+  /** Returns the settings of a protocol under {@code system.config}. */
   public static <C extends Record> List<Setting> configuration(Protocol<C> protocol) {
     return configuration("", protocol.defaults());
   }
 
-  /** Each section is followed by its keys, with the defaults that they have when it is on. */
+  /** Lists each section followed by its keys, with the defaults that apply when it is enabled. */
   private static List<Setting> configuration(String prefix, Record defaults) {
     Tree.Mapping written = (Tree.Mapping) forms().record(defaults).write(defaults);
     RecordShape shape = RecordShape.of(defaults.getClass());
@@ -96,9 +96,9 @@ public final class Glossary {
     return new Forms(Path.of(""), new Roster(List.of(), List.of()));
   }
 
-  /** The rules of a protocol: those of its defaults, then those that one other setting brings. */
+  /** Returns the invariants of the default configuration, then those that one setting enables. */
   public static <C extends Record> List<String> rules(Protocol<C> protocol) {
-    List<NodeId> servers = new TiersForm(protocol.tiers()).sized(USUAL_SERVERS);
+    List<NodeId> servers = new TiersCodec(protocol.tiers()).sized(DEFAULT_SERVERS);
     C usual = protocol.defaults();
     SequencedSet<String> rules = new LinkedHashSet<>(rules(protocol, usual, servers));
     RecordShape shape = RecordShape.of(usual.getClass());
@@ -113,7 +113,7 @@ public final class Glossary {
     return List.copyOf(rules);
   }
 
-  /** The values of a setting that may bring rules of their own: modes, switches and sections. */
+  /** Returns the values of a setting that may enable invariants: modes, flags and sections. */
   private static List<?> alternatives(
       RecordShape shape, Record config, int setting, List<NodeId> servers) {
     Object value = shape.read(config, setting);

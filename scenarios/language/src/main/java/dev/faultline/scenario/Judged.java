@@ -12,13 +12,13 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * What can be judged in a scenario.
+ * The checks that are available in a scenario.
  *
- * @param protocol its name stands for all its rules
+ * @param protocol the protocol's name, which stands for all its invariants
  * @param rules the names of the protocol's applicable invariants
- * @param ofService the names of the rules of the service that clients use
- * @param hasModel can histories be explained by one copy of that service?
- * @param isLinearizable does the system promise that they are?
+ * @param ofService the names of the checks of the service that clients use
+ * @param hasModel whether that service has a sequential model for linearizability checking
+ * @param isLinearizable whether the system guarantees linearizability
  */
 public record Judged(
     String protocol,
@@ -28,18 +28,15 @@ public record Judged(
     boolean isLinearizable) {
   static final String LINEARIZABLE = LinearizabilityValidation.NAME;
 
-  /**
-   * The names of what the engine itself finds: a handler that reaches out of the simulation, or
-   * throws; no progress after faults.
-   */
-  private static final List<String> BY_THE_ENGINE =
+  /** The violations that the engine detects itself: nondeterminism, exceptions and no progress. */
+  private static final List<String> ENGINE_CHECKS =
       List.of(Violation.DETERMINISM, "exception", "liveness");
 
   /**
-   * What can be judged of a system.
+   * Returns the checks that are available for a system.
    *
    * @param protocol its name
-   * @param service what its clients use, if there are any
+   * @param service the service that its clients use, if it has clients
    */
   public static Judged of(String protocol, Deployment<?> deployment, Optional<Service> service) {
     List<Invariant> invariants = deployment.invariants();
@@ -51,7 +48,7 @@ public record Judged(
         service.map(Service::name).filter(deployment::isLinearizable).isPresent());
   }
 
-  /** What is judged when a scenario does not say. */
+  /** Returns the default checks, for a scenario that lists none. */
   public List<Check> usual() {
     List<Check> checks = new ArrayList<>();
     if (hasModel && isLinearizable) {
@@ -62,7 +59,7 @@ public record Judged(
     return checks;
   }
 
-  /** The names that checks can have. */
+  /** Returns the valid check names. */
   List<String> names() {
     List<String> names = new ArrayList<>();
     if (hasModel) {
@@ -74,14 +71,14 @@ public record Judged(
     return names;
   }
 
-  /** The names under which violations of these checks are reported. */
-  List<String> violable(List<Check> checks) {
-    return Stream.concat(checks.stream().flatMap(this::violable), BY_THE_ENGINE.stream())
+  /** Returns the names under which violations of these checks are reported. */
+  List<String> violationNames(List<Check> checks) {
+    return Stream.concat(checks.stream().flatMap(this::violationNames), ENGINE_CHECKS.stream())
         .distinct()
         .toList();
   }
 
-  private Stream<String> violable(Check check) {
+  private Stream<String> violationNames(Check check) {
     return switch (check) {
       case Check.Linearizable linearizable -> Stream.of(LINEARIZABLE);
       case Check.Rules all -> rules.stream();

@@ -15,50 +15,49 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Looks ahead for an order that no system can carry out, because it leaves no server with a vote.
- * Only what is certain before a run counts: orders at fixed times to servers that are named, or to
- * all.
+ * Precheck for an admin command that would remove the last voting member. It considers only what is
+ * certain before the run: commands at fixed times that target named servers or all servers.
  */
 public final class LastVoter {
   private LastVoter() {}
 
-  /** An order that is given at a fixed time. */
-  private record Certain(Fault fault, Duration time, Ask ask, Target target) {}
+  /** An admin command with a fixed time and known targets. */
+  private record FixedCommand(Fault fault, Duration time, Ask ask, Target target) {}
 
   /**
-   * The first order that leaves nobody with a vote once all before it are carried out. There is
-   * none where votes may go to servers that are not known yet.
+   * Returns the first admin command that leaves no voter, assuming that all earlier ones succeed.
+   * Returns empty if voters may be added whose identity is not known before the run.
    *
-   * @param members from the start
+   * @param members the initial members
    */
   public static Optional<Fault> removal(List<NodeId> members, List<Fault> faults) {
-    List<Certain> orders = new ArrayList<>();
+    List<FixedCommand> orders = new ArrayList<>();
     for (Fault fault : faults) {
-      Optional<Certain> order = certain(fault);
-      if (order.isEmpty() && givesVotes(fault.effect())) {
+      Optional<FixedCommand> order = fixedCommand(fault);
+      if (order.isEmpty() && addsVoters(fault.effect())) {
         return Optional.empty();
       }
       order.ifPresent(orders::add);
     }
-    orders.sort(Comparator.comparing(Certain::time));
+    orders.sort(Comparator.comparing(FixedCommand::time));
     Set<NodeId> voters = new TreeSet<>(members);
     return orders.stream()
-        .filter(order -> leavesNobody(order, voters))
+        .filter(order -> removesLastVoter(order, voters))
         .findFirst()
-        .map(Certain::fault);
+        .map(FixedCommand::fault);
   }
 
-  private static Optional<Certain> certain(Fault fault) {
+  private static Optional<FixedCommand> fixedCommand(Fault fault) {
     return fault instanceof Fault.Once(FaultAction action)
             && action.anchor() instanceof Anchor.At(Duration time)
             && action.effect() instanceof Effect.Order(Ask ask, Target target)
             && (target instanceof Target.Named || target instanceof Target.All)
             && !ask.equals(new Ask.Replace(Optional.empty()))
-        ? Optional.of(new Certain(fault, time, ask, target))
+        ? Optional.of(new FixedCommand(fault, time, ask, target))
         : Optional.empty();
   }
 
-  private static boolean givesVotes(Effect effect) {
+  private static boolean addsVoters(Effect effect) {
     return effect instanceof Effect.Order order
         && switch (order.ask()) {
           case Ask.Add(boolean learner) -> !learner;
@@ -69,8 +68,8 @@ public final class LastVoter {
         };
   }
 
-  /** Changes who has a vote as the order asks. */
-  private static boolean leavesNobody(Certain order, Set<NodeId> voters) {
+  /** Applies the command to the voters, and returns whether none is left. */
+  private static boolean removesLastVoter(FixedCommand order, Set<NodeId> voters) {
     List<NodeId> servers =
         order.target() instanceof Target.Named(List<NodeId> named) ? named : List.copyOf(voters);
     order.ask().carryOut(servers, voters);

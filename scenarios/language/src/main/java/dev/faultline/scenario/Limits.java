@@ -19,8 +19,8 @@ import dev.faultline.values.About;
 import java.util.List;
 
 /**
- * What is measured can be held to a limit. A kind of limit is a record that judges runs and says
- * what it is about; here it gets its key, and the form of what stands under that.
+ * The table of threshold checks. Each kind is a record that evaluates a run and has a description;
+ * this class assigns its YAML key and its codec.
  */
 final class Limits {
   private Limits() {}
@@ -29,44 +29,44 @@ final class Limits {
     return forms(List.of());
   }
 
-  /** Where the kinds of operation are known. */
+  /** Returns the codec that accepts only these operation kinds; any kind if the list is empty. */
   static OneOfForm<Validation> forms(List<String> kinds) {
     return OneOfForm.<Validation>of("a limit such as { latency: { p99: \"< 800ms\" } }")
         .or(
             "availability",
             AvailabilityThreshold.class.getAnnotation(About.class).value(),
             check -> ScopedThreshold.unscoped(check) instanceof AvailabilityThreshold,
-            new AvailabilityForm(kinds.isEmpty() ? Forms.TEXT : EnumForm.of(kinds)))
+            new AvailabilityCodec(kinds.isEmpty() ? Forms.TEXT : EnumForm.of(kinds)))
         .or(
             "latency",
             LatencyThreshold.class.getAnnotation(About.class).value(),
             check -> ScopedThreshold.unscoped(check) instanceof LatencyThreshold,
-            new LatencyForm())
-        .or("outcomes", OutcomeThreshold.class, new OutcomesForm())
-        .or("gauge", LevelThreshold.class, new LevelForm())
+            new LatencyCodec())
+        .or("outcomes", OutcomeThreshold.class, new OutcomesCodec())
+        .or("gauge", LevelThreshold.class, new GaugeThresholdCodec())
         .or(
             "messagesPerOperation",
             MessagesPerOperation.class,
-            ThresholdForms.NUMBER.as(MessagesPerOperation::new, MessagesPerOperation::threshold))
+            ThresholdCodecs.NUMBER.as(MessagesPerOperation::new, MessagesPerOperation::threshold))
         .or(
             "timeToDetect",
             TimeToDetect.class,
-            ThresholdForms.DURATION.as(TimeToDetect::new, TimeToDetect::threshold))
+            ThresholdCodecs.DURATION.as(TimeToDetect::new, TimeToDetect::threshold))
         .or(
             "timeToRecover",
             TimeToRecover.class,
-            ThresholdForms.DURATION.as(TimeToRecover::new, TimeToRecover::threshold))
+            ThresholdCodecs.DURATION.as(TimeToRecover::new, TimeToRecover::threshold))
         .or(
             "requestsLost",
             RequestsLost.class,
-            ThresholdForms.NUMBER.as(RequestsLost::new, RequestsLost::threshold))
+            ThresholdCodecs.NUMBER.as(RequestsLost::new, RequestsLost::threshold))
         .or(
             "executedTwice",
             ExecutedTwice.class,
-            ThresholdForms.NUMBER.as(ExecutedTwice::new, ExecutedTwice::threshold))
+            ThresholdCodecs.NUMBER.as(ExecutedTwice::new, ExecutedTwice::threshold))
         .or(
             "writesLost",
             WritesLost.class,
-            ThresholdForms.NUMBER.as(WritesLost::new, WritesLost::threshold));
+            ThresholdCodecs.NUMBER.as(WritesLost::new, WritesLost::threshold));
   }
 }

@@ -16,21 +16,21 @@ import java.util.SequencedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Tells where a key belongs that was written into another section. */
+/** Detects a key that was written in the wrong section, and reports where it belongs. */
 final class MisplacedKeys {
   private static final String CONFIG = "system.config.";
 
-  /** A section may hold one of its own kind. */
-  private static final int MOST_DEPTH = 4;
+  /** Limits the recursion, because a section can contain a section of its own type. */
+  private static final int MAX_DEPTH = 4;
 
-  /** The keys of each section, by what their paths begin with. */
+  /** The keys of each section, by path prefix. */
   private final SequencedMap<String, List<String>> sections = new LinkedHashMap<>();
 
   private final Map<String, RenamedKeys> renamed = new TreeMap<>();
 
   private MisplacedKeys(Optional<Record> config, Forms forms) {
-    add("", forms.record(Scenario.class), MOST_DEPTH);
-    sections.put("system.", SystemForm.KNOWN);
+    add("", forms.record(Scenario.class), MAX_DEPTH);
+    sections.put("system.", SystemCodec.KNOWN);
     config.ifPresent(own -> add(CONFIG, forms.record(own.getClass()), 0));
     sections.put("workload.", forms.record(WorkloadSection.class).names());
     sections.put("network.", forms.record(NetworkSection.class).names());
@@ -40,18 +40,18 @@ final class MisplacedKeys {
   private void add(String section, RecordForm<?> form, int depth) {
     sections.put(section, form.names());
     renamed.put(section, form.renamed());
-    if (depth < MOST_DEPTH) {
+    if (depth < MAX_DEPTH) {
       for (String key : form.names()) {
         form.section(key).ifPresent(inner -> add(section + key + ".", inner, depth + 1));
       }
     }
   }
 
-  /** Throws an {@link InputException} at the first such key. */
+  /** Throws an {@link InputException} at the first misplaced key. */
   static void refuse(Value root, Protocols protocols, Forms forms) {
     Optional<Record> config =
         ProtocolChange.protocol(root.tree(), protocols)
-            .map(name -> NetworkPace.defaults(protocols.guarded(name), Optional.empty()));
+            .map(name -> NetworkDefaults.defaults(protocols.guarded(name), Optional.empty()));
     new MisplacedKeys(config, forms).check("", root.tree());
   }
 
@@ -83,7 +83,7 @@ final class MisplacedKeys {
     List<String> homes =
         sections.entrySet().stream()
             .filter(other ->
-                mayBeMeant(other.getKey(), section)
+                mayBeConfused(other.getKey(), section)
                     && other.getValue().contains(current(other.getKey(), key)))
             .map(other ->
                 other.getKey().isEmpty()
@@ -96,16 +96,16 @@ final class MisplacedKeys {
     if (!hint.isEmpty() || !section.startsWith(CONFIG)) {
       return Optional.empty();
     }
-    // Other systems have longer names for the same thing: outlier_detection.
+    // Other systems have longer names for the same setting, such as outlier_detection.
     return Stream.concat(Stream.of(key), Stream.of(key.split("[_-]")))
-        .map(word -> nearBelow(section, word))
+        .map(word -> similarNestedKeys(section, word))
         .filter(near -> !near.isEmpty())
         .findFirst()
         .map(near -> "; did you mean " + Words.either(near) + "?");
   }
 
-  /** The sections of a configuration are mistaken only for those around or inside them. */
-  private static boolean mayBeMeant(String other, String section) {
+  /** A nested configuration section is only confused with its ancestors and descendants. */
+  private static boolean mayBeConfused(String other, String section) {
     return other.startsWith(section)
         || (isNested(section)
             ? other.startsWith(CONFIG) && section.startsWith(other)
@@ -116,8 +116,8 @@ final class MisplacedKeys {
     return section.startsWith(CONFIG) && !section.equals(CONFIG);
   }
 
-  /** The paths of the key that is nearest to a word, in the sections inside one. */
-  private List<String> nearBelow(String section, String word) {
+  /** Returns the paths of the key that is spelled most like a word, in the nested sections. */
+  private List<String> similarNestedKeys(String section, String word) {
     List<Map.Entry<String, List<String>>> inner =
         sections.entrySet().stream()
             .filter(other -> other.getKey().startsWith(section) && !other.getKey().equals(section))

@@ -24,7 +24,7 @@ import java.util.Set;
 import java.util.function.Function;
 import org.apiguardian.api.API;
 
-/** The network between all nodes, clients included. */
+/** The {@code network} section: the links between all nodes, including clients. */
 @API(status = API.Status.STABLE)
 public record NetworkSection(
     @About("One-way travel time of a message.") Distribution latency,
@@ -51,7 +51,7 @@ public record NetworkSection(
         Optional<Bandwidth> regionBandwidth,
     @About("Makes links TCP connections: ordered and lossless until they break; loss is delay.")
         Optional<TcpSettings> tcp) {
-  /** Messages take a millisecond and nothing goes wrong. */
+  /** The default network: a latency of one millisecond, and no loss, duplication or corruption. */
   public static final NetworkSection CALM =
       new NetworkSection(
           new Distribution.Constant(Duration.ofMillis(1)),
@@ -76,7 +76,7 @@ public record NetworkSection(
     requireLevel(nested, Domain.Extent.ZONE, "zoneRoundTrip", zoneRoundTrip.isPresent());
   }
 
-  /** A network without TCP. */
+  /** Creates a network without TCP. */
   public NetworkSection(
       Distribution latency,
       Share loss,
@@ -112,7 +112,7 @@ public record NetworkSection(
         Optional.empty());
   }
 
-  /** The same network with or without TCP. */
+  /** Returns a copy with these TCP settings, or without TCP. */
   public NetworkSection over(Optional<TcpSettings> connections) {
     return new NetworkSection(
         latency,
@@ -133,7 +133,7 @@ public record NetworkSection(
         connections);
   }
 
-  /** A network in one place, of unlimited bandwidth. */
+  /** Creates a network with one location and unlimited bandwidth. */
   public NetworkSection(
       Distribution latency,
       Share loss,
@@ -174,7 +174,7 @@ public record NetworkSection(
     }
   }
 
-  /** Its regions, zones and racks, and what lies between them. */
+  /** Returns the regions, zones and racks, with the latency and bandwidth between them. */
   public Geography geography() {
     return new Geography(
         domains(regions, zones, racks),
@@ -183,7 +183,7 @@ public record NetworkSection(
         regionBandwidth);
   }
 
-  /** The same links in another geography, with another bandwidth each. */
+  /** Returns a copy with another geography and another bandwidth per link. */
   public NetworkSection with(Geography other, Optional<Bandwidth> ofEachLink) {
     return new NetworkSection(
         latency,
@@ -204,14 +204,14 @@ public record NetworkSection(
         tcp);
   }
 
-  /** The same network, in whose domains nodes have other names or are gone. */
+  /** Returns a copy in whose failure domains nodes are renamed, or removed if mapped to empty. */
   public NetworkSection placing(Function<NodeId, Optional<NodeId>> names) {
     Geography geography = geography();
     Domains renamed = geography.domains().renamed(names);
     return renamed.equals(geography.domains()) ? this : with(geography.with(renamed), bandwidth);
   }
 
-  /** The same network, whose domains name only nodes that exist. */
+  /** Returns a copy whose failure domains list only nodes that exist. */
   NetworkSection among(SystemSection system, Optional<WorkloadSettings> workload) {
     if (domains(regions, zones, racks).isEmpty()) {
       return this;
@@ -221,7 +221,7 @@ public record NetworkSection(
     return placing(node -> Optional.of(node).filter(nodes::contains));
   }
 
-  /** The settings that the simulation takes; links inherit what they leave open. */
+  /** Returns the settings for the simulation; a link inherits each value that it omits. */
   NetworkSettings settings() {
     LinkSettings usual =
         new LinkSettings(latency, loss, duplicate, corrupt, burst, fifo, bandwidth);
@@ -229,7 +229,7 @@ public record NetworkSection(
         usual, links.stream().map(link -> link.over(usual)).toList(), checksums, geography(), tcp);
   }
 
-  /** Links that differ from the others, one way; what is left open is as everywhere else. */
+  /** Overrides the settings of some links, in one direction; omitted values are inherited. */
   public record Link(
       @About("The senders, one or a list; all when left out.") List<NodeId> from,
       @About("The receivers, one or a list; all when left out.") List<NodeId> to,
@@ -247,7 +247,7 @@ public record NetworkSection(
       to = List.copyOf(to);
     }
 
-    /** Links with the bandwidth of all others. */
+    /** Creates links that inherit the network's bandwidth. */
     public Link(
         List<NodeId> from,
         List<NodeId> to,

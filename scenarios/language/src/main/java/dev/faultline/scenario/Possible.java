@@ -3,15 +3,15 @@ package dev.faultline.scenario;
 import java.util.List;
 import org.apiguardian.api.API;
 
-/** The values that may be drawn for something; a single value is what it always is. */
+/** A value range: the values that may be drawn for a setting. A single value pins the setting. */
 @API(status = API.Status.STABLE)
 public sealed interface Possible<T> {
-  /** Exactly this. */
+  /** Returns the range that contains only this value. */
   static <T> Possible<T> only(T value) {
     return new OneOf<>(List.of(value));
   }
 
-  /** Any of these; one that is listed twice comes up twice as often. */
+  /** One of the listed values; a value that is listed twice is drawn twice as often. */
   record OneOf<T>(List<T> values) implements Possible<T> {
     public OneOf {
       values = List.copyOf(values);
@@ -22,7 +22,7 @@ public sealed interface Possible<T> {
   }
 
   /**
-   * Anything from the least to the most, both included; small values come up more often.
+   * A value between two inclusive bounds; small values are drawn more often.
    *
    * @param <T> a type that has a {@link Scale}
    */

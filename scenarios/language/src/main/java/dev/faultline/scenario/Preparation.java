@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Turns a scenario into what one run needs. */
+/** Builds the deployment, settings and checkers of one run from a scenario. */
 final class Preparation {
   private Preparation() {}
 
@@ -35,7 +35,7 @@ final class Preparation {
     GuardedDeployment.tryOut(deployment);
     scenario.workload().ifPresent(load -> deployment.isLinearizable(load.service()));
     RunSettings settings = settings(scenario, upgrade(protocol, scenario.system()));
-    deployment.misfits(settings); // the run tells if asking fails
+    deployment.misfits(settings); // called only to fail early if the protocol throws
     List<WitnessCheck> witness = scenario.found().map(WitnessCheck::new).stream().toList();
     return new PreparedRun(
         deployment,
@@ -46,10 +46,7 @@ final class Preparation {
         scenario.expect());
   }
 
-  /**
-   * Sets the system up, with both of its versions when there is one to upgrade to; an {@link
-   * IllegalArgumentException} says why it cannot be.
-   */
+  /** Deploys the system and its upgrade, if any, or throws {@link IllegalArgumentException}. */
   static Deployment<?> deploy(Protocol<?> protocol, SystemSection system) {
     Deployment<?> before = version(protocol, system);
     return upgrade(protocol, system)
@@ -57,25 +54,22 @@ final class Preparation {
         .orElse(before);
   }
 
-  /**
-   * The system as servers run it that were not upgraded; an {@link IllegalArgumentException} says
-   * why it does not work.
-   */
+  /** Validates and deploys the initial version, or throws {@link IllegalArgumentException}. */
   static <C extends Record> Deployment<?> checkedVersion(
       Protocol<C> protocol, SystemSection system) {
     protocol.check(config(protocol, system.config()));
     return version(protocol, system);
   }
 
-  /** Sets the system up as servers run it that were not upgraded. */
+  /** Deploys the version before the upgrade, without validation. */
   private static <C extends Record> Deployment<?> version(
       Protocol<C> protocol, SystemSection system) {
     return protocol.deploy(config(protocol, system.config()), system.nodes(), system.flaw());
   }
 
   /**
-   * The system as upgraded servers run it, if there is one; an {@link IllegalArgumentException}
-   * says why it does not work, alone or with the servers that are not upgraded yet.
+   * Validates and deploys the upgraded version, if any. Throws an {@link IllegalArgumentException}
+   * if it is invalid, or incompatible with the previous version.
    */
   static <C extends Record> Optional<Deployment<?>> checkedUpgrade(
       Protocol<C> protocol, SystemSection system) {
@@ -88,16 +82,16 @@ final class Preparation {
     return after;
   }
 
-  /** A configuration as the protocol's own record, which every reader makes it. */
+  /** Casts a configuration to the protocol's record type, which is what the reader creates. */
   @SuppressWarnings("unchecked")
   static <C extends Record> C config(Protocol<C> protocol, Record config) {
     return (C) protocol.defaults().getClass().cast(config);
   }
 
   /**
-   * All rules are those that can be judged: a system without a recovery, or without clients, never
-   * comes to rest. One that is named is judged anyway, and the run says that it could not be, or
-   * had nothing to judge.
+   * Selects the invariants to check. "All" excludes those that need quiescence if the run has no
+   * recovery phase or no clients. An invariant that is listed by name is always included, and the
+   * run reports if it could not be evaluated.
    */
   private static List<Invariant> invariants(Scenario scenario, List<Invariant> applicable) {
     List<Check> checks = scenario.checks();
@@ -121,12 +115,12 @@ final class Preparation {
     return checks.contains(new Check.Rule(invariant.name()));
   }
 
-  /** The system as upgraded servers run it. */
+  /** Deploys the upgraded version, if any. */
   private static Optional<Deployment<?>> upgrade(Protocol<?> protocol, SystemSection system) {
     return system.upgraded().map(upgraded -> version(protocol, upgraded));
   }
 
-  /** The first setting of the system that makes the scenario bad input. */
+  /** Returns the first configuration problem for which the scenario is rejected. */
   static Optional<Misfit> refusal(Scenario scenario, Protocols protocols) {
     Protocol<?> protocol = protocols.guarded(scenario.system().protocol());
     RunSettings run = settings(scenario, upgrade(protocol, scenario.system()));

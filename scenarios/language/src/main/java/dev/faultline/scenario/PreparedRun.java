@@ -11,15 +11,14 @@ import java.util.Optional;
 import org.apiguardian.api.API;
 
 /**
- * All that one run needs. Invariants and validations judge a single run; prepare again for the
- * next.
+ * Everything that one run needs. Invariants and validations are stateful, so prepare each run anew.
  *
  * @param deployment the system, as the scenario configures it
- * @param settings everything else that decides the run
- * @param invariants the rules that the scenario wants judged at every step
- * @param validations what it wants judged at the end
- * @param observers who else sees every fact
- * @param expectation how it should end
+ * @param settings all other inputs of the run
+ * @param invariants the checks that are evaluated at every step
+ * @param validations the checks that are evaluated at the end
+ * @param observers additional listeners that receive every fact
+ * @param expectation the expected verdict
  */
 @API(status = API.Status.STABLE)
 public record PreparedRun(
@@ -29,12 +28,12 @@ public record PreparedRun(
     List<Validation> validations,
     List<FactObserver> observers,
     Expectation expectation) {
-  /** How the run is judged. */
+  /** Returns the default options with this run's checkers and observers. */
   public Options options() {
     return watching(Options.DEFAULT);
   }
 
-  /** The same options, with the judges of this run. */
+  /** Returns the given options with this run's checkers and observers. */
   public Options watching(Options options) {
     Options judged = options.checking(Optional.of(invariants), validations);
     for (FactObserver observer : observers) {

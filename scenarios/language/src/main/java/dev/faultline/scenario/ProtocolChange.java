@@ -18,12 +18,11 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * What becomes of a scenario's settings when an override names another protocol. A {@link Shared}
- * setting describes the application, such as the steps of a saga: it is kept, or the change is
- * refused.
+ * Adapts a scenario's settings when an override selects another protocol. A {@link Shared} setting
+ * describes the application, such as the steps of a saga: it is kept, or the change is refused.
  *
- * @param overrides remove what belongs to the first protocol, and keep the clients' service
- * @param dropped what the user had set and is removed, by its path or name
+ * @param overrides they remove the first protocol's settings, and keep the clients' service
+ * @param dropped the paths or names of the user's settings that are removed
  */
 public record ProtocolChange(List<String> overrides, List<String> dropped) {
   private static final String PROTOCOL = "system.protocol=";
@@ -35,11 +34,11 @@ public record ProtocolChange(List<String> overrides, List<String> dropped) {
   }
 
   /**
-   * The change that a variant makes; nothing is removed if it keeps the protocol.
+   * Returns the change for a variant; nothing is removed if the variant keeps the protocol.
    *
-   * @param original the scenario of the file with {@code settings}
-   * @param variant the overrides that follow the settings and those of the change
-   * @throws ScenarioException when the file or an override cannot be used
+   * @param original the scenario of the file with {@code settings} applied
+   * @param variant the overrides that are applied after the settings and this change
+   * @throws ScenarioException when the file or an override is invalid
    */
   public static ProtocolChange of(
       Path file,
@@ -76,7 +75,7 @@ public record ProtocolChange(List<String> overrides, List<String> dropped) {
     List<String> overrides =
         new ArrayList<>(List.of("system.flaw=null", "checks=null", "expect=null"));
     if (original.workload().isPresent()) {
-      // Left out, the service would be the other protocol's first. A workload needs its clients.
+      // Otherwise the service would default to the other protocol's first. Keep the clients too.
       overrides.add("workload.service=" + original.workload().get().service());
       overrides.add("workload.clients=" + original.workload().get().clients());
     }
@@ -89,7 +88,7 @@ public record ProtocolChange(List<String> overrides, List<String> dropped) {
       String path = CONFIG + "." + spelling;
       if (!sharedKeys(first, protocols).contains(key)) {
         overrides.add(path + "=null");
-        // A stored scenario spells out every default; the user chose only what differs.
+        // A stored scenario lists every default, so only the differing values are the user's.
         boolean chosen = !original.isStored() || changed.contains(key);
         String alias = CONFIG + "." + renamed.alias(spelling).orElse(spelling);
         if (chosen && !sets(variant, path) && !sets(variant, alias) && !sets(variant, CONFIG)) {
@@ -123,7 +122,7 @@ public record ProtocolChange(List<String> overrides, List<String> dropped) {
         .toList();
   }
 
-  /** The installed protocol that a scenario's tree names. */
+  /** Returns the protocol that a scenario's tree names, if it is installed. */
   static Optional<String> protocol(Tree root, Protocols protocols) {
     return inSystem(root, "protocol")
         .map(name -> name.tree() instanceof Tree.Scalar scalar ? scalar.text() : "")
@@ -131,13 +130,13 @@ public record ProtocolChange(List<String> overrides, List<String> dropped) {
   }
 
   /**
-   * Refuses settings of an earlier protocol that the present one lacks. The reader would call them
-   * unknown keys, and blame the file.
+   * Rejects settings of the replaced protocol that the new one lacks. The reader would report them
+   * as unknown keys in the file, although the override is the cause.
    *
-   * @param root with all overrides applied
-   * @throws InputException at the override that names the present protocol
+   * @param root the tree with all overrides applied
+   * @throws InputException at the override that selects the new protocol
    */
-  static void refuseLeftovers(String earlier, Tree root, Protocols protocols) {
+  static void rejectLeftoverSettings(String earlier, Tree root, Protocols protocols) {
     Optional<String> present = protocol(root, protocols);
     if (present.isEmpty()) {
       return;
@@ -216,6 +215,6 @@ public record ProtocolChange(List<String> overrides, List<String> dropped) {
   }
 
   private static Record defaults(String protocol, Protocols protocols) {
-    return NetworkPace.defaults(protocols.guarded(protocol), Optional.empty());
+    return NetworkDefaults.defaults(protocols.guarded(protocol), Optional.empty());
   }
 }

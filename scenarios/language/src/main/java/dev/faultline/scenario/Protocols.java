@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
-/** The protocols that scenarios can name. */
+/** The registry of the protocols and services that scenarios can name. */
 @API(status = API.Status.STABLE)
 public final class Protocols {
   private final SortedMap<String, Protocol<?>> byName;
@@ -33,7 +33,7 @@ public final class Protocols {
     this.services = services(byName.values());
   }
 
-  /** What the protocols' own class loaders find. */
+  /** Returns the built-in services and those that the protocols' class loaders provide. */
   private static SequencedMap<String, Service> services(Collection<Protocol<?>> protocols) {
     Stream<Service> theirs =
         protocols.stream()
@@ -44,7 +44,7 @@ public final class Protocols {
     return byName(Stream.concat(Services.all().stream(), theirs).toList());
   }
 
-  /** Several class loaders may find the same service. */
+  /** Indexes services by name; several class loaders may provide the same one. */
   static SequencedMap<String, Service> byName(List<Service> services) {
     SequencedMap<String, Service> byName = new LinkedHashMap<>();
     for (Service service : services) {
@@ -63,7 +63,7 @@ public final class Protocols {
   }
 
   /**
-   * Exactly these.
+   * Returns a registry of exactly these protocols.
    *
    * @throws ScenarioException when two have the same name
    */
@@ -85,7 +85,7 @@ public final class Protocols {
     return new Protocols(byName);
   }
 
-  /** Without a name no scenario can be about it. */
+  /** Returns a protocol's name, or throws if {@code name()} fails or returns null. */
   private static String name(Protocol<?> protocol) {
     String trouble = "returned null";
     try {
@@ -103,15 +103,15 @@ public final class Protocols {
             + trouble);
   }
 
-  /** Those that came with the program. */
+  /** Returns the built-in protocols. */
   public static Protocols installed() {
     return visibleTo(Protocols.class.getClassLoader());
   }
 
   /**
-   * Those that a class loader finds, the program's own included.
+   * Returns the protocols that a class loader provides, including the built-in ones.
    *
-   * @throws ScenarioException when one is announced but cannot be made
+   * @throws ScenarioException when a declared provider cannot be instantiated
    */
   public static Protocols visibleTo(ClassLoader loader) {
     try {
@@ -123,7 +123,7 @@ public final class Protocols {
     }
   }
 
-  // A raw type is all that a class literal can say.
+  // The raw type is unavoidable, because a class literal has no type arguments.
   @SuppressWarnings("rawtypes")
   private static List<Protocol<?>> services(ClassLoader loader) {
     return ServiceLoader.load(Protocol.class, loader).stream()
@@ -133,7 +133,7 @@ public final class Protocols {
         .toList();
   }
 
-  /** The loader of a protocol that came with the program does not see the jars of users. */
+  /** Loads a protocol's plug-ins, which a built-in protocol's own class loader cannot see. */
   private static Protocol<?> extended(Protocol<?> protocol, ClassLoader loader) {
     try {
       return protocol instanceof Extensible<?> extensible
@@ -157,13 +157,13 @@ public final class Protocols {
             .toList());
   }
 
-  /** The protocol of that name, if there is one. */
+  /** Returns the protocol with this name, if there is one. */
   public Optional<Protocol<?>> find(String name) {
     return Optional.ofNullable(byName.get(name));
   }
 
   /**
-   * The protocol of that name.
+   * Returns the protocol with this name.
    *
    * @throws ScenarioException when there is none
    */
@@ -175,7 +175,7 @@ public final class Protocols {
   }
 
   /**
-   * The same for a program that goes on whatever the protocol does: see {@link GuardedProtocol}.
+   * Returns the protocol with this name in a {@link GuardedProtocol}, which contains its errors.
    *
    * @throws ScenarioException when there is none
    */
@@ -184,21 +184,21 @@ public final class Protocols {
   }
 
   /**
-   * Sets a system up.
+   * Deploys a system.
    *
    * @throws ScenarioException when there is no such protocol
-   * @throws IllegalArgumentException when the system cannot work, saying why
+   * @throws IllegalArgumentException when the system is invalid
    */
   public Deployment<?> deploy(SystemSection system) {
     return Preparation.deploy(guarded(system.protocol()), system);
   }
 
   /**
-   * Makes sure that a system works, and while it is upgraded too if it has something to upgrade to.
-   * Who builds a scenario in code may do without, to see what becomes of it.
+   * Validates a system and its upgrade, if any. Code that builds a scenario may skip this, to test
+   * an invalid configuration.
    *
    * @throws ScenarioException when there is no such protocol
-   * @throws IllegalArgumentException when the system cannot work, saying why
+   * @throws IllegalArgumentException when the system is invalid
    */
   public void check(SystemSection system) {
     Protocol<?> protocol = guarded(system.protocol());
@@ -206,13 +206,13 @@ public final class Protocols {
     Preparation.checkedUpgrade(protocol, system);
   }
 
-  /** The services that scenarios can name. */
+  /** Returns the services that scenarios can name. */
   public Collection<Service> services() {
     return services.values();
   }
 
   /**
-   * The service of that name.
+   * Returns the service with this name.
    *
    * @throws IllegalArgumentException when there is none
    */
@@ -222,7 +222,7 @@ public final class Protocols {
   }
 
   /**
-   * What clients of a protocol can use, the usual service first.
+   * Returns the services that a protocol offers to clients, the default one first.
    *
    * @throws ScenarioException when it offers one that does not exist
    */
@@ -235,17 +235,17 @@ public final class Protocols {
     }
   }
 
-  /** What the clients of a scenario use, if there are any. */
+  /** Returns the service that a scenario's clients use; empty if it has no clients. */
   public Optional<Service> service(Scenario scenario) {
     return scenario.workload().map(clients -> service(clients.service()));
   }
 
-  /** All of them, by name. */
+  /** Returns all protocols, sorted by name. */
   public Collection<Protocol<?>> all() {
     return Collections.unmodifiableCollection(byName.values());
   }
 
-  /** Their names, sorted. */
+  /** Returns the names of all protocols, sorted. */
   public List<String> names() {
     return List.copyOf(byName.keySet());
   }

@@ -5,8 +5,8 @@ import java.util.Optional;
 import org.apiguardian.api.API;
 
 /**
- * The mark of a scenario that a run wrote down: its faults and operations are what happened, and
- * nothing else is drawn in their place. A replay by the same version has the same fingerprint.
+ * Replay metadata: marks a scenario that records a run. Its faults and operations are those that
+ * occurred, and none are drawn. A replay by the same version has the same fingerprint.
  */
 @API(status = API.Status.STABLE)
 public record Recording(
@@ -16,12 +16,12 @@ public record Recording(
             "True: its operations are not listed, and the workload draws the same ones again."
                 + " False: the scenario listed them itself.")
         Optional<Boolean> generated) {
-  /** For a run whose operations are listed. */
+  /** Creates the metadata of a recording that lists its operations. */
   public Recording(String version, long fingerprint) {
     this(version, fingerprint, Optional.empty());
   }
 
-  /** The same mark for a run with another fingerprint. */
+  /** Returns a copy with another fingerprint. */
   public Recording withFingerprint(long other) {
     return new Recording(version, other, generated);
   }

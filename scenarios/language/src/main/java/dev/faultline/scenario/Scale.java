@@ -10,11 +10,11 @@ import java.util.function.DoubleFunction;
 import java.util.function.ToDoubleFunction;
 
 /**
- * A type of values that have a size, so that there are values between two of them.
+ * A numeric scale: converts values of a type to and from numbers, so that ranges can be sampled.
  *
- * @param type of the values
- * @param sizes the size of a value; a larger value has a larger one
- * @param values the value of a size, or the next smaller one that there is
+ * @param type the type of the values
+ * @param sizes converts a value to a number, preserving order
+ * @param values converts a number to a value, rounding down
  */
 public record Scale<T>(Class<T> type, ToDoubleFunction<T> sizes, DoubleFunction<T> values) {
   private static final List<Scale<?>> ALL =
@@ -29,8 +29,8 @@ public record Scale<T>(Class<T> type, ToDoubleFunction<T> sizes, DoubleFunction<
           new Scale<>(
               Drift.class, Drift::partsPerBillion, size -> new Drift((long) Math.floor(size))));
 
-  /** The scale of a type; empty when its values have no size. */
-  @SuppressWarnings("unchecked") // A scale of that type is what is looked for.
+  /** Returns the scale of a type; empty if the type is not numeric. */
+  @SuppressWarnings("unchecked") // The filter selects the scale of exactly this type.
   public static <T> Optional<Scale<T>> of(Class<T> type) {
     return ALL.stream()
         .filter(scale -> scale.type == type)
@@ -39,22 +39,22 @@ public record Scale<T>(Class<T> type, ToDoubleFunction<T> sizes, DoubleFunction<
   }
 
   /**
-   * The scale of a value's type.
+   * Returns the scale of a value's type.
    *
-   * @throws IllegalArgumentException when values of its type have no size
+   * @throws IllegalArgumentException when the type is not numeric
    */
-  @SuppressWarnings("unchecked") // An object's class is the class of its type.
+  @SuppressWarnings("unchecked") // The class of a T is a Class<T> here.
   public static <T> Scale<T> of(T value) {
     return of((Class<T>) value.getClass())
         .orElseThrow(() -> new IllegalArgumentException("there is nothing between such values"));
   }
 
-  /** The size of a value. */
+  /** Converts a value to a number. */
   public double size(T value) {
     return sizes.applyAsDouble(value);
   }
 
-  /** The value of a size. */
+  /** Converts a number to a value. */
   public T value(double size) {
     return values.apply(size);
   }

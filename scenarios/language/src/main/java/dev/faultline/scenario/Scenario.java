@@ -22,12 +22,15 @@ import java.util.stream.Stream;
 import org.apiguardian.api.API;
 
 /**
- * A scenario, valid and complete: every default is filled in. Two scenarios with equal parts run
- * alike.
+ * A valid scenario with every default filled in. Equal scenarios produce identical runs.
+ *
+ * <p>To build one in code, load or parse a minimal scenario and change it with {@link #edited};
+ * {@link ScenarioDraft} is the builder. The constructors remain for compatibility: the canonical
+ * one grows with the language, and no further overloads will be added.
  */
 @API(status = API.Status.STABLE)
 public record Scenario(
-    @About("For people, and for the folder of the results; the file's name when left out.")
+    @About("The name in reports and of the results folder; the file name when left out.")
         String name,
     @About("What the scenario shows, in one sentence.") String about,
     @About("The faults and operations are those of a run; nothing is drawn in their place.")
@@ -36,7 +39,7 @@ public record Scenario(
             "The version of simulated behaviour; when left out, 1 in a recording or a found failure, otherwise the latest.")
         Semantics semantics,
     @About("The seed of every random decision.") long seed,
-    @About("How random decisions are answered, other than by the seed alone.")
+    @About("Salts and priorities that change random draws without changing the seed.")
         Optional<Chance> chance,
     @About("Length of the fault phase, virtual time.") Duration duration,
     @About("What is tested.") SystemSection system,
@@ -50,26 +53,26 @@ public record Scenario(
     @About("Is each operation kept, or only counted unless a check reads them?")
         Optional<Retention> history,
     @About("Explicit operations instead of generated ones.") List<PlannedOperation> operations,
-    @About("What goes wrong.") List<Fault> faults,
-    @About("What is judged; when left out, all that can be.") List<Check> checks,
+    @About("The faults to inject.") List<Fault> faults,
+    @About("The checks to evaluate; all applicable ones when left out.") List<Check> checks,
     @About("How the run should end.") Expectation expect,
     @About(
-            "Does a calm follow the faults, in which the system must make progress? In one of a core"
-                + " only a quorum heals.")
+            "Whether a fault-free recovery phase follows, in which the system must make progress."
+                + " With core, only a quorum is healed.")
         Healing recovery,
-    @About("Where a run gives up and is undecided.") Bounds bounds,
+    @About("Event limits at which a run is aborted as undecided.") Bounds bounds,
     @About("What may be drawn for each seed of a campaign; a single run takes no notice of it.")
         Optional<FuzzSection> fuzz,
-    @About("The bug that it was made to show.") Optional<Found> found) {
+    @About("The bug that the scenario reproduces.") Optional<Found> found) {
   public Scenario {
     operations = List.copyOf(operations);
     faults = List.copyOf(faults);
     checks = List.copyOf(checks);
-    // Campaigns and shrinking take nodes away.
+    // Campaigns and shrinking remove nodes, which failure domains may still list.
     network = network.among(system, workload);
   }
 
-  /** One that does not state its semantics. */
+  /** Creates a scenario with the default semantics version. */
   public Scenario(
       String name,
       String about,
@@ -117,7 +120,7 @@ public record Scenario(
         found);
   }
 
-  /** One that says nothing of measuring and of its history. */
+  /** Creates a scenario without the {@code measure} and {@code history} keys. */
   public Scenario(
       String name,
       String about,
@@ -163,62 +166,62 @@ public record Scenario(
   }
 
   /**
-   * The semantics of a scenario that states none. Only the first release stored runs without them.
+   * Returns the default semantics version. Only the first release stored runs without a version.
    *
-   * @param stored is it a recording or a failure that the program wrote?
+   * @param stored whether the scenario is a recording or a stored failure
    */
   static Semantics unstated(boolean stored) {
     return stored ? Semantics.V1 : Semantics.CURRENT;
   }
 
-  /** Whether the program wrote it, as a recording or a failure, rather than a user. */
+  /** Returns whether Faultline wrote this scenario, as a recording or a stored failure. */
   public boolean isStored() {
     return recorded.isPresent() || found.isPresent();
   }
 
-  /** Where servers and clients stand. */
+  /** Returns the region, zone and rack of each server and client. */
   public Placement placement() {
     int clients = workload.map(WorkloadSettings::clients).orElse(0);
     return new Placement(
         network.geography().domains(), system.servers(), Roster.numbered("c", clients));
   }
 
-  /** What is kept of operations; unless it says, a summary where clients draw many at once. */
+  /** Returns how much history is kept; by default a summary if clients pipeline generated load. */
   public Retention retention() {
     boolean many =
         drawsOperations() && workload.filter(WorkloadSettings::allowsSeveralOpen).isPresent();
     return history.orElse(many ? Retention.SUMMARY : Retention.FULL);
   }
 
-  /** Do operations come from the workload's generator, rather than from a list? */
+  /** Returns whether operations come from the workload generator rather than from a list. */
   public boolean drawsOperations() {
     return operations.isEmpty()
         && recorded.map(mark -> mark.generated().orElse(false)).orElse(true);
   }
 
-  /** Are its operations a record of what the generator drew, rather than a list of its author's? */
+  /** Returns whether the listed operations were recorded from the generator, not handwritten. */
   boolean replaysOperations() {
     return recorded.isPresent()
         && !drawsOperations()
         && (recorded.get().generated().isEmpty() || operations.isEmpty());
   }
 
-  /** The same scenario, keeping so much of its operations; it runs alike. */
+  /** Returns a copy with another history retention, which does not change the run. */
   public Scenario keeping(Retention other) {
     return edited(draft -> draft.history = Optional.of(other));
   }
 
-  /** The same scenario under another seed. */
+  /** Returns a copy with another seed. */
   public Scenario withSeed(long other) {
     return edited(draft -> draft.seed = other);
   }
 
   /**
-   * What a run of this scenario wrote down: with the run's seed, and with the faults and operations
-   * that happened in place of what drew them. Where only a summary is kept, the generator stays and
-   * draws the same operations again.
+   * Returns the recording of a run: this scenario with the run's seed, and with the faults and
+   * operations that occurred in place of their generators. If only a summary is kept, the workload
+   * generator stays and draws the same operations again.
    *
-   * @param version the program that ran it
+   * @param version the version of Faultline that ran it
    */
   public Scenario recording(RunResult result, String version) {
     boolean listed = retention() == Retention.FULL;
@@ -237,7 +240,7 @@ public record Scenario(
     });
   }
 
-  /** The same scenario with some parts replaced. */
+  /** Returns a copy that is changed through a builder: {@code edited(draft -> draft.seed = 7)}. */
   public Scenario edited(Consumer<ScenarioDraft> edit) {
     ScenarioDraft draft = new ScenarioDraft(this);
     edit.accept(draft);
@@ -245,20 +248,20 @@ public record Scenario(
   }
 
   /**
-   * Sets up one run. Each call makes fresh judges.
+   * Prepares one run. Each call creates new checkers.
    *
-   * @param protocols among them the one of this scenario
+   * @param protocols must contain this scenario's protocol
    */
   public PreparedRun prepare(Protocols protocols) {
     return Preparation.of(this, protocols);
   }
 
-  /** Does a setting of its system go so ill with the rest that a file of it would be refused? */
+  /** Returns whether the loader would reject a setting as incompatible with this scenario. */
   public boolean isMisfit(Protocols protocols) {
     return Preparation.refusal(this, protocols).isPresent();
   }
 
-  /** Those of its checks that hold a measured value to a limit. */
+  /** Returns the checks that are thresholds on metrics. */
   public List<Validation> thresholds() {
     return checks.stream()
         .flatMap(check ->

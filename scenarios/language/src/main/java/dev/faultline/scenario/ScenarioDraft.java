@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import org.apiguardian.api.API;
 
-/** A scenario while parts of it are being replaced; the parts are those of {@link Scenario}. */
+/** The builder of a {@link Scenario}, with a field per component; see {@link Scenario#edited}. */
 @API(status = API.Status.STABLE)
 public final class ScenarioDraft {
   public String name;

@@ -25,15 +25,15 @@ public final class ScenarioLoader {
   private final DataFiles files = new DataFiles();
   private final Set<String> reported = ConcurrentHashMap.newKeySet();
 
-  /** Scenarios may name these protocols. */
+  /** Creates a loader for scenarios that use these protocols. */
   public ScenarioLoader(Protocols protocols) {
     this(protocols, remark -> {});
   }
 
   /**
-   * A loader that says how it reads the data files that scenarios name.
+   * Creates a loader that reports how it interprets the data files of scenarios.
    *
-   * @param remarks gets each line once; it begins with {@code note: } or {@code warning: }
+   * @param remarks receives each line once; a line begins with {@code note: } or {@code warning: }
    */
   public ScenarioLoader(Protocols protocols, Consumer<String> remarks) {
     this.protocols = protocols;
@@ -58,12 +58,12 @@ public final class ScenarioLoader {
   }
 
   /**
-   * Reads and checks a scenario that is no file.
+   * Reads and validates a scenario from a string.
    *
-   * @param text in YAML
-   * @param name of the scenario when the text says none; also stands for the file in messages
-   * @param overrides as for a file
-   * @throws ScenarioException when the text or an override cannot be used
+   * @param text the YAML text
+   * @param name the default name of the scenario; also used as the file name in messages
+   * @param overrides as for {@link #load}
+   * @throws ScenarioException when the text or an override is invalid
    */
   public Scenario parse(String text, String name, List<String> overrides) {
     return read(name, text, name, Path.of(""), overrides);
@@ -77,7 +77,7 @@ public final class ScenarioLoader {
       Scenario scenario =
           new ScenarioReader(protocols, folder)
               .read(new Value(tree, "", Optional.of(ofThis)), name);
-      // Only now, because bad input is answered with one line.
+      // Remarks are reported only after success, so that an error stays a single line.
       ofThis.remarks().stream().filter(reported::add).forEach(remarks);
       return scenario;
     } catch (InputException e) {
@@ -124,12 +124,12 @@ public final class ScenarioLoader {
       }
     }
     if (replaced.isPresent()) {
-      ProtocolChange.refuseLeftovers(replaced.get(), tree, protocols);
+      ProtocolChange.rejectLeftoverSettings(replaced.get(), tree, protocols);
     }
     return tree;
   }
 
-  /** Keys at the top that begin with {@code x-} only hold anchors, as in Docker Compose. */
+  /** Removes top-level {@code x-} keys, which only hold YAML anchors, as in Docker Compose. */
   private static Tree withoutDefinitions(Tree tree) {
     return tree instanceof Tree.Mapping top
         ? new Tree.Mapping(
@@ -138,7 +138,7 @@ public final class ScenarioLoader {
         : tree;
   }
 
-  /** The name of a scenario that says none: its file's, without what names cannot have. */
+  /** Derives the default scenario name from the file name, replacing invalid characters. */
   private static String nameOf(Path file) {
     String name = file.getFileName().toString().replaceFirst("\\.ya?ml$", "");
     String clean =

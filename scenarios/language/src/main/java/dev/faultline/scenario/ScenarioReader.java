@@ -27,8 +27,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Reads a whole scenario. Some sections decide what others can say, so those are read first: the
- * system, the workload, the checks.
+ * Reads a whole scenario. The system, the workload and the checks are read first, because they
+ * determine what is valid in the other sections.
  */
 final class ScenarioReader {
   private static final Pattern CLIENT = Pattern.compile("c([1-9][0-9]{0,3})");
@@ -37,9 +37,9 @@ final class ScenarioReader {
   private final Path folder;
 
   /**
-   * Reads scenarios.
+   * Creates a reader.
    *
-   * @param folder where files that a scenario names are looked up
+   * @param folder the base directory of data files
    */
   ScenarioReader(Protocols protocols, Path folder) {
     this.protocols = protocols;
@@ -49,23 +49,24 @@ final class ScenarioReader {
   /**
    * Reads a scenario.
    *
-   * @param name of a scenario that says none
+   * @param name the name to use if the scenario has none
    */
   Scenario read(Value root, String name) {
     if (!(root.tree() instanceof Mapping)) {
       throw root.expected("a scenario, which has a system and more");
     }
-    // Neither a system nor a workload names nodes.
+    // The system and workload sections refer to no nodes, so the roster can be empty.
     Forms forms = new Forms(folder, new Roster(List.of(), List.of()));
     MisplacedKeys.refuse(root, protocols, forms);
     Keys keys = forms.record(Scenario.class).keys(root);
-    SystemSection system = keys.require("system", new SystemForm(protocols, forms));
+    SystemSection system = keys.require("system", new SystemCodec(protocols, forms));
     Semantics semantics =
-        keys.read("semantics", Language.SEMANTICS).orElse(Scenario.unstated(isStored(keys, name)));
+        keys.read("semantics", ScenarioGrammar.SEMANTICS)
+            .orElse(Scenario.unstated(isStored(keys, name)));
     Optional<WorkloadSettings> workload = workload(keys, system, forms, semantics);
     workload.ifPresent(load -> refuseTooManyClients(load.clients(), system, keys));
-    Language language =
-        Language.of(
+    ScenarioGrammar language =
+        ScenarioGrammar.of(
             protocols,
             folder,
             system,
@@ -76,7 +77,7 @@ final class ScenarioReader {
     List<Check> checks = keys.read("checks", language.checks()).orElseGet(language.judged()::usual);
     RecordForm<Scenario> scenario =
         language
-            .scenario(EnumForm.of(language.judged().violable(checks)))
+            .scenario(EnumForm.of(language.judged().violationNames(checks)))
             .orElse("name", name)
             .orElse("semantics", semantics)
             .orElse("checks", checks);
@@ -86,20 +87,20 @@ final class ScenarioReader {
         .ifPresent(why -> {
           throw keys.get("recovery").orElse(root).error(why);
         });
-    refuseLastRemoval(read, keys, language.faults());
-    refuseLateBeginnings(read, keys);
-    ImpossibleGates.refuse(
+    rejectRemovingLastVoter(read, keys, language.faults());
+    rejectLateStarts(read, keys);
+    GateValidator.refuse(
         read,
         keys.get("checks").map(list -> list.items(language.checks())).orElse(List.of()),
         protocols.service(read));
-    Scenario fitted = fitted(read, keys, forms);
-    refuseMisfit(fitted, root);
-    return fitted;
+    Scenario scaledToNetwork = scaledToNetwork(read, keys, forms);
+    rejectIncompatibleSetting(scaledToNetwork, root);
+    return scaledToNetwork;
   }
 
   /**
-   * Did the program write it? A run that never ended has no mark: its file is called {@code
-   * scenario.yaml} and spells out every default.
+   * Returns whether Faultline wrote the file. A run that never ended has no metadata, and is
+   * recognized by the file name {@code scenario.yaml} and by listing every default.
    */
   private static boolean isStored(Keys keys, String fileName) {
     Predicate<String> has = key -> keys.get(key).isPresent();
@@ -119,8 +120,8 @@ final class ScenarioReader {
                 .allMatch(has));
   }
 
-  /** What was recorded or found happened, on whatever network was drawn for it. */
-  private void refuseMisfit(Scenario scenario, Value root) {
+  /** Stored runs are exempt, because they did run on the network that was drawn for them. */
+  private void rejectIncompatibleSetting(Scenario scenario, Value root) {
     if (scenario.isStored()) {
       return;
     }
@@ -134,11 +135,11 @@ final class ScenarioReader {
   }
 
   /**
-   * What a configuration leaves open fits the network. Where that does not go together with what it
-   * says, the defaults are as always, and a look ahead names what cannot work.
+   * Scales the omitted settings to the network. If the result conflicts with the explicit settings,
+   * the plain defaults stay, and a precheck warns of what cannot work.
    */
-  private Scenario fitted(Scenario read, Keys keys, Forms forms) {
-    SystemForm form = new SystemForm(protocols, forms, NetworkPace.of(read));
+  private Scenario scaledToNetwork(Scenario read, Keys keys, Forms forms) {
+    SystemCodec form = new SystemCodec(protocols, forms, NetworkDefaults.of(read));
     try {
       SystemSection system = keys.require("system", form);
       return read.edited(draft -> draft.system = system);
@@ -147,7 +148,7 @@ final class ScenarioReader {
     }
   }
 
-  /** A misspelt key is named before what its absence leads to. */
+  /** Validates the keys first, so that a misspelled key is reported rather than its effects. */
   private static Domains domains(Keys keys, Roster roster, Forms forms) {
     return keys.get("network")
         .map(forms.record(NetworkSection.class)::keys)
@@ -165,14 +166,12 @@ final class ScenarioReader {
     }
   }
 
-  /**
-   * A warm-up ends, and listed arrivals begin, before the end; a search may have cut a run short.
-   */
-  private static void refuseLateBeginnings(Scenario scenario, Keys keys) {
+  /** Rejects a warm-up or first arrival after the end, except in stored runs, which may be cut. */
+  private static void rejectLateStarts(Scenario scenario, Keys keys) {
     if (scenario.isStored()) {
       return;
     }
-    MomentForm moment = new MomentForm(Optional.of(scenario.duration()));
+    VirtualTimeCodec moment = new VirtualTimeCodec(Optional.of(scenario.duration()));
     keys.get("measure").flatMap(measure -> measure.get("from")).ifPresent(moment::read);
     if (scenario
                 .workload()
@@ -192,8 +191,8 @@ final class ScenarioReader {
     }
   }
 
-  /** What was recorded or found happened, orders that were refused included. */
-  private static void refuseLastRemoval(Scenario scenario, Keys keys, FaultsForm form) {
+  /** Stored runs are exempt, because they also record admin commands that were refused. */
+  private static void rejectRemovingLastVoter(Scenario scenario, Keys keys, FaultsCodec form) {
     if (scenario.isStored()) {
       return;
     }
@@ -205,7 +204,7 @@ final class ScenarioReader {
               .get(scenario.faults().indexOf(order))
               .get(form.fault().kind(order))
               .orElseThrow()
-              .error("the last voter stays, and this order leaves nobody with a vote");
+              .error("this admin command would remove the last voter");
         });
   }
 
@@ -217,12 +216,12 @@ final class ScenarioReader {
     if (services.isEmpty() && clients.isPresent()) {
       throw clients.get().error(system.protocol() + " offers nothing to clients");
     }
-    WorkloadForm form = new WorkloadForm(services, protocol.multiplexes(), forms, semantics);
+    WorkloadCodec form = new WorkloadCodec(services, protocol.multiplexes(), forms, semantics);
     return keys.read("workload", form)
         .or(() -> keys.get("operations").map(operations -> form.usual(clients(operations))));
   }
 
-  /** How many clients there are when only explicit operations tell. */
+  /** Infers the number of clients from the explicit operations. */
   private static int clients(Value operations) {
     return operations.items(Forms.TEXT).stream()
         .flatMap(operation -> operation.get("client").stream())
@@ -233,10 +232,10 @@ final class ScenarioReader {
         .orElse(1);
   }
 
-  /** What is recorded happened; everything else happens before the end. */
+  /** Returns the time before which faults and operations must begin; a recording has no limit. */
   private static Optional<Duration> end(Keys keys) {
     return keys.get("recorded").isPresent()
         ? Optional.empty()
-        : Optional.of(keys.read("duration", Forms.LENGTH).orElse(Language.USUAL_LENGTH));
+        : Optional.of(keys.read("duration", Forms.LENGTH).orElse(ScenarioGrammar.DEFAULT_DURATION));
   }
 }

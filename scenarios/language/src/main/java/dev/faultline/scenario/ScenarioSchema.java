@@ -11,11 +11,11 @@ import tools.jackson.databind.node.ObjectNode;
 public final class ScenarioSchema {
   private ScenarioSchema() {}
 
-  /** The schema, as JSON, with the configuration of each of these protocols. */
+  /** Returns the schema as JSON, including the configuration of each of these protocols. */
   public static String generate(Protocols protocols) {
     Schemas schemas = new Schemas();
     ObjectNode scenario =
-        Language.any(protocols)
+        ScenarioGrammar.any(protocols)
             .scenario(Forms.pattern("the name of a check", "^[a-z][A-Za-z0-9./-]*$"))
             .leftOut("name")
             .leftOut("checks")
@@ -25,10 +25,10 @@ public final class ScenarioSchema {
             .object()
             .put("$schema", "http://json-schema.org/draft-07/schema#")
             .put("title", "A Faultline scenario");
-    // Draft-07 ignores what stands beside a reference, so the reference stands alone.
+    // Draft-07 ignores the siblings of $ref, so the reference is wrapped in allOf.
     schema.setAll(schemas.allOf(List.of(scenario)));
     ObjectNode definitions = schemas.definitions();
-    // Such keys hold anchors, and the loader passes over them.
+    // Keys that begin with x- hold YAML anchors, and the loader ignores them.
     definitions.withObjectProperty("Scenario").putObject("patternProperties").putObject("^x-");
     schema.set("definitions", definitions);
     return JsonMapper.builder()

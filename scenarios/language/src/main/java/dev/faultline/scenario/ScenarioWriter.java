@@ -9,11 +9,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Prints scenarios as YAML that reads back equal. */
+/** Prints scenarios as YAML that the loader reads back as an equal scenario. */
 public final class ScenarioWriter {
   private final Protocols protocols;
 
-  /** Scenarios name these protocols. */
+  /** Creates a writer for scenarios that use these protocols. */
   public ScenarioWriter(Protocols protocols) {
     this.protocols = protocols;
   }
@@ -30,27 +30,27 @@ public final class ScenarioWriter {
     return modeline + TreePrinter.print(tree(scenario));
   }
 
-  /** Prints a scenario without what goes without saying: every default, and usual ids of faults. */
+  /** Prints a scenario without default values and without generated fault ids. */
   public String printBriefly(Scenario scenario) {
-    Abbreviation abbreviation = new Abbreviation(scenario, protocols);
+    ScenarioAbbreviator abbreviation = new ScenarioAbbreviator(scenario, protocols);
     boolean usualIds = withUsualIds(scenario).faults().equals(scenario.faults());
     return TreePrinter.print(abbreviation.of(tree(scenario), tree(abbreviation.usual()), usualIds));
   }
 
-  /** Is its brief form well within what a file may have that is no recording? */
+  /** Returns whether the abbreviated YAML takes at most half the size limit of a scenario file. */
   public boolean fitsInFile(Scenario scenario) {
-    return printBriefly(scenario).length() <= SourceText.LARGEST / 2;
+    return printBriefly(scenario).length() <= SourceText.MAX_BYTES / 2;
   }
 
-  /** The same scenario, whose faults have the ids that they get when none is given. */
+  /** Returns a copy whose faults have generated ids. */
   public Scenario withUsualIds(Scenario scenario) {
     List<Fault> named = language(scenario).faults().withUsualIds(scenario.faults());
     return scenario.edited(draft -> draft.faults = named);
   }
 
-  /** A scenario about the same protocol and service that says nothing else. */
+  /** Returns a scenario with the same protocol and service, and defaults for everything else. */
   public Scenario defaults(Scenario scenario) {
-    return new Abbreviation(scenario, protocols).defaults();
+    return new ScenarioAbbreviator(scenario, protocols).defaults();
   }
 
   /**
@@ -87,13 +87,14 @@ public final class ScenarioWriter {
   }
 
   private Tree.Mapping tree(Scenario scenario) {
-    Language language = language(scenario);
-    EnumForm<String> violable = EnumForm.of(language.judged().violable(scenario.checks()));
-    return (Tree.Mapping) language.scenario(violable).write(scenario);
+    ScenarioGrammar language = language(scenario);
+    EnumForm<String> violationNames =
+        EnumForm.of(language.judged().violationNames(scenario.checks()));
+    return (Tree.Mapping) language.scenario(violationNames).write(scenario);
   }
 
-  private Language language(Scenario scenario) {
-    return Language.of(
+  private ScenarioGrammar language(Scenario scenario) {
+    return ScenarioGrammar.of(
         protocols,
         Path.of(""),
         scenario.system(),

@@ -9,13 +9,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Warns of settings that a scenario states without effect, and of defaults that do not suit it. */
+/** Warns of explicit settings that have no effect, and of defaults that do not suit a scenario. */
 public final class SettingWarnings {
   private SettingWarnings() {}
 
   /**
-   * The warnings for a single run, a sentence each. There are none where the program chose the
-   * settings: for a drawn scenario, a recording or a stored failure.
+   * Returns the warnings for a single run. There are none if Faultline chose the settings: in a
+   * drawn scenario, a recording or a stored failure.
    */
   public static List<String> of(Scenario scenario, RunSettings run, Protocols protocols) {
     SystemSection system = scenario.system();

@@ -15,13 +15,10 @@ import java.nio.file.Path;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
-/**
- * The text of a scenario file. A scenario that people write is at most 1 MiB long; a recording,
- * which says so in its first lines, at most 32 MiB.
- */
+/** Reads a scenario file of up to 1 MiB, or a recording (known by its first lines) of 32 MiB. */
 final class SourceText {
-  static final int LARGEST = 1 << 20;
-  private static final int LARGEST_RECORDING = 32 << 20;
+  static final int MAX_BYTES = 1 << 20;
+  private static final int MAX_RECORDING_BYTES = 32 << 20;
   private static final int HEAD = 1 << 14;
   private static final Pattern RECORDED = Pattern.compile("(?m)^recorded:");
 
@@ -38,8 +35,8 @@ final class SourceText {
       throw new InputException(place, "expected a scenario file, got a directory");
     }
     try (InputStream stream = Files.newInputStream(file)) {
-      byte[] bytes = stream.readNBytes(LARGEST + 1);
-      if (bytes.length > LARGEST) {
+      byte[] bytes = stream.readNBytes(MAX_BYTES + 1);
+      if (bytes.length > MAX_BYTES) {
         bytes = rest(place, bytes, stream);
       }
       return decode(file, bytes);
@@ -57,8 +54,8 @@ final class SourceText {
     if (!RECORDED.matcher(head).find()) {
       throw tooLong(place, "a scenario is at most 1 MiB");
     }
-    byte[] rest = stream.readNBytes(LARGEST_RECORDING - begin.length + 1);
-    if (begin.length + rest.length > LARGEST_RECORDING) {
+    byte[] rest = stream.readNBytes(MAX_RECORDING_BYTES - begin.length + 1);
+    if (begin.length + rest.length > MAX_RECORDING_BYTES) {
       throw tooLong(place, "a recording is at most 32 MiB");
     }
     return ByteBuffer.allocate(begin.length + rest.length).put(begin).put(rest).array();

@@ -10,17 +10,17 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Finds the settings that the author of a scenario wrote. */
+/** Finds the settings that a scenario states explicitly, by the names of their components. */
 record StatedSettings(RenamedKeys renamed) {
 
-  /** The paths of all values in a configuration: {@code phi.window}, {@code steps[1].undo}. */
+  /** Returns the path of each value in a configuration, such as {@code steps[1].undo}. */
   List<String> in(Tree config) {
     return List.copyOf(values(config).keySet());
   }
 
   /**
-   * The same, but of a configuration that spells out every default, as the program writes it, only
-   * the values that differ.
+   * Like {@link #in}, but if the configuration lists every key, as Faultline writes it, returns
+   * only the paths whose values differ from the defaults.
    */
   List<String> chosenIn(Tree config, Tree defaults) {
     Map<String, String> written = values(config);

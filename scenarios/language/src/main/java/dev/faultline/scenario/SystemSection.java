@@ -13,15 +13,14 @@ import org.jspecify.annotations.Nullable;
  * The system under test.
  *
  * @param protocol the name of a protocol on the class path
- * @param nodes the servers that are members from the start, tier by tier
- * @param spares servers that stand by, named after those
- * @param config the protocol's own record, complete
- * @param upgrade the configuration of servers that were upgraded, complete; empty when there is
- *     none
- * @param flaw the id of a published bug that is switched on
- * @param serviceTime how long a server takes to serve one message; empty for no time
- * @param stated the paths of the settings that the author of the scenario wrote; empty for a
- *     configuration that the program made. They decide warnings only, and do not count in equality
+ * @param nodes the initial members, tier by tier
+ * @param spares the standby servers, numbered after the members
+ * @param config the protocol's configuration record, with all defaults filled in
+ * @param upgrade the complete configuration of upgraded servers; empty without an upgrade
+ * @param flaw the id of a published bug that is enabled
+ * @param serviceTime the time that a server takes to handle one message; empty for zero
+ * @param stated the paths of the settings that the user wrote; empty for a generated configuration.
+ *     They affect only warnings, and are ignored by {@code equals}
  */
 @API(status = API.Status.STABLE)
 public record SystemSection(
@@ -39,7 +38,7 @@ public record SystemSection(
     stated = stated.map(List::copyOf);
   }
 
-  /** One with a configuration that the program made. */
+  /** Creates a system with a generated configuration. */
   public SystemSection(
       String protocol,
       List<NodeId> nodes,
@@ -65,28 +64,28 @@ public record SystemSection(
     return List.of(protocol, nodes, spares, config, upgrade, flaw, serviceTime);
   }
 
-  /** All servers, in order. */
+  /** Returns the members followed by the spares. */
   public List<NodeId> servers() {
     return Stream.concat(nodes.stream(), spares.stream()).toList();
   }
 
-  /** The system as upgraded servers run it. */
+  /** Returns the system with the configuration of upgraded servers, if there is one. */
   public Optional<SystemSection> upgraded() {
     return upgrade.map(this::withConfig);
   }
 
-  /** The same system with other servers. */
+  /** Returns a copy with other servers. */
   public SystemSection withServers(List<NodeId> members, List<NodeId> standingBy) {
     return new SystemSection(
         protocol, members, standingBy, config, upgrade, flaw, serviceTime, stated);
   }
 
-  /** The members of the first tier: in most systems, all. */
+  /** Returns the members of the first tier, which in most systems are all members. */
   public List<NodeId> firstTier() {
     return Roster.tiers(nodes).getFirst();
   }
 
-  /** The same system with so many members in its first tier, and so many spares. */
+  /** Returns a copy with the given numbers of first-tier members and spares. */
   public SystemSection resized(int count, int standingBy) {
     List<NodeId> servers = Roster.numbered(Roster.letter(nodes.getFirst()), count + standingBy);
     List<NodeId> members =
@@ -95,22 +94,22 @@ public record SystemSection(
     return withServers(members, servers.subList(count, servers.size()));
   }
 
-  /** The same system with another configuration. */
+  /** Returns a copy with another configuration. */
   public SystemSection withConfig(Record other) {
     return new SystemSection(protocol, nodes, spares, other, upgrade, flaw, serviceTime);
   }
 
-  /** The same system with something else to upgrade to, or nothing. */
+  /** Returns a copy with another upgrade configuration, or none. */
   public SystemSection withUpgrade(Optional<Record> other) {
     return new SystemSection(protocol, nodes, spares, config, other, flaw, serviceTime, stated);
   }
 
-  /** The same system with another flaw, or none. */
+  /** Returns a copy with another flaw, or none. */
   public SystemSection withFlaw(Optional<String> other) {
     return new SystemSection(protocol, nodes, spares, config, upgrade, other, serviceTime, stated);
   }
 
-  /** The same system, slower or faster. */
+  /** Returns a copy with another service time. */
   public SystemSection withServiceTime(Optional<Distribution> other) {
     return new SystemSection(protocol, nodes, spares, config, upgrade, flaw, other, stated);
   }

@@ -12,14 +12,14 @@ import java.util.List;
 import java.util.TreeSet;
 
 /**
- * The names of what servers report and send, as far as the types of a system tell. A protocol
- * declares its facts and its messages as sealed interfaces, so that one of a family leads to all.
+ * The names of a system's facts and messages, found by reflection. A protocol declares them as
+ * sealed interfaces, so one member of a hierarchy leads to all the others.
  *
- * @param facts empty when they cannot be told, and then any name will do
- * @param messages empty when they cannot be told, and then any name will do
+ * @param facts empty if they cannot be determined; any name is then accepted
+ * @param messages empty if they cannot be determined; any name is then accepted
  */
 public record Vocabulary(List<String> facts, List<String> messages) {
-  /** The names of all members of a sealed family; to ask a class for them takes long. */
+  /** Caches the names of all classes of a sealed hierarchy, because reflection is slow. */
   private static final ClassValue<List<String>> MEMBERS =
       new ClassValue<>() {
         @Override
@@ -37,7 +37,7 @@ public record Vocabulary(List<String> facts, List<String> messages) {
     messages = List.copyOf(messages);
   }
 
-  /** The names of a system. */
+  /** Returns the fact and message names of a system. */
   public static Vocabulary of(Deployment<?> deployment) {
     return new Vocabulary(
         facts(deployment.invariants()), messages(GuardedDeployment.typeOf(deployment)));
@@ -46,7 +46,7 @@ public record Vocabulary(List<String> facts, List<String> messages) {
   private static List<String> facts(List<Invariant> invariants) {
     Collection<String> facts = new TreeSet<>();
     for (Invariant invariant : invariants) {
-      // What only tells of mistakes is nothing to wait for.
+      // Facts that only diagnose bugs are not offered as fault triggers.
       for (Class<?> fact : invariant.seesCause() ? List.<Class<?>>of() : invariant.observes()) {
         addMembers(fact, facts);
         for (Class<?> family : fact.getInterfaces()) {
@@ -70,9 +70,7 @@ public record Vocabulary(List<String> facts, List<String> messages) {
     return List.copyOf(messages);
   }
 
-  /**
-   * The classes of a family; its interfaces only lead to them, and envelopes to what they carry.
-   */
+  /** Adds the classes of a sealed hierarchy, skipping interfaces and unwrapping envelopes. */
   private static void addMembers(Class<?> family, Collection<String> names) {
     if (Envelope.class.isAssignableFrom(family) && family.isRecord()) {
       addMembers(family.getRecordComponents()[0].getType(), names);

@@ -10,16 +10,16 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Does a run still lead to where a bug was found? It must report every fact of the witness but the
- * last, in order; otherwise it no longer tests for the bug, and is undecided.
+ * Checks that a run still reaches the state in which a bug was found. The run must report every
+ * witness fact but the last, in order; otherwise it no longer tests for the bug, and is undecided.
  */
 final class WitnessCheck implements FactObserver, Validation {
-  private final List<String> lead;
+  private final List<String> requiredFacts;
   private int reached;
 
   WitnessCheck(Found found) {
     List<String> witness = found.witness();
-    this.lead = witness.subList(0, Math.max(0, witness.size() - 1));
+    this.requiredFacts = witness.subList(0, Math.max(0, witness.size() - 1));
   }
 
   @Override
@@ -34,27 +34,27 @@ final class WitnessCheck implements FactObserver, Validation {
 
   @Override
   public void on(Fact fact, NodeId node, long time, long event) {
-    if (reached < lead.size() && isNext(fact, node)) {
+    if (reached < requiredFacts.size() && isNext(fact, node)) {
       reached++;
     }
   }
 
-  /** Words cost more than a look at the name of the node. */
+  /** Compares the node name first, because formatting a fact is more expensive. */
   private boolean isNext(Fact fact, NodeId node) {
-    String next = lead.get(reached);
+    String next = requiredFacts.get(reached);
     String start = node + " ";
     return next.startsWith(start) && fact.isToldBy(next.substring(start.length()));
   }
 
   @Override
   public Judgement judge(Ending ending) {
-    // A witness without facts before the last is reached by every run, which is a judgement too.
-    return reached == lead.size()
+    // A witness of a single fact is reached by every run, and counts as one evaluation.
+    return reached == requiredFacts.size()
         ? new Judgement(Verdict.PASS, Math.max(1, reached), Optional.empty(), Optional.empty())
         : new Judgement(
             Verdict.UNDECIDED,
-            lead.size(),
-            Optional.of("no longer reaches \"" + lead.get(reached) + "\""),
+            requiredFacts.size(),
+            Optional.of("no longer reaches \"" + requiredFacts.get(reached) + "\""),
             Optional.empty());
   }
 }

@@ -15,16 +15,16 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** What clients do, as scenarios write it. */
+/** The YAML keys of the {@code workload} section. */
 record WorkloadSection(
     @About("The service that clients use, one that the protocol offers.") String service,
     @About("How many clients there are, c1 onwards.") int clients,
-    @About("How many operations a client has open at most; what falls due beyond waits.")
+    @About("The most operations that a client has in flight; further ones are queued.")
         Optional<Capacity> open,
     @About(
             "Operations per second of all clients together; without it, each client starts the next operation when the last has ended.")
         Optional<Rate> rate,
-    @About("When operations are due; at random when left out.") Optional<Arrivals> arrivals,
+    @About("When operations are scheduled; at random when left out.") Optional<Arrivals> arrivals,
     @About("How long a client of a closed loop waits before each operation.")
         Optional<Distribution> think,
     @About("How long a worker takes for an operation, where the service has work.")
@@ -32,13 +32,13 @@ record WorkloadSection(
     @About("The keys that operations use.") Keys keys,
     @About("The share of each kind of operation; together 100%.") SortedMap<String, Share> mix,
     @About("When an open operation is given up and counts as unknown.") Duration timeout) {
-  /** The keys that operations use, as scenarios write them. */
+  /** The YAML keys of {@code workload.keys}, the key space of operations. */
   record Keys(
       @About("How many, k1 onwards.") int count,
       @About("How often each is used: equally often, or the k-th in proportion to 1/k.")
           Popularity distribution) {}
 
-  /** It leaves {@code open} out where clients do not multiplex and have one operation open. */
+  /** Omits {@code open} if clients do not multiplex and have one operation in flight. */
   static WorkloadSection of(WorkloadSettings settings, boolean multiplexes) {
     return new WorkloadSection(
         settings.service(),
@@ -55,7 +55,7 @@ record WorkloadSection(
         settings.timeout());
   }
 
-  /** With what is usual for the protocol and the service where nothing is said. */
+  /** Converts to settings, with the defaults of the protocol and the service for omitted keys. */
   WorkloadSettings settings(boolean multiplexes, Service used) {
     if (!multiplexes
         && open.filter(most -> !most.isUnlimited() && most.most() > SessionPool.LIMIT)

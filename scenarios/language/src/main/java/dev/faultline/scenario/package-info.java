@@ -1,7 +1,4 @@
-/**
- * The scenario language: YAML into validated records, records into runs, and records back into
- * YAML.
- */
+/** The scenario language: parses and validates YAML, prepares runs, and prints YAML. */
 @API(status = API.Status.INTERNAL)
 @NullMarked
 package dev.faultline.scenario;

@@ -36,7 +36,7 @@ class ImpossibleScenariosTest {
           raft        | upgrade: { heartbeat: 200ms } | 1:59: system.upgrade.heartbeat: heartbeat is below the shortest election timeout, got 200ms and 150ms..300ms
           raft        | upgrade: { preVote: true }    | 1:57: system.upgrade.preVote: preVote comes with checkQuorum, or after it: servers that do not ask first raise their terms as ever, and a leader that they left must step down by itself (etcd#8501)
           multi-paxos | upgrade: { preVote: true }    | 1:64: system.upgrade.preVote: preVote comes with checkQuorum, or after it: servers that do not ask first raise their terms as ever, and a leader that they left must step down by itself (etcd#8501)
-          consensus   | config: { patience: 20ms }    | 1:50: system.config: groupPatience is at least 5ms and below patience, so that another member can lead its group before the ballot ends, got 20ms and patience 20ms
+          consensus   | config: { patience: 20ms }    | 1:50: system.config: groupTimeout is at least 5ms and below timeout, so that another member can lead its group before the ballot ends, got 20ms and timeout 20ms
           """)
   void settingsThatDoNotGoTogether(String protocol, String settings, String complaint) {
     refuses(
@@ -82,7 +82,7 @@ class ImpossibleScenariosTest {
   @ParameterizedTest
   @ValueSource(strings = {"raft", "multi-paxos"})
   void lastVoter(String protocol) {
-    String rule = "the last voter stays, and this order leaves nobody with a vote";
+    String rule = "this admin command would remove the last voter";
     refuses(
         orders(protocol, "{ at: 1s, remove: { target: all } }"),
         "x.yaml:3:23: faults[0].remove: " + rule);

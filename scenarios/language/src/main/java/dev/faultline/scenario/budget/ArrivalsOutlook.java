@@ -7,19 +7,17 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * Looks ahead at listed arrivals: do they last about as long as the run? With a rate they repeat.
- */
+/** Precheck that listed arrival times cover about the whole run. With a rate, they repeat. */
 public final class ArrivalsOutlook {
-  /** Fewer times were probably written by hand, and are meant as they are. */
-  private static final int FEWEST_MEASURED = 10;
+  /** A shorter list was probably written by hand, so its round times are intended. */
+  private static final int MIN_MEASURED = 10;
 
   private ArrivalsOutlook() {}
 
-  /** A sentence when the times look rounded to seconds, which turns a steady load into bursts. */
+  /** Warns if the times look rounded to seconds, which turns a steady load into bursts. */
   public static Optional<String> resolutionWarning(WorkloadSettings load) {
     if (!(load.arrivals().orElse(null) instanceof Arrivals.Times(List<Duration> times))
-        || times.size() < FEWEST_MEASURED
+        || times.size() < MIN_MEASURED
         || times.getFirst().equals(times.getLast())
         || times.stream().anyMatch(time -> time.toNanosPart() != 0)) {
       return Optional.empty();
@@ -38,7 +36,7 @@ public final class ArrivalsOutlook {
                 + "; export finer timestamps, or give the rate as arrivals.curve");
   }
 
-  /** A sentence when some come after the end, or all in the first half. */
+  /** Warns if some arrivals are after the end of the run, or all are in its first half. */
   public static Optional<String> warning(WorkloadSettings load, Duration duration) {
     if (load.rate().isPresent()
         || !(load.arrivals().orElse(null) instanceof Arrivals.Times(List<Duration> times))) {

@@ -14,7 +14,7 @@ import java.util.SequencedMap;
 import java.util.function.Predicate;
 
 /**
- * What a system tolerates, in all and in each of its groups.
+ * The fault budgets of a system: one for the whole system, and one for each server group.
  *
  * @param groups by name
  */
@@ -24,9 +24,9 @@ public record Budgets(FaultBudget whole, SequencedMap<String, Group> groups) {
   }
 
   /**
-   * Some servers, and what is tolerated of them.
+   * A server group and its fault budget.
    *
-   * @param mayLead can one of them lead the system?
+   * @param mayLead whether one of its servers can be the leader
    */
   public record Group(List<NodeId> servers, FaultBudget budget, boolean mayLead) {
     public Group {
@@ -34,7 +34,7 @@ public record Budgets(FaultBudget whole, SequencedMap<String, Group> groups) {
     }
   }
 
-  /** Those of a system. */
+  /** Returns the fault budgets of a system. */
   public static Budgets of(Deployment<?> system) {
     SequencedMap<String, Group> groups = new LinkedHashMap<>();
     system
@@ -47,56 +47,56 @@ public record Budgets(FaultBudget whole, SequencedMap<String, Group> groups) {
     return new Budgets(system.budget(), groups);
   }
 
-  /** The servers of a group; none for clients, whom no budget is about. */
+  /** Returns the servers of a group; empty for {@code clients}, which have no budget. */
   List<NodeId> serversOf(String group) {
     Group found = groups.get(group);
     return found == null ? List.of() : found.servers();
   }
 
-  /** Can a server lead the system? One that is in no group may. */
+  /** Returns whether a server can be the leader; a server outside all groups can. */
   boolean mayLead(NodeId server) {
     List<Group> its =
         groups.values().stream().filter(group -> group.servers().contains(server)).toList();
     return its.isEmpty() || its.stream().anyMatch(Group::mayLead);
   }
 
-  /** What is relied on somewhere in the system. */
+  /** Returns the combined timing assumptions of the system and all its groups. */
   public TimingAssumption timing() {
-    return timing(contact -> true);
+    return timing(overlap -> true);
   }
 
-  /** What is relied on where an effect can strike. */
+  /** Returns the timing assumptions of the system and of the groups that an effect can affect. */
   public TimingAssumption timing(Effect effect) {
-    return timing(contact -> contact.with(effect));
+    return timing(overlap -> overlap.with(effect));
   }
 
-  /** Is all that is relied on kept, however strong such an effect is and however long it lasts? */
+  /** Returns whether the timing assumptions hold at any strength and duration of the effect. */
   public boolean bears(Effect effect) {
     return Traits.of(effect).isBorne(effect, timing(effect));
   }
 
   /**
-   * What is relied on of links from any of some nodes to any of some others.
+   * Returns the timing assumptions for the links from one set of nodes to another.
    *
    * @param from empty for all
    * @param to empty for all
    */
   TimingAssumption timing(List<NodeId> from, List<NodeId> to) {
-    return timing(contact -> contact.with(from, to));
+    return timing(overlap -> overlap.with(from, to));
   }
 
-  private TimingAssumption timing(Predicate<Contact> touched) {
+  private TimingAssumption timing(Predicate<TargetOverlap> touched) {
     TimingAssumption all = whole.timing();
     for (Group group : groups.values()) {
-      if (touched.test(new Contact(group.servers(), this::serversOf))) {
+      if (touched.test(new TargetOverlap(group.servers(), this::serversOf))) {
         all = all.and(group.budget().timing());
       }
     }
     return all;
   }
 
-  /** The same effect, aimed at the servers of a group where it is aimed at the group. */
-  Effect settled(Effect effect) {
+  /** Resolves an effect's group target to the servers of that group. */
+  Effect resolveTarget(Effect effect) {
     return effect.aim().orElse(null) instanceof Target.Group(String group)
             && groups.containsKey(group)
         ? effect.aimedAt(new Target.Named(serversOf(group)))
@@ -104,12 +104,12 @@ public record Budgets(FaultBudget whole, SequencedMap<String, Group> groups) {
   }
 
   /**
-   * The system and its groups, each with what is tolerated there.
+   * Returns the budget scopes: the whole system, and its groups.
    *
-   * @param members of the system
-   * @param spares that faults may hit too
+   * @param members the members of the system
+   * @param spares the spares, which faults may also target
    */
-  List<Scope> scopes(List<NodeId> members, List<NodeId> spares) {
-    return Scope.of(this, members, spares);
+  List<BudgetScope> scopes(List<NodeId> members, List<NodeId> spares) {
+    return BudgetScope.of(this, members, spares);
   }
 }

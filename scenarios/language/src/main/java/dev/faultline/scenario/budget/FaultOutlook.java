@@ -19,9 +19,8 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
- * Looks ahead at the faults of a scenario: can they exceed the fault budget of the protocol? Drawn
- * targets count as the worst that can be drawn, and what waits for a fact as if it came at the
- * worst moment.
+ * Precheck that the faults of a scenario stay within the protocol's fault budget. It assumes the
+ * worst case for random targets, and the worst time for triggered faults.
  */
 public final class FaultOutlook {
   private final String protocol;
@@ -30,11 +29,11 @@ public final class FaultOutlook {
   private final Function<List<NodeId>, Budgets> budgetsOf;
   private final List<NodeId> servers;
   private final List<NodeId> spares;
-  private final List<Hold> holds;
-  private final Onsets onsets;
+  private final List<FaultWindow> windows;
+  private final FaultStartText startText;
   private final Membership membership;
   private final Drift drift;
-  private final List<Reliance.Breach> breaches;
+  private final List<TimingCheck.BrokenAssumption> breaches;
   private final List<String> warnings = new ArrayList<>();
 
   private FaultOutlook(
@@ -46,59 +45,61 @@ public final class FaultOutlook {
     this.budgets = budgetsOf.apply(servers);
     this.budget = budgets.whole();
     this.drift = settings.clock().drift();
-    this.holds = Hold.of(settings, budgets);
-    this.onsets = new Onsets(settings, budgets);
-    this.membership = new Membership(servers, holds);
-    this.breaches = Reliance.breaches(settings, budgets, holds);
+    this.windows = FaultWindow.of(settings, budgets);
+    this.startText = new FaultStartText(settings, budgets);
+    this.membership = new Membership(servers, windows);
+    this.breaches = TimingCheck.breaches(settings, budgets, windows);
   }
 
   /**
-   * What the faults can do beyond the budget, a sentence each.
+   * Returns a warning for each way in which the faults can exceed the budget.
    *
-   * @param protocol its name, for the sentences
-   * @param budgetsOf what the system tolerates with such members; it may be asked more than once
-   * @return empty when the protocol tolerates everything
+   * @param protocol its name, for the messages
+   * @param budgetsOf returns the budgets for a membership; may be called more than once
+   * @return empty when the protocol tolerates all faults
    */
   public static List<String> warnings(
       RunSettings settings, String protocol, Function<List<NodeId>, Budgets> budgetsOf) {
-    FaultOutlook outlook = new FaultOutlook(settings, protocol, budgetsOf);
-    outlook.lookForLeaders();
-    outlook.lookAtStops();
-    outlook.lookAtPromises();
-    return List.copyOf(outlook.warnings);
+    FaultOutlook precheck = new FaultOutlook(settings, protocol, budgetsOf);
+    precheck.checkLeaderTargets();
+    precheck.checkStoppedServers();
+    precheck.checkSafetyAssumptions();
+    return List.copyOf(precheck.warnings);
   }
 
   /**
-   * The same without servers that stop: they halt the service, and excuse no broken promise.
+   * Like {@link #warnings}, but only those that can explain a safety violation. Stopped servers are
+   * omitted, because they only halt the service.
    *
    * @see #warnings
    */
   public static List<String> excuses(
       RunSettings settings, String protocol, Function<List<NodeId>, Budgets> budgetsOf) {
-    FaultOutlook outlook = new FaultOutlook(settings, protocol, budgetsOf);
-    outlook.lookAtPromises();
-    return List.copyOf(outlook.warnings);
+    FaultOutlook precheck = new FaultOutlook(settings, protocol, budgetsOf);
+    precheck.checkSafetyAssumptions();
+    return List.copyOf(precheck.warnings);
   }
 
-  private void lookAtPromises() {
-    lookAtWipes();
+  private void checkSafetyAssumptions() {
+    checkWipes();
     if (budget.clocks() instanceof ClockAssumption.Rates(Drift most)) {
-      lookAtClocks(most);
+      checkClocks(most);
     }
     if (!budget.diskDamage()) {
       first(Effect.CorruptDisk.class::isInstance)
-          .ifPresent(hold -> warn("damage what disks hold" + at(hold) + " does not tolerate that"));
+          .ifPresent(
+              window -> warn("damage what disks hold" + at(window) + " does not tolerate that"));
     }
     breaches.forEach(breach -> warnings.add(breach.of(protocol)));
   }
 
-  private void lookAtClocks(Drift most) {
+  private void checkClocks(Drift most) {
     if (!budget.clocks().allows(drift)) {
       warnings.add("clocks drift by up to " + drift + "; " + protocol + relies(most));
     }
     first(effect ->
             effect instanceof Effect.ClockDrift changed && !budget.clocks().allows(changed.drift()))
-        .ifPresent(hold -> warn("change the speed of clocks" + at(hold) + relies(most)));
+        .ifPresent(window -> warn("change the speed of clocks" + at(window) + relies(most)));
   }
 
   private String relies(Drift most) {
@@ -109,34 +110,34 @@ public final class FaultOutlook {
     warnings.add("the faults can " + what);
   }
 
-  /** What can strike at any time does so from the beginning, which says nothing to people. */
-  private String at(Hold hold) {
-    String when = hold.from() == 0 ? "" : onsets.of(hold);
+  /** Omits time zero, which only means that the fault can be injected at any time. */
+  private String at(FaultWindow window) {
+    String when = window.from() == 0 ? "" : startText.of(window);
     return when + "; " + protocol;
   }
 
-  private Optional<Hold> first(Predicate<Effect> wanted) {
-    return holds.stream().filter(hold -> wanted.test(hold.effect())).findFirst();
+  private Optional<FaultWindow> first(Predicate<Effect> wanted) {
+    return windows.stream().filter(window -> wanted.test(window.effect())).findFirst();
   }
 
-  private void lookForLeaders() {
+  private void checkLeaderTargets() {
     if (servers.stream().noneMatch(budgets::mayLead)) {
       first(effect -> effect.aim().orElse(null) instanceof Target.Leader)
-          .ifPresent(hold ->
+          .ifPresent(window ->
               warnings.add(
-                  "the faults aim at a leader, which "
+                  "the faults target a leader, which "
                       + protocol
                       + " does not have here; name a server, or one of "
                       + String.join(", ", budgets.groups().keySet())));
     }
   }
 
-  // Servers that are down, paused or cut off at the same time.
+  // Warns if too many servers can be down, paused or partitioned at the same time.
 
-  private void lookAtStops() {
+  private void checkStoppedServers() {
     SequencedMap<String, Stop> worst = new LinkedHashMap<>();
-    Overlap active = new Overlap();
-    for (Hold begun : holds) {
+    ActiveFaults active = new ActiveFaults();
+    for (FaultWindow begun : windows) {
       active.begin(begun);
       for (Stop stop : stops(begun, active)) {
         worst.merge(stop.of(), stop, (one, next) -> next.excess() > one.excess() ? next : one);
@@ -150,20 +151,20 @@ public final class FaultOutlook {
     }
   }
 
-  /** How many members can be stopped when a fault begins, and how many may be. */
-  private record Stop(String of, Hold begun, int stopped, int members, int tolerated) {
+  /** The number of members that can be stopped when a fault begins, and the number tolerated. */
+  private record Stop(String of, FaultWindow begun, int stopped, int members, int tolerated) {
     int excess() {
       return stopped - tolerated;
     }
   }
 
-  /** In all of the system, and in each of its groups. */
-  private List<Stop> stops(Hold begun, Overlap active) {
+  /** Counts the stopped servers in the whole system and in each of its groups. */
+  private List<Stop> stops(FaultWindow begun, ActiveFaults active) {
     List<NodeId> members = membership.at(begun.from());
     Budgets tolerated = members.equals(servers) ? budgets : budgetsOf.apply(members);
-    Reach reach = new Reach(members);
-    active.counts().keySet().forEach(strike -> stopNamed(strike.effect(), reach));
-    List<NodeId> out = reach.out();
+    Connectivity connectivity = new Connectivity(members);
+    active.counts().keySet().forEach(injection -> stopNamed(injection.effect(), connectivity));
+    List<NodeId> out = connectivity.out();
     return tolerated.scopes(members, List.of()).stream()
         .map(scope -> {
           int stopped = Math.min(scope.size(), scope.among(out).size() + drawn(active, scope));
@@ -172,32 +173,32 @@ public final class FaultOutlook {
         .toList();
   }
 
-  /** Stops the servers that an effect names. */
-  private static void stopNamed(Effect effect, Reach reach) {
+  /** Stops or disconnects the servers that an effect names. */
+  private static void stopNamed(Effect effect, Connectivity connectivity) {
     if (effect instanceof Effect.Partition(Cut cut) && !isDrawn(effect)) {
-      reach.cut(cut);
+      connectivity.cut(cut);
     } else if (Traits.of(effect).stops(effect)
         && effect.aim().orElseThrow() instanceof Target.Named(var nodes)) {
-      reach.stop(nodes);
+      connectivity.stop(nodes);
     }
   }
 
-  /** How many servers are stopped that effects draw. */
-  private static int drawn(Overlap active, Scope scope) {
+  /** Counts the servers that effects with random targets can stop. */
+  private static int drawn(ActiveFaults active, BudgetScope scope) {
     int drawn = 0;
-    for (Map.Entry<Overlap.Strike, Integer> same : active.counts().entrySet()) {
+    for (Map.Entry<ActiveFaults.Injection, Integer> same : active.counts().entrySet()) {
       Effect effect = same.getKey().effect();
       drawn += isDrawn(effect) ? same.getValue() * drawn(effect, scope) : 0;
     }
     return drawn;
   }
 
-  private static int drawn(Effect effect, Scope scope) {
+  private static int drawn(Effect effect, BudgetScope scope) {
     Target target = effect.aim().orElseThrow();
     if (effect instanceof Effect.Partition(Cut cut)) {
       return switch (cut) {
         case Cut.Split split -> Math.min(scope.drawn(target), scope.all() - scope.count(target));
-        // The node that is the bridge hears all the others.
+        // The bridge node stays connected to all the others.
         case Cut.Bridge bridge -> 0;
         default -> scope.drawn(target);
       };
@@ -209,9 +210,9 @@ public final class FaultOutlook {
     return effect.aim().filter(target -> !(target instanceof Target.Named)).isPresent();
   }
 
-  private void lookAtWipes() {
-    for (Scope scope : budgets.scopes(servers, spares)) {
-      int wiped = Toll.wiped(holds, scope);
+  private void checkWipes() {
+    for (BudgetScope scope : budgets.scopes(servers, spares)) {
+      int wiped = MaxAffected.wiped(windows, scope);
       if (wiped > scope.budget().wiped()) {
         String disks =
             wiped

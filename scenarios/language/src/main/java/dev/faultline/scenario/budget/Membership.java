@@ -9,26 +9,27 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Which servers are members when. An order counts as carried out as soon as it is given. One whose
- * servers are drawn counts as if it left the members as they were: nobody knows who they will be.
+ * Predicts the membership over time. An admin command is assumed to take effect at once; one with a
+ * random target is ignored, because its servers are not known before the run.
  */
 final class Membership {
   private final List<NodeId> initial;
-  private final List<Hold> orders;
+  private final List<FaultWindow> orders;
 
   /**
-   * @param initial members from the start
-   * @param holds by their beginning
+   * @param initial the initial members
+   * @param windows the fault windows, sorted by start time
    */
-  Membership(List<NodeId> initial, List<Hold> holds) {
+  Membership(List<NodeId> initial, List<FaultWindow> windows) {
     this.initial = initial;
-    this.orders = holds.stream().filter(hold -> hold.effect() instanceof Effect.Order).toList();
+    this.orders =
+        windows.stream().filter(window -> window.effect() instanceof Effect.Order).toList();
   }
 
-  /** Who has a vote at a time in nanoseconds, in order. */
+  /** Returns the sorted voters at a time in nanoseconds. */
   List<NodeId> at(long time) {
     Set<NodeId> members = new TreeSet<>(initial);
-    for (Hold order : orders) {
+    for (FaultWindow order : orders) {
       if (order.from() <= time
           && order.effect() instanceof Effect.Order(Ask ask, Target.Named(List<NodeId> servers))) {
         ask.carryOut(servers, members);

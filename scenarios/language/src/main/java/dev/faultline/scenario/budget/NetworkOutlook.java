@@ -22,11 +22,11 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Looks ahead at the network of a scenario: can answers come before nodes stop waiting for them? It
- * is enough that they reach the best-placed node in time, and that they do so now and then.
+ * Precheck that responses can arrive before the protocol's timeouts expire. It is enough that they
+ * sometimes reach the best-placed node in time.
  */
 public final class NetworkOutlook {
-  /** Light in fibre takes so long for 100 km and back. */
+  /** The round-trip time of light over 100 km of fiber. */
   private static final Duration NEAREST_REGIONS = Duration.ofMillis(1);
 
   private final RunSettings settings;
@@ -38,18 +38,18 @@ public final class NetworkOutlook {
   }
 
   /**
-   * Which settings of the system cannot work with the network, a sentence each.
+   * Returns a warning for each setting that cannot work on the scenario's network.
    *
-   * @return empty when every answer may come in time
+   * @return empty when every response can arrive in time
    */
   public static List<String> warnings(RunSettings settings, Deployment<?> deployment) {
-    NetworkOutlook outlook = new NetworkOutlook(settings);
+    NetworkOutlook precheck = new NetworkOutlook(settings);
     RenamedKeys renamed = RenamedKeys.of(GuardedDeployment.typeOf(deployment));
     return Stream.of(
-            outlook.implausibleDistance().stream(),
-            outlook.ignoredByTcp(),
+            precheck.implausibleDistance().stream(),
+            precheck.ignoredByTcp(),
             deployment.timeouts().stream()
-                .flatMap(timeout -> outlook.warning(timeout).stream())
+                .flatMap(timeout -> precheck.warning(timeout).stream())
                 .map(renamed::inMessage),
             deployment.misfits(settings).stream().map(Misfit::sentence).map(renamed::inMessage))
         .flatMap(all -> all)
@@ -83,7 +83,7 @@ public final class NetworkOutlook {
                 || (effect instanceof Effect.Noise noise && noise.duplicate().isPresent()));
   }
 
-  /** Such a figure is usually a placeholder, or seconds that were read as milliseconds. */
+  /** A tiny round-trip time is usually a placeholder, or seconds that were read as milliseconds. */
   private Optional<String> implausibleDistance() {
     return settings.network().geography().matrix().stream()
         .filter(cell -> !cell.from().equals(cell.to()))

@@ -16,17 +16,17 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Looks ahead at stops and rolling restarts: do they get the time that their settings ask for? */
+/** Precheck that graceful stops and rolling restarts get the time that their settings require. */
 public final class RestartOutlook {
   private RestartOutlook() {}
 
-  /** A sentence for each grace period and each rolling restart that is cut short. */
+  /** Returns a warning for each grace period and each rolling restart that is cut short. */
   public static List<String> warnings(RunSettings run, Budgets budgets) {
     List<String> warnings = new ArrayList<>();
     for (FaultAction action : run.actions()) {
       shortenedGrace(action.effect(), action.lasts()).ifPresent(warnings::add);
       if (action.anchor() instanceof Anchor.At(Duration start)
-          && budgets.settled(action.effect()) instanceof Effect.RollingRestart rolling) {
+          && budgets.resolveTarget(action.effect()) instanceof Effect.RollingRestart rolling) {
         unfinished(rolling, start, action.lasts(), run).ifPresent(warnings::add);
       }
     }
@@ -42,7 +42,7 @@ public final class RestartOutlook {
         : lasts.flatMap(down -> shortenedGrace(effect, "for", down));
   }
 
-  /** The default cannot be told from a stated value, and usually outlasts the fault. */
+  /** Ignores the default grace period, which usually outlasts the fault and may not be explicit. */
   private static Optional<String> shortenedGrace(Effect effect, String key, Duration down) {
     return effect instanceof Effect.Stop stop
             && !stop.grace().equals(Effect.Stop.USUAL_GRACE)
@@ -61,7 +61,7 @@ public final class RestartOutlook {
   private static Optional<String> unfinished(
       Effect.RollingRestart rolling, Duration start, Optional<Duration> lasts, RunSettings run) {
     long every = rolling.every().toNanos();
-    // Turns that `for` leaves out are meant to be left out.
+    // Batches that `for` excludes are excluded on purpose.
     long allowed = lasts.map(time -> Math.ceilDiv(time.toNanos(), every)).orElse(Long.MAX_VALUE);
     long turns = Math.min(rolling.batches(knownTargets(rolling, run)).size(), allowed);
     Duration end = start.plus(rolling.every().multipliedBy(turns - 1)).plus(rolling.down());
@@ -76,7 +76,7 @@ public final class RestartOutlook {
         : Optional.empty();
   }
 
-  /** Empty where they are drawn, or orders may change the members. */
+  /** Returns the targets; empty if they are random, or admin commands may change the members. */
   private static List<NodeId> knownTargets(Effect.RollingRestart rolling, RunSettings run) {
     boolean membersChange =
         Stream.concat(

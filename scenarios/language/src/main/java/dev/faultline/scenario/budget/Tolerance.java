@@ -12,29 +12,29 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * Whether a system keeps its promises in a scenario, by the fault budget of its protocol: a
- * violation then is a bug. Service may stop for a while. So any number of servers may be down,
- * paused or cut off, as long as no more than the budget stay down for good, or stay without their
- * disk until no order names them; disks may lose what was not synced. Wiped disks, damage to what
- * was synced, damage that nobody notices, and wrong clocks are tolerated as the budget says; so are
- * late and lost messages, partitions and pauses, which most systems do not mind.
+ * Decides whether a scenario stays within the protocol's fault budget, so that a safety violation
+ * is a bug. Temporary unavailability is allowed: any number of servers may be down, paused or
+ * partitioned, as long as no more than the budget stay down permanently, or stay wiped without an
+ * admin command that covers them. Disks may lose unsynced writes. The budget decides on wiped
+ * disks, damage to synced data, undetected corruption and clock errors, and also on late or lost
+ * messages, partitions and pauses, which most systems tolerate.
  */
 public final class Tolerance {
   private final RunSettings settings;
   private final Budgets budgets;
   private final FaultBudget budget;
-  private final List<Scope> scopes;
-  private final List<Hold> holds;
+  private final List<BudgetScope> scopes;
+  private final List<FaultWindow> windows;
 
   private Tolerance(RunSettings settings, Budgets budgets) {
     this.settings = settings;
     this.budgets = budgets;
     this.budget = budgets.whole();
     this.scopes = budgets.scopes(settings.nodes(), settings.spares());
-    this.holds = Hold.of(settings, budgets);
+    this.windows = FaultWindow.of(settings, budgets);
   }
 
-  /** Is a violation in a run of this scenario a bug? */
+  /** Returns whether the scenario is within the budget, so that a violation would be a bug. */
   public static boolean permits(Scenario scenario, Protocols protocols) {
     PreparedRun run = scenario.prepare(protocols);
     return new Tolerance(run.settings(), Budgets.of(run.deployment())).isKept();
@@ -44,50 +44,51 @@ public final class Tolerance {
     return scopes.stream().allMatch(this::isKept)
         && budget.clocks().allows(settings.clock().drift())
         && none(this::driftsTooMuch)
-        && (budget.diskDamage() || disksKeepWhatTheySync())
+        && (budget.diskDamage() || syncedDataIsDurable())
         && (settings.network().checksums() || nothingIsCorrupted())
-        && Reliance.breaches(settings, budgets, holds).isEmpty();
+        && TimingCheck.breaches(settings, budgets, windows).isEmpty();
   }
 
-  private boolean isKept(Scope scope) {
-    return wiped(scope) <= scope.budget().wiped() && downForGood(scope) <= scope.budget().stopped();
+  private boolean isKept(BudgetScope scope) {
+    return wiped(scope) <= scope.budget().wiped()
+        && permanentlyDown(scope) <= scope.budget().stopped();
   }
 
   /**
-   * Over the whole run: an order may take its time. A server that one takes out is one less to
-   * survive the loss of a disk with.
+   * Counts wipes over the whole run, because an admin command may be slow. Removed members count
+   * too, because each leaves one replica fewer to survive a wipe.
    */
-  private int wiped(Scope scope) {
-    Toll toll = new Toll(scope);
-    boolean wipes = holds.stream().anyMatch(Hold::isWipe);
-    for (Hold hold : holds) {
-      if (hold.isWipe() || (wipes && hold.isRemoval())) {
-        toll.add(hold);
+  private int wiped(BudgetScope scope) {
+    MaxAffected affected = new MaxAffected(scope);
+    boolean wipes = windows.stream().anyMatch(FaultWindow::isWipe);
+    for (FaultWindow window : windows) {
+      if (window.isWipe() || (wipes && window.isRemoval())) {
+        affected.add(window);
       }
     }
-    return toll.total();
+    return affected.total();
   }
 
-  private int downForGood(Scope scope) {
-    Toll toll = new Toll(scope);
+  private int permanentlyDown(BudgetScope scope) {
+    MaxAffected affected = new MaxAffected(scope);
     for (FaultAction action : settings.actions()) {
       if (action.effect().keepsDown() && action.lasts().isEmpty()) {
-        toll.add(budgets.settled(action.effect()), false);
+        affected.add(budgets.resolveTarget(action.effect()), false);
       }
     }
-    for (Hold hold : holds) {
-      if (hold.isWipe() && hold.to() >= settings.duration().toNanos()) {
-        toll.add(hold);
+    for (FaultWindow window : windows) {
+      if (window.isWipe() && window.to() >= settings.duration().toNanos()) {
+        affected.add(window);
       }
     }
-    return toll.total();
+    return affected.total();
   }
 
   private boolean driftsTooMuch(Effect effect) {
     return effect instanceof Effect.ClockDrift changed && !budget.clocks().allows(changed.drift());
   }
 
-  private boolean disksKeepWhatTheySync() {
+  private boolean syncedDataIsDurable() {
     return settings.disk().checksums() && none(Effect.CorruptDisk.class::isInstance);
   }
 
@@ -104,6 +105,6 @@ public final class Tolerance {
   }
 
   private boolean none(Predicate<Effect> unwanted) {
-    return holds.stream().map(Hold::effect).noneMatch(unwanted);
+    return windows.stream().map(FaultWindow::effect).noneMatch(unwanted);
   }
 }

@@ -1,4 +1,4 @@
-/** Whether the faults or the network of a scenario can exceed what its protocol tolerates. */
+/** Prechecks that a scenario's faults, network and load are within what its protocol tolerates. */
 @API(status = API.Status.INTERNAL)
 @NullMarked
 package dev.faultline.scenario.budget;

@@ -8,14 +8,14 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 
-/** Draws the shapes of partitions. */
+/** Generates random network partitions. */
 public final class Cuts {
   private static final double AROUND_SITES = 0.3;
   private static final double AROUND_CLIENTS = 0.15;
 
   private Cuts() {}
 
-  /** Any shape. */
+  /** Draws a partition of any shape. */
   static Cut any(Pool pool, Luck luck) {
     if (!pool.scene().sites().isEmpty() && luck.at("around").chance(AROUND_SITES)) {
       return aroundSite(pool.scene(), luck);
@@ -37,7 +37,7 @@ public final class Cuts {
     };
   }
 
-  /** Some servers hear some others; a single one may hear nobody. */
+  /** Draws a partial partition, or the isolation of a single server. */
   public static Cut partial(Pool pool, Luck luck) {
     if (pool.scene().servers().size() == 1) {
       return groups(pool.scene(), luck);
@@ -51,7 +51,7 @@ public final class Cuts {
     };
   }
 
-  /** A region, a zone or a rack is cut off, with its clients. */
+  /** Cuts off a region, a zone or a rack, together with its clients. */
   private static Cut aroundSite(Scene scene, Luck luck) {
     List<NodeId> inside = luck.at("site").pick(scene.sites()).nodes();
     List<NodeId> outside = new ArrayList<>(scene.servers());
@@ -60,7 +60,7 @@ public final class Cuts {
     return outside.isEmpty() ? groups(scene, luck) : new Cut.Groups(List.of(inside, outside));
   }
 
-  /** Half of the clients reach no server, so their sessions and leases end without them. */
+  /** Cuts half of the clients off from all servers, so that their sessions and leases expire. */
   private static Cut aroundClients(Scene scene, Luck luck) {
     List<NodeId> clients = scene.clients();
     int half = Math.ceilDiv(clients.size(), 2);
@@ -68,7 +68,7 @@ public final class Cuts {
     return new Cut.Groups(List.of(clients.subList(first, first + half), scene.servers()));
   }
 
-  /** Each link between servers with the same chance, and at least one. */
+  /** Cuts each link between servers with equal probability, and at least one link. */
   private static Cut links(List<NodeId> servers, Luck luck) {
     double chance = luck.at("chance").pick(List.of(0.3, 0.5, 0.7));
     List<Cut.Link> links = new ArrayList<>();
@@ -84,7 +84,7 @@ public final class Cuts {
         : new Cut.Links(links);
   }
 
-  /** Servers and clients on two sides; some stay connected to everyone. */
+  /** Splits servers and clients into two sides; some nodes stay connected to both. */
   private static Cut groups(Scene scene, Luck luck) {
     List<List<NodeId>> sides = List.of(new ArrayList<>(), new ArrayList<>());
     List<NodeId> all = new ArrayList<>(scene.servers());
@@ -96,7 +96,7 @@ public final class Cuts {
       }
     }
     if (all.size() == 1) {
-      return new Cut.Isolate(new Target.Named(all)); // from nobody
+      return new Cut.Isolate(new Target.Named(all)); // a single node has no links to cut
     }
     boolean apart = sides.stream().noneMatch(List::isEmpty);
     return apart

@@ -21,21 +21,21 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The keys under each effect of a fault, as scenarios write them. */
+/** The YAML keys of each fault effect. */
 final class EffectKeys {
   private EffectKeys() {}
 
-  /** Under {@code crash}, {@code wipe}, {@code kill} and {@code pause}. */
-  record Hit(@About("Whom it hits.") Target target) {}
+  /** The keys of {@code crash}, {@code wipe}, {@code kill} and {@code pause}. */
+  record TargetOnly(@About("The affected nodes.") Target target) {}
 
-  /** Under {@code stop}. */
+  /** The keys of {@code stop}. */
   record Stop(
-      @About("Whom it hits.") Target target,
+      @About("The affected nodes.") Target target,
       @About("A node that has not exited after so long is killed.") Duration grace) {}
 
-  /** Under {@code slow}. */
+  /** The keys of {@code slow}. */
   record Slow(
-      @About("Whom it hits.") Target target,
+      @About("The affected nodes.") Target target,
       @About("How many times as long serving and syncing take, such as 10x.") double factor,
       @About("What each handler takes on top.") Duration by) {
     Slow {
@@ -53,7 +53,7 @@ final class EffectKeys {
     }
   }
 
-  /** Under {@code disk}: whom, and exactly one thing that goes wrong. */
+  /** The keys of {@code disk}: a target and exactly one failure mode. */
   record Disk(
       @About("Whose disk it is.") Target target,
       @About("How many times as long syncs take, such as 20x.") Optional<Double> sync,
@@ -87,7 +87,7 @@ final class EffectKeys {
     }
   }
 
-  /** Under {@code clock}: whom, and exactly one thing that goes wrong. */
+  /** The keys of {@code clock}: a target and exactly one failure mode. */
   record Clock(
       @About("Whose clock it is.") Target target,
       @About("The new drift, such as 500ppm or -10%.") Optional<Drift> drift,
@@ -113,12 +113,12 @@ final class EffectKeys {
     }
   }
 
-  /** Under {@code clog}. */
-  record Held(
+  /** The keys of {@code clog}. */
+  record ClogKeys(
       @About("Whose messages are held back, one or a list.") List<NodeId> from,
       @About("For whom they are held back, one or a list.") List<NodeId> to) {
-    static Held of(Clog effect) {
-      return new Held(effect.from(), effect.to());
+    static ClogKeys of(Clog effect) {
+      return new ClogKeys(effect.from(), effect.to());
     }
 
     Clog effect() {
@@ -126,7 +126,7 @@ final class EffectKeys {
     }
   }
 
-  /** Under {@code network}: which links, and at least one thing that replaces their own. */
+  /** The keys of {@code network}: the links, and at least one setting that overrides theirs. */
   record Links(
       @About("The senders, one or a list; all when left out.") List<NodeId> from,
       @About("The receivers, one or a list; all when left out.") List<NodeId> to,

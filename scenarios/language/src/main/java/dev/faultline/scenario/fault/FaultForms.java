@@ -9,50 +9,50 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * What the forms of faults have in common: whom they hit, which links and which messages.
+ * The codecs that faults share, for targets, links and message types.
  *
- * @param all the forms of the scenario
- * @param nodes any machine can stop, freeze and have a wrong clock
- * @param servers most else happens to servers
- * @param message the name of a message
+ * @param all the codecs of the scenario
+ * @param nodes the target of faults that also apply to clients, such as crashes and pauses
+ * @param servers the target of faults that apply only to servers
+ * @param message the name of a message type
  */
 record FaultForms(Forms all, Form<Target> nodes, Form<Target> servers, Form<String> message) {
   /**
-   * Those of a scenario.
+   * Returns the shared codecs for a scenario.
    *
-   * @param messages the names of the protocol's messages; empty for any
+   * @param messages the names of the protocol's messages; empty to accept any
    */
   static FaultForms of(List<String> messages, Forms forms) {
     return new FaultForms(
         forms,
-        TargetForm.nodes(forms),
-        TargetForm.servers(forms),
+        TargetCodec.nodes(forms),
+        TargetCodec.servers(forms),
         messages.isEmpty() ? Forms.TEXT : EnumForm.of(messages));
   }
 
-  /** Nothing but a target. */
+  /** Returns the codec for an effect whose only key is {@code target}. */
   <E> Form<E> hit(Form<Target> target, Function<Target, E> effect, Function<E, Target> whom) {
-    return all.record(EffectKeys.Hit.class)
+    return all.record(EffectKeys.TargetOnly.class)
         .with("target", target)
-        .as(hit -> effect.apply(hit.target()), made -> new EffectKeys.Hit(whom.apply(made)));
+        .as(hit -> effect.apply(hit.target()), made -> new EffectKeys.TargetOnly(whom.apply(made)));
   }
 
-  /** Keys with servers as their {@code target}. */
+  /** Returns the codec for a record whose {@code target} is servers. */
   <K extends Record> RecordForm<K> targeted(Class<K> keys) {
     return all.record(keys).with("target", servers);
   }
 
-  /** Keys with nodes as {@code from} and {@code to}. */
+  /** Returns the codec for a record whose {@code from} and {@code to} are nodes. */
   <K extends Record> RecordForm<K> between(Class<K> keys) {
     return all.record(keys).with("from", all.nodes()).with("to", all.nodes());
   }
 
-  /** The same, and what is left out means all nodes. */
+  /** Like {@link #between}, but an omitted side means all nodes. */
   <K extends Record> RecordForm<K> anyBetween(Class<K> keys) {
     return between(keys).orElse("from", List.of()).orElse("to", List.of());
   }
 
-  /** Keys that choose single messages. */
+  /** Returns the codec for a record that selects individual messages. */
   <K extends Record> RecordForm<K> messages(Class<K> keys) {
     return anyBetween(keys)
         .with("message", message)

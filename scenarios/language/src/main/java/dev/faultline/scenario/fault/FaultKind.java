@@ -8,58 +8,58 @@ import java.util.Locale;
 
 /** The kinds of fault; each is named like the key of its effect in a scenario. */
 public enum FaultKind {
-  PARTITION(new PartitionTraits()),
-  CLOG(new ClogTraits()),
-  NETWORK(new NetworkTraits()),
-  CRASH(new CrashTraits(false)),
-  WIPE(new CrashTraits(true)),
-  KILL(new KillTraits()),
-  STOP(new StopTraits()),
-  ROLLING_RESTART(new RollingRestartTraits()),
-  PAUSE(new PauseTraits()),
-  SLOW(new SlowTraits()),
-  DISK(new DiskTraits()),
-  CLOCK(new ClockTraits()),
-  UPGRADE(new UpgradeTraits()),
-  ADD(OrderTraits.ADD),
-  REMOVE(OrderTraits.REMOVE),
-  REPLACE(OrderTraits.REPLACE),
-  MEMBERS(OrderTraits.MEMBERS),
-  TRANSFER(OrderTraits.TRANSFER),
-  DROP(MessageTraits.DROP),
-  DELAY(MessageTraits.DELAY),
-  DUPLICATE(MessageTraits.DUPLICATE),
-  CORRUPT(MessageTraits.CORRUPT);
+  PARTITION(new PartitionDescriptor()),
+  CLOG(new ClogDescriptor()),
+  NETWORK(new NetworkFaultDescriptor()),
+  CRASH(new CrashDescriptor(false)),
+  WIPE(new CrashDescriptor(true)),
+  KILL(new KillDescriptor()),
+  STOP(new StopDescriptor()),
+  ROLLING_RESTART(new RollingRestartDescriptor()),
+  PAUSE(new PauseDescriptor()),
+  SLOW(new SlowNodeDescriptor()),
+  DISK(new DiskFaultDescriptor()),
+  CLOCK(new ClockFaultDescriptor()),
+  UPGRADE(new UpgradeDescriptor()),
+  ADD(AdminCommandDescriptor.ADD),
+  REMOVE(AdminCommandDescriptor.REMOVE),
+  REPLACE(AdminCommandDescriptor.REPLACE),
+  MEMBERS(AdminCommandDescriptor.MEMBERS),
+  TRANSFER(AdminCommandDescriptor.TRANSFER),
+  DROP(MessageFaultDescriptor.DROP),
+  DELAY(MessageFaultDescriptor.DELAY),
+  DUPLICATE(MessageFaultDescriptor.DUPLICATE),
+  CORRUPT(MessageFaultDescriptor.CORRUPT);
 
-  @SuppressWarnings("ImmutableEnumChecker") // They are records that hold no state.
+  @SuppressWarnings("ImmutableEnumChecker") // Descriptors are stateless records.
   private final Traits<Effect> traits;
 
-  @SuppressWarnings("unchecked") // Traits are only asked about effects of their own kind.
+  @SuppressWarnings("unchecked") // A descriptor is only called with effects of its own kind.
   FaultKind(Traits<?> traits) {
     this.traits = (Traits<Effect>) traits;
   }
 
-  /** The kind of an effect. */
+  /** Returns the kind of an effect. */
   public static FaultKind of(Effect effect) {
     return effect instanceof Effect.RollingRestart
         ? ROLLING_RESTART
         : valueOf(effect.kind().toUpperCase(Locale.ROOT));
   }
 
-  /** The key of its effect. */
+  /** Returns the YAML key of this kind. */
   public String word() {
     return this == ROLLING_RESTART ? "rollingRestart" : name().toLowerCase(Locale.ROOT);
   }
 
-  /** All else that is known of it. */
+  /** Returns the descriptor of this kind. */
   public Traits<Effect> traits() {
     return traits;
   }
 
   /**
-   * What a fault does: each kind has a key of its own.
+   * Returns the codec for fault effects, with one key for each kind.
    *
-   * @param messages the names of the protocol's messages; empty for any
+   * @param messages the names of the protocol's messages; empty to accept any
    */
   public static OneOfForm<Effect> forms(List<String> messages, Forms forms) {
     FaultForms common = FaultForms.of(messages, forms);

@@ -11,19 +11,19 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** The keys under faults of single messages, as scenarios write them. */
+/** The YAML keys of faults that affect individual messages. */
 final class MessageKeys {
   private MessageKeys() {}
 
-  /** Under {@code drop} and {@code corrupt}. */
-  record Chosen(
+  /** The keys of {@code drop} and {@code corrupt}. */
+  record Selected(
       @About("Only messages of these senders, one or a list; all when left out.") List<NodeId> from,
       @About("Only messages to these receivers, one or a list; all when left out.") List<NodeId> to,
       @About("Only messages of this type, such as AppendEntries; all when left out.")
           Optional<String> message,
-      @About("So many messages, then no more.") int count) {
-    static Chosen of(MessageFault fault) {
-      return new Chosen(fault.from(), fault.to(), fault.message(), fault.count());
+      @About("How many messages are affected.") int count) {
+    static Selected of(MessageFault fault) {
+      return new Selected(fault.from(), fault.to(), fault.message(), fault.count());
     }
 
     MessageFault dropped() {
@@ -35,13 +35,13 @@ final class MessageKeys {
     }
   }
 
-  /** Under {@code delay}. */
+  /** The keys of {@code delay}. */
   record Delayed(
       @About("Only messages of these senders, one or a list; all when left out.") List<NodeId> from,
       @About("Only messages to these receivers, one or a list; all when left out.") List<NodeId> to,
       @About("Only messages of this type, such as AppendEntries; all when left out.")
           Optional<String> message,
-      @About("So many messages, then no more.") int count,
+      @About("How many messages are affected.") int count,
       @About("How much longer they travel.") Duration by) {
     static Delayed of(MessageFault fault) {
       Duration by = fault.fate() instanceof Delay delay ? delay.by() : Duration.ZERO;
@@ -53,18 +53,18 @@ final class MessageKeys {
     }
   }
 
-  /** Under {@code duplicate}. */
-  record Doubled(
+  /** The keys of {@code duplicate}. */
+  record Duplicated(
       @About("Only messages of these senders, one or a list; all when left out.") List<NodeId> from,
       @About("Only messages to these receivers, one or a list; all when left out.") List<NodeId> to,
       @About("Only messages of this type, such as AppendEntries; all when left out.")
           Optional<String> message,
-      @About("So many messages, then no more.") int count,
+      @About("How many messages are affected.") int count,
       @About("How much later than the first the copy arrives.") Duration after) {
-    static Doubled of(MessageFault fault) {
+    static Duplicated of(MessageFault fault) {
       Duration after =
           fault.fate() instanceof Duplicate duplicate ? duplicate.after() : Duration.ZERO;
-      return new Doubled(fault.from(), fault.to(), fault.message(), fault.count(), after);
+      return new Duplicated(fault.from(), fault.to(), fault.message(), fault.count(), after);
     }
 
     MessageFault fault() {

@@ -4,22 +4,22 @@ import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 
 /**
- * How long things take at most in a scenario where no fault is.
+ * Baseline timings: the maximum durations in a scenario while no fault is active.
  *
- * @param latency the way of a message
- * @param sync of a disk
- * @param service what a server takes over a message
+ * @param latency the one-way latency of a message
+ * @param sync the duration of a disk sync
+ * @param service the time that a server takes to handle a message
  */
 public record Norm(Duration latency, Duration sync, Duration service) {
-  /** How long a lost message takes. */
+  /** The latency of a lost message. */
   public static final Duration NEVER = ChronoUnit.FOREVER.getDuration();
 
-  /** What a server takes over a message or a sync. */
+  /** Returns the longer of the service time and the sync time. */
   public Duration step() {
     return sync.compareTo(service) > 0 ? sync : service;
   }
 
-  /** So many times as long. */
+  /** Multiplies a duration by a factor. */
   static Duration times(Duration time, double factor) {
     return Duration.ofNanos((long) (time.toNanos() * factor));
   }

@@ -5,7 +5,7 @@ import dev.faultline.values.About;
 import dev.faultline.values.NodeId;
 import java.util.List;
 
-/** A cut in one direction, as scenarios write it. */
+/** The YAML keys of a one-way partition. */
 record OneWayKeys(
     @About("Whose messages are lost, one or a list.") List<NodeId> from,
     @About("Whom they do not reach, one or a list.") List<NodeId> to) {

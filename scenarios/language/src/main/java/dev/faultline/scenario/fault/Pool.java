@@ -9,47 +9,47 @@ import dev.faultline.values.Share;
 import java.time.Duration;
 import java.util.List;
 
-/** What a fault is drawn from: whom it can hit, and how long and how much is usual. */
+/** The generator of fault parameters: it draws targets, durations and magnitudes. */
 public interface Pool {
-  /** What faults can be about. */
+  /** Returns the nodes and names that faults can refer to. */
   Scene scene();
 
-  /** Servers, or clients where they may matter as much. */
+  /** Draws servers, or clients in systems where client failures matter too. */
   Target anybody(Luck luck);
 
-  /** Any servers. */
+  /** Draws any number of servers. */
   Target target(Luck luck);
 
-  /** One server. */
+  /** Draws one server. */
   Target one(Luck luck);
 
-  /** The names of one or two servers. */
+  /** Draws the names of one or two servers. */
   List<NodeId> some(Luck luck);
 
-  /** The same, or none at all, which stands for all nodes. */
+  /** Like {@link #some}, but may return an empty list, which stands for all nodes. */
   default List<NodeId> someOrAny(Luck luck) {
     return luck.at("any").chance(0.5) ? List.of() : some(luck);
   }
 
-  /** A number of few digits, each order of magnitude as likely as any other. */
+  /** Draws a round number from a log-uniform distribution. */
   double size(double least, double most, Luck luck);
 
-  /** How many times as long something takes. */
+  /** Draws a slowdown factor. */
   default double factor(Luck luck) {
     return size(2, 1000, luck);
   }
 
-  /** A share of messages or records. */
+  /** Draws a share of messages or records. */
   default Share share(Luck luck) {
     return luck.pick(List.of(new Share(0.05), new Share(0.2), new Share(0.5), new Share(0.9)));
   }
 
-  /** From so many times the pace of the protocol to so many. */
+  /** Draws a duration between two multiples of the protocol's time scale. */
   Duration time(double least, double most, Luck luck);
 
-  /** Times of about this median. */
+  /** Draws a latency distribution with about this median. */
   Distribution around(Duration median, Luck luck);
 
-  /** Loss that comes in bursts. */
+  /** Draws burst-loss settings. */
   BurstLoss bursts(Luck luck);
 }

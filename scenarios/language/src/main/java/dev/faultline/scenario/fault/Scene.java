@@ -7,17 +7,17 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * What faults can be about.
+ * The context of fault generation: the nodes, names and limits that faults can refer to.
  *
- * @param members the servers that are members from the start
- * @param servers members and spares
- * @param groups the names of the groups of servers
- * @param losable the servers whose disks may be lost
- * @param facts the names of what servers report; empty when they cannot be told
- * @param messages the names of what nodes send; empty when they cannot be told
- * @param duration length of the fault phase
- * @param budget what the system tolerates
- * @param sites the regions, zones and racks in which servers stand
+ * @param members the initial members
+ * @param servers the members and the spares
+ * @param groups the names of the server groups
+ * @param losable the servers whose disks may be wiped
+ * @param facts the names of the facts; empty if unknown
+ * @param messages the names of the messages; empty if unknown
+ * @param duration the length of the fault phase
+ * @param budget the faults that the system tolerates
+ * @param sites the regions, zones and racks that have servers
  */
 public record Scene(
     List<NodeId> members,
@@ -41,7 +41,7 @@ public record Scene(
     sites = List.copyOf(sites);
   }
 
-  /** With all nodes in one place. */
+  /** Creates a context without regions, zones or racks. */
   public Scene(
       List<NodeId> members,
       List<NodeId> servers,

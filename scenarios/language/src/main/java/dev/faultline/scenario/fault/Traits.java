@@ -9,79 +9,79 @@ import java.time.Duration;
 import java.util.stream.Stream;
 
 /**
- * All that the scenario language and campaigns know of a kind of fault. What it does to a system,
- * its {@link Effect} says.
+ * A fault descriptor: how one kind of fault is parsed, generated, shrunk and compared with a fault
+ * budget. Its {@link Effect} implements the fault itself.
  */
 public interface Traits<E extends Effect> {
-  /** Those of an effect. */
+  /** Returns the descriptor for an effect. */
   static Traits<Effect> of(Effect effect) {
     return FaultKind.of(effect).traits();
   }
 
-  /** A sentence for people. */
+  /** Returns the description for users. */
   String about();
 
-  /** What stands under its key. */
+  /** Returns the codec of the fault's keys. */
   Form<E> form(FaultForms forms);
 
-  /** Draws what it does. */
+  /** Draws a random effect of this kind. */
   E draw(Pool pool, Luck luck);
 
-  /** How much a reader has to know to understand it, in points; a crash has none. */
+  /** Returns the complexity score that shrinking minimizes; a plain crash scores 0. */
   long strangeness(E effect);
 
-  /** The same effect with less of it, in every possible way. */
+  /** Returns all weakened variants of an effect, for shrinking. */
   default Stream<E> milder(E effect) {
     return Stream.of();
   }
 
   /**
-   * Can some faults of the kind happen to a system that tolerates them?
+   * Returns whether the system tolerates some faults of this kind.
    *
-   * @param upgradable is there something to upgrade servers to?
+   * @param upgradable whether the scenario defines an upgrade
    */
   default boolean isPossible(Deployment<?> system, boolean upgradable) {
     return true;
   }
 
-  /** Why none is ever drawn, where that is so. */
+  /** Returns the reason to report when {@link #isPossible} is false. */
   default String whyNever(String protocol) {
     return protocol + " tolerates none";
   }
 
-  /** Does it come more often than others? */
+  /** Returns whether campaigns draw this kind more often than others. */
   default boolean isFrequent() {
     return false;
   }
 
-  /** The chance that it is over before anybody notices: a hiccup, a lost packet. */
+  /** Returns the probability that a drawn fault is too brief for the protocol to detect. */
   default double brief() {
     return 0.4;
   }
 
-  /** Is it an order after which others decide? */
+  /** Returns whether it is an admin command that changes the voting members. */
   default boolean changesMembers() {
     return false;
   }
 
-  // What it takes from a system.
+  // The following methods describe the impact on a system.
 
-  /** Does it stop whom it hits? Partitions have shapes of their own. */
+  /** Returns whether the effect stops its targets. Partitions are analyzed separately. */
   default boolean stops(E effect) {
     return false;
   }
 
-  /** Is all that is relied on kept, however strong such an effect is and however long it lasts? */
+  /** Returns whether the timing assumptions hold at any strength and duration of the effect. */
   default boolean isBorne(E effect, TimingAssumption reliedOn) {
     return true;
   }
 
-  /** How long a message can take that it has hold of; nothing where it lets messages be. */
+  /** Returns the maximum latency of an affected message; zero if messages are not affected. */
   default Duration travel(E effect, Duration lasts, Norm norm) {
     return Duration.ZERO;
   }
 
-  /** How long it can keep a node from going on. */
+  /** Returns the longest time for which the effect can pause a node. */
   default Duration standstill(E effect, Duration lasts, Norm norm) {
     return Duration.ZERO;
   }

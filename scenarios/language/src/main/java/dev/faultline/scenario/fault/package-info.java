@@ -1,4 +1,4 @@
-/** The kinds of fault: how each is written, drawn, made milder, and what it takes. */
+/** Fault descriptors: how each kind of fault is parsed, generated, weakened and budgeted. */
 @API(status = API.Status.INTERNAL)
 @NullMarked
 package dev.faultline.scenario.fault;

@@ -27,7 +27,7 @@ record AccessLog(TableText text, List<String> headings, int timeField) implement
           "\\[([0-9]{2}/[A-Za-z]{3}/[0-9]{4}:|[0-9]{4}-[0-9]{2}-[0-9]{2}[T ])[0-9].*\\]");
   private static final Pattern KEY = Pattern.compile("([A-Za-z_]+)=");
 
-  /** The log, if a text begins like one. */
+  /** Returns the log if the text begins like an access log. */
   static Optional<Table> of(TableText text, String start) {
     List<String> fields = fields(start.lines().filter(AccessLog::isEntry).findFirst().orElse(""));
     int time = timeField(fields);

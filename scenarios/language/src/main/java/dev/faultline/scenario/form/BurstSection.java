@@ -5,7 +5,7 @@ import dev.faultline.values.About;
 import dev.faultline.values.Share;
 import java.time.Duration;
 
-/** Loss in bursts, as scenarios write it: each link is good or bad for a while. */
+/** The YAML keys of burst loss: each link alternates between a good and a bad state. */
 record BurstSection(
     @About("Mean length of a good stretch.") Duration good,
     @About("Mean length of a bad stretch.") Duration bad,

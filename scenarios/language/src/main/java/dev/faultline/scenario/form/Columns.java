@@ -13,7 +13,7 @@ import java.util.stream.IntStream;
  * @param headings empty for a file without any
  */
 record Columns(List<String> headings, int count) {
-  private static final int MOST_LISTED = 20;
+  private static final int MAX_LISTED = 20;
 
   static Columns of(Table table) {
     int widest =
@@ -26,7 +26,7 @@ record Columns(List<String> headings, int count) {
         table.headings(), table.headings().isEmpty() ? widest : table.headings().size());
   }
 
-  /** The column with this heading; case, punctuation and a unit in brackets may differ. */
+  /** Finds the column with this heading, ignoring case, punctuation and a unit in brackets. */
   OptionalInt find(String name) {
     OptionalInt exact = first(name::equals);
     String key = key(name);
@@ -41,7 +41,7 @@ record Columns(List<String> headings, int count) {
     return heading.replaceAll("[(\\[].*|[^\\p{L}\\p{N}]", "").toLowerCase(Locale.ROOT);
   }
 
-  /** The column that a scenario names, by its heading or its number. */
+  /** Returns the column that a scenario names by heading or number. */
   int named(Value name) {
     String text = Forms.TEXT.read(name);
     if (text.matches("[1-9][0-9]{0,4}") && Integer.parseInt(text) <= count) {
@@ -58,19 +58,19 @@ record Columns(List<String> headings, int count) {
                     + Spelling.hint(text, headings)));
   }
 
-  /** As messages call a column. */
+  /** Returns the name of a column for messages. */
   String name(int column) {
     boolean numbered = column >= headings.size() || headings.get(column).matches("[0-9]*");
     return numbered ? Integer.toString(column + 1) : "'" + headings.get(column) + "'";
   }
 
-  /** As messages list them. */
+  /** Returns the list of columns for messages. */
   String all() {
     if (headings.isEmpty()) {
       return count == 1 ? "1" : "1 to " + count;
     }
     return Words.either(
-            IntStream.range(0, Math.min(count, MOST_LISTED)).mapToObj(this::name).toList())
-        + (count > MOST_LISTED ? ", among others" : "");
+            IntStream.range(0, Math.min(count, MAX_LISTED)).mapToObj(this::name).toList())
+        + (count > MAX_LISTED ? ", among others" : "");
   }
 }

@@ -14,14 +14,14 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Splits text into rows.
+ * A CSV dialect, which splits text into rows.
  *
- * @param padded may spaces stand around quoted cells? Allowing that takes a slower parser
+ * @param padded whether spaces may surround quoted cells, which requires a slower parser
  */
 record CsvDialect(char separator, boolean padded) {
   private static final Pattern LINE = Pattern.compile("line ([0-9]+)");
 
-  /** The dialect of a text that begins so, if this is its separator. */
+  /** Detects the dialect from the start of a text, given its separator. */
   static CsvDialect of(char separator, String start) {
     return new CsvDialect(
         separator, start.contains(separator + " \"") || start.contains("\" " + separator));

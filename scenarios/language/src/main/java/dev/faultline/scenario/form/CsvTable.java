@@ -20,7 +20,7 @@ record CsvTable(TableText text, CsvDialect dialect, List<Row> titles, Row headin
   private static final String SEPARATORS = "\t;|,";
 
   private static final int SAMPLE_ROWS = 200;
-  private static final int MOST_TITLES = 20;
+  private static final int MAX_TITLES = 20;
   private static final Row NO_HEADING = new Row(0, List.of(), 0);
   private static final Pattern NO_NAME = Pattern.compile("(?i)[^\\p{L}]*|#.*|n/?a|nan|null|none");
 
@@ -41,7 +41,7 @@ record CsvTable(TableText text, CsvDialect dialect, List<Row> titles, Row headin
     return best;
   }
 
-  /** How many rows have as many cells as the first; several headings count for more than any. */
+  /** Scores a separator by the rows of equal width; a multi-column heading outranks any count. */
   private long fit() {
     int width = sample.isEmpty() || heading.width() > 1 ? heading.width() : widthOfData();
     long even = sample.stream().filter(row -> width > 1 && row.width() == width).count();
@@ -77,13 +77,13 @@ record CsvTable(TableText text, CsvDialect dialect, List<Row> titles, Row headin
   }
 
   /**
-   * The widest row of names above the data. Of equally wide ones the first; in a single column the
-   * last, because a title looks the same there.
+   * Returns the widest row of names above the data, the first one on a tie. In a single column it
+   * returns the last one, because a title looks the same there.
    */
   private static Optional<Row> heading(List<Row> rows) {
     Row best = NO_HEADING;
     boolean belowValues = false;
-    for (Row row : rows.stream().filter(row -> !isRemark(row)).limit(MOST_TITLES).toList()) {
+    for (Row row : rows.stream().filter(row -> !isRemark(row)).limit(MAX_TITLES).toList()) {
       int width = row.cells().size();
       if (Row.isValue(row.cell(0))) {
         break;
@@ -102,7 +102,7 @@ record CsvTable(TableText text, CsvDialect dialect, List<Row> titles, Row headin
     return Optional.of(best).filter(row -> row.line() > 0);
   }
 
-  /** Below such a heading a word like "timeout" is a cell that has to be refused, not a heading. */
+  /** Below a heading that names a quantity, a word like "timeout" is bad data, not a heading. */
   private static boolean namesQuantity(Row heading, Row next) {
     return isQuantity(heading.cell(0)) && !isQuantity(next.cell(0));
   }
@@ -141,7 +141,7 @@ record CsvTable(TableText text, CsvDialect dialect, List<Row> titles, Row headin
     return dialect.separator();
   }
 
-  /** Leaves out headings that recur, as they do where files were concatenated. */
+  /** Skips repeated headings, which occur in concatenated files. */
   @Override
   public void read(Predicate<Row> visitor) throws IOException {
     try (Reader in = text.open()) {

@@ -6,15 +6,15 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * The data files that were read for a scenario, with what the user is to be told about them. A
- * section may be read several times, and a sweep reads the scenario for each point, so large files
- * are kept once they are parsed.
+ * The data files that were read for a scenario, with the notes and warnings about them. A section
+ * may be read several times, and a sweep reads the scenario for each point, so large files are
+ * cached.
  */
 public final class DataFiles {
   private final Map<List<?>, TimesFile.Result> parsed;
   private final List<String> remarks = new ArrayList<>();
 
-  /** None has been read yet. */
+  /** Creates an empty cache. */
   public DataFiles() {
     this(new ConcurrentHashMap<>());
   }
@@ -23,12 +23,12 @@ public final class DataFiles {
     this.parsed = parsed;
   }
 
-  /** For another scenario, on any thread: it shares the parsed files and has its own remarks. */
+  /** Returns an instance for another scenario or thread, with this cache and its own remarks. */
   public DataFiles fork() {
     return new DataFiles(parsed);
   }
 
-  /** Lines that begin with {@code note: } or {@code warning: }; they may recur. */
+  /** Returns lines that begin with {@code note: } or {@code warning: }; they may repeat. */
   public List<String> remarks() {
     return List.copyOf(remarks);
   }
@@ -38,7 +38,7 @@ public final class DataFiles {
     remarks.add(kind + path + ": " + remark.text().replaceAll("\\R", " "));
   }
 
-  /** Results by everything that they depend on. */
+  /** Returns the cache, whose keys contain everything that a result depends on. */
   Map<List<?>, TimesFile.Result> parsed() {
     return parsed;
   }

@@ -11,13 +11,13 @@ import java.util.Map;
 import java.util.SequencedMap;
 import tools.jackson.databind.node.ObjectNode;
 
-/** One of several words. */
+/** Codec for one of a fixed set of words. */
 public record EnumForm<T>(SequencedMap<String, T> words) implements Form<T> {
   public EnumForm {
     words = Collections.unmodifiableSequencedMap(new LinkedHashMap<>(words));
   }
 
-  /** The constants of an enum, in lower case with hyphens: {@code before-sync}. */
+  /** Returns the codec for an enum's constants, in kebab case: {@code before-sync}. */
   static <E extends Enum<E>> EnumForm<E> of(Class<E> type) {
     SequencedMap<String, E> words = new LinkedHashMap<>();
     for (E constant : type.getEnumConstants()) {
@@ -26,7 +26,7 @@ public record EnumForm<T>(SequencedMap<String, T> words) implements Form<T> {
     return new EnumForm<>(words);
   }
 
-  /** Words that stand for themselves. */
+  /** Returns the codec that reads these words as strings. */
   public static EnumForm<String> of(List<String> words) {
     SequencedMap<String, String> map = new LinkedHashMap<>();
     words.forEach(word -> map.put(word, word));

@@ -14,9 +14,9 @@ import java.util.Optional;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * A data file as a scenario names it, with what overrides the reader's own choices.
+ * A scenario's reference to a data file, with options that override automatic detection.
  *
- * @param value the mapping with these keys, or the name alone
+ * @param value the mapping of the options, or only the file name
  */
 record FileOptions(Path folder, Value value) {
   /** The keys for a file of which one column is read. */
@@ -26,14 +26,14 @@ record FileOptions(Path folder, Value value) {
   static final List<String> OF_MATRIX = List.of("file", "unit", "decimal");
 
   private static final Form<Unit> UNIT = EnumForm.of(Unit.class);
-  private static final Form<Amounts.Mark> DECIMAL = EnumForm.of(Amounts.Mark.class);
+  private static final Form<NumberParser.Mark> DECIMAL = EnumForm.of(NumberParser.Mark.class);
 
-  /** Reads a table. It refuses with an {@link IllegalArgumentException}. */
+  /** Parses a file, and throws an {@link IllegalArgumentException} for invalid content. */
   interface Reading<T> {
     T from(Path file) throws IOException;
   }
 
-  /** Where the name of the file stands. */
+  /** Returns the value that holds the file name. */
   Value file() {
     return value.get("file").orElse(value);
   }
@@ -50,7 +50,7 @@ record FileOptions(Path folder, Value value) {
     return value.get("unit").map(UNIT::read);
   }
 
-  Optional<Amounts.Mark> decimal() {
+  Optional<NumberParser.Mark> decimal() {
     return value.get("decimal").map(DECIMAL::read);
   }
 
@@ -75,14 +75,14 @@ record FileOptions(Path folder, Value value) {
     return conditions;
   }
 
-  /** All that the scenario chooses, without the places where it says so. */
+  /** Returns all options without their source positions, as a cache key. */
   List<?> choices() {
     Map<String, List<String>> where = new LinkedHashMap<>();
     where().forEach((key, wanted) -> where.put(Forms.TEXT.read(key), wanted));
     return List.of(column().map(Forms.TEXT::read), unit(), decimal(), where);
   }
 
-  /** Reads the file, which may be so large; whatever goes wrong becomes an error at its name. */
+  /** Reads a file of at most this size; any failure becomes an error at the file's name. */
   <T> T read(int mebibytes, Reading<T> reading) {
     String name = name();
     try {
@@ -110,7 +110,7 @@ record FileOptions(Path folder, Value value) {
     value.files().ifPresent(files -> remarks.forEach(each -> files.report(value.path(), each)));
   }
 
-  /** The schema of a mapping with these of the keys. */
+  /** Returns the schema of a mapping with the given subset of the options. */
   static ObjectNode schema(List<String> keys, Schemas schemas) {
     ObjectNode text = Forms.TEXT.schema(schemas);
     ObjectNode values = schemas.anyOf(List.of(text, Forms.list(Forms.TEXT, "").schema(schemas)));

@@ -6,18 +6,17 @@ import java.util.function.Function;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * One kind of value in the scenario language. What it reads, what it writes and what the schema
- * says about it belong together: whatever it writes, it reads back equal, and the schema accepts
- * whatever it reads.
+ * A codec for one kind of value in the scenario language: it reads, writes and describes the value.
+ * Whatever it writes, it reads back equal, and its schema accepts whatever it reads.
  */
 public interface Form<T> {
-  /** What is expected, for messages: {@code "a share such as 0.1%"}. */
+  /** Describes the expected value, for error messages: {@code "a share such as 0.1%"}. */
   String what();
 
   /**
    * Reads a value.
    *
-   * @throws InputException when it has another form
+   * @throws InputException when the value is invalid
    */
   T read(Value value);
 
@@ -28,12 +27,12 @@ public interface Form<T> {
   ObjectNode schema(Schemas schemas);
 
   /**
-   * The same form, for another type.
+   * Adapts this codec to another type.
    *
-   * @param to may throw an {@link IllegalArgumentException} that says what is wrong
-   * @param from the inverse
+   * @param to converts a value that was read; may throw an {@link IllegalArgumentException}
+   * @param from the inverse of {@code to}
    */
   default <U> Form<U> as(Function<T, U> to, Function<U, T> from) {
-    return new MappedForm<>(this, to, from);
+    return new MappedCodec<>(this, to, from);
   }
 }

@@ -23,23 +23,23 @@ import java.util.SortedMap;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 
-/** The forms of the types that scenarios and configurations are made of. */
+/** The codecs for the types that scenarios and configurations consist of. */
 public final class Forms {
   private static final String A_DURATION = "[0-9]*\\.?[0-9]+ *(ns|us|µs|ms|s|m|h)";
   private static final String A_NUMBER = "[+]?[0-9]*\\.?[0-9]+([eE][+-]?[0-9]+)?";
 
   static final String A_RATE = "^" + A_NUMBER + " */ *(s|m|min|h)$";
 
-  /** Any text; numbers and truth values are taken as they are spelled. */
-  public static final Form<String> TEXT = new AnyTextForm();
+  /** Any text; numbers and booleans are taken as they are spelled. */
+  public static final Form<String> TEXT = new AnyTextCodec();
 
-  public static final Form<Boolean> BOOLEAN = new TruthForm(List.of(true, false));
+  public static final Form<Boolean> BOOLEAN = new BooleanCodec(List.of(true, false));
 
-  /** Something that is so or is left out. */
-  public static final Form<Boolean> TRUE = new TruthForm(List.of(true));
+  /** A flag that is either {@code true} or omitted. */
+  public static final Form<Boolean> TRUE = new BooleanCodec(List.of(true));
 
   public static final Form<Duration> DURATION =
-      new TextForm<>(
+      new TextCodec<>(
           "a duration with a unit such as 150ms, 2s or 1m",
           "^" + A_DURATION + "$",
           text -> Durations.parse(notNegative(text)),
@@ -50,35 +50,35 @@ public final class Forms {
 
   /** A duration that may be negative. */
   public static final Form<Duration> SHIFT =
-      new TextForm<>(
+      new TextCodec<>(
           "a duration with a unit such as 2s or -150ms",
           "^[+-]?" + A_DURATION + "$",
           Forms::parseShift,
           Durations::format);
 
   public static final Form<DurationRange> RANGE =
-      new TextForm<>(
+      new TextCodec<>(
           "a duration such as 50ms, or a range such as 150ms..300ms",
           "^" + A_DURATION + " *(\\.\\. *" + A_DURATION + ")?$",
           text -> DurationRange.parse(notNegative(text)),
           DurationRange::toString);
 
-  public static final Form<Share> SHARE = new ShareForm();
+  public static final Form<Share> SHARE = new ShareCodec();
 
   public static final Form<Rate> RATE =
-      new TextForm<>("a rate such as 200/s, 3/m or 1/h", A_RATE, Rate::parse, Rate::toString);
+      new TextCodec<>("a rate such as 200/s, 3/m or 1/h", A_RATE, Rate::parse, Rate::toString);
 
   public static final Form<Drift> DRIFT =
-      new TextForm<>(
+      new TextCodec<>(
           "a drift such as 200ppm, 50ppb or 10%",
           "^[+-]?[0-9]*\\.?[0-9]+ *(ppb|ppm|%)$", Drift::parse, Drift::toString);
 
-  /** A whole number of 64 bits. */
-  public static final Form<Long> SEED = new SeedForm();
+  /** A 64-bit integer. */
+  public static final Form<Long> SEED = new SeedCodec();
 
-  /** How many times as long something takes: {@code 20x}. */
+  /** A slowdown factor: {@code 20x}. */
   public static final Form<Double> FACTOR =
-      new TextForm<>(
+      new TextCodec<>(
           "a factor such as 20x", "^[0-9]*\\.?[0-9]+ *x$", Forms::parseFactor, Forms::printFactor);
 
   private static final Map<Class<?>, Form<?>> SIMPLE =
@@ -90,8 +90,8 @@ public final class Forms {
           Map.entry(Integer.class, count(Integer.MIN_VALUE, Integer.MAX_VALUE)),
           Map.entry(long.class, whole(Long.MIN_VALUE, Long.MAX_VALUE)),
           Map.entry(Long.class, whole(Long.MIN_VALUE, Long.MAX_VALUE)),
-          Map.entry(double.class, new NumberForm()),
-          Map.entry(Double.class, new NumberForm()),
+          Map.entry(double.class, new NumberCodec()),
+          Map.entry(Double.class, new NumberCodec()),
           Map.entry(Duration.class, DURATION),
           Map.entry(DurationRange.class, RANGE),
           Map.entry(Share.class, SHARE),
@@ -104,146 +104,149 @@ public final class Forms {
   private final Roster roster;
 
   /**
-   * Forms for one scenario.
+   * Creates the codecs for one scenario.
    *
-   * @param folder where files that the scenario names are looked up
-   * @param roster the nodes that it can name
+   * @param folder the base directory of data files
+   * @param roster the nodes that the scenario can name
    */
   public Forms(Path folder, Roster roster) {
     this.folder = folder;
-    this.distribution = DistributionForm.of(folder, this);
+    this.distribution = DistributionCodec.of(folder, this);
     this.roster = roster;
   }
 
-  /** The same forms for other nodes. */
+  /** Returns the codecs for another set of nodes. */
   public Forms with(Roster others) {
     return new Forms(folder, others);
   }
 
-  /** A distribution of durations. */
+  /** Returns the codec for a distribution of durations. */
   public Form<Distribution> distribution() {
     return distribution;
   }
 
-  /** The name of a server. */
+  /** Returns the codec for the name of a server. */
   public Form<NodeId> server() {
     return oneServer();
   }
 
-  private NodeForm oneServer() {
-    return new NodeForm(roster.servers(), List.of());
+  private NodeCodec oneServer() {
+    return new NodeCodec(roster.servers(), List.of());
   }
 
-  /** The name of a client. */
+  /** Returns the codec for the name of a client. */
   public Form<NodeId> client() {
-    return new NodeForm(List.of(), roster.clients());
+    return new NodeCodec(List.of(), roster.clients());
   }
 
-  /** A server's name, a range such as {@code n1..n3}, a group, or a list of some. */
+  /** Returns the codec for a server, a range like {@code n1..n3}, a group, or a list of these. */
   public Form<List<NodeId>> servers() {
-    return new NodesForm(oneServer(), roster.groups());
+    return new NodesCodec(oneServer(), roster.groups());
   }
 
-  /** An entry of a list of servers: a name, a range or a group. */
+  /** Returns the codec for an entry of a server list: a name, a range or a group. */
   public Form<List<NodeId>> serverRange() {
-    return new NodeRangeForm(oneServer(), roster.groups());
+    return new NodeRangeCodec(oneServer(), roster.groups());
   }
 
-  /** The name of a server or client. */
+  /** Returns the codec for the name of a server or client. */
   public Form<NodeId> node() {
     return oneNode();
   }
 
-  private NodeForm oneNode() {
-    return new NodeForm(roster.servers(), roster.clients());
+  private NodeCodec oneNode() {
+    return new NodeCodec(roster.servers(), roster.clients());
   }
 
-  /** A node's name, a range such as {@code c1..c30}, a group, or a list of some. */
+  /** Returns the codec for a node, a range such as {@code c1..c30}, a group, or a list of these. */
   public Form<List<NodeId>> nodes() {
-    return new NodesForm(oneNode(), roster.groupsAndClients());
+    return new NodesCodec(oneNode(), roster.groupsAndClients());
   }
 
-  /** An entry of a list of nodes: a name, a range or a group. */
+  /** Returns the codec for an entry of a node list: a name, a range or a group. */
   public Form<List<NodeId>> nodeRange() {
-    return new NodeRangeForm(oneNode(), roster.groupsAndClients());
+    return new NodeRangeCodec(oneNode(), roster.groupsAndClients());
   }
 
-  /** The name of a group of servers, or of all clients. */
+  /** Returns the codec for the name of a server group, or {@code clients}. */
   public Form<String> group() {
-    return new GroupForm(roster);
+    return new GroupCodec(roster);
   }
 
-  /** The nodes that the scenario can name. */
+  /** Returns the nodes that the scenario can name. */
   public Roster roster() {
     return roster;
   }
 
-  /** Text of a certain shape: a regular expression that JavaScript understands too. */
+  /** Returns the codec for text that matches a regular expression, valid in JavaScript too. */
   public static Form<String> pattern(String what, String pattern) {
-    return new PatternForm(what, Pattern.compile(pattern));
+    return new PatternCodec(what, Pattern.compile(pattern));
   }
 
-  /** A type with a text form of its own; see {@link TextForm}. */
+  /** Returns the codec for a type with its own text format; see {@link TextCodec}. */
   public static <T> Form<T> text(
       String what, String pattern, Function<String, T> parse, Function<T, String> print) {
-    return new TextForm<>(what, pattern, parse, print);
+    return new TextCodec<>(what, pattern, parse, print);
   }
 
-  /** A list with an entry at least. */
+  /** Returns the codec for a non-empty list. */
   public static <T> Form<List<T>> list(Form<T> item, String what) {
-    return new ListForm<>(item, what, 1);
+    return new ListCodec<>(item, what, 1);
   }
 
-  /** A list, which may be empty. */
+  /** Returns the codec for a list that may be empty. */
   public static <T> Form<List<T>> listOrNone(Form<T> item, String what) {
-    return new ListForm<>(item, what, 0);
+    return new ListCodec<>(item, what, 0);
   }
 
-  /** A whole number within bounds, both included. */
+  /** Returns the codec for a {@code long} within inclusive bounds. */
   public static Form<Long> whole(long least, long most) {
-    return new WholeForm(least, most);
+    return new IntegerCodec(least, most);
   }
 
-  /** A whole number within bounds, both included. */
+  /** Returns the codec for an {@code int} within inclusive bounds. */
   public static Form<Integer> count(int least, int most) {
     return whole(least, most).as(Math::toIntExact, Integer::longValue);
   }
 
-  /** A whole number within bounds, both included, or {@code unlimited}. */
+  /** Returns the codec for an integer within inclusive bounds, or {@code unlimited}. */
   public static Form<Capacity> capacity(int least, int most) {
-    return new CapacityForm(least, most);
+    return new CapacityCodec(least, most);
   }
 
-  /** A mapping with a key for each component of a record. */
+  /** Returns the codec for a record: a mapping with a key for each component. */
   public <R extends Record> RecordForm<R> record(Class<R> type) {
     return new RecordForm<>(type, this);
   }
 
-  /** A mapping of which everything can be left out that a record has. */
-  @SuppressWarnings("unchecked") // An object's class is the class of its type.
+  /** Returns the codec for a record whose omitted keys take their values from {@code defaults}. */
+  @SuppressWarnings("unchecked") // The class of an R is a Class<R> here.
   public <R extends Record> RecordForm<R> record(R defaults) {
     return new RecordForm<>((Class<R>) defaults.getClass(), this).defaults(defaults);
   }
 
   /**
-   * The form of a type.
+   * Returns the codec for a type.
    *
-   * @throws IllegalStateException when no scenario can hold such values
+   * @throws IllegalStateException when the type is not supported
    */
   Form<?> of(Type type) {
     return switch (type) {
       case ParameterizedType list when list.getRawType() == List.class ->
-          new ListForm<>(of(list.getActualTypeArguments()[0]), "a list", 0);
+          new ListCodec<>(of(list.getActualTypeArguments()[0]), "a list", 0);
       case ParameterizedType map
           when map.getRawType() == SortedMap.class
               && map.getActualTypeArguments()[0] == NodeId.class ->
-          new ByNodeForm<>(roster.servers(), of(map.getActualTypeArguments()[1]));
+          new ByNodeCodec<>(roster.servers(), of(map.getActualTypeArguments()[1]));
       case Class<?> simple -> of(simple);
       default -> throw new IllegalStateException("scenarios have no form for " + type);
     };
   }
 
-  @SuppressWarnings({"unchecked", "rawtypes"}) // Class objects lose what isEnum and isRecord know.
+  @SuppressWarnings({
+    "unchecked",
+    "rawtypes"
+  }) // The compiler cannot narrow a Class after isEnum or isRecord.
   private Form<?> of(Class<?> type) {
     if (type == NodeId.class) {
       return node();
@@ -252,20 +255,20 @@ public final class Forms {
       return distribution;
     }
     if (type == Arrivals.class) {
-      return ArrivalsForm.of(folder, this);
+      return ArrivalsCodec.of(folder, this);
     }
     if (type == BurstLoss.class) {
       return record(BurstSection.class).as(BurstSection::burst, BurstSection::of);
     }
     AsText text = type.getAnnotation(AsText.class);
     if (text != null) {
-      return AnnotatedText.of(type, text);
+      return AsTextCodecs.of(type, text);
     }
     if (type.isEnum()) {
       return EnumForm.of((Class) type);
     }
     if (type.isSealed()) {
-      return VariantForm.of(type, this);
+      return VariantCodec.of(type, this);
     }
     Form<?> simple = SIMPLE.get(type);
     if (simple == null && !type.isRecord()) {

@@ -7,14 +7,14 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * The keys of a network that say where nodes stand. Links and faults use the names that they give,
- * so they are read ahead.
+ * Codecs for the network keys that place nodes in regions, zones and racks. These keys are read
+ * first, because links and faults refer to the names that they define.
  *
- * @param folder where a matrix is looked up
- * @param roster the nodes, not placed yet
+ * @param folder the base directory of the matrix file
+ * @param roster the nodes, before placement
  */
 public record GeographyForms(Path folder, Roster roster, Domains domains) {
-  /** The domains that a network declares. */
+  /** Reads the failure domains that a network section declares. */
   public static Domains read(Value network, Roster roster) {
     List<Domain> racks = level(network, form(Extent.RACK, roster, List.of(), List.of()));
     List<Domain> zones = level(network, form(Extent.ZONE, roster, List.of(), racks));
@@ -22,11 +22,11 @@ public record GeographyForms(Path folder, Roster roster, Domains domains) {
     return network.checked(() -> new Domains(regions, zones, racks));
   }
 
-  private static List<Domain> level(Value network, DomainsForm form) {
+  private static List<Domain> level(Value network, FailureDomainsCodec form) {
     return network.get(form.extent().plural()).map(form::read).orElse(List.of());
   }
 
-  private static DomainsForm form(
+  private static FailureDomainsCodec form(
       Extent extent, Roster roster, List<Domain> zones, List<Domain> racks) {
     List<Domain> parts =
         switch (extent) {
@@ -34,24 +34,24 @@ public record GeographyForms(Path folder, Roster roster, Domains domains) {
           case ZONE -> racks;
           case RACK -> List.of();
         };
-    return new DomainsForm(extent, roster, names(parts));
+    return new FailureDomainsCodec(extent, roster, names(parts));
   }
 
   private static List<String> names(List<Domain> level) {
     return level.stream().map(Domain::name).toList();
   }
 
-  /** The forms of all else, which can name the domains. */
+  /** Returns the codecs for the rest of the scenario, which accept the names of the domains. */
   public Forms forms() {
     return new Forms(folder, roster.in(domains));
   }
 
-  /** Teaches the form of a network these keys. */
+  /** Adds the geography keys to the codec of the network section. */
   public <R extends Record> RecordForm<R> addTo(RecordForm<R> network) {
     for (Extent extent : Extent.values()) {
       network.with(
           extent.plural(), form(extent, roster, domains.of(Extent.ZONE), domains.of(Extent.RACK)));
     }
-    return network.with("matrix", new MatrixForm(folder, names(domains.of(Extent.REGION))));
+    return network.with("matrix", new MatrixCodec(folder, names(domains.of(Extent.REGION))));
   }
 }

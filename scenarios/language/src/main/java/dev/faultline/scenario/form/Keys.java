@@ -7,9 +7,9 @@ import dev.faultline.scenario.tree.Tree.Mapping;
 import java.util.Collection;
 import java.util.Optional;
 
-/** A mapping whose keys are all known. */
+/** A YAML mapping that has been checked for unknown keys. */
 public final class Keys {
-  /** More keys than these are listed only when none of them seems to be meant. */
+  /** With more valid keys than this, an error lists them only if it has no spelling suggestion. */
   private static final int FEW = 8;
 
   private final Value mapping;
@@ -21,8 +21,8 @@ public final class Keys {
   /**
    * Checks the keys of a mapping.
    *
-   * @param form of the mapping, for the error about anything else
-   * @throws InputException when the value is no mapping, or a key is unknown
+   * @param form the mapping's codec, for the error if the value is not a mapping
+   * @throws InputException when the value is not a mapping, or a key is unknown
    */
   public static Keys of(Value mapping, Collection<String> known, Form<?> form) {
 
@@ -45,27 +45,27 @@ public final class Keys {
     return all + hint;
   }
 
-  /** The mapping itself, for errors about all of it. */
+  /** Returns the mapping itself, for errors about it as a whole. */
   public Value mapping() {
     return mapping;
   }
 
-  /** The value of a key, if it is there. */
+  /** Returns the value of a key, if present. */
   public Optional<Value> get(String key) {
     return mapping.get(key);
   }
 
-  /** Reads the value of a key, if it is there. */
+  /** Reads the value of a key, if present. */
   public <T> Optional<T> read(String key, Form<T> form) {
     return get(key).map(form::read);
   }
 
-  /** Reads the value of a key that must be there. */
+  /** Reads the value of a required key. */
   public <T> T require(String key, Form<T> form) {
     return form.read(get(key).orElseThrow(() -> missing(key, form.what())));
   }
 
-  /** The error about a key that must be there, at the mapping. */
+  /** Returns the error for a missing required key, positioned at the mapping. */
   public InputException missing(String key, String what) {
     return new InputException(
         mapping.tree().place(), mapping.child(key) + ": expected " + what + ", got nothing");

@@ -1,7 +1,7 @@
 package dev.faultline.scenario.form;
 
 import dev.faultline.network.Geography.RoundTrip;
-import dev.faultline.scenario.form.Amounts.Amount;
+import dev.faultline.scenario.form.NumberParser.Amount;
 import dev.faultline.scenario.tree.Spelling;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -23,7 +23,7 @@ import java.util.stream.Stream;
  * numbers are milliseconds, unless the corner or a title names a unit: {@code rtt (us)}.
  */
 final class MatrixFile {
-  /** The name of the matrix that comes with the program. */
+  /** The name of the built-in matrix. */
   static final String BUILT_IN = "azure";
 
   private static final int MEBIBYTES = 1;
@@ -36,7 +36,7 @@ final class MatrixFile {
   private final Table table;
   private final int margin;
   private final List<String> headings;
-  private final Amounts amounts;
+  private final NumberParser amounts;
   private final Optional<Unit> statedUnit;
   private final Map<String, Row> rows = new LinkedHashMap<>();
   private final Map<String, Integer> columns = new LinkedHashMap<>();
@@ -54,7 +54,7 @@ final class MatrixFile {
       throw new IllegalArgumentException(
           "expected a first line that names the regions, such as from,eu,us");
     }
-    this.amounts = new Amounts(options.decimal(), table.separator());
+    this.amounts = new NumberParser(options.decimal(), table.separator());
     this.statedUnit = statedUnit(options, headings.getFirst(), table.titles());
     for (int i = 1; i < headings.size(); i++) {
       if (!headings.get(i).isEmpty() && columns.put(key(headings.get(i)), i) != null) {
@@ -64,7 +64,7 @@ final class MatrixFile {
     table.read(this::add);
   }
 
-  /** The round trips between some regions, from the file that a scenario names. */
+  /** Reads the round-trip times between these regions from the file that a scenario names. */
   static List<RoundTrip> read(FileOptions options, List<String> regions) {
     if (!options.name().equals(BUILT_IN)) {
       return options.read(
@@ -88,7 +88,7 @@ final class MatrixFile {
     }
   }
 
-  /** How many empty columns stand to the left of the table. */
+  /** Returns the number of empty columns to the left of the table. */
   private static int margin(Table table) {
     return table.sample().stream()
         .filter(row -> !row.beginsWithHash())
@@ -104,7 +104,7 @@ final class MatrixFile {
         .or(() ->
             titles.stream()
                 .filter(title -> !title.beginsWithHash())
-                .flatMap(title -> Unit.ofProse(String.join(" ", title.cells())).stream())
+                .flatMap(title -> Unit.ofMatrixTitle(String.join(" ", title.cells())).stream())
                 .findFirst());
   }
 
@@ -132,7 +132,7 @@ final class MatrixFile {
     if (rows.put(key(row.cell(0)), row) != null) {
       throw new IllegalArgumentException("there are two rows for '" + row.cell(0) + "'");
     }
-    row.cells().stream().skip(1).forEach(amounts::survey);
+    row.cells().stream().skip(1).forEach(amounts::scan);
     return true;
   }
 
@@ -153,7 +153,7 @@ final class MatrixFile {
     return cells;
   }
 
-  /** A region may lack its row or column, but that may also be there under another spelling. */
+  /** Warns if a region lacks its row or column and that may be due to a different spelling. */
   private void warnOfMisspelling(
       List<String> regions, String side, Set<String> here, Set<String> opposite) {
     List<String> used = regions.stream().map(MatrixFile::key).toList();
@@ -223,7 +223,7 @@ final class MatrixFile {
     return row == null || column == null ? "" : row.cell(column);
   }
 
-  /** Empty where nothing was measured. */
+  /** Returns the round-trip time; empty if it was not measured. */
   private Optional<Duration> time(String from, String to) {
     String cell = cell(from, to);
     if (BLANK.matcher(cell).matches() || NOT_MEASURED.matcher(cell).matches()) {
@@ -279,12 +279,12 @@ final class MatrixFile {
     if (!plainNumbers && options.unit().isPresent()) {
       remarks.add(Remark.warning("unit has no effect, because the table has no plain numbers"));
     }
-    amounts.doubt().map(Remark::warning).ifPresent(remarks::add);
+    amounts.ambiguity().map(Remark::warning).ifPresent(remarks::add);
     remarks.addAll(warnings);
     options.report(remarks);
   }
 
-  /** As a scenario would have it: {@code west-europe} for {@code West Europe}. */
+  /** Converts a region name to scenario style: {@code West Europe} to {@code west-europe}. */
   private static String spelled(String name) {
     return name.toLowerCase(Locale.ROOT).replaceAll("[\\h_]+", "-");
   }

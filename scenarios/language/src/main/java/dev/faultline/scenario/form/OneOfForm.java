@@ -11,10 +11,7 @@ import java.util.SequencedMap;
 import java.util.function.Predicate;
 import tools.jackson.databind.node.ObjectNode;
 
-/**
- * A mapping of one key; the key says which of several alternatives the value is: {@code { isolate:
- * leader }}.
- */
+/** Codec for a tagged union, whose only key is the tag: {@code { isolate: leader }}. */
 public final class OneOfForm<T> implements Form<T> {
   private final String what;
   private final List<Alternative<T>> alternatives;
@@ -24,22 +21,22 @@ public final class OneOfForm<T> implements Form<T> {
     this.alternatives = alternatives;
   }
 
-  /** No alternatives yet. */
+  /** Returns a codec without alternatives. */
   public static <T> OneOfForm<T> of(String what) {
     return new OneOfForm<>(what, List.of());
   }
 
-  /** With one more alternative, for the values of a class that says {@link About} itself. */
+  /** Returns a copy with an alternative for a class, described by its {@link About} annotation. */
   public <V extends T> OneOfForm<T> or(String key, Class<V> type, Form<V> form) {
-    return or(key, VariantForm.about(type), type, form);
+    return or(key, VariantCodec.about(type), type, form);
   }
 
-  /** With one more alternative, for the values of a class. */
+  /** Returns a copy with an alternative for the instances of a class. */
   public <V extends T> OneOfForm<T> or(String key, String about, Class<V> type, Form<V> form) {
     return or(key, about, type::isInstance, form.as(value -> value, type::cast));
   }
 
-  /** With one more alternative, for the values that a predicate accepts. */
+  /** Returns a copy with an alternative for the values that a predicate accepts. */
   public OneOfForm<T> or(String key, String about, Predicate<T> holds, Form<T> form) {
     List<Alternative<T>> more = new ArrayList<>(alternatives);
     more.add(new Alternative<>(key, about, holds, form));
@@ -51,12 +48,12 @@ public final class OneOfForm<T> implements Form<T> {
     return what;
   }
 
-  /** The keys of all alternatives. */
+  /** Returns the keys of all alternatives. */
   public List<String> keys() {
     return alternatives.stream().map(Alternative::key).toList();
   }
 
-  /** The keys of all alternatives, in order, each with its sentence. */
+  /** Returns the description of each alternative by key, in order. */
   public SequencedMap<String, String> abouts() {
     SequencedMap<String, String> abouts = new LinkedHashMap<>();
     alternatives.forEach(one -> abouts.put(one.key(), one.about()));
@@ -68,7 +65,7 @@ public final class OneOfForm<T> implements Form<T> {
     return readOnly(Keys.of(value, keys(), this));
   }
 
-  /** Reads the one alternative that is among the keys; other keys are left alone. */
+  /** Reads the single alternative that is present among the keys, and ignores other keys. */
   public T readOnly(Keys keys) {
     List<Alternative<T>> present =
         alternatives.stream().filter(one -> keys.get(one.key()).isPresent()).toList();
@@ -91,7 +88,7 @@ public final class OneOfForm<T> implements Form<T> {
     return Tree.mapping(List.of(entry(value)));
   }
 
-  /** The key and value of an alternative. */
+  /** Writes a value as the key and value of its alternative. */
   public Entry entry(T value) {
     for (Alternative<T> alternative : alternatives) {
       if (alternative.holds().test(value)) {
@@ -107,7 +104,7 @@ public final class OneOfForm<T> implements Form<T> {
     return schema.put("minProperties", 1).put("maxProperties", 1);
   }
 
-  /** The properties of all alternatives, for the schema of an object that has one of them. */
+  /** Returns the schema properties of all alternatives, for an object that has one of them. */
   public ObjectNode properties(Schemas schemas) {
     ObjectNode properties = schemas.object();
     for (Alternative<T> one : alternatives) {

@@ -21,19 +21,20 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * A mapping with a key for each component of a record: its name, unless it is {@link
- * dev.faultline.values.Spelled} otherwise. Components of type {@link Optional} and those with a
- * default can be left out. An absent optional is not written, nor is a list that is empty anyway.
+ * Codec for a record: a mapping with a key for each component. The key is the component's name,
+ * unless it is {@link dev.faultline.values.Spelled} otherwise or in {@link RenamedKeys}. Optional
+ * components and those with a default can be omitted. An empty optional is not written, nor is an
+ * empty list whose default is empty.
  *
- * <p>A component whose record has {@link dev.faultline.values.Defaults} is a section. The keys that
- * it leaves out are as in this record's default, where that has the section. An absent one is
- * written as {@code false}, since it may be read over a default that has it.
+ * <p>A component whose record has {@link dev.faultline.values.Defaults} is a section. Its omitted
+ * keys come from this record's default, if that has the section. An absent section is written as
+ * {@code false}, since it may be read over a default that has it.
  */
 public final class RecordForm<R extends Record> implements Form<R> {
   private final Class<R> type;
   private final Forms forms;
   private final RenamedKeys renamed;
-  private final Map<String, Form<?>> special = new TreeMap<>();
+  private final Map<String, Form<?>> customForms = new TreeMap<>();
   private final Map<String, Object> defaults = new TreeMap<>();
   private final Set<String> leftOut = new TreeSet<>();
 
@@ -53,7 +54,7 @@ public final class RecordForm<R extends Record> implements Form<R> {
     return renamed;
   }
 
-  /** Each component that is left out has the value that it has in this record. */
+  /** Uses the components of this record as the defaults of omitted keys. */
   RecordForm<R> defaults(R record) {
     for (RecordComponent component : type.getRecordComponents()) {
       Object value = get(component, record);
@@ -64,21 +65,21 @@ public final class RecordForm<R extends Record> implements Form<R> {
     return this;
   }
 
-  /** A component that is left out has this value. */
+  /** Sets the default of a key. */
   public RecordForm<R> orElse(String key, Object value) {
     defaults.put(key, value);
     return this;
   }
 
-  /** A component can be left out, and whoever reads it then says what it is. */
+  /** Marks a key as optional in the schema; the caller supplies its default when reading. */
   public RecordForm<R> leftOut(String key) {
     leftOut.add(key);
     return this;
   }
 
-  /** A component has this form and not the usual one of its type. */
+  /** Sets the codec of a key, in place of the default codec for its type. */
   public RecordForm<R> with(String key, Form<?> form) {
-    special.put(key, form);
+    customForms.put(key, form);
     return this;
   }
 
@@ -87,7 +88,7 @@ public final class RecordForm<R extends Record> implements Form<R> {
     return "{ " + String.join(", ", names()) + " }";
   }
 
-  /** The keys of a mapping that is to be read; all are known. */
+  /** Checks a mapping for unknown keys, and gives renamed keys their current names. */
   public Keys keys(Value value) {
     return Keys.of(renamed.normalize(value), names(), this);
   }
@@ -127,17 +128,17 @@ public final class RecordForm<R extends Record> implements Form<R> {
     List<Entry> entries = new ArrayList<>();
     for (RecordComponent component : type.getRecordComponents()) {
       Object value = get(component, record);
-      Object given = isSection(component) ? value : held(value);
+      Object given = isSection(component) ? value : unwrap(value);
       String key = key(component);
-      if (given != null && !(List.of().equals(value) && isEmptyAnyway(key))) {
+      if (given != null && !(List.of().equals(value) && defaultsToEmpty(key))) {
         entries.add(Tree.entry(key, form(component).write(given)));
       }
     }
     return Tree.mapping(entries);
   }
 
-  /** Does a list that is left out have no entries? */
-  private boolean isEmptyAnyway(String key) {
+  /** Returns whether the default of a key is the empty list. */
+  private boolean defaultsToEmpty(String key) {
     return List.of().equals(defaults.get(key));
   }
 
@@ -154,12 +155,12 @@ public final class RecordForm<R extends Record> implements Form<R> {
     return !isOptional(component(key)) && !defaults.containsKey(key) && !leftOut.contains(key);
   }
 
-  /** The form of a component; of what is in it, if it is an {@link Optional} and no section. */
+  /** Returns a key's codec; for an {@link Optional} that is not a section, that of its content. */
   public Form<Object> form(String key) {
     return form(component(key));
   }
 
-  /** The keys of a component that is a section. */
+  /** Returns the codec of a nested section; empty if the key is not a section. */
   public Optional<RecordForm<?>> section(String key) {
     RecordComponent component = component(key);
     return isSection(component)
@@ -167,17 +168,17 @@ public final class RecordForm<R extends Record> implements Form<R> {
         : Optional.empty();
   }
 
-  /** The class of a component's values; of what is in it, if it is an {@link Optional}. */
+  /** Returns the class of a key's values; for an {@link Optional}, that of its content. */
   public Class<?> valueClass(String key) {
     Type type = valueType(component(key));
     Type raw = type instanceof ParameterizedType generic ? generic.getRawType() : type;
     return MethodType.methodType((Class<?>) raw).wrap().returnType();
   }
 
-  /** What a component that is left out would have to say, as a tree. */
+  /** Returns the default of a key as a tree. */
   Optional<Tree> defaultOf(String key) {
     Object value = defaults.get(key);
-    return Optional.ofNullable(isSection(component(key)) ? value : held(value))
+    return Optional.ofNullable(isSection(component(key)) ? value : unwrap(value))
         .map(form(key)::write);
   }
 
@@ -188,39 +189,39 @@ public final class RecordForm<R extends Record> implements Form<R> {
         .orElseThrow();
   }
 
-  /** The keys of all components, in order. */
+  /** Returns the keys of all components, in order. */
   public List<String> names() {
     return Arrays.stream(type.getRecordComponents()).map(this::key).toList();
   }
 
-  // A component's form reads and writes values of the component's type.
+  // The cast is safe, because a component's codec handles values of the component's type.
   @SuppressWarnings("unchecked")
   private Form<Object> form(RecordComponent component) {
-    Form<?> own = special.get(key(component));
-    return (Form<Object>) (own != null ? own : usualForm(component));
+    Form<?> own = customForms.get(key(component));
+    return (Form<Object>) (own != null ? own : defaultForm(component));
   }
 
-  private Form<?> usualForm(RecordComponent component) {
+  private Form<?> defaultForm(RecordComponent component) {
     Form<?> form = forms.of(valueType(component));
     if (!isSection(component)) {
       return form;
     }
     RecordForm<?> keys =
-        held(defaults.get(key(component))) instanceof Record inherited
+        unwrap(defaults.get(key(component))) instanceof Record inherited
             ? forms.record(inherited)
             : (RecordForm<?>) form;
-    return isOptional(component) ? new SectionForm<>(keys) : keys;
+    return isOptional(component) ? new SectionCodec<>(keys) : keys;
   }
 
   private boolean isSection(RecordComponent component) {
-    return !special.containsKey(key(component))
-        && valueType(component) instanceof Class<?> held
-        && held.isRecord()
-        && RecordShape.defaults(held).isPresent()
-        && forms.of(held) instanceof RecordForm;
+    return !customForms.containsKey(key(component))
+        && valueType(component) instanceof Class<?> unwrap
+        && unwrap.isRecord()
+        && RecordShape.defaults(unwrap).isPresent()
+        && forms.of(unwrap) instanceof RecordForm;
   }
 
-  private static @Nullable Object held(@Nullable Object value) {
+  private static @Nullable Object unwrap(@Nullable Object value) {
     return value instanceof Optional<?> optional ? optional.orElse(null) : value;
   }
 
@@ -243,7 +244,7 @@ public final class RecordForm<R extends Record> implements Form<R> {
     }
   }
 
-  /** The record of these components, in order. */
+  /** Calls the canonical constructor with these components. */
   R make(@Nullable Object... components) {
     try {
       Class<?>[] types =

@@ -1,9 +1,9 @@
 package dev.faultline.scenario.form;
 
 /**
- * Something that the user is told about a data file.
+ * A note or warning about a data file.
  *
- * @param warning may the figures differ from what was meant? Otherwise it says what was read
+ * @param warning whether the data may have been misread; otherwise it describes what was read
  */
 record Remark(boolean warning, String text) {
   static Remark note(String text) {

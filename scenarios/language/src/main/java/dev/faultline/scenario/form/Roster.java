@@ -15,8 +15,7 @@ import java.util.stream.Stream;
 /**
  * The nodes that a scenario can name.
  *
- * @param groups what the system calls some of the servers, in its order, and the servers of each
- *     site that has some
+ * @param groups the system's named server groups in its order, then the servers of each site
  * @param sites the regions, zones and racks
  */
 public record Roster(
@@ -31,18 +30,18 @@ public record Roster(
     groups = Collections.unmodifiableSequencedMap(new LinkedHashMap<>(groups));
   }
 
-  /** Nodes that stand in one place. */
+  /** Creates a roster without regions, zones or racks. */
   public Roster(
       List<NodeId> servers, List<NodeId> clients, SequencedMap<String, List<NodeId>> groups) {
     this(servers, clients, groups, List.of());
   }
 
-  /** Nodes of a system without groups. */
+  /** Creates a roster without groups. */
   public Roster(List<NodeId> servers, List<NodeId> clients) {
     this(servers, clients, new LinkedHashMap<>());
   }
 
-  /** The same nodes, placed. */
+  /** Returns a copy whose nodes are placed in these failure domains. */
   public Roster in(Domains domains) {
     List<Placement.Site> placed = new Placement(domains, servers, clients).sites();
     SequencedMap<String, List<NodeId>> all = new LinkedHashMap<>(groups);
@@ -52,7 +51,7 @@ public record Roster(
     return new Roster(servers, clients, all, placed);
   }
 
-  /** The groups of servers, the sites with their clients, and all clients if there are some. */
+  /** Returns the server groups, the sites including their clients, and {@code clients} if any. */
   public SequencedMap<String, List<NodeId>> groupsAndClients() {
     SequencedMap<String, List<NodeId>> all = new LinkedHashMap<>(groups);
     if (!clients.isEmpty()) {
@@ -64,17 +63,17 @@ public record Roster(
     return all;
   }
 
-  /** So many nodes with a letter and a number: {@code n1}, {@code n2}, … */
+  /** Returns node ids that consist of a letter and a number: {@code n1}, {@code n2}, … */
   public static List<NodeId> numbered(String letter, int count) {
     return IntStream.rangeClosed(1, count).mapToObj(i -> NodeId.of(letter + i)).toList();
   }
 
-  /** What the name of a node begins with. */
+  /** Returns the first letter of a node's name. */
   public static String letter(NodeId node) {
     return node.name().substring(0, 1);
   }
 
-  /** Nodes by their letters, in their order. */
+  /** Groups nodes by their first letter, preserving their order. */
   public static List<List<NodeId>> tiers(List<NodeId> nodes) {
     return List.copyOf(
         nodes.stream()
@@ -84,7 +83,7 @@ public record Roster(
             .values());
   }
 
-  /** {@code "n1 to n5 or c1 to c8"}, {@code "n1"}. */
+  /** Describes nodes for messages: {@code "n1 to n5 or c1 to c8"}, {@code "n1"}. */
   static String span(List<NodeId> first, List<NodeId> second) {
     return Words.either(
         Stream.of(first, second)

@@ -32,12 +32,12 @@ record Row(long line, List<String> cells, int width) {
     return new Row(line, List.of(cells).subList(0, used), cells.length);
   }
 
-  /** Does a cell begin like a number or a date? */
+  /** Returns whether a cell begins like a number or a date. */
   static boolean isValue(String cell) {
     return VALUE.matcher(cell).lookingAt();
   }
 
-  /** The cell of a column, from 0; empty beyond the last. */
+  /** Returns the cell in a zero-based column; an empty string beyond the last one. */
   String cell(int column) {
     return column < cells.size() ? cells.get(column) : "";
   }
@@ -46,7 +46,7 @@ record Row(long line, List<String> cells, int width) {
     return cells.stream().anyMatch(Row::isValue);
   }
 
-  /** Does it begin with a {@code #} that is not the error value of a spreadsheet? */
+  /** Returns whether the row begins with a {@code #} that is not a spreadsheet's error value. */
   boolean beginsWithHash() {
     return cell(0).startsWith("#") && !ERROR.matcher(cell(0)).matches();
   }
@@ -58,7 +58,7 @@ record Row(long line, List<String> cells, int width) {
             || !(isValue(cell(column)) || ERROR.matcher(cell(column)).matches()));
   }
 
-  /** Passes it to a visitor, whose refusal gets the line. */
+  /** Passes this row to a visitor, and adds the line number to any error that it throws. */
   boolean visit(Predicate<Row> visitor) {
     try {
       return visitor.test(this);
@@ -67,7 +67,7 @@ record Row(long line, List<String> cells, int width) {
     }
   }
 
-  /** A refusal of this row. */
+  /** Returns an error about this row. */
   IllegalArgumentException error(String problem) {
     return new IllegalArgumentException("line " + line + ": " + problem);
   }

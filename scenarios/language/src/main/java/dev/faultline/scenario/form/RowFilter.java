@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 
 /** Selects the rows that have one of some values in each of some columns. */
 final class RowFilter {
-  private static final int MOST_SEEN = 30;
+  private static final int MAX_SEEN = 30;
 
   private final List<Condition> conditions = new ArrayList<>();
 
@@ -28,7 +28,7 @@ final class RowFilter {
           accepted = true;
         }
       }
-      if (!accepted && seen.size() < MOST_SEEN) {
+      if (!accepted && seen.size() < MAX_SEEN) {
         seen.add(cell);
       }
       return accepted;
@@ -70,7 +70,7 @@ final class RowFilter {
     return at >= 0 && cell.substring(at).endsWith(parts[parts.length - 1]);
   }
 
-  /** A sentence for each wanted value that no row had. */
+  /** Returns a warning for each filter value that matched no row. */
   List<String> unmatched() {
     List<String> sentences = new ArrayList<>();
     for (Condition condition : conditions) {
@@ -92,7 +92,7 @@ final class RowFilter {
     return sentences;
   }
 
-  /** The conditions in words. */
+  /** Describes the conditions for messages. */
   String description() {
     return conditions.stream()
         .map(condition -> condition.name() + " is " + Words.either(condition.wanted()))

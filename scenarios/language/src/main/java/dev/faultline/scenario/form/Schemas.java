@@ -31,9 +31,8 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Makes the parts of one JSON Schema, draft-07. Records become definitions: a generator reads their
- * components and the sentences about them, and the record's form says what each component looks
- * like.
+ * Builds the parts of one JSON Schema, draft-07. Records become definitions: a generator reads
+ * their components and descriptions, and the record's codec supplies the schema of each component.
  */
 public final class Schemas {
   private final JsonMapper json = JsonMapper.shared();
@@ -41,7 +40,7 @@ public final class Schemas {
   private final Map<Class<?>, RecordForm<?>> forms = new HashMap<>();
   private final SortedMap<String, ObjectNode> named = new TreeMap<>();
 
-  /** The records that have their simple names; others of the same name have their packages too. */
+  /** The records that are defined under their simple names; later namesakes get qualified names. */
   private final Map<String, Class<?>> bySimpleName = new HashMap<>();
 
   public Schemas() {
@@ -63,7 +62,7 @@ public final class Schemas {
     records = new SchemaGenerator(config.build()).buildMultipleSchemaDefinitions();
   }
 
-  /** The schema of a record, as a reference to a definition. */
+  /** Defines the schema of a record, and returns a reference to it. */
   ObjectNode record(RecordForm<?> form) {
     if (forms.putIfAbsent(form.type(), form) == null) {
       records.createSchemaReference(form.type());
@@ -71,7 +70,7 @@ public final class Schemas {
     return reference(name(form.type()));
   }
 
-  /** A schema that many others use, as a reference to a definition. */
+  /** Defines a shared schema under a name, and returns a reference to it. */
   public ObjectNode named(String name, Supplier<ObjectNode> schema) {
     if (!named.containsKey(name)) {
       named.put(name, object());
@@ -90,7 +89,7 @@ public final class Schemas {
     return bySimpleName.computeIfAbsent(simple, name -> type) == type ? simple : whole;
   }
 
-  /** All definitions that other parts refer to, by name. */
+  /** Returns all definitions, by name. */
   public ObjectNode definitions() {
     ObjectNode definitions = object();
     SortedMap<String, JsonNode> sorted = new TreeMap<>(named);
@@ -103,17 +102,17 @@ public final class Schemas {
     return definitions;
   }
 
-  /** An object of nothing yet. */
+  /** Returns a new empty JSON object. */
   public ObjectNode object() {
     return JsonNodeFactory.instance.objectNode();
   }
 
-  /** Text of a pattern. */
+  /** Returns the schema for strings that match a pattern. */
   public ObjectNode text(String pattern) {
     return object().put("type", "string").put("pattern", pattern);
   }
 
-  /** A whole number within bounds, both included. */
+  /** Returns the schema for integers within inclusive bounds. */
   ObjectNode whole(long least, long most) {
     ObjectNode schema = object().put("type", "integer");
     if (least > Integer.MIN_VALUE) {
@@ -122,38 +121,38 @@ public final class Schemas {
     return most < Integer.MAX_VALUE ? schema.put("maximum", most) : schema;
   }
 
-  /** Any value of some types. */
+  /** Returns the schema for any value of these JSON types. */
   ObjectNode types(List<String> types) {
     return types.size() == 1
         ? object().put("type", types.getFirst())
         : object().set("type", array(types));
   }
 
-  /** One of some words. */
+  /** Returns the schema for one of these strings. */
   public ObjectNode words(Collection<String> words) {
     return object().put("type", "string").set("enum", array(words));
   }
 
-  /** What one of some schemas accepts. */
+  /** Returns the union of these schemas. */
   public ObjectNode anyOf(List<ObjectNode> schemas) {
     ArrayNode options = JsonNodeFactory.instance.arrayNode();
     schemas.forEach(options::add);
     return object().set("anyOf", options);
   }
 
-  /** What a schema accepts, or another if there is one. */
+  /** Returns the union of two schemas, or the second if the first is null. */
   ObjectNode either(@Nullable JsonNode one, ObjectNode other) {
     return one instanceof ObjectNode first ? anyOf(List.of(first, other)) : other;
   }
 
-  /** What all of some schemas accept. */
+  /** Returns the intersection of these schemas. */
   public ObjectNode allOf(List<ObjectNode> schemas) {
     ArrayNode parts = JsonNodeFactory.instance.arrayNode();
     schemas.forEach(parts::add);
     return object().set("allOf", parts);
   }
 
-  /** The condition that an object has exactly one of some keys. */
+  /** Returns the constraint that an object has exactly one of these keys. */
   public ObjectNode exactlyOne(Collection<String> keys) {
     ArrayNode options = JsonNodeFactory.instance.arrayNode();
     keys.stream()
@@ -162,7 +161,7 @@ public final class Schemas {
     return object().set("oneOf", options);
   }
 
-  /** An object with these properties and no others. */
+  /** Returns the schema for an object with these properties and no others. */
   public ObjectNode closedObject(ObjectNode properties, List<String> required) {
     ObjectNode schema = object().put("type", "object");
     schema.set("properties", properties);
@@ -172,7 +171,7 @@ public final class Schemas {
     return schema.put("additionalProperties", false);
   }
 
-  /** A schema with a sentence for people; beside a reference that takes a wrapper in draft-07. */
+  /** Adds a description to a schema; draft-07 requires a wrapper if the schema is a reference. */
   public ObjectNode described(String about, ObjectNode schema) {
     if (schema.has("$ref")) {
       ObjectNode described = object().put("description", about);

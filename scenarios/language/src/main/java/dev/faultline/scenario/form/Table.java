@@ -32,7 +32,7 @@ interface Table {
   /** The first rows below the headings. */
   List<Row> sample();
 
-  /** What stands between cells. */
+  /** Returns the cell separator. */
   char separator();
 
   /**

@@ -41,7 +41,7 @@ final class TableText {
     this.source = source;
     this.mebibytes = mebibytes;
     try (InputStream in = bytes()) {
-      this.charset = announced(HexFormat.of().formatHex(in.readNBytes(4)));
+      this.charset = detectCharset(HexFormat.of().formatHex(in.readNBytes(4)));
     }
     try {
       scan();
@@ -54,8 +54,8 @@ final class TableText {
     }
   }
 
-  /** UTF-16 shows in its byte-order mark, or in the zero bytes of its first characters. */
-  private static Charset announced(String firstBytes) {
+  /** Detects UTF-16 by its byte-order mark, or by the zero bytes in its first characters. */
+  private static Charset detectCharset(String firstBytes) {
     if (firstBytes.matches("504b0304|d0cf11e0")) {
       throw new IllegalArgumentException(
           "expected text, got a workbook or an archive; save the table as CSV");
@@ -107,7 +107,7 @@ final class TableText {
     }
   }
 
-  /** The text from its start, without a byte-order mark. */
+  /** Opens the text from its start, skipping a byte-order mark. */
   BufferedReader open() throws IOException {
     // Windows-1252 is the last resort, so its five undefined bytes are replaced, not refused.
     BufferedReader in =
@@ -127,7 +127,7 @@ final class TableText {
     }
   }
 
-  /** The whole lines among the first so many characters. */
+  /** Returns whole lines from the start, until they reach this number of characters. */
   String start(int characters) throws IOException {
     StringBuilder start = new StringBuilder();
     try (BufferedReader in = open()) {
@@ -140,7 +140,7 @@ final class TableText {
     return start.toString();
   }
 
-  /** In characters. */
+  /** Returns the length in characters. */
   long length() {
     return length;
   }

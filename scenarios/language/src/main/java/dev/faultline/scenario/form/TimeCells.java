@@ -1,6 +1,6 @@
 package dev.faultline.scenario.form;
 
-import dev.faultline.scenario.form.Amounts.Amount;
+import dev.faultline.scenario.form.NumberParser.Amount;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
@@ -10,26 +10,26 @@ import java.util.regex.Pattern;
 
 /** Turns the cells of one column into nanoseconds, and remembers how it read them. */
 final class TimeCells {
-  /** The years 2001 to 2100 in seconds since 1970; they overlap in no two units. */
+  /** The years 2001 to 2100 in epoch seconds; this range is disjoint for any two units. */
   private static final BigDecimal EPOCH_FROM = new BigDecimal("1e9");
 
   private static final BigDecimal EPOCH_TO = new BigDecimal("4.1e9");
   private static final List<Unit> EPOCH_UNITS = List.of(Unit.S, Unit.MS, Unit.US, Unit.NS);
 
-  /** Spreadsheets show long numbers with so many digits, and save what they show. */
+  /** Spreadsheets round long numbers to this many digits, and save the rounded value. */
   private static final int ROUNDED_DIGITS = 6;
 
   private static final Pattern UPSTREAM_TIMES = Pattern.compile("\\d++\\.\\d{3}(,$|(,| :) [-\\d])");
 
-  private final Quantity quantity;
-  private final Selection selection;
-  private final Amounts amounts;
+  private final TimeColumnKind quantity;
+  private final ColumnSelection selection;
+  private final NumberParser amounts;
   private final Timestamps timestamps = new Timestamps();
   private Optional<Unit> plainUnit = Optional.empty();
   private boolean ownUnits;
   private boolean dates;
 
-  TimeCells(Quantity quantity, Selection selection, Amounts amounts) {
+  TimeCells(TimeColumnKind quantity, ColumnSelection selection, NumberParser amounts) {
     this.quantity = quantity;
     this.selection = selection;
     this.amounts = amounts;
@@ -42,7 +42,7 @@ final class TimeCells {
    */
   long nanos(String cell) {
     OptionalLong timestamp =
-        quantity == Quantity.ARRIVALS ? timestamps.read(cell) : OptionalLong.empty();
+        quantity == TimeColumnKind.ARRIVALS ? timestamps.read(cell) : OptionalLong.empty();
     if (timestamp.isPresent()) {
       dates = true;
       return timestamp.getAsLong();
@@ -74,7 +74,7 @@ final class TimeCells {
   }
 
   private Optional<Unit> epochUnit(BigDecimal number) {
-    for (int i = 0; quantity == Quantity.ARRIVALS && i < EPOCH_UNITS.size(); i++) {
+    for (int i = 0; quantity == TimeColumnKind.ARRIVALS && i < EPOCH_UNITS.size(); i++) {
       BigDecimal seconds = number.scaleByPowerOfTen(-3 * i);
       if (seconds.compareTo(EPOCH_FROM) >= 0 && seconds.compareTo(EPOCH_TO) < 0) {
         return Optional.of(EPOCH_UNITS.get(i));
@@ -85,7 +85,7 @@ final class TimeCells {
 
   private IllegalArgumentException unreadable(String cell, String advice) {
     return new IllegalArgumentException(
-        (quantity == Quantity.ARRIVALS
+        (quantity == TimeColumnKind.ARRIVALS
                 ? "expected a time such as 1.5s or 2026-03-01T12:00:01.5Z"
                 : "expected a duration with a unit such as 150ms, 2s or 1m")
             + (selection.columns().count() > 1 ? " in " + selection.columnName() : "")
@@ -94,7 +94,7 @@ final class TimeCells {
             + advice);
   }
 
-  /** Were they times of day without a date? */
+  /** Returns whether the cells were times of day without a date. */
   boolean lackDates() {
     return timestamps.lackDates();
   }
@@ -103,7 +103,7 @@ final class TimeCells {
     return plainUnit.isPresent();
   }
 
-  /** How the cells were read, in words. */
+  /** Describes how the cells were read, for messages. */
   String description() {
     List<String> ways = new ArrayList<>();
     plainUnit.ifPresent(unit -> ways.add("in " + unit));

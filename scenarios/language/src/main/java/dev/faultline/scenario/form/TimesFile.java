@@ -18,32 +18,32 @@ import org.jspecify.annotations.Nullable;
 final class TimesFile {
   private static final int MEBIBYTES = 128;
 
-  /** So many fit into a recording. */
-  private static final int MOST_TIMES = 1_000_000;
+  /** The number of times that fit into a recording. */
+  private static final int MAX_TIMES = 1_000_000;
 
-  /** So many durations fit into a scenario, such as that of a stored failure. */
+  /** The number of durations that fit into a scenario file, such as a stored failure. */
   private static final int QUANTILES = 50_000;
 
   /** A file above this size is parsed only once, and its durations are reduced to quantiles. */
   private static final int LARGE = 1 << 20;
 
-  /** No run lasts so long: a later time is one since 1970. */
+  /** No run lasts this long, so a later time is an epoch timestamp. */
   private static final long TIMESTAMPS_FROM = Duration.ofDays(3650).toNanos();
 
   private static final long HALF_A_DAY = Duration.ofHours(12).toNanos();
   private static final Pattern TOTAL = Pattern.compile("(?i)((grand )?totals?|sum|average|mean):?");
 
-  /** The times in ascending order, and what the user is told about them. */
+  /** The times in ascending order, with the notes and warnings about them. */
   record Result(List<Duration> times, List<Remark> remarks) {}
 
   private final FileOptions options;
-  private final Quantity quantity;
+  private final TimeColumnKind quantity;
   private final TableText text;
   private final Table table;
-  private final Selection selection;
-  private final Amounts amounts;
+  private final ColumnSelection selection;
+  private final NumberParser amounts;
   private final TimeCells cells;
-  private final RowShape shape;
+  private final AggregateRowDetector shape;
   private final List<String> details = new ArrayList<>();
   private long[] nanos = new long[64];
   private int count;
@@ -54,25 +54,25 @@ final class TimesFile {
   private long greatest = Long.MIN_VALUE;
   private boolean unordered;
 
-  private TimesFile(Path file, FileOptions options, Quantity quantity) throws IOException {
+  private TimesFile(Path file, FileOptions options, TimeColumnKind quantity) throws IOException {
     this.options = options;
     this.quantity = quantity;
     this.text = new TableText(() -> Files.newInputStream(file), MEBIBYTES);
     this.table = Table.of(text);
-    this.selection = Selection.of(table, options, quantity);
-    this.amounts = new Amounts(options.decimal(), table.separator());
+    this.selection = ColumnSelection.of(table, options, quantity);
+    this.amounts = new NumberParser(options.decimal(), table.separator());
     this.cells = new TimeCells(quantity, selection, amounts);
-    this.shape = new RowShape(table.headings());
+    this.shape = new AggregateRowDetector(table.headings());
   }
 
   /** Reads the file that a scenario names, and reports how. */
-  static List<Duration> read(FileOptions options, Quantity quantity) {
+  static List<Duration> read(FileOptions options, TimeColumnKind quantity) {
     Result result = options.read(MEBIBYTES, file -> cached(file, options, quantity));
     options.report(result.remarks());
     return result.times();
   }
 
-  private static Result cached(Path file, FileOptions options, Quantity quantity)
+  private static Result cached(Path file, FileOptions options, TimeColumnKind quantity)
       throws IOException {
     long size = Files.size(file);
     Optional<DataFiles> files = options.value().files();
@@ -89,7 +89,7 @@ final class TimesFile {
   }
 
   private Result parse() throws IOException {
-    table.read(this::survey);
+    table.read(this::scan);
     table.read(this::add);
     if (count == 0) {
       throw new IllegalArgumentException(
@@ -103,14 +103,14 @@ final class TimesFile {
       throw last.error("expected a row for each request, got '" + last.cell(0) + "'; remove it");
     }
     Arrays.sort(nanos, 0, count);
-    List<Duration> times = quantity == Quantity.ARRIVALS ? arrivals() : durations();
+    List<Duration> times = quantity == TimeColumnKind.ARRIVALS ? arrivals() : durations();
     return new Result(times, remarks());
   }
 
-  /** Returns whether a further row may still show the decimal mark. */
-  private boolean survey(Row row) {
+  /** Scans a row for the decimal separator, and returns whether to continue. */
+  private boolean scan(Row row) {
     String cell = selection.cell(row);
-    return row.isComment(selection.column()) || (!cell.contains(":") && amounts.survey(cell));
+    return row.isComment(selection.column()) || (!cell.contains(":") && amounts.scan(cell));
   }
 
   private boolean add(Row row) {
@@ -119,7 +119,7 @@ final class TimesFile {
       return true;
     }
     rows++;
-    // A cell too many may be the half of a number with a comma, and shifts the others.
+    // An extra cell may be half of a number with a comma, and would shift the other cells.
     if (row.cells().size() > selection.columns().count()) {
       throw new IllegalArgumentException(
           "expected at most "
@@ -132,7 +132,7 @@ final class TimesFile {
       return true;
     }
     shape.requireOneRequest(row.cells());
-    if (count == MOST_TIMES) {
+    if (count == MAX_TIMES) {
       throw new IllegalArgumentException("expected at most a million times, got more");
     }
     String cell = selection.cell(row);
@@ -148,13 +148,13 @@ final class TimesFile {
   }
 
   private long origin() {
-    return quantity == Quantity.ARRIVALS && least > TIMESTAMPS_FROM ? least : 0;
+    return quantity == TimeColumnKind.ARRIVALS && least > TIMESTAMPS_FROM ? least : 0;
   }
 
   private void requireInRange(String cell) {
     if (least < 0 || greatest - origin() > Distribution.MAX_NANOS) {
       throw new IllegalArgumentException(
-          (quantity == Quantity.ARRIVALS
+          (quantity == TimeColumnKind.ARRIVALS
                   ? "expected a time within 1000h of the start"
                   : "expected a duration of at most 1000h")
               + ", got '"
@@ -195,19 +195,19 @@ final class TimesFile {
 
   private List<Remark> remarks() {
     List<Remark> remarks = new ArrayList<>(List.of(Remark.note(note())));
-    if (!selection.rivals().isEmpty()) {
+    if (!selection.alternatives().isEmpty()) {
       remarks.add(
           Remark.warning(
               selection.columnName()
                   + " is read, not "
                   + Words.either(
-                      selection.rivals().stream().map(selection.columns()::name).toList())
+                      selection.alternatives().stream().map(selection.columns()::name).toList())
                   + "; to choose, put column beside file"));
     }
     if (options.unit().isPresent() && !cells.hadPlainNumbers()) {
       remarks.add(Remark.warning("unit has no effect, because the column has no plain numbers"));
     }
-    amounts.doubt().map(Remark::warning).ifPresent(remarks::add);
+    amounts.ambiguity().map(Remark::warning).ifPresent(remarks::add);
     selection.filter().unmatched().stream().map(Remark::warning).forEach(remarks::add);
     return List.copyOf(remarks);
   }

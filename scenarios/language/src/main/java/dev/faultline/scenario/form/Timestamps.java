@@ -31,7 +31,7 @@ final class Timestamps {
       List.of("jan", "feb", "mar", "apr", "may", "jun", "jul", "aug", "sep", "oct", "nov", "dec");
   private static final int LONGEST = 80;
 
-  /** Stands in where the date is missing or ambiguous; only differences of times are used. */
+  /** The placeholder for a missing or ambiguous date; only differences of times are used. */
   private static final LocalDate ANY_DAY = LocalDate.of(2000, 1, 1);
 
   private boolean first = true;
@@ -66,7 +66,7 @@ final class Timestamps {
     }
   }
 
-  /** Were they times of day without a date? */
+  /** Returns whether the timestamps were times of day without a date. */
   boolean lackDates() {
     return !first && dateText.isEmpty();
   }

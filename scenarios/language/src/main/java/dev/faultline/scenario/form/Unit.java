@@ -41,10 +41,10 @@ enum Unit {
   static Optional<Unit> ofHeading(String heading) {
     List<String> words = words(heading);
     return ofTitle(heading)
-        .or(() -> words.isEmpty() ? Optional.empty() : belowMinutes(words.getLast()));
+        .or(() -> words.isEmpty() ? Optional.empty() : subMinuteUnit(words.getLast()));
   }
 
-  /** The unit in brackets, or a word that can be nothing else, unlike "US", "min" or "second". */
+  /** Finds a unit in brackets, or an unambiguous unit word (not "US", "min" or "second"). */
   static Optional<Unit> ofTitle(String title) {
     return brackets(title).stream()
         .flatMap(inside -> named(inside.replaceFirst("^in ", "")).stream())
@@ -52,7 +52,7 @@ enum Unit {
         .or(() ->
             words(title).stream()
                 .filter(word -> !word.matches("s|us|second"))
-                .flatMap(word -> belowMinutes(word).stream())
+                .flatMap(word -> subMinuteUnit(word).stream())
                 .findFirst());
   }
 
@@ -60,21 +60,21 @@ enum Unit {
    * The unit in a title of round trips: in brackets, or after "in". "(US)", "(min)" and "over 60
    * seconds" mean something else there.
    */
-  static Optional<Unit> ofProse(String title) {
+  static Optional<Unit> ofMatrixTitle(String title) {
     return STATED
         .matcher(title)
         .results()
         .map(found -> found.group(1))
         .filter(word -> !word.equals("US"))
-        .flatMap(word -> belowMinutes(word).stream())
+        .flatMap(word -> subMinuteUnit(word).stream())
         .findFirst();
   }
 
-  private static Optional<Unit> belowMinutes(String word) {
+  private static Optional<Unit> subMinuteUnit(String word) {
     return named(word).filter(unit -> unit.nanos < M.nanos);
   }
 
-  /** What a heading has in brackets, where a unit would stand. */
+  /** Returns the bracketed parts of a heading, which may name a unit. */
   static List<String> brackets(String heading) {
     return BRACKETS
         .matcher(heading)
@@ -93,7 +93,7 @@ enum Unit {
   }
 
   /**
-   * So many of this unit in whole nanoseconds.
+   * Converts an amount of this unit to whole nanoseconds.
    *
    * @throws IllegalArgumentException when that does not fit into 64 bits
    */

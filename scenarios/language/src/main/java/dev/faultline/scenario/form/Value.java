@@ -17,36 +17,36 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 
 /**
- * A value of a scenario.
+ * A YAML value of a scenario, with its path for error messages.
  *
- * @param tree what was written
- * @param path from the top of the scenario, for messages: {@code faults[0].at}; empty at the top
- * @param files is told how the data files that the value names are read
+ * @param tree the parsed YAML
+ * @param path the path from the root, such as {@code faults[0].at}; empty for the root
+ * @param files collects remarks on the data files that the value names
  */
 public record Value(Tree tree, String path, Optional<DataFiles> files) {
   private static final Pattern NUMBER = Pattern.compile("[+-]?[0-9]*\\.?[0-9]+");
-  private static final Pattern TRUTH = Pattern.compile("(?i)true|false");
+  private static final Pattern BOOLEAN_TEXT = Pattern.compile("(?i)true|false");
   private static final Pattern LEADING_ZERO = Pattern.compile("[+-]?0[0-9].*");
 
-  /** A value about whose data files nobody is told. */
+  /** Creates a value that collects no remarks on data files. */
   public Value(Tree tree, String path) {
     this(tree, path, Optional.empty());
   }
 
-  /** An error about this value, at its place. */
+  /** Returns an error at this value's position. */
   public InputException error(String problem) {
     return new InputException(tree.place(), (path.isEmpty() ? "" : path + ": ") + problem);
   }
 
-  /** An error about this value: it is something else. */
+  /** Returns an "expected …, got …" error at this value's position. */
   public InputException expected(String what) {
     return error("expected " + what + ", got " + tree.description());
   }
 
   /**
-   * Turns a complaint of a value type into an error at this value. One that begins with the name of
-   * a key that is here is an error at that key's value; so is one that begins with a path and a
-   * colon, {@code steps[1].undo: …}, as far as the path leads.
+   * Runs a constructor, and turns its {@link IllegalArgumentException} into an error at this value.
+   * If the message begins with a key of this value, or with a path and a colon ({@code
+   * steps[1].undo: …}), the error is positioned as far along that path as the tree goes.
    */
   public <T> T checked(Supplier<T> made) {
     return checked(made, UnaryOperator.identity());
@@ -66,7 +66,7 @@ public record Value(Tree tree, String path, Optional<DataFiles> files) {
     }
   }
 
-  /** The error for a complaint, placed as by {@link #checked}. */
+  /** Returns the error for a validation message, positioned as by {@link #checked(Supplier)}. */
   public InputException refusal(String complaint) {
     String word = complaint.substring(0, Math.max(complaint.indexOf(' '), 0));
     boolean isPath = word.endsWith(":");
@@ -78,7 +78,7 @@ public record Value(Tree tree, String path, Optional<DataFiles> files) {
         : culprit.error(complaint);
   }
 
-  /** What is at the end of a path, or as far on the way there as something was written. */
+  /** Returns the value at a path, or its deepest ancestor that exists. */
   private Value nearest(List<String> steps) {
     Value nearest = this;
     for (String step : steps) {
@@ -97,16 +97,17 @@ public record Value(Tree tree, String path, Optional<DataFiles> files) {
         : get(step);
   }
 
-  /** The text of a scalar of some kinds; an error that names the form for anything else. */
+  /** Returns the text of a scalar of one of these kinds, or throws what the codec expected. */
   public String scalar(Form<?> form, Kind... kinds) {
     if (tree instanceof Scalar scalar && List.of(kinds).contains(scalar.kind())) {
       return scalar.text();
     }
-    throw error("expected " + form.what() + ", got " + tree.description() + quotes(List.of(kinds)));
+    throw error(
+        "expected " + form.what() + ", got " + tree.description() + quotingHint(List.of(kinds)));
   }
 
-  /** What quotes have to do with it: nobody sees in {@code '5'} that it is text. */
-  private String quotes(List<Kind> wanted) {
+  /** Returns a hint if quotes cause the type mismatch, such as {@code '5'} being text. */
+  private String quotingHint(List<Kind> wanted) {
     if (!(tree instanceof Scalar scalar) || scalar.kind() == Kind.NOTHING) {
       return "";
     }
@@ -117,7 +118,7 @@ public record Value(Tree tree, String path, Optional<DataFiles> files) {
           : "";
     }
     if (wanted.contains(Kind.NUMBER) && NUMBER.matcher(scalar.text()).matches()) {
-      // These are text even without quotes.
+      // YAML reads these numbers as text even without quotes.
       if (LEADING_ZERO.matcher(scalar.text()).matches()) {
         return ", which can be decimal or octal; leave out the leading zero";
       }
@@ -127,18 +128,18 @@ public record Value(Tree tree, String path, Optional<DataFiles> files) {
     }
     boolean meant =
         (wanted.contains(Kind.NUMBER) && NUMBER.matcher(scalar.text()).matches())
-            || (wanted.contains(Kind.BOOLEAN) && TRUTH.matcher(scalar.text()).matches());
+            || (wanted.contains(Kind.BOOLEAN) && BOOLEAN_TEXT.matcher(scalar.text()).matches());
     return meant ? " in quotes, which is text; leave the quotes out" : "";
   }
 
-  /** The value of a key, if this is a mapping and has it. */
+  /** Returns the value of a key, if this is a mapping that has it. */
   public Optional<Value> get(String key) {
     return tree instanceof Mapping mapping
         ? mapping.find(key).map(entry -> new Value(entry.value(), child(key), files))
         : Optional.empty();
   }
 
-  /** The keys of a mapping, each at its place; an error that names the form for anything else. */
+  /** Returns the keys of a mapping with their positions, or throws what the codec expected. */
   List<Value> keys(Form<?> form) {
     if (!(tree instanceof Mapping mapping)) {
       throw expected(form.what());
@@ -148,7 +149,7 @@ public record Value(Tree tree, String path, Optional<DataFiles> files) {
         .toList();
   }
 
-  /** The entries of a list; an error that names the form for anything else. */
+  /** Returns the entries of a list, or throws what the codec expected. */
   public List<Value> items(Form<?> form) {
     if (!(tree instanceof Sequence)) {
       throw expected(form.what());
@@ -166,7 +167,7 @@ public record Value(Tree tree, String path, Optional<DataFiles> files) {
     return items;
   }
 
-  /** The path of a key of this value, or of an entry: {@code [0]}. */
+  /** Returns the path of a child, which is a key or an index such as {@code [0]}. */
   public String child(String step) {
     return path.isEmpty() || step.startsWith("[") ? path + step : path + "." + step;
   }

@@ -3,11 +3,11 @@ package dev.faultline.scenario.form;
 import java.util.Collection;
 import java.util.List;
 
-/** Lists of words in sentences. */
+/** Formats lists of words for messages. */
 public final class Words {
   private Words() {}
 
-  /** {@code "a"}, {@code "a or b"}, {@code "a, b or c"}. */
+  /** Joins alternatives: {@code "a"}, {@code "a or b"}, {@code "a, b or c"}. */
   public static String either(Collection<String> words) {
     List<String> all = List.copyOf(words);
     return all.size() < 2

@@ -1,4 +1,4 @@
-/** Forms: how kinds of values are read from a scenario, written into one, and described. */
+/** Codecs ("forms") that read, write and describe scenario values, and readers of data files. */
 @API(status = API.Status.INTERNAL)
 @NullMarked
 package dev.faultline.scenario.form;

@@ -14,7 +14,7 @@ import tools.jackson.core.util.BufferRecycler;
 import tools.jackson.dataformat.yaml.YAMLFactory;
 import tools.jackson.dataformat.yaml.YAMLParser;
 
-/** Jackson's YAML parser, with what its tokens leave out: the anchors and quotes of scalars. */
+/** Extends Jackson's YAML parser to expose the anchors and the quoting of scalars. */
 final class EventParser extends YAMLParser {
   private EventParser(
       ObjectReadContext context,
@@ -29,7 +29,7 @@ final class EventParser extends YAMLParser {
         buffers,
         features,
         yamlFeatures,
-        // Whoever has the text in memory has judged its size.
+        // The caller has already checked the size of the text.
         LoadSettings.builder().setCodePointLimit(Integer.MAX_VALUE).build(),
         text);
   }
@@ -39,14 +39,14 @@ final class EventParser extends YAMLParser {
         new Factory().createParser(ObjectReadContext.empty(), new StringReader(text));
   }
 
-  /** The anchor of the current key or value, which is not an alias. */
+  /** Returns the anchor of the current key or value, which must not be an alias. */
   Optional<String> anchor() {
     return _lastEvent instanceof NodeEvent node
         ? node.getAnchor().map(Anchor::getValue)
         : Optional.empty();
   }
 
-  /** Is the current key or value a scalar without quotes? */
+  /** Returns whether the current key or value is an unquoted scalar. */
   boolean isPlain() {
     return _lastEvent instanceof ScalarEvent scalar && scalar.isPlain();
   }
@@ -55,7 +55,7 @@ final class EventParser extends YAMLParser {
     private static final long serialVersionUID = 1L;
 
     Factory() {
-      // Keys that come twice are found by the reader, which knows both places.
+      // TreeReader detects duplicate keys itself, so that it can report both positions.
       super(YAMLFactory.builder().disable(StreamReadFeature.STRICT_DUPLICATE_DETECTION));
     }
 

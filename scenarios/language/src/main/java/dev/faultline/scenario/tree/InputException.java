@@ -1,6 +1,6 @@
 package dev.faultline.scenario.tree;
 
-/** Something that the user wrote cannot be used. The message is one line that starts with where. */
+/** Reports invalid user input. The message is one line that starts with the position. */
 public final class InputException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
@@ -11,7 +11,7 @@ public final class InputException extends RuntimeException {
   private final String line;
 
   /**
-   * Makes an exception for a place.
+   * Creates an exception for a position.
    *
    * @param problem may quote what the user wrote: it becomes one line of moderate length
    */
@@ -29,19 +29,19 @@ public final class InputException extends RuntimeException {
     return text.replaceAll("[\\s\\p{Cc}]+", " ").strip();
   }
 
-  /** Leaves out the middle: the end says what was written, and what was probably meant. */
+  /** Omits the middle of a long text, because the end has the input and the suggestion. */
   private static String shortened(String text) {
     return text.length() <= LONGEST
         ? text
         : text.substring(0, LONGEST - END) + " … " + text.substring(text.length() - END);
   }
 
-  /** Where it was written. */
+  /** Returns the position of the invalid input. */
   public Place place() {
     return place;
   }
 
-  /** The one line for the user. */
+  /** Returns the one-line message for the user. */
   public String line() {
     return line;
   }

@@ -4,21 +4,18 @@ import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
-/**
- * Characters that look like the space and the colon of YAML and are others. Text that was copied
- * from a page or typed on another keyboard has them, and no eye finds them.
- */
+/** Detects Unicode look-alikes of YAML's space and colon, which often come with copied text. */
 public final class LookAlikes {
   private static final char FULL_WIDTH_COLON = '\uFF1A';
 
-  /** In quotes and in comments any space is as good as another. */
+  /** Matches quoted text and comments, where any character is allowed. */
   private static final Pattern HARMLESS = Pattern.compile("\"[^\"]*\"|'[^']*'|(^| )#.*");
 
   private LookAlikes() {}
 
   /**
-   * What to add to a message about a place: the first such character of its line or the line above,
-   * where a value may have begun. Nothing when there is none.
+   * Returns a hint for an error message about the first look-alike character in the error's line or
+   * the line above, where a value may have begun. Returns an empty string if there is none.
    */
   public static String hint(String text, Place place) {
     List<String> lines = text.lines().limit(place.line()).toList();
@@ -28,7 +25,7 @@ public final class LookAlikes {
               .matcher(lines.get(line - 1))
               .replaceAll(part -> " ".repeat(part.group().length()));
       for (int i = 0; i < written.length(); i++) {
-        if (deceives(written.charAt(i))) {
+        if (isLookAlike(written.charAt(i))) {
           return String.format(
               Locale.ROOT,
               "; line %d has a %s (U+%04X) in column %d, where YAML knows the plain one only",
@@ -42,7 +39,7 @@ public final class LookAlikes {
     return "";
   }
 
-  private static boolean deceives(char c) {
+  private static boolean isLookAlike(char c) {
     return c == FULL_WIDTH_COLON || (c != ' ' && Character.isSpaceChar(c));
   }
 }

@@ -12,10 +12,9 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Settings of the command line that replace parts of a tree: {@code network.loss=2%}, {@code
- * faults[0].at=5s}. The value is YAML; {@code null} removes the setting. Keys that are not there
- * yet are added, list entries are not. A key inside a section that says {@code true} or {@code
- * false} switches it on.
+ * Applies command-line overrides to a tree: {@code network.loss=2%}, {@code faults[0].at=5s}. The
+ * value is YAML; {@code null} removes the setting. Missing keys are added, missing list entries are
+ * not. Setting a key inside a section that is {@code true} or {@code false} enables the section.
  */
 public final class Overrides {
   private static final String OPTION = "--set ";
@@ -74,18 +73,17 @@ public final class Overrides {
     return switch (tree) {
       case Sequence sequence when name.startsWith("[") -> inItem(sequence, step);
       case Mapping mapping when !name.startsWith("[") -> inKey(respelled(mapping, step), step);
-      case Scalar scalar when !name.startsWith("[") && opens(scalar) ->
+      case Scalar scalar when !name.startsWith("[") && canBeEnabled(scalar) ->
           isRemoval() ? scalar : inKey(new Mapping(List.of(), place), step);
-      case Scalar scalar -> throw nowhere(step, "is " + scalar.description());
-      case Sequence sequence -> throw nowhere(step, "is a list; name an entry by its number, [0]");
-      case Mapping mapping -> throw nowhere(step, "is not a list");
+      case Scalar scalar -> throw invalidPath(step, "is " + scalar.description());
+      case Sequence sequence ->
+          throw invalidPath(step, "is a list; name an entry by its number, [0]");
+      case Mapping mapping -> throw invalidPath(step, "is not a list");
     };
   }
 
-  /**
-   * What an earlier override switched off stays off: a sweep would show it as off while it is on.
-   */
-  private static boolean opens(Scalar section) {
+  /** A section that an earlier override disabled stays so, or a sweep would mislabel the run. */
+  private static boolean canBeEnabled(Scalar section) {
     return section.kind() == Kind.BOOLEAN
         && (Boolean.parseBoolean(section.text()) || !section.place().origin().startsWith(OPTION));
   }
@@ -94,7 +92,7 @@ public final class Overrides {
     int index = TreePath.index(steps.get(step));
     if (index >= sequence.items().size()) {
       int size = sequence.items().size();
-      throw nowhere(step, "has " + (size == 1 ? "1 entry" : size + " entries") + ", from [0]");
+      throw invalidPath(step, "has " + (size == 1 ? "1 entry" : size + " entries") + ", from [0]");
     }
     List<Tree> items = new ArrayList<>(sequence.items());
     if (removes(step)) {
@@ -133,7 +131,7 @@ public final class Overrides {
     }
     Optional<Entry> old = mapping.find(key);
     if (old.isEmpty() && step > 0 && isRemoval()) {
-      return mapping; // an empty section would be switched on
+      return mapping; // creating an empty section would enable it
     }
     Tree inner = old.map(Entry::value).orElseGet(() -> new Mapping(List.of(), place));
     Entry changed = new Entry(key, descend(inner, step + 1), place);
@@ -153,7 +151,7 @@ public final class Overrides {
     return value instanceof Scalar scalar && scalar.kind() == Kind.NOTHING;
   }
 
-  private InputException nowhere(int step, String what) {
+  private InputException invalidPath(int step, String what) {
     String path = String.join(".", steps.subList(0, step)).replace(".[", "[");
     return new InputException(place, (path.isEmpty() ? "the scenario" : path) + " " + what);
   }

@@ -1,17 +1,17 @@
 package dev.faultline.scenario.tree;
 
 /**
- * Where a value was written.
+ * The source position of a value.
  *
  * @param origin the file as the user named it, or the option that gave the value
- * @param line from 1; 0 when the origin alone says where
- * @param column from 1; 0 when the origin alone says where
+ * @param line one-based; 0 if the position is the whole origin
+ * @param column one-based; 0 if the position is the whole origin
  */
 public record Place(String origin, int line, int column) {
-  /** Of values that no user wrote. */
+  /** The position of generated values. */
   public static final Place NOWHERE = whole("");
 
-  /** The origin as a whole. */
+  /** Returns the position that refers to a whole file or option. */
   public static Place whole(String origin) {
     return new Place(origin, 0, 0);
   }

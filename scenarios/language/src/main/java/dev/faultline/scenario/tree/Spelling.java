@@ -4,19 +4,16 @@ import java.util.Collection;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Finds the word that was probably meant. */
+/** Suggests the known word that a misspelled word is closest to. */
 public final class Spelling {
   private Spelling() {}
 
-  /**
-   * The end of a message about an unknown word: {@code "; did you mean 'loss'?"}, or nothing when
-   * no known word is near.
-   */
+  /** Returns a message suffix like {@code "; did you mean 'loss'?"}; empty if no word is close. */
   public static String hint(String word, Collection<String> known) {
     return nearest(word, known).map(near -> "; did you mean '" + near + "'?").orElse("");
   }
 
-  /** The nearest known word, at most about a third of its letters away; the first of equals. */
+  /** Returns the closest known word within about a third of its length; the first on a tie. */
   public static Optional<String> nearest(String word, Collection<String> known) {
     String best = null;
     int least = Integer.MAX_VALUE;
@@ -35,9 +32,9 @@ public final class Spelling {
   }
 
   /**
-   * Letters to insert, delete, replace or swap with their neighbour. Source: Damerau, "A Technique
-   * for Computer Detection and Correction of Spelling Errors", 1964, in the variant that edits no
-   * substring twice.
+   * Returns the Damerau edit distance: insertions, deletions, replacements and adjacent swaps.
+   * Source: Damerau, "A Technique for Computer Detection and Correction of Spelling Errors", 1964,
+   * in the variant that edits no substring twice.
    */
   static int distance(String a, String b) {
     int[] beforeLast = new int[b.length() + 1];

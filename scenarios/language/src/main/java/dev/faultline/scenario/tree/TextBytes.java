@@ -6,10 +6,7 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 
-/**
- * The text of a file: UTF-8, or what a byte-order mark says, as editors and spreadsheets on Windows
- * write it. The mark is no part of the text.
- */
+/** Decodes a file as UTF-8, or as UTF-16 if it has that byte-order mark, and drops the mark. */
 public final class TextBytes {
   private static final char MARK = '\uFEFF';
 
@@ -25,7 +22,7 @@ public final class TextBytes {
     return !text.isEmpty() && text.charAt(0) == MARK ? text.substring(1) : text;
   }
 
-  /** The text up to the first bytes that are none. */
+  /** Returns the text before the first malformed bytes. */
   public static String beforeDamage(byte[] bytes) {
     CharBuffer text = CharBuffer.allocate(bytes.length);
     encoding(bytes).newDecoder().decode(ByteBuffer.wrap(bytes), text, true);

@@ -5,22 +5,22 @@ import java.util.Optional;
 
 /** A YAML value: text, a list or a mapping. */
 public sealed interface Tree {
-  /** Where it was written. */
+  /** Returns the source position. */
   Place place();
 
-  /** What messages call it: {@code '12'}, {@code a list}. */
+  /** Describes the value for messages: {@code '12'}, {@code a list}. */
   String description();
 
-  /** What YAML takes a plain scalar for. */
+  /** The YAML type of a scalar. */
   enum Kind {
     TEXT,
     NUMBER,
     BOOLEAN,
-    /** Nothing was written. */
+    /** A null or empty value. */
     NOTHING
   }
 
-  /** One value, as it was spelled. */
+  /** A scalar with its original spelling. */
   record Scalar(String text, Kind kind, Place place) implements Tree {
     private static final int SHOWN = 60;
 
@@ -46,13 +46,13 @@ public sealed interface Tree {
     }
   }
 
-  /** Keys with values; each key is there once. */
+  /** A mapping with unique keys. */
   record Mapping(List<Entry> entries, Place place) implements Tree {
     public Mapping {
       entries = List.copyOf(entries);
     }
 
-    /** The entry of a key. */
+    /** Returns the entry with this key, if present. */
     public Optional<Entry> find(String key) {
       return entries.stream().filter(entry -> entry.key().equals(key)).findFirst();
     }
@@ -70,37 +70,37 @@ public sealed interface Tree {
    */
   record Entry(String key, Tree value, Place place) {}
 
-  /** Text that no user wrote. */
+  /** Creates a string without a source position. */
   static Scalar text(String text) {
     return new Scalar(text, Kind.TEXT, Place.NOWHERE);
   }
 
-  /** A number that no user wrote. */
+  /** Creates a number without a source position. */
   static Scalar number(Number number) {
     return new Scalar(number.toString(), Kind.NUMBER, Place.NOWHERE);
   }
 
-  /** A truth value that no user wrote. */
+  /** Creates a boolean without a source position. */
   static Scalar truth(boolean value) {
     return new Scalar(Boolean.toString(value), Kind.BOOLEAN, Place.NOWHERE);
   }
 
-  /** A list that no user wrote. */
+  /** Creates a list without a source position. */
   static Sequence list(List<? extends Tree> items) {
     return new Sequence(List.copyOf(items), Place.NOWHERE);
   }
 
-  /** A mapping that no user wrote. */
+  /** Creates a mapping without a source position. */
   static Mapping mapping(List<Entry> entries) {
     return new Mapping(entries, Place.NOWHERE);
   }
 
-  /** A mapping of one key that no user wrote. */
+  /** Creates a single-key mapping without a source position. */
   static Mapping mapping(String key, Tree value) {
     return mapping(List.of(entry(key, value)));
   }
 
-  /** An entry that no user wrote. */
+  /** Creates an entry without a source position. */
   static Entry entry(String key, Tree value) {
     return new Entry(key, value, Place.NOWHERE);
   }

@@ -5,13 +5,13 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The way to a part of a tree, as people write it: {@code faults[0].at}. */
+/** Parses paths into a tree, such as {@code faults[0].at}. */
 public final class TreePath {
   private static final Pattern STEP = Pattern.compile("([^.\\[\\]=]+)|\\[([0-9]{1,6})]");
 
   private TreePath() {}
 
-  /** The keys and indices of a path, {@code faults, [0], at}; empty when it has another form. */
+  /** Splits a path into keys and indices, {@code faults, [0], at}; empty if it is malformed. */
   public static List<String> steps(String path) {
     List<String> steps = new ArrayList<>();
     Matcher matcher = STEP.matcher(path);
@@ -28,7 +28,7 @@ public final class TreePath {
     return steps;
   }
 
-  /** The number in a step {@code [0]}. */
+  /** Returns the index in a step such as {@code [0]}. */
   public static int index(String step) {
     return Integer.parseInt(step.substring(1, step.length() - 1));
   }

@@ -9,10 +9,7 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/**
- * Prints trees as YAML for people: what fits on a line stands on a line in flow style, the rest is
- * spread out; a list of mappings has an entry a line.
- */
+/** Prints trees as YAML: in flow style if a line suffices, and lists of mappings one per line. */
 public final class TreePrinter {
   private static final int WIDTH = 120;
 
@@ -26,7 +23,7 @@ public final class TreePrinter {
   private static final Pattern PLAIN =
       Pattern.compile("[\\p{L}0-9_./-][\\p{L}\\p{M}\\p{N}\\p{P}\\p{S} &&[^:#]]*");
 
-  /** Plain text that YAML, old or new, takes for something else. */
+  /** Matches unquoted text that YAML 1.1 or 1.2 would not read as a string. */
   private static final Pattern AMBIGUOUS =
       Pattern.compile(
           "(?i)true|false|yes|no|on|off|y|n|null"
@@ -49,7 +46,7 @@ public final class TreePrinter {
     below(entry.value(), indent);
   }
 
-  /** The value of a key whose line has begun. */
+  /** Prints the value of a key that has just been printed. */
   private void below(Tree value, int indent) {
     if (value instanceof Scalar scalar) {
       out.append(' ').append(scalar(scalar, indent == 0 ? PLAIN : PLAIN_WITHIN)).append('\n');
@@ -69,12 +66,12 @@ public final class TreePrinter {
     }
   }
 
-  /** An entry of a list; even one that is too wide keeps to its line. */
+  /** Prints a list entry on one line, even if it is too wide. */
   private void item(Tree item, int indent) {
     out.append(" ".repeat(indent)).append("- ").append(inLine(item)).append('\n');
   }
 
-  /** Such a value fits no line, and need not be spelled out to see that. */
+  /** Detects values that cannot fit on a line, without the cost of formatting them. */
   private static boolean hasLongList(Tree value) {
     return switch (value) {
       case Sequence sequence -> sequence.items().size() > WIDTH;
@@ -90,7 +87,7 @@ public final class TreePrinter {
         && sequence.items().stream().allMatch(Mapping.class::isInstance);
   }
 
-  /** A value in one line, as it may stand behind its key. */
+  /** Formats a value on one line, in flow style. */
   public static String inLine(Tree tree) {
     return switch (tree) {
       case Scalar scalar -> scalar(scalar, PLAIN_WITHIN);
@@ -106,7 +103,7 @@ public final class TreePrinter {
     };
   }
 
-  /** Keys are words: YAML 1.2 takes none of them for anything else, not even {@code on}. */
+  /** Keys that are words need no quotes, because YAML 1.2 reads even {@code on} as a string. */
   private static String key(Entry entry) {
     return WORD.matcher(entry.key()).matches() ? entry.key() : quoted(entry.key());
   }

@@ -15,21 +15,18 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonToken;
 import tools.jackson.core.TokenStreamLocation;
 
-/**
- * Reads one YAML document. Aliases and merge keys are expanded, within a limit, so the tree shows
- * nothing of them. Tags are refused.
- */
+/** Parses one YAML document. It expands aliases and merge keys up to a limit, and rejects tags. */
 public final class TreeReader {
-  private static final int DEEPEST = 40;
+  private static final int MAX_DEPTH = 40;
 
-  /** YAML 1.2 knows these spellings too (core schema); the parser takes them for text. */
-  private static final Set<String> TRUTHS = Set.of("True", "TRUE", "False", "FALSE");
+  /** Booleans in the YAML 1.2 core schema that the parser reads as text. */
+  private static final Set<String> BOOLEANS = Set.of("True", "TRUE", "False", "FALSE");
 
   private static final String MERGE = "<<";
 
   private final EventParser parser;
   private final Places places;
-  private final Anchors anchors = new Anchors();
+  private final YamlAnchors anchors = new YamlAnchors();
   private int depth;
 
   private TreeReader(EventParser parser, Places places) {
@@ -38,22 +35,22 @@ public final class TreeReader {
   }
 
   /**
-   * Reads a file's text; each value knows its line and column.
+   * Parses a file's text; each value records its line and column.
    *
-   * @param file as messages call it
-   * @return empty when the document is
-   * @throws InputException when the text is not YAML or uses what is refused
+   * @param file the file name for messages
+   * @return empty for an empty document
+   * @throws InputException when the text is not YAML or uses an unsupported feature
    */
   public static Optional<Tree> file(String file, String text) {
     return read(text, (line, column) -> new Place(file, line, column));
   }
 
   /**
-   * Reads the value of an option; each value knows the option.
+   * Parses the value of a command-line option; each value records the option as its position.
    *
-   * @param option as messages call it
+   * @param option the option for messages
    * @return empty when there is no value
-   * @throws InputException when the text is not YAML or uses what is refused
+   * @throws InputException when the text is not YAML or uses an unsupported feature
    */
   public static Optional<Tree> option(String option, String text) {
     Place place = Place.whole(option);
@@ -84,7 +81,7 @@ public final class TreeReader {
   private Tree value(JsonToken token) {
     Place place = place();
     if (parser.isCurrentAlias()) {
-      return anchors.expand(parser.getString(), place, DEEPEST - depth);
+      return anchors.expand(parser.getString(), place, MAX_DEPTH - depth);
     }
     refuseTag(place);
     Optional<String> anchor = parser.anchor();
@@ -101,13 +98,13 @@ public final class TreeReader {
 
   private Tree scalar(JsonToken token, Place place) {
     String value = parser.getString();
-    boolean truth = TRUTHS.contains(value) && parser.isPlain();
+    boolean truth = BOOLEANS.contains(value) && parser.isPlain();
     return new Tree.Scalar(value, truth ? Kind.BOOLEAN : kind(token), place);
   }
 
   private Tree deeper(Place place, Supplier<Tree> inner) {
-    if (++depth > DEEPEST) {
-      throw new InputException(place, "nested more than " + DEEPEST + " levels deep");
+    if (++depth > MAX_DEPTH) {
+      throw new InputException(place, "nested more than " + MAX_DEPTH + " levels deep");
     }
     Tree tree = inner.get();
     depth--;
@@ -206,7 +203,7 @@ public final class TreeReader {
             : "not YAML: " + problem);
   }
 
-  /** What people meet most often, in their words; anything else as the parser has it. */
+  /** Rewords the most common parser errors, and passes the others through. */
   private static String problem(MarkedYamlEngineException marked) {
     String problem = marked.getProblem();
     if (problem.startsWith("found character '\\t(TAB)'")) {
@@ -226,7 +223,7 @@ public final class TreeReader {
     return " (" + marked.getContext() + ", begun in line " + line + ")";
   }
 
-  /** Makes places of the text that is read; line and column count from 1. */
+  /** Creates source positions from a one-based line and column. */
   private interface Places {
     Place at(int line, int column);
   }

@@ -1,4 +1,4 @@
-/** YAML as a tree that knows where each of its values was written. */
+/** A YAML tree with source positions, and its parser, printer and command-line overrides. */
 @API(status = API.Status.INTERNAL)
 @NullMarked
 package dev.faultline.scenario.tree;

@@ -464,7 +464,7 @@ class FaultOutlookTest {
     at(4, 1, crash(new Target.Leader()));
     assertThat(warnings())
         .containsExactly(
-            "the faults aim at a leader, which raft does not have here; name a server, or one of"
+            "the faults target a leader, which raft does not have here; name a server, or one of"
                 + " participants");
   }
 

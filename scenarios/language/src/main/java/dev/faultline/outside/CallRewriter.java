@@ -1,0 +1,151 @@
+package dev.faultline.outside;
+
+import java.lang.invoke.LambdaMetafactory;
+import java.util.Map;
+import org.objectweb.asm.Handle;
+import org.objectweb.asm.MethodVisitor;
+import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.Type;
+
+/** Applies the matching {@link RewriteAction} to each JDK call in a method. */
+final class CallRewriter extends MethodVisitor {
+  static final String RANDOM = "java/util/Random";
+  static final String WATCHED_RANDOM = Type.getInternalName(WatchedRandom.class);
+
+  /** Maps JDK classes to the instrumented subclasses that are instantiated instead. */
+  private static final Map<String, String> REPLACEMENTS =
+      Map.of(
+          RANDOM,
+          WATCHED_RANDOM,
+          "java/security/SecureRandom",
+          Type.getInternalName(WatchedSecureRandom.class));
+
+  private static final String OUTSIDE = Type.getInternalName(Outside.class);
+
+  private final String parent;
+  private final BridgeMethods bridges;
+
+  /**
+   * @param parent the superclass of the class being rewritten
+   * @param bridges the bridge methods of that class
+   */
+  CallRewriter(MethodVisitor next, String parent, BridgeMethods bridges) {
+    super(Opcodes.ASM9, next);
+    this.parent = parent;
+    this.bridges = bridges;
+  }
+
+  @Override
+  public void visitTypeInsn(int opcode, String type) {
+    super.visitTypeInsn(opcode, opcode == Opcodes.NEW ? replacement(type) : type);
+  }
+
+  /** Keeps the superclass, because {@code super(…)} looks like any other constructor call. */
+  private String replacement(String made) {
+    return made.equals(parent) && !made.equals(RANDOM)
+        ? made
+        : REPLACEMENTS.getOrDefault(made, made);
+  }
+
+  @Override
+  public void visitMethodInsn(
+      int opcode, String owner, String name, String descriptor, boolean ofInterface) {
+    RewriteAction action = RewriteAction.of(owner, name, descriptor);
+    switch (action) {
+      case CLOCK, RANDOMNESS, SLEEP, THREAD -> insertHook(mv, action, owner, name);
+      case RECEIVER, DEADLINE -> {
+        if (descriptor.startsWith("()") && opcode != Opcodes.INVOKESTATIC) {
+          super.visitInsn(Opcodes.DUP);
+          insertHook(mv, action, owner, name);
+        } else if (isVirtual(opcode) && bridges.areSupported()) {
+          callBridge(opcode, owner, name, descriptor, ofInterface);
+          return;
+        }
+      }
+      case SHUFFLE -> {
+        super.visitMethodInsn(opcode, OUTSIDE, action.hook(), descriptor, false);
+        return;
+      }
+      case NONE, RESULT, REPLACED -> {}
+    }
+    String called = action == RewriteAction.REPLACED ? replacement(owner) : owner;
+    super.visitMethodInsn(opcode, called, name, descriptor, ofInterface);
+    if (action == RewriteAction.RESULT) {
+      watch(Type.getReturnType(descriptor));
+    }
+  }
+
+  private static boolean isVirtual(int opcode) {
+    return opcode == Opcodes.INVOKEVIRTUAL || opcode == Opcodes.INVOKEINTERFACE;
+  }
+
+  /** Inserts the call of an {@link Outside} hook; the receiver is on the stack if it is needed. */
+  static void insertHook(MethodVisitor code, RewriteAction action, String owner, String name) {
+    String receiver = action.needsReceiver() ? "Ljava/lang/Object;" : "";
+    String descriptor = "(" + receiver + "Ljava/lang/String;)V";
+    code.visitLdcInsn(nameOf(owner, name));
+    code.visitMethodInsn(Opcodes.INVOKESTATIC, OUTSIDE, action.hook(), descriptor, false);
+  }
+
+  /** Formats a call as in source code: {@code System.nanoTime()}, {@code new Date()}. */
+  private static String nameOf(String owner, String name) {
+    if (name.equals("wait")) {
+      return "Object.wait()"; // regardless of the receiver's class
+    }
+    String simple = owner.substring(owner.lastIndexOf('/') + 1).replace('$', '.');
+    return name.equals("<init>") ? "new " + simple + "()" : simple + "." + name + "()";
+  }
+
+  private void callBridge(
+      int opcode, String owner, String name, String descriptor, boolean ofInterface) {
+    int tag =
+        opcode == Opcodes.INVOKEINTERFACE ? Opcodes.H_INVOKEINTERFACE : Opcodes.H_INVOKEVIRTUAL;
+    Handle bridge = bridges.to(new Handle(tag, owner, name, descriptor, ofInterface));
+    super.visitMethodInsn(
+        Opcodes.INVOKESTATIC,
+        bridge.getOwner(),
+        bridge.getName(),
+        bridge.getDesc(),
+        bridge.isInterface());
+  }
+
+  private void watch(Type result) {
+    boolean isStream = result.getInternalName().startsWith("java/util/stream/");
+    String known = isStream ? "Ljava/util/stream/BaseStream;" : result.getDescriptor();
+    String descriptor = "(" + known + ")" + known;
+    super.visitMethodInsn(
+        Opcodes.INVOKESTATIC, OUTSIDE, RewriteAction.RESULT.hook(), descriptor, false);
+    if (isStream) {
+      super.visitTypeInsn(Opcodes.CHECKCAST, result.getInternalName());
+    }
+  }
+
+  /** Redirects method references to bridge methods, because the call happens later, if at all. */
+  @Override
+  public void visitInvokeDynamicInsn(
+      String name, String descriptor, Handle bootstrap, Object... arguments) {
+    Object[] changed = arguments.clone();
+    if (bootstrap.getOwner().equals("java/lang/invoke/LambdaMetafactory")
+        && !isSerializable(bootstrap, arguments)
+        && arguments[1] instanceof Handle call
+        && needsRewriting(call)) {
+      changed[1] = bridges.to(call);
+    }
+    super.visitInvokeDynamicInsn(name, descriptor, bootstrap, changed);
+  }
+
+  /** A serializable reference must keep its target, because it is deserialized by method name. */
+  private static boolean isSerializable(Handle bootstrap, Object... arguments) {
+    return bootstrap.getName().equals("altMetafactory")
+        && ((int) arguments[3] & LambdaMetafactory.FLAG_SERIALIZABLE) != 0;
+  }
+
+  private static boolean needsRewriting(Handle call) {
+    RewriteAction action = RewriteAction.of(call.getOwner(), call.getName(), call.getDesc());
+    return switch (call.getTag()) {
+      case Opcodes.H_INVOKESPECIAL -> false;
+      case Opcodes.H_INVOKESTATIC -> action != RewriteAction.NONE && !action.needsReceiver();
+      default -> action != RewriteAction.NONE;
+    };
+  }
+}

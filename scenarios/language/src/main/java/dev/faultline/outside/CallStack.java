@@ -1,0 +1,129 @@
+package dev.faultline.outside;
+
+import java.lang.StackWalker.StackFrame;
+import java.util.List;
+import java.util.Optional;
+
+/** The stack frames from a handler to a nondeterministic call, innermost first. */
+final class CallStack {
+  private static final StackWalker WALKER =
+      StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE);
+
+  /** The class that calls a node's handlers, where the stack walk stops. */
+  private static final String HANDLER = "dev.faultline.node.Machine";
+
+  private static final String OURS = CallStack.class.getPackageName() + ".";
+
+  /** Logging libraries may use clocks and threads, because they do not affect the run. */
+  private static final List<String> LOGGING =
+      List.of(
+          "org.slf4j.",
+          "ch.qos.logback.",
+          "org.apache.logging.",
+          "org.apache.log4j.",
+          "org.apache.commons.logging.",
+          "org.jboss.logging.",
+          "org.jboss.logmanager.",
+          "java.util.logging.");
+
+  private static final List<String> SHARED =
+      List.of("java.util.concurrent.ForkJoin", "java.util.concurrent.CompletableFuture");
+
+  private final List<StackFrame> frames;
+
+  /** The number of innermost frames that belong to the JDK. */
+  private final int inJdk;
+
+  private CallStack(List<StackFrame> frames) {
+    this.frames = frames;
+    this.inJdk = (int) frames.stream().takeWhile(CallStack::isOfJdk).count();
+  }
+
+  /** Captures the current stack. */
+  static CallStack capture() {
+    return new CallStack(
+        WALKER.walk(all ->
+            all.takeWhile(frame -> !frame.getClassName().equals(HANDLER))
+                .filter(frame -> !isOurs(frame))
+                .toList()));
+  }
+
+  private static boolean isOurs(StackFrame frame) {
+    return frame.getClassName().startsWith(OURS)
+        || frame.getMethodName().startsWith(BridgeMethods.PREFIX);
+  }
+
+  private static boolean isOfJdk(StackFrame frame) {
+    ClassLoader loader = frame.getDeclaringClass().getClassLoader();
+    return loader == null || loader == ClassLoader.getPlatformClassLoader();
+  }
+
+  /**
+   * Returns whether the call cannot affect a run: it is logging, or class initialization, which
+   * happens once in whichever run comes first.
+   */
+  boolean isHarmless() {
+    return caller().isEmpty()
+        || frames.stream()
+            .anyMatch(frame -> frame.getMethodName().equals("<clinit>") || isLogging(frame));
+  }
+
+  private static boolean isLogging(StackFrame frame) {
+    return isLogging(frame.getClassName());
+  }
+
+  /** Returns whether a class belongs to a logging library, or to a shaded copy of one. */
+  static boolean isLogging(String className) {
+    return LOGGING.stream()
+        .anyMatch(each -> className.startsWith(each) || className.contains("." + each));
+  }
+
+  /** Returns the innermost frame outside the JDK. */
+  Optional<StackFrame> caller() {
+    return frames.stream().skip(inJdk).findFirst();
+  }
+
+  /**
+   * Returns whether the JDK creates a thread internally. JVM-wide pools are excluded, because
+   * whether they already have threads depends on what ran before.
+   */
+  boolean isJdkInternalThread() {
+    List<StackFrame> jdk = frames.subList(0, inJdk);
+    return !jdk.isEmpty()
+        && !isConstructorOfThread(jdk.getLast())
+        && jdk.stream()
+            .noneMatch(frame -> SHARED.stream().anyMatch(frame.getClassName()::startsWith));
+  }
+
+  private static boolean isConstructorOfThread(StackFrame frame) {
+    return frame.getDeclaringClass() == Thread.class && frame.getMethodName().equals("<init>");
+  }
+
+  /**
+   * Describes the call: {@code org.lib.Foo.bar (Foo.java:52) calls System.nanoTime()}.
+   *
+   * @param call the name of the called method, used if it is not on the stack
+   */
+  String describe(String call) {
+    String what = inJdk == 0 ? call : call(frames.get(inJdk - 1));
+    String place =
+        caller()
+            .filter(frame -> frame.getFileName() != null)
+            .map(frame -> " (" + frame.getFileName() + ":" + frame.getLineNumber() + ")")
+            .orElse("");
+    return method() + place + " calls " + what;
+  }
+
+  /** Returns the qualified name of the calling method: {@code org.lib.Foo.bar}. */
+  String method() {
+    return caller().map(frame -> frame.getClassName() + "." + frame.getMethodName()).orElse("");
+  }
+
+  private static String call(StackFrame frame) {
+    String name = frame.getClassName();
+    String type = name.substring(name.lastIndexOf('.') + 1).replace('$', '.');
+    return frame.getMethodName().equals("<init>")
+        ? "new " + type + "()"
+        : type + "." + frame.getMethodName() + "()";
+  }
+}

@@ -1,0 +1,57 @@
+package dev.faultline.scenario;
+
+import dev.faultline.check.Validation;
+import dev.faultline.metrics.AvailabilityThreshold;
+import dev.faultline.metrics.ScopedThreshold;
+import dev.faultline.scenario.form.Form;
+import dev.faultline.scenario.form.Forms;
+import dev.faultline.scenario.form.Keys;
+import dev.faultline.scenario.form.Schemas;
+import dev.faultline.scenario.form.Value;
+import dev.faultline.scenario.tree.Tree;
+import java.util.List;
+import java.util.stream.Stream;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * Codec for an availability gate: the minimum success ratio of all operations or of one kind.
+ *
+ * @param kind the codec for the name of an operation kind
+ */
+record AvailabilityCodec(Form<String> kind) implements Form<Validation> {
+  private static final String AT_LEAST = "atLeast";
+  private static final String OF = "of";
+
+  @Override
+  public String what() {
+    return "{ atLeast: 95% }";
+  }
+
+  @Override
+  public Validation read(Value value) {
+    Keys keys = Keys.of(value, GateScope.beside(List.of(AT_LEAST, OF)), this);
+    return GateScope.read(
+        keys, new AvailabilityThreshold(keys.require(AT_LEAST, Forms.SHARE), keys.read(OF, kind)));
+  }
+
+  @Override
+  public Tree write(Validation value) {
+    AvailabilityThreshold gate = (AvailabilityThreshold) ScopedThreshold.unscoped(value);
+    return GateScope.write(
+        Stream.concat(
+            Stream.of(Tree.entry(AT_LEAST, Forms.SHARE.write(gate.atLeast()))),
+            gate.of().stream().map(name -> Tree.entry(OF, Tree.text(name)))),
+        value);
+  }
+
+  @Override
+  public ObjectNode schema(Schemas schemas) {
+    ObjectNode properties = schemas.object();
+    properties.set(AT_LEAST, schemas.described("Such as 95%.", Forms.SHARE.schema(schemas)));
+    properties.set(
+        OF,
+        schemas.described(
+            "Only operations of this kind count, such as critical.", Forms.TEXT.schema(schemas)));
+    return schemas.closedObject(GateScope.describe(properties, schemas), List.of(AT_LEAST));
+  }
+}

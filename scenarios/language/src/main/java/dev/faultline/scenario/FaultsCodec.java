@@ -1,0 +1,41 @@
+package dev.faultline.scenario;
+
+import dev.faultline.scenario.form.Form;
+import dev.faultline.scenario.form.Forms;
+import dev.faultline.scenario.form.Schemas;
+import dev.faultline.scenario.form.Value;
+import dev.faultline.scenario.tree.Tree;
+import java.util.List;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Codec for the list of faults; it gives each fault a unique id. */
+record FaultsCodec(FaultCodec fault) implements Form<List<Fault>> {
+  @Override
+  public String what() {
+    return "a list of faults";
+  }
+
+  @Override
+  public List<Fault> read(Value value) {
+    return FaultIds.complete(list().read(value), fault::kind, value);
+  }
+
+  @Override
+  public Tree write(List<Fault> value) {
+    return list().write(value);
+  }
+
+  /** Returns the faults with generated ids in place of their own. */
+  List<Fault> withUsualIds(List<Fault> faults) {
+    return FaultIds.usual(faults, fault::kind);
+  }
+
+  @Override
+  public ObjectNode schema(Schemas schemas) {
+    return list().schema(schemas);
+  }
+
+  private Form<List<Fault>> list() {
+    return Forms.listOrNone(fault, what());
+  }
+}

@@ -1,0 +1,66 @@
+package dev.faultline.scenario;
+
+import dev.faultline.metrics.LevelThreshold;
+import dev.faultline.metrics.LevelThreshold.Measure;
+import dev.faultline.scenario.form.Form;
+import dev.faultline.scenario.form.OneOfForm;
+import dev.faultline.scenario.form.Schemas;
+import dev.faultline.scenario.form.Value;
+import dev.faultline.scenario.tree.Tree;
+import dev.faultline.scenario.tree.Tree.Mapping;
+import java.util.List;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * Codec for a gauge threshold: {@code { queue: { most: "< 100" } }}. Gauge names are not validated,
+ * because they are known only when nodes report them.
+ */
+final class GaugeThresholdCodec implements Form<LevelThreshold> {
+  @Override
+  public String what() {
+    return "one gauge with its limit such as { queue: { most: \"< 100\" } }";
+  }
+
+  @Override
+  public LevelThreshold read(Value value) {
+    if (!(value.tree() instanceof Mapping levels)) {
+      throw value.expected(what());
+    }
+    if (levels.entries().size() != 1) {
+      throw value.error("expected " + what() + ", got " + levels.entries().size() + " gauges");
+    }
+    String level = levels.entries().getFirst().key();
+    return limits(level).read(value.get(level).orElseThrow());
+  }
+
+  private static OneOfForm<LevelThreshold> limits(String level) {
+    return OneOfForm.<LevelThreshold>of(
+            "a limit such as { most: \"< 100\" } or { lasts: \"< 1s\" }")
+        .or(
+            Measure.LASTS.key(),
+            "The longest time above zero without a break, such as \"< 1s\".",
+            limit -> limit.measure() == Measure.LASTS,
+            ThresholdCodecs.DURATION.as(
+                limit -> new LevelThreshold(level, Measure.LASTS, limit),
+                LevelThreshold::threshold))
+        .or(
+            Measure.MOST.key(),
+            "The greatest value, such as \"< 100\".",
+            limit -> limit.measure() == Measure.MOST,
+            ThresholdCodecs.NUMBER.as(
+                limit -> new LevelThreshold(level, Measure.MOST, limit),
+                LevelThreshold::threshold));
+  }
+
+  @Override
+  public Tree write(LevelThreshold value) {
+    return Tree.mapping(List.of(Tree.entry(value.level(), limits(value.level()).write(value))));
+  }
+
+  @Override
+  public ObjectNode schema(Schemas schemas) {
+    ObjectNode schema = schemas.object().put("type", "object");
+    schema.set("additionalProperties", limits("").schema(schemas));
+    return schema.put("minProperties", 1).put("maxProperties", 1);
+  }
+}

@@ -1,0 +1,66 @@
+package dev.faultline.scenario;
+
+import dev.faultline.check.Validation;
+import dev.faultline.metrics.LatencyThreshold;
+import dev.faultline.metrics.LatencyThreshold.Quantile;
+import dev.faultline.metrics.ScopedThreshold;
+import dev.faultline.scenario.form.Form;
+import dev.faultline.scenario.form.Keys;
+import dev.faultline.scenario.form.Schemas;
+import dev.faultline.scenario.form.Value;
+import dev.faultline.scenario.tree.Tree;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.Stream;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Codec for a latency gate on one quantile: {@code { p99: "< 800ms", window: 10s }}. */
+final class LatencyCodec implements Form<Validation> {
+  private static final List<String> QUANTILES =
+      Arrays.stream(Quantile.values()).map(Quantile::key).toList();
+
+  @Override
+  public String what() {
+    return "a quantile such as { p99: \"< 800ms\" }";
+  }
+
+  @Override
+  public Validation read(Value value) {
+    Keys keys = Keys.of(value, GateScope.beside(QUANTILES), this);
+    List<Quantile> given =
+        Arrays.stream(Quantile.values()).filter(each -> keys.get(each.key()).isPresent()).toList();
+    if (given.size() != 1) {
+      throw value.error(
+          "expected "
+              + what()
+              + ", got "
+              + (given.isEmpty() ? "none" : given.size() + "; write a check for each"));
+    }
+    Quantile quantile = given.getFirst();
+    return GateScope.read(
+        keys,
+        new LatencyThreshold(quantile, keys.require(quantile.key(), ThresholdCodecs.DURATION)));
+  }
+
+  @Override
+  public Tree write(Validation value) {
+    LatencyThreshold gate = (LatencyThreshold) ScopedThreshold.unscoped(value);
+    return GateScope.write(
+        Stream.of(
+            Tree.entry(gate.quantile().key(), ThresholdCodecs.DURATION.write(gate.threshold()))),
+        value);
+  }
+
+  @Override
+  public ObjectNode schema(Schemas schemas) {
+    ObjectNode properties = schemas.object();
+    for (String key : QUANTILES) {
+      properties.set(
+          key, schemas.described("Such as \"< 800ms\".", ThresholdCodecs.DURATION.schema(schemas)));
+    }
+    ObjectNode schema = schemas.closedObject(GateScope.describe(properties, schemas), List.of());
+    var one = schema.putArray("oneOf");
+    QUANTILES.forEach(key -> one.addObject().putArray("required").add(key));
+    return schema;
+  }
+}

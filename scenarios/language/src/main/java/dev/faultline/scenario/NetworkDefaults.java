@@ -1,0 +1,46 @@
+package dev.faultline.scenario;
+
+import dev.faultline.network.RoundTrips;
+import dev.faultline.scenario.form.Roster;
+import dev.faultline.simulation.Protocol;
+import dev.faultline.values.NodeId;
+import dev.faultline.workload.WorkloadSettings;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Scales a protocol's default settings to the round-trip time of a scenario's network. */
+final class NetworkDefaults {
+  private NetworkDefaults() {}
+
+  /**
+   * Returns the time until a majority of servers has responded to the worst-placed node. Returns
+   * empty for a stored run, which keeps the defaults that it ran with.
+   */
+  static Optional<Duration> of(Scenario scenario) {
+    if (scenario.isStored()) {
+      return Optional.empty();
+    }
+    RoundTrips network = new RoundTrips(scenario.network().settings(), scenario.placement());
+    List<NodeId> servers = scenario.system().nodes();
+    int clients = scenario.workload().map(WorkloadSettings::clients).orElse(0);
+    return Stream.of(servers, Roster.numbered("c", clients))
+        .filter(nodes -> !nodes.isEmpty())
+        .map(nodes -> network.until(servers.size() / 2 + 1, nodes, servers).getLast())
+        .max(Duration::compareTo);
+  }
+
+  /**
+   * Returns the protocol's default configuration for this round-trip time.
+   *
+   * @throws ScenarioException when the protocol has no valid defaults for it
+   */
+  static <C extends Record> C defaults(Protocol<C> protocol, Optional<Duration> roundTrip) {
+    try {
+      return roundTrip.isPresent() ? protocol.defaults(roundTrip.get()) : protocol.defaults();
+    } catch (IllegalArgumentException unfit) {
+      throw new ScenarioException(protocol.name() + " cannot be used: " + unfit.getMessage());
+    }
+  }
+}

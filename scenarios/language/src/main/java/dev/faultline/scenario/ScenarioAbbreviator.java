@@ -1,0 +1,183 @@
+package dev.faultline.scenario;
+
+import dev.faultline.scenario.form.RenamedKeys;
+import dev.faultline.scenario.form.Value;
+import dev.faultline.scenario.tree.Tree;
+import dev.faultline.scenario.tree.Tree.Entry;
+import dev.faultline.scenario.tree.Tree.Mapping;
+import dev.faultline.scenario.tree.Tree.Sequence;
+import dev.faultline.simulation.Protocol;
+import dev.faultline.values.RecordShape;
+import dev.faultline.values.Semantics;
+import dev.faultline.workload.PlannedOperation;
+import dev.faultline.workload.WorkloadSettings;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** Abbreviates a scenario by omitting every value that equals its default. */
+final class ScenarioAbbreviator {
+  /** The sections whose keys can be omitted individually. */
+  private static final Set<String> SECTIONS =
+      Set.of("system", "network", "disk", "clocks", "workload", "bounds");
+
+  /** The keys that are written even when they have the default value. */
+  private static final Set<String> KEPT = Set.of("name", "duration", "protocol", "checks");
+
+  private final Scenario scenario;
+  private final Protocols protocols;
+
+  ScenarioAbbreviator(Scenario scenario, Protocols protocols) {
+    this.scenario = scenario;
+    this.protocols = protocols;
+  }
+
+  /** Returns the default scenario, with the protocol defaults for this scenario's network. */
+  Scenario usual() {
+    SystemSection usual = defaults().system();
+    Protocol<?> protocol = protocols.guarded(usual.protocol());
+    Record config = NetworkDefaults.defaults(protocol, NetworkDefaults.of(scenario));
+    return defaults().edited(draft -> draft.system = usual.withConfig(config));
+  }
+
+  /** Returns a scenario with the same protocol and service, and defaults for everything else. */
+  Scenario defaults() {
+    List<Entry> entries = new ArrayList<>();
+    Tree protocol = Tree.text(scenario.system().protocol());
+    entries.add(Tree.entry("system", Tree.mapping("protocol", protocol)));
+    scenario
+        .workload()
+        .ifPresent(workload -> entries.add(Tree.entry("workload", served(workload))));
+    // Defaults depend on the semantics version, which is omitted only when it is the current one.
+    entries.add(Tree.entry("semantics", Tree.number(scenario.semantics().number())));
+    Value defaults = new Value(Tree.mapping(entries), "");
+    return new ScenarioReader(protocols, Path.of(""))
+        .read(defaults, scenario.name())
+        .edited(draft -> draft.semantics = Semantics.CURRENT);
+  }
+
+  private static Tree served(WorkloadSettings workload) {
+    return Tree.mapping(
+        List.of(
+            Tree.entry("service", Tree.text(workload.service())),
+            Tree.entry("clients", Tree.number(workload.clients()))));
+  }
+
+  /**
+   * Returns the abbreviated tree.
+   *
+   * @param full the complete scenario
+   * @param defaults the tree of {@link #usual}
+   * @param generatedIds whether all faults have their generated ids
+   */
+  Mapping of(Mapping full, Mapping defaults, boolean generatedIds) {
+    List<Entry> entries = new ArrayList<>();
+    for (Entry entry : full.entries()) {
+      if (!entry.key().equals("workload") || !isWorkloadImplied()) {
+        Optional<Tree> usual = defaults.find(entry.key()).map(Entry::value);
+        boolean unnamed = generatedIds && entry.key().equals("faults");
+        shortened(unnamed ? withoutIds(entry) : entry, usual).ifPresent(entries::add);
+      }
+    }
+    return Tree.mapping(entries);
+  }
+
+  private static Entry withoutIds(Entry faults) {
+    List<Mapping> list =
+        ((Sequence) faults.value())
+            .items().stream()
+                .map(fault -> ((Mapping) fault).entries().stream())
+                .map(entries -> entries.filter(entry -> !entry.key().equals("id")).toList())
+                .map(Tree::mapping)
+                .toList();
+    return Tree.entry(faults.key(), Tree.list(list));
+  }
+
+  private Optional<Entry> shortened(Entry entry, Optional<Tree> usual) {
+    // A stored run without a semantics key would be read as a run of the first release.
+    if (scenario.isStored() && entry.key().equals("semantics")) {
+      return Optional.of(entry);
+    }
+    if (KEPT.contains(entry.key()) || usual.isEmpty()) {
+      return Optional.of(entry);
+    }
+    if (entry.key().equals("config") && entry.value() instanceof Mapping config) {
+      Mapping rest = settings(config, scenario.system().config(), usual().system().config());
+      return rest.entries().isEmpty()
+          ? Optional.empty()
+          : Optional.of(Tree.entry(entry.key(), rest));
+    }
+    if (SECTIONS.contains(entry.key())
+        && entry.value() instanceof Mapping section
+        && usual.get() instanceof Mapping plain) {
+      Mapping rest = section(entry.key(), section, plain);
+      return rest.entries().isEmpty()
+          ? Optional.empty()
+          : Optional.of(Tree.entry(entry.key(), rest));
+    }
+    return entry.value().equals(usual.get()) ? Optional.empty() : Optional.of(entry);
+  }
+
+  /** Returns the settings that differ from their defaults, including those in nested sections. */
+  private static Mapping settings(Mapping written, Record present, Record usual) {
+    RecordShape shape = RecordShape.of(present.getClass());
+    List<Entry> entries = new ArrayList<>();
+    for (int i : shape.differing(present, usual)) {
+      String key = RenamedKeys.of(present.getClass()).current(shape.key(i));
+      written
+          .find(key)
+          .map(Entry::value)
+          .map(full ->
+              shape
+                  .inSection(present, usual, i, (inner, defaults) -> nested(full, inner, defaults))
+                  .orElse(full))
+          .ifPresent(brief -> entries.add(Tree.entry(key, brief)));
+    }
+    return Tree.mapping(entries);
+  }
+
+  private static Tree nested(Tree written, Record present, Record usual) {
+    if (!(written instanceof Mapping keys)) {
+      return written;
+    }
+    return present.equals(usual) ? Tree.truth(true) : settings(keys, present, usual);
+  }
+
+  private Mapping section(String name, Mapping section, Mapping plain) {
+    List<Entry> entries = new ArrayList<>();
+    for (Entry entry : section.entries()) {
+      boolean kept = name.equals("workload") && isNamed(entry.key());
+      Optional<Tree> usual = kept ? Optional.empty() : plain.find(entry.key()).map(Entry::value);
+      shortened(entry, usual).ifPresent(entries::add);
+    }
+    return Tree.mapping(entries);
+  }
+
+  /** Returns whether {@link #defaults} copied this workload key from the scenario. */
+  private boolean isNamed(String key) {
+    return key.equals("clients") || (key.equals("service") && !isDefaultService());
+  }
+
+  /** Returns whether the workload can be inferred from the clients of the explicit operations. */
+  private boolean isWorkloadImplied() {
+    return scenario.workload().equals(defaults().workload())
+        && isDefaultService()
+        && scenario.operations().stream()
+            .map(PlannedOperation::client)
+            .max(Comparator.naturalOrder())
+            .filter(last -> last.name().equals("c" + clients()))
+            .isPresent();
+  }
+
+  private int clients() {
+    return scenario.workload().map(WorkloadSettings::clients).orElse(0);
+  }
+
+  private boolean isDefaultService() {
+    List<String> services = protocols.guarded(scenario.system().protocol()).services();
+    return scenario.workload().map(used -> services.indexOf(used.service()) == 0).orElse(true);
+  }
+}

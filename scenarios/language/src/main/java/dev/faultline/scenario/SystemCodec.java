@@ -1,0 +1,237 @@
+package dev.faultline.scenario;
+
+import dev.faultline.scenario.form.EnumForm;
+import dev.faultline.scenario.form.Form;
+import dev.faultline.scenario.form.Forms;
+import dev.faultline.scenario.form.Keys;
+import dev.faultline.scenario.form.RecordForm;
+import dev.faultline.scenario.form.RenamedKeys;
+import dev.faultline.scenario.form.Roster;
+import dev.faultline.scenario.form.Schemas;
+import dev.faultline.scenario.form.Value;
+import dev.faultline.scenario.tree.Spelling;
+import dev.faultline.scenario.tree.Tree;
+import dev.faultline.scenario.tree.Tree.Entry;
+import dev.faultline.simulation.Deployment;
+import dev.faultline.simulation.Flaw;
+import dev.faultline.simulation.Protocol;
+import dev.faultline.simulation.Tier;
+import dev.faultline.values.NodeId;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * Codec for the {@code system} section. The protocol determines the keys of its configuration.
+ *
+ * @param roundTrip the round-trip time to scale defaults to; empty for the plain defaults
+ */
+record SystemCodec(Protocols protocols, Forms forms, Optional<Duration> roundTrip)
+    implements Form<SystemSection> {
+  static final List<String> KNOWN =
+      List.of("protocol", "nodes", "spares", "config", "upgrade", "flaw", "serviceTime");
+
+  static final int MAX_NODES = 10_000;
+  private static final int MAX_SPARES = 100;
+  private static final String NO_FLAW = "none";
+
+  SystemCodec(Protocols protocols, Forms forms) {
+    this(protocols, forms, Optional.empty());
+  }
+
+  @Override
+  public String what() {
+    return "a system such as { protocol: " + String.join(" | ", protocols.names()) + ", nodes: 3 }";
+  }
+
+  @Override
+  public SystemSection read(Value value) {
+    Keys keys = Keys.of(value, KNOWN, this);
+    Protocol<?> protocol = keys.require("protocol", new NameCodec(protocols));
+    return read(protocol, keys);
+  }
+
+  private <C extends Record> SystemSection read(Protocol<C> protocol, Keys keys) {
+    TiersCodec tiers = new TiersCodec(protocol.tiers());
+    List<NodeId> members = keys.read("nodes", tiers).orElseGet(tiers::usual);
+    int spares = keys.read("spares", Forms.count(0, MAX_SPARES)).orElse(0);
+    Tier first = protocol.tiers().getFirst();
+    int nodes = first.among(members).size();
+    C defaults = NetworkDefaults.defaults(protocol, roundTrip);
+    RecordForm<C> form = config(defaults, members);
+    Optional<Tree> written = keys.get("config").map(Value::tree);
+    StatedSettings settings = new StatedSettings(form.renamed());
+    C config =
+        protocol.adaptDefaults(
+            keys.read("config", form).orElse(defaults),
+            Set.copyOf(written.map(settings::in).orElse(List.of())));
+    List<String> stated =
+        written.map(tree -> settings.chosenIn(tree, form.write(defaults))).orElse(List.of());
+    SystemSection system =
+        new SystemSection(
+            protocol.name(),
+            members,
+            first.numbered(nodes + spares).subList(nodes, nodes + spares),
+            config,
+            keys.read("upgrade", config(config, members)).map(Record.class::cast),
+            keys.read("flaw", flaws(protocol)).filter(flaw -> !flaw.equals(NO_FLAW)),
+            keys.read("serviceTime", forms.distribution()),
+            Optional.of(stated));
+    check(protocol, system, keys);
+    return system;
+  }
+
+  /** Checks that the system can be deployed, before and after an upgrade. */
+  private static void check(Protocol<?> protocol, SystemSection system, Keys keys) {
+    RenamedKeys renamed = RenamedKeys.of(system.config().getClass());
+    Value config = keys.get("config").map(renamed::normalize).orElse(keys.mapping());
+    Deployment<?> deployment =
+        config.checked(() -> Preparation.checkedVersion(protocol, system), renamed::inMessage);
+    if (deployment.administrator().isEmpty() && !system.spares().isEmpty()) {
+      throw keys.get("spares")
+          .orElseThrow()
+          .error(protocol.name() + " supports no admin commands, so a spare could never be added");
+    }
+    keys.get("upgrade")
+        .map(renamed::normalize)
+        .ifPresent(upgrade ->
+            upgrade.checked(
+                () -> Preparation.checkedUpgrade(protocol, system), renamed::inMessage));
+  }
+
+  @Override
+  public Tree write(SystemSection value) {
+    Protocol<?> protocol = protocols.guarded(value.protocol());
+    List<Entry> entries = new ArrayList<>();
+    entries.add(Tree.entry("protocol", Tree.text(value.protocol())));
+    entries.add(Tree.entry("nodes", new TiersCodec(protocol.tiers()).write(value.nodes())));
+    entries.add(Tree.entry("spares", Tree.number(value.spares().size())));
+    entries.add(Tree.entry("config", config(protocol, value)));
+    value
+        .upgraded()
+        .ifPresent(upgraded -> entries.add(Tree.entry("upgrade", config(protocol, upgraded))));
+    value.flaw().ifPresent(flaw -> entries.add(Tree.entry("flaw", Tree.text(flaw))));
+    value
+        .serviceTime()
+        .ifPresent(
+            time -> entries.add(Tree.entry("serviceTime", forms.distribution().write(time))));
+    return Tree.mapping(entries);
+  }
+
+  private <C extends Record> Tree config(Protocol<C> protocol, SystemSection system) {
+    return config(protocol, system.nodes()).write(Preparation.config(protocol, system.config()));
+  }
+
+  /** Returns the codec of a protocol's configuration. */
+  <C extends Record> RecordForm<C> config(Protocol<C> protocol, List<NodeId> servers) {
+    return config(NetworkDefaults.defaults(protocol, Optional.empty()), servers);
+  }
+
+  private <C extends Record> RecordForm<C> config(C defaults, List<NodeId> servers) {
+    return forms.with(new Roster(servers, List.of())).record(defaults);
+  }
+
+  private static Form<String> flaws(Protocol<?> protocol) {
+    Stream<String> ids = protocol.flaws().stream().map(Flaw::id);
+    return protocol.flaws().isEmpty()
+        ? Forms.pattern(
+            "no flaw, for " + protocol.name() + " has none to switch on", "^" + NO_FLAW + "$")
+        : EnumForm.of(Stream.concat(ids, Stream.of(NO_FLAW)).toList());
+  }
+
+  @Override
+  public ObjectNode schema(Schemas schemas) {
+    ObjectNode properties = schemas.object();
+    properties.set(
+        "protocol",
+        schemas.described("A protocol on the class path.", schemas.words(protocols.names())));
+    properties.set(
+        "nodes",
+        schemas.described(
+            "How many servers are members from the start; of each tier, where there are several.",
+            schemas.object()));
+    properties.set(
+        "spares",
+        schemas.described(
+            "How many standby servers an admin command can add as members.",
+            Forms.count(0, MAX_SPARES).schema(schemas)));
+    properties.set(
+        "config",
+        schemas.described("The settings of the protocol.", schemas.object().put("type", "object")));
+    properties.set(
+        "upgrade",
+        schemas.described(
+            "The settings of upgraded servers; the rest stays as in config.",
+            schemas.object().put("type", "object")));
+    properties.set(
+        "flaw",
+        schemas.described(
+            "A published bug that is switched on, to see it caught.",
+            schemas.object().put("type", "string")));
+    properties.set(
+        "serviceTime",
+        schemas.described(
+            "How long a server takes to serve one message; no time when left out.",
+            forms.distribution().schema(schemas)));
+    ObjectNode schema = schemas.closedObject(properties, List.of("protocol"));
+    return schema.setAll(
+        schemas.allOf(
+            protocols.names().stream()
+                .map(protocols::guarded)
+                .map(protocol -> ofProtocol(protocol, schemas))
+                .toList()));
+  }
+
+  private ObjectNode ofProtocol(Protocol<?> protocol, Schemas schemas) {
+    ObjectNode given = schemas.object();
+    given.set("protocol", schemas.words(List.of(protocol.name())));
+    ObjectNode then = schemas.object();
+    ObjectNode config = config(protocol, Roster.numbered("n", 1)).schema(schemas);
+    then.set("nodes", new TiersCodec(protocol.tiers()).schema(schemas));
+    then.set("config", config);
+    then.set("upgrade", config.deepCopy());
+    then.set("flaw", flaws(protocol).schema(schemas));
+    ObjectNode condition = schemas.object();
+    condition.set("if", schemas.object().set("properties", given));
+    condition.set("then", schemas.object().set("properties", then));
+    return condition;
+  }
+
+  /** Codec for the name of a protocol. */
+  private record NameCodec(Protocols protocols) implements Form<Protocol<?>> {
+    @Override
+    public String what() {
+      return "a protocol on the class path (" + String.join(", ", protocols.names()) + ")";
+    }
+
+    @Override
+    public Protocol<?> read(Value value) {
+      String name = Forms.TEXT.read(value);
+      return protocols
+          .find(name)
+          .<Protocol<?>>map(known -> protocols.guarded(name))
+          .orElseThrow(() ->
+              value.error(
+                  "expected "
+                      + what()
+                      + ", got '"
+                      + name
+                      + "'"
+                      + Spelling.hint(name, protocols.names())));
+    }
+
+    @Override
+    public Tree write(Protocol<?> value) {
+      return Tree.text(value.name());
+    }
+
+    @Override
+    public ObjectNode schema(Schemas schemas) {
+      return schemas.words(protocols.names());
+    }
+  }
+}

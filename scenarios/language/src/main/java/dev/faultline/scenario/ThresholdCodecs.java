@@ -1,0 +1,48 @@
+package dev.faultline.scenario;
+
+import dev.faultline.metrics.Threshold;
+import dev.faultline.metrics.Threshold.Unit;
+import dev.faultline.scenario.form.Form;
+import dev.faultline.scenario.form.Forms;
+
+/** Codecs for thresholds, one for each unit. */
+final class ThresholdCodecs {
+  /** A threshold on a duration. */
+  static final Form<Threshold> DURATION =
+      threshold(
+          Unit.DURATION,
+          "a duration with a comparison such as \"< 800ms\"",
+          "[0-9]*\\.?[0-9]+ *(ns|us|µs|ms|s|m|h)");
+
+  /** A threshold on a number. */
+  static final Form<Threshold> NUMBER =
+      threshold(Unit.NUMBER, "a number with a comparison such as \"< 9\"", "[0-9]*\\.?[0-9]+");
+
+  /** A threshold on a number or a percentage of operations. */
+  static final Form<Threshold> NUMBER_OR_SHARE =
+      Forms.text(
+          "a number or a share with a comparison such as \"<= 0\" or \"< 1%\"",
+          "^ *(<=|>=|<|>) *([0-9]+|[0-9]*\\.?[0-9]+ *%)$",
+          ThresholdCodecs::numberOrShare,
+          Threshold::toString);
+
+  private ThresholdCodecs() {}
+
+  /** Rejects 0.99 and 1.0: they are shares elsewhere, and as counts they would always pass. */
+  private static Threshold numberOrShare(String text) {
+    boolean isShare = text.strip().endsWith("%");
+    if (!isShare && text.contains(".")) {
+      throw new IllegalArgumentException(
+          "expected a whole number of operations, or a share such as '>= 99%', got '" + text + "'");
+    }
+    return Threshold.parse(text, isShare ? Unit.SHARE : Unit.NUMBER);
+  }
+
+  private static Form<Threshold> threshold(Unit unit, String what, String limit) {
+    return Forms.text(
+        what,
+        "^ *(<=|>=|<|>) *" + limit + "$",
+        text -> Threshold.parse(text, unit),
+        Threshold::toString);
+  }
+}

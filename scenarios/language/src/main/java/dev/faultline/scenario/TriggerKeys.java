@@ -1,0 +1,81 @@
+package dev.faultline.scenario;
+
+import dev.faultline.fault.Anchor;
+import dev.faultline.fault.Anchor.DiskPoint;
+import dev.faultline.fault.FaultRule.DiskReached;
+import dev.faultline.fault.FaultRule.FactReported;
+import dev.faultline.fault.FaultRule.Trigger;
+import dev.faultline.values.About;
+import dev.faultline.values.DurationRange;
+import dev.faultline.values.NodeId;
+import dev.faultline.values.Share;
+import java.time.Duration;
+import java.util.Optional;
+
+/** The YAML keys of fault triggers, under {@code on} and {@code each}. */
+final class TriggerKeys {
+  private TriggerKeys() {}
+
+  /** A trigger that fires once, when a fact is reported. */
+  record OnFact(
+      @About("The name of the fact, such as BecameLeader.") String fact,
+      @About("Only when this server or client reports it.") Optional<NodeId> node,
+      @About("The first, second, … time; from 1.") int nth,
+      @About("The delay after the fact.") Duration after) {
+    static OnFact of(Anchor.OnFact anchor) {
+      return new OnFact(anchor.fact(), anchor.node(), anchor.nth(), anchor.offset());
+    }
+
+    Anchor.OnFact anchor() {
+      return new Anchor.OnFact(fact, node, nth, after);
+    }
+  }
+
+  /** A trigger that fires once, before or after a disk sync. */
+  record OnDisk(
+      @About("Before a sync completes, or after it completed and before the server knows.")
+          DiskPoint disk,
+      @About("Only on this server.") Optional<NodeId> node,
+      @About("The first, second, … time; from 1.") int nth) {
+    static OnDisk of(Anchor.OnDisk anchor) {
+      return new OnDisk(anchor.point(), anchor.node(), anchor.nth());
+    }
+
+    Anchor.OnDisk anchor() {
+      return new Anchor.OnDisk(disk, node, nth);
+    }
+  }
+
+  /** A trigger that fires each time a fact is reported. */
+  record EachFact(
+      @About("The name of the fact, such as BecameLeader.") String fact,
+      @About("Only when this server or client reports it.") Optional<NodeId> node,
+      @About("The probability that it injects the fault.") Share chance,
+      @About("The delay after the fact; a range is drawn each time.") DurationRange after) {
+    static EachFact of(FactReported trigger, Share chance) {
+      return new EachFact(trigger.fact(), trigger.node(), chance, trigger.after());
+    }
+
+    RecurringTrigger recurringTrigger() {
+      return new RecurringTrigger(new FactReported(fact, node, after), chance);
+    }
+  }
+
+  /** A trigger that fires before or after each disk sync. */
+  record EachDisk(
+      @About("Before a sync completes, or after it completed and before the server knows.")
+          DiskPoint disk,
+      @About("Only on this server.") Optional<NodeId> node,
+      @About("The probability that it injects the fault.") Share chance) {
+    static EachDisk of(DiskReached trigger, Share chance) {
+      return new EachDisk(trigger.point(), trigger.node(), chance);
+    }
+
+    RecurringTrigger recurringTrigger() {
+      return new RecurringTrigger(new DiskReached(disk, node), chance);
+    }
+  }
+
+  /** A recurring trigger, and the probability that it injects the fault. */
+  record RecurringTrigger(Trigger trigger, Share chance) {}
+}

@@ -1,0 +1,99 @@
+package dev.faultline.scenario;
+
+import dev.faultline.scenario.form.EnumForm;
+import dev.faultline.scenario.form.Form;
+import dev.faultline.scenario.form.Forms;
+import dev.faultline.scenario.form.RecordForm;
+import dev.faultline.scenario.form.Schemas;
+import dev.faultline.scenario.form.Value;
+import dev.faultline.scenario.tree.Tree;
+import dev.faultline.service.Service;
+import dev.faultline.values.Semantics;
+import dev.faultline.workload.WorkloadSettings;
+import dev.faultline.workload.WorkloadSettings.Popularity;
+import java.time.Duration;
+import java.util.List;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Codec for the {@code workload} section. The service determines the valid operation kinds. */
+final class WorkloadCodec implements Form<WorkloadSettings> {
+  static final int MAX_CLIENTS = 10_000;
+  static final int MAX_KEYS = 1_000_000;
+  private static final int MAX_OPEN = 1_000_000;
+
+  private static final WorkloadSection.Keys KEYS = new WorkloadSection.Keys(16, Popularity.UNIFORM);
+
+  private final List<Service> services;
+  private final boolean multiplexes;
+  private final Forms forms;
+  private final Semantics semantics;
+
+  /** Creates the codec for a protocol that offers these services, the default one first. */
+  WorkloadCodec(List<Service> services, boolean multiplexes, Forms forms, Semantics semantics) {
+    this.semantics = semantics;
+    this.multiplexes = multiplexes;
+    this.services = services;
+    this.forms = forms;
+  }
+
+  /** Returns the default workload: a closed loop with this number of clients. */
+  WorkloadSettings usual(int clients) {
+    return read(new Value(Tree.mapping("clients", Tree.number(clients)), ""));
+  }
+
+  @Override
+  public String what() {
+    return "what clients do, such as { service: " + services.getFirst().name() + ", clients: 5 }";
+  }
+
+  @Override
+  public WorkloadSettings read(Value value) {
+    // The service is read first, because it determines the keys of the mix.
+    Service service =
+        value.get("service").map(names()::read).map(this::named).orElseGet(services::getFirst);
+    return record(new MixCodec(List.of(service)))
+        .orElse("service", service.name())
+        .orElse("mix", service.defaultMix(semantics))
+        .as(section -> section.settings(multiplexes, service), this::section)
+        .read(value);
+  }
+
+  @Override
+  public Tree write(WorkloadSettings value) {
+    return record(new MixCodec(List.of(named(value.service())))).write(section(value));
+  }
+
+  @Override
+  public ObjectNode schema(Schemas schemas) {
+    return record(new MixCodec(services)).leftOut("service").leftOut("mix").schema(schemas);
+  }
+
+  private WorkloadSection section(WorkloadSettings settings) {
+    return WorkloadSection.of(settings, multiplexes);
+  }
+
+  private EnumForm<String> names() {
+    return EnumForm.of(services.stream().map(Service::name).toList());
+  }
+
+  private Service named(String name) {
+    return services.stream()
+        .filter(service -> service.name().equals(name))
+        .findFirst()
+        .orElseThrow();
+  }
+
+  private RecordForm<WorkloadSection> record(MixCodec mix) {
+    return forms
+        .record(WorkloadSection.class)
+        .with("service", names())
+        .with("clients", Forms.count(1, MAX_CLIENTS))
+        .orElse("clients", 5)
+        .with("open", Forms.capacity(1, MAX_OPEN))
+        .with("keys", forms.record(KEYS).with("count", Forms.count(1, MAX_KEYS)))
+        .orElse("keys", KEYS)
+        .with("mix", mix)
+        .with("timeout", Forms.LENGTH)
+        .orElse("timeout", Duration.ofSeconds(1));
+  }
+}

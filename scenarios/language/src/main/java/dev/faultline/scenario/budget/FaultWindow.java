@@ -1,0 +1,196 @@
+package dev.faultline.scenario.budget;
+
+import dev.faultline.fault.Anchor;
+import dev.faultline.fault.Ask;
+import dev.faultline.fault.Effect;
+import dev.faultline.fault.FaultAction;
+import dev.faultline.fault.FaultRule;
+import dev.faultline.fault.Target;
+import dev.faultline.simulation.RunSettings;
+import dev.faultline.values.DurationRange;
+import dev.faultline.values.Durations;
+import dev.faultline.values.NodeId;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * An interval of virtual time in which a fault can be active.
+ *
+ * @param from the start in nanoseconds, inclusive
+ * @param to the end in nanoseconds, exclusive
+ * @param lasts the maximum duration of one injection in nanoseconds
+ * @param repeats whether the fault can be injected repeatedly in it, on different nodes
+ */
+record FaultWindow(long from, long to, long lasts, Effect effect, boolean repeats) {
+  /** The number of injections of a periodic fault that are analyzed; in practice all of them. */
+  private static final int MAX_INJECTIONS = 10_000;
+
+  /** Returns all fault windows of a run, sorted by start time. */
+  static List<FaultWindow> of(RunSettings settings, Budgets budgets) {
+    long end = settings.duration().toNanos();
+    List<FaultWindow> windows = new ArrayList<>();
+    for (FaultAction action : settings.actions()) {
+      boolean isAtTime = action.anchor() instanceof Anchor.At;
+      windows.add(
+          of(action, end)
+              .withResolvedTarget(budgets)
+              .spanningAllBatches(settings.servers(), end, isAtTime));
+    }
+    if (!settings.replayed()) {
+      settings.rules().forEach(rule -> add(rule, end, windows));
+    }
+    windows.replaceAll(window ->
+        window.withResolvedTarget(budgets).spanningAllBatches(settings.servers(), end, false));
+    List<FaultWindow> orders = windows.stream().filter(FaultWindow::isAdminCommand).toList();
+    return windows.stream()
+        .filter(window -> window.from < end)
+        .map(window -> window.untilAdminCommand(orders, end))
+        .sorted(Comparator.comparingLong(FaultWindow::from))
+        .toList();
+  }
+
+  private FaultWindow withResolvedTarget(Budgets budgets) {
+    return new FaultWindow(from, to, lasts, budgets.resolveTarget(effect), repeats);
+  }
+
+  /** Extends a rolling restart, which stops one batch at a time, to the end of its last batch. */
+  private FaultWindow spanningAllBatches(List<NodeId> servers, long end, boolean isAtTime) {
+    if (!(effect instanceof Effect.RollingRestart rolling)) {
+      return this;
+    }
+    List<List<NodeId>> batches = batches(rolling, servers);
+    long down = rolling.down().toNanos();
+    double turns = (double) (batches.size() - 1) * (double) rolling.every().toNanos();
+    long lastTurn = isAtTime ? (long) Math.min((double) to, (double) from + turns) : to;
+    long until = Math.min(end, lastTurn + down);
+    return new FaultWindow(from, until, down, anyBatch(rolling, servers), repeats);
+  }
+
+  /** Returns an effect that stops any one batch of a rolling restart. */
+  static Effect anyBatch(Effect.RollingRestart rolling, List<NodeId> servers) {
+    return rolling.each().aimedAt(new Target.RandomSets(1, batches(rolling, servers)));
+  }
+
+  private static List<List<NodeId>> batches(Effect.RollingRestart rolling, List<NodeId> servers) {
+    Target target = rolling.aim().orElseThrow();
+    return rolling.batches(target instanceof Target.Named(List<NodeId> nodes) ? nodes : servers);
+  }
+
+  /** A fault that is triggered by a fact or a disk sync can be injected at any time. */
+  private static FaultWindow of(FaultAction action, long end) {
+    long lasts = length(action.lasts(), end);
+    return switch (action.anchor()) {
+      case Anchor.At(Duration time) ->
+          new FaultWindow(
+              time.toNanos(),
+              until(time.toNanos(), action.lasts(), end),
+              lasts,
+              action.effect(),
+              false);
+      case Anchor.OnFact onFact ->
+          new FaultWindow(onFact.offset().toNanos(), end, lasts, action.effect(), false);
+      case Anchor.OnDisk onDisk -> new FaultWindow(0, end, lasts, action.effect(), false);
+    };
+  }
+
+  private static void add(FaultRule rule, long end, List<FaultWindow> windows) {
+    Optional<Duration> lasts = rule.lasts().map(DurationRange::max);
+    long stop = rule.schedule().until().map(Duration::toNanos).orElse(end);
+    long from = rule.schedule().from().toNanos();
+    long each = length(lasts, end);
+    switch (rule.schedule()) {
+      case FaultRule.Every every -> {
+        long period = every.period().toNanos();
+        for (int i = 0; i < MAX_INJECTIONS && from + i * period < Math.min(stop, end); i++) {
+          long injection = from + i * period;
+          windows.add(
+              new FaultWindow(injection, until(injection, lasts, end), each, rule.effect(), false));
+        }
+      }
+      // These injections can occur at any time, but never overlap each other.
+      case FaultRule.AtRandom random ->
+          windows.add(new FaultWindow(from, until(stop, lasts, end), each, rule.effect(), true));
+      case FaultRule.Each whenever -> {
+        DurationRange after = after(whenever.trigger());
+        long latest = stop + after.max().toNanos();
+        windows.add(
+            new FaultWindow(
+                from + after.min().toNanos(),
+                until(latest, lasts, end),
+                each,
+                rule.effect(),
+                true));
+      }
+    }
+  }
+
+  private static DurationRange after(FaultRule.Trigger trigger) {
+    return switch (trigger) {
+      case FaultRule.FactReported reported -> reported.after();
+      case FaultRule.DiskReached reached -> DurationRange.of(Duration.ZERO);
+    };
+  }
+
+  private static long until(long from, Optional<Duration> lasts, long end) {
+    return lasts.map(duration -> Math.min(end, from + duration.toNanos())).orElse(end);
+  }
+
+  /** An injection without a duration lasts for the rest of the run. */
+  private static long length(Optional<Duration> lasts, long end) {
+    return lasts.map(Duration::toNanos).orElse(end);
+  }
+
+  /** Formats the start time for messages: {@code 3 s}. */
+  String beginning() {
+    return Durations.words(Duration.ofNanos(from));
+  }
+
+  /** Returns whether the fault wipes disks. */
+  boolean isWipe() {
+    return effect instanceof Effect.Crash crash && crash.wipe();
+  }
+
+  private boolean isAdminCommand() {
+    return effect instanceof Effect.Order;
+  }
+
+  /** Returns whether the fault is an admin command that removes members. */
+  boolean isRemoval() {
+    return effect instanceof Effect.Order order && order.ask() instanceof Ask.Remove;
+  }
+
+  /** Extends a wipe until an admin command covers the wiped server, or to the end of the run. */
+  private FaultWindow untilAdminCommand(List<FaultWindow> orders, long end) {
+    if (!isWipe()) {
+      return this;
+    }
+    long ordered =
+        orders.stream()
+            .filter(other -> other.from >= from && other.names(effect.aim().orElseThrow()))
+            .mapToLong(FaultWindow::from)
+            .min()
+            .orElse(end);
+    return new FaultWindow(from, Math.max(to, ordered), lasts, effect, repeats);
+  }
+
+  /** Returns whether this is an admin command after which the wiped disks are no longer needed. */
+  private boolean names(Target lost) {
+    return effect instanceof Effect.Order order
+        && order.target() instanceof Target.Named ordered
+        && lost instanceof Target.Named wiped
+        && coversWipe(order.ask(), ordered.nodes(), wiped.nodes());
+  }
+
+  private static boolean coversWipe(Ask ask, List<NodeId> ordered, List<NodeId> wiped) {
+    return switch (ask) {
+      case Ask.Add add -> ordered.containsAll(wiped);
+      case Ask.Replace replace -> ordered.containsAll(wiped);
+      case Ask.Remove remove -> ordered.containsAll(wiped);
+      case Ask.Members members -> ordered.stream().noneMatch(wiped::contains);
+      case Ask.Transfer transfer -> false;
+    };
+  }
+}

@@ -1,0 +1,65 @@
+package dev.faultline.scenario.budget;
+
+import dev.faultline.fault.Cut;
+import dev.faultline.fault.Effect;
+import dev.faultline.fault.Target;
+import dev.faultline.values.NodeId;
+import java.util.Collection;
+import java.util.List;
+import java.util.function.Function;
+
+/**
+ * Decides whether a fault or a link can affect some servers or their messages. A target that is
+ * drawn from all servers always can.
+ *
+ * @param groups returns the servers of a named group; empty for clients
+ */
+record TargetOverlap(List<NodeId> servers, Function<String, List<NodeId>> groups) {
+  /** Returns whether an effect can affect the servers. */
+  boolean with(Effect effect) {
+    return switch (effect) {
+      case Effect.Partition partition -> with(partition);
+      case Effect.Clog(List<NodeId> from, List<NodeId> to) -> with(from, to);
+      case Effect.Noise noise -> with(noise.from(), noise.to());
+      case Effect.MessageFault fault -> with(fault.from(), fault.to());
+      default -> effect.aim().map(this::with).orElse(true);
+    };
+  }
+
+  /**
+   * Returns whether links from one set of nodes to another can involve the servers.
+   *
+   * @param from empty for all
+   * @param to empty for all
+   */
+  boolean with(List<NodeId> from, List<NodeId> to) {
+    return from.isEmpty() || to.isEmpty() || hasAny(from) || hasAny(to);
+  }
+
+  /** A partition that names at most one side affects every server. */
+  private boolean with(Effect.Partition partition) {
+    return switch (partition.cut()) {
+      case Cut.Groups groups -> hasAny(partition.named());
+      case Cut.OneWay oneWay -> hasAny(partition.named());
+      case Cut.Links links -> hasAny(partition.named());
+      case Cut.Bridge bridge -> true;
+      case Cut.Ring ring -> true;
+      case Cut.Isolate isolate -> true;
+      case Cut.Split split -> true;
+    };
+  }
+
+  private boolean with(Target target) {
+    return switch (target) {
+      case Target.Named(List<NodeId> nodes) -> hasAny(nodes);
+      case Target.RandomSets sets -> hasAny(sets.nodes());
+      case Target.Group(String group) -> hasAny(groups.apply(group));
+      case Target.RandomOf(int count, String group) -> hasAny(groups.apply(group));
+      default -> true;
+    };
+  }
+
+  private boolean hasAny(Collection<NodeId> nodes) {
+    return nodes.stream().anyMatch(servers::contains);
+  }
+}

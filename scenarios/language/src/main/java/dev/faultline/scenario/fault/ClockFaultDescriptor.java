@@ -1,0 +1,53 @@
+package dev.faultline.scenario.fault;
+
+import dev.faultline.fault.Effect;
+import dev.faultline.fault.Effect.ClockDrift;
+import dev.faultline.fault.Effect.ClockJump;
+import dev.faultline.fault.Target;
+import dev.faultline.random.Luck;
+import dev.faultline.scenario.form.Form;
+import dev.faultline.scenario.form.Forms;
+import dev.faultline.simulation.TimingAssumption;
+import dev.faultline.values.Drift;
+import java.time.Duration;
+
+/** Describes the {@code clock} fault: a change of drift, or a jump. */
+record ClockFaultDescriptor() implements Traits<Effect> {
+  @Override
+  public String about() {
+    return "Changes the speed of clocks, or moves wall clocks.";
+  }
+
+  @Override
+  public Form<Effect> form(FaultForms forms) {
+    return forms
+        .all()
+        .record(EffectKeys.Clock.class)
+        .with("target", forms.nodes())
+        .with("jump", Forms.SHIFT)
+        .as(EffectKeys.Clock::effect, EffectKeys.Clock::of);
+  }
+
+  @Override
+  public Effect draw(Pool pool, Luck luck) {
+    Target target = pool.target(luck);
+    boolean back = luck.at("back").chance(0.5);
+    if (luck.at("jump").chance(0.5)) {
+      Duration by = pool.time(0.01, 1000, luck.at("by"));
+      return new ClockJump(target, back ? by.negated() : by);
+    }
+    long drift = (long) pool.size(1e6, 8e8, luck.at("drift"));
+    Drift wanted = new Drift(back ? -drift : drift);
+    return new ClockDrift(target, pool.scene().budget().clocks().nearest(wanted));
+  }
+
+  @Override
+  public long strangeness(Effect effect) {
+    return 20;
+  }
+
+  @Override
+  public boolean isBorne(Effect effect, TimingAssumption reliedOn) {
+    return !(effect instanceof ClockJump && reliedOn.steadyClocks());
+  }
+}

@@ -1,0 +1,57 @@
+package dev.faultline.scenario.fault;
+
+import dev.faultline.fault.Effect.Crash;
+import dev.faultline.random.Luck;
+import dev.faultline.scenario.form.Form;
+import dev.faultline.simulation.Deployment;
+
+/**
+ * Describes the {@code crash} and {@code wipe} faults.
+ *
+ * @param wipe whether the disks are lost too
+ */
+record CrashDescriptor(boolean wipe) implements Traits<Crash> {
+  @Override
+  public String about() {
+    return wipe
+        ? "Stops servers, which lose their disks too; at the end they start again."
+        : "Cuts the power of servers or clients; at the end they start again.";
+  }
+
+  @Override
+  public Form<Crash> form(FaultForms forms) {
+    return forms.hit(
+        wipe ? forms.servers() : forms.nodes(), hit -> new Crash(hit, wipe), Crash::target);
+  }
+
+  @Override
+  public Crash draw(Pool pool, Luck luck) {
+    return new Crash(wipe ? pool.target(luck) : pool.anybody(luck), wipe);
+  }
+
+  @Override
+  public long strangeness(Crash effect) {
+    return wipe ? 20 : 0;
+  }
+
+  @Override
+  public boolean isPossible(Deployment<?> system, boolean upgradable) {
+    return !wipe || system.budget().wiped() > 0;
+  }
+
+  @Override
+  public boolean isFrequent() {
+    return !wipe;
+  }
+
+  /** Short crashes are favored, because an unnoticed restart exposes lost state. */
+  @Override
+  public double brief() {
+    return 0.7;
+  }
+
+  @Override
+  public boolean stops(Crash effect) {
+    return true;
+  }
+}

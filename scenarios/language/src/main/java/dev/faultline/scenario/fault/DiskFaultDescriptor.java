@@ -1,0 +1,65 @@
+package dev.faultline.scenario.fault;
+
+import dev.faultline.fault.Effect;
+import dev.faultline.fault.Effect.CorruptDisk;
+import dev.faultline.fault.Effect.FailSyncs;
+import dev.faultline.fault.Effect.FullDisk;
+import dev.faultline.fault.Effect.SlowDisk;
+import dev.faultline.fault.Target;
+import dev.faultline.random.Luck;
+import dev.faultline.scenario.form.Form;
+import dev.faultline.scenario.form.Forms;
+import dev.faultline.simulation.TimingAssumption;
+import java.time.Duration;
+
+/** Describes the {@code disk} fault: slow syncs, failing syncs, a full disk or corruption. */
+record DiskFaultDescriptor() implements Traits<Effect> {
+  @Override
+  public String about() {
+    return "Makes disks slow, failing, full or corrupt.";
+  }
+
+  @Override
+  public Form<Effect> form(FaultForms forms) {
+    return forms
+        .targeted(EffectKeys.Disk.class)
+        .with("sync", Forms.FACTOR)
+        .with("fail", Forms.TRUE)
+        .with("full", Forms.TRUE)
+        .as(EffectKeys.Disk::effect, EffectKeys.Disk::of);
+  }
+
+  @Override
+  public Effect draw(Pool pool, Luck luck) {
+    Target target = pool.target(luck);
+    if (pool.scene().budget().diskDamage() && luck.at("corrupt").chance(0.5)) {
+      return new CorruptDisk(target, pool.share(luck.at("share")));
+    }
+    return switch (luck.at("disk").whole(1, 3)) {
+      case 1 -> new SlowDisk(target, pool.factor(luck.at("factor")));
+      case 2 -> new FailSyncs(target);
+      default -> new FullDisk(target);
+    };
+  }
+
+  @Override
+  public long strangeness(Effect effect) {
+    return effect instanceof SlowDisk || effect instanceof FailSyncs ? 15 : 20;
+  }
+
+  /** A failed sync stops its node. */
+  @Override
+  public boolean stops(Effect effect) {
+    return effect instanceof FailSyncs || effect instanceof FullDisk;
+  }
+
+  @Override
+  public boolean isBorne(Effect effect, TimingAssumption reliedOn) {
+    return !(effect instanceof SlowDisk) || reliedOn.pause().isEmpty();
+  }
+
+  @Override
+  public Duration standstill(Effect effect, Duration lasts, Norm norm) {
+    return effect instanceof SlowDisk slow ? Norm.times(norm.sync(), slow.factor()) : Duration.ZERO;
+  }
+}

@@ -1,0 +1,53 @@
+package dev.faultline.scenario.fault;
+
+import dev.faultline.fault.Cut;
+import dev.faultline.fault.Effect;
+import dev.faultline.random.Luck;
+import dev.faultline.scenario.form.Form;
+import dev.faultline.simulation.Deployment;
+import dev.faultline.simulation.TimingAssumption;
+import java.time.Duration;
+
+/** Describes the {@code partition} fault. */
+record PartitionDescriptor() implements Traits<Effect.Partition> {
+  @Override
+  public String about() {
+    return "Cuts links: what would be delivered over them is lost.";
+  }
+
+  @Override
+  public Form<Effect.Partition> form(FaultForms forms) {
+    return new PartitionCodec(forms.all()).as(Effect.Partition::new, Effect.Partition::cut);
+  }
+
+  @Override
+  public Effect.Partition draw(Pool pool, Luck luck) {
+    return new Effect.Partition(Cuts.any(pool, luck));
+  }
+
+  @Override
+  public long strangeness(Effect.Partition effect) {
+    return effect.cut() instanceof Cut.Isolate ? 4 : 6;
+  }
+
+  @Override
+  public boolean isPossible(Deployment<?> system, boolean upgradable) {
+    TimingAssumption reliedOn = system.budget().timing();
+    return !reliedOn.connected() && reliedOn.delay().isEmpty();
+  }
+
+  @Override
+  public boolean isFrequent() {
+    return true;
+  }
+
+  @Override
+  public boolean isBorne(Effect.Partition effect, TimingAssumption reliedOn) {
+    return !reliedOn.connected() && reliedOn.delay().isEmpty();
+  }
+
+  @Override
+  public Duration travel(Effect.Partition effect, Duration lasts, Norm norm) {
+    return Norm.NEVER;
+  }
+}

@@ -1,0 +1,82 @@
+package dev.faultline.scenario.fault;
+
+import dev.faultline.fault.Target;
+import dev.faultline.network.Placement.Site;
+import dev.faultline.scenario.form.Form;
+import dev.faultline.scenario.form.Forms;
+import dev.faultline.scenario.form.Keys;
+import dev.faultline.scenario.form.RecordForm;
+import dev.faultline.scenario.form.Schemas;
+import dev.faultline.scenario.form.Value;
+import dev.faultline.scenario.tree.Tree;
+import dev.faultline.values.About;
+import dev.faultline.values.NodeId;
+import java.util.ArrayList;
+import java.util.List;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * Codec for random targets by location: a whole zone, {@code { random: 1, of: zones }}; one of the
+ * listed sites, {@code of: [eu-a, eu-b]}; or servers of one site, {@code of: eu-a}.
+ */
+record RandomNodeSetsCodec(Forms forms, List<Site> sites) implements Form<Target.RandomSets> {
+  private record Drawn(
+      @About("How many of the sets in which somebody is up, drawn.") int random,
+      @About("Sets of nodes that fail together.") List<List<NodeId>> of) {}
+
+  /** Returns whether a mapping draws by location rather than from a server group. */
+  boolean fits(Value value) {
+    return value
+        .get("of")
+        .filter(of -> of.tree() instanceof Tree.Sequence || !named(of).isEmpty())
+        .isPresent();
+  }
+
+  /** Returns the node sets for the name of a domain level or a site; empty for any other value. */
+  private List<List<NodeId>> named(Value of) {
+    String word = of.tree() instanceof Tree.Scalar scalar ? scalar.text() : "";
+    List<List<NodeId>> sets = new ArrayList<>();
+    for (Site site : sites) {
+      if (site.name().equals(word)) {
+        site.servers().forEach(server -> sets.add(List.of(server)));
+      } else if (site.extent().plural().equals(word) && !site.servers().isEmpty()) {
+        sets.add(site.servers());
+      }
+    }
+    return sets;
+  }
+
+  @Override
+  public String what() {
+    return listed().what();
+  }
+
+  @Override
+  public Target.RandomSets read(Value value) {
+    Keys keys = listed().keys(value);
+    Value of = keys.get("of").orElseThrow();
+    List<List<NodeId>> sets =
+        of.tree() instanceof Tree.Sequence ? new NodeSetsCodec(forms).read(of) : named(of);
+    if (sets.isEmpty()) {
+      throw of.expected("at least one group of nodes");
+    }
+    return new Target.RandomSets(keys.require("random", Forms.count(1, sets.size())), sets);
+  }
+
+  @Override
+  public Tree write(Target.RandomSets target) {
+    return listed().write(new Drawn(target.count(), target.sets()));
+  }
+
+  @Override
+  public ObjectNode schema(Schemas schemas) {
+    return listed().schema(schemas);
+  }
+
+  private RecordForm<Drawn> listed() {
+    return forms
+        .record(Drawn.class)
+        .with("random", Forms.count(1, Integer.MAX_VALUE))
+        .with("of", new NodeSetsCodec(forms));
+  }
+}

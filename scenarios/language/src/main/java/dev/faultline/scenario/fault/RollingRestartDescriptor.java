@@ -1,0 +1,101 @@
+package dev.faultline.scenario.fault;
+
+import dev.faultline.fault.Effect;
+import dev.faultline.fault.Effect.RollingRestart;
+import dev.faultline.fault.Target;
+import dev.faultline.random.Luck;
+import dev.faultline.scenario.form.EnumForm;
+import dev.faultline.scenario.form.Form;
+import dev.faultline.scenario.form.Forms;
+import dev.faultline.values.About;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/** Describes the {@code rollingRestart} fault. */
+record RollingRestartDescriptor() implements Traits<RollingRestart> {
+  private static final List<String> STOP_MODES = List.of("stop", "kill", "crash");
+
+  /** The keys of {@code rollingRestart}. */
+  record RestartKeys(
+      @About("The servers that restart, in their order.") Target target,
+      @About("From when a server is told to stop until it starts again.") Duration down,
+      @About("From one turn to the next; at least down.") Duration every,
+      @About("How many servers restart in a turn.") int batch,
+      @About("How their processes end.") String by,
+      @About("With stop: a server that has not exited after so long is killed.")
+          Optional<Duration> grace) {
+    RestartKeys {
+      if (grace.isPresent() && !by.equals("stop")) {
+        throw new IllegalArgumentException("grace goes with by: stop, got by: " + by);
+      }
+    }
+
+    static RestartKeys of(RollingRestart effect) {
+      Effect each = effect.each();
+      Optional<Duration> grace =
+          each instanceof Effect.Stop stop ? Optional.of(stop.grace()) : Optional.empty();
+      return new RestartKeys(
+          each.aim().orElseThrow(),
+          effect.down(),
+          effect.every(),
+          effect.batch(),
+          each.kind(),
+          grace.filter(given -> !given.equals(Effect.Stop.USUAL_GRACE)));
+    }
+
+    RollingRestart effect() {
+      Effect each =
+          switch (by) {
+            case "kill" -> new Effect.Kill(target);
+            case "crash" -> new Effect.Crash(target, false);
+            default -> new Effect.Stop(target, grace.orElse(Effect.Stop.USUAL_GRACE));
+          };
+      return new RollingRestart(each, down, every, batch);
+    }
+  }
+
+  @Override
+  public String about() {
+    return "Restarts servers one after the other.";
+  }
+
+  @Override
+  public Form<RollingRestart> form(FaultForms forms) {
+    return forms
+        .targeted(RestartKeys.class)
+        .with("down", Forms.LENGTH)
+        .with("every", Forms.LENGTH)
+        .with("batch", Forms.count(1, Integer.MAX_VALUE))
+        .orElse("batch", 1)
+        .with("by", EnumForm.of(STOP_MODES))
+        .orElse("by", "stop")
+        .with("grace", Forms.LENGTH)
+        .as(RestartKeys::effect, RestartKeys::of);
+  }
+
+  @Override
+  public RollingRestart draw(Pool pool, Luck luck) {
+    Duration down = pool.time(0.01, 1, luck.at("down"));
+    Duration every = down.multipliedBy(luck.at("every").whole(1, 3));
+    return new RestartKeys(
+            new Target.All(), down, every, 1, luck.at("by").pick(STOP_MODES), Optional.empty())
+        .effect();
+  }
+
+  @Override
+  public long strangeness(RollingRestart effect) {
+    return 20;
+  }
+
+  /** It is never brief, because it would then end after its first batch. */
+  @Override
+  public double brief() {
+    return 0;
+  }
+
+  @Override
+  public boolean stops(RollingRestart effect) {
+    return true;
+  }
+}

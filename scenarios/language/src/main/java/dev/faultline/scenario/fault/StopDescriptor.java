@@ -1,0 +1,48 @@
+package dev.faultline.scenario.fault;
+
+import dev.faultline.fault.Effect.Stop;
+import dev.faultline.random.Luck;
+import dev.faultline.scenario.form.Form;
+import dev.faultline.scenario.form.Forms;
+import java.util.stream.Stream;
+
+/** Describes the {@code stop} fault, a graceful shutdown. */
+record StopDescriptor() implements Traits<Stop> {
+  @Override
+  public String about() {
+    return "Asks processes to exit, and kills them after a grace period; at the end they start again.";
+  }
+
+  @Override
+  public Form<Stop> form(FaultForms forms) {
+    return forms
+        .all()
+        .record(EffectKeys.Stop.class)
+        .with("target", forms.nodes())
+        .with("grace", Forms.LENGTH)
+        .orElse("grace", Stop.USUAL_GRACE)
+        .as(
+            keys -> new Stop(keys.target(), keys.grace()),
+            stop -> new EffectKeys.Stop(stop.target(), stop.grace()));
+  }
+
+  @Override
+  public Stop draw(Pool pool, Luck luck) {
+    return new Stop(pool.anybody(luck), pool.time(0.01, 3, luck.at("grace")));
+  }
+
+  @Override
+  public long strangeness(Stop effect) {
+    return effect.grace().equals(Stop.USUAL_GRACE) ? 3 : 4;
+  }
+
+  @Override
+  public Stream<Stop> milder(Stop effect) {
+    return Stream.of(new Stop(effect.target(), Stop.USUAL_GRACE));
+  }
+
+  @Override
+  public boolean stops(Stop effect) {
+    return true;
+  }
+}

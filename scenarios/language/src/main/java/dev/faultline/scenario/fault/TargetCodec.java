@@ -1,0 +1,207 @@
+package dev.faultline.scenario.fault;
+
+import dev.faultline.fault.Target;
+import dev.faultline.fault.Target.All;
+import dev.faultline.fault.Target.Follower;
+import dev.faultline.fault.Target.Group;
+import dev.faultline.fault.Target.Leader;
+import dev.faultline.fault.Target.Majority;
+import dev.faultline.fault.Target.Minority;
+import dev.faultline.fault.Target.Named;
+import dev.faultline.fault.Target.RandomNodes;
+import dev.faultline.fault.Target.RandomOf;
+import dev.faultline.fault.Target.Reporter;
+import dev.faultline.fault.Target.Spare;
+import dev.faultline.network.Placement;
+import dev.faultline.scenario.form.EnumForm;
+import dev.faultline.scenario.form.Form;
+import dev.faultline.scenario.form.Forms;
+import dev.faultline.scenario.form.RecordForm;
+import dev.faultline.scenario.form.Roster;
+import dev.faultline.scenario.form.Schemas;
+import dev.faultline.scenario.form.Value;
+import dev.faultline.scenario.tree.Spelling;
+import dev.faultline.scenario.tree.Tree;
+import dev.faultline.scenario.tree.Tree.Mapping;
+import dev.faultline.scenario.tree.Tree.Scalar;
+import dev.faultline.scenario.tree.Tree.Sequence;
+import dev.faultline.values.About;
+import dev.faultline.values.NodeId;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.stream.Stream;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * Codec for a fault's target: {@code n3}, {@code [n1, n2]}, {@code leader}, {@code { random: 2 }},
+ * a group name, or {@code { random: 1, of: participants }}. A region, a zone or a rack means its
+ * servers.
+ *
+ * @param schema the name of its schema definition
+ */
+record TargetCodec(Forms forms, List<Placement.Site> sites, String schema) implements Form<Target> {
+  /** Returns the codec that accepts only servers. */
+  static TargetCodec servers(Forms forms) {
+    Roster all = forms.roster();
+    return new TargetCodec(
+        forms.with(new Roster(all.servers(), List.of(), all.groups())),
+        all.sites(),
+        "ServerTarget");
+  }
+
+  /** Returns the codec that accepts servers and clients. */
+  static TargetCodec nodes(Forms forms) {
+    Roster all = forms.roster();
+    return new TargetCodec(
+        forms.with(new Roster(all.servers(), all.clients(), all.groups())), all.sites(), "Target");
+  }
+
+  /** The keys of a target that is drawn at random from the running nodes. */
+  private record Drawn(
+      @About("How many that are up, drawn.") int random,
+      @About("The group that they are drawn from; all members when left out.")
+          Optional<String> of) {
+    static Drawn of(Target target) {
+      return switch (target) {
+        case RandomOf(int count, String group) -> new Drawn(count, Optional.of(group));
+        case RandomNodes(int count) -> new Drawn(count, Optional.empty());
+        default -> throw new IllegalArgumentException("nothing is drawn: " + target);
+      };
+    }
+
+    Target target() {
+      return of.<Target>map(group -> new RandomOf(random, group))
+          .orElseGet(() -> new RandomNodes(random));
+    }
+  }
+
+  @Override
+  public String what() {
+    return forms.nodeRange().what() + ", a list of some, " + roles().what() + ", or { random: 2 }";
+  }
+
+  @Override
+  public Target read(Value value) {
+    return switch (value.tree()) {
+      case Scalar scalar -> word(value, scalar.text());
+      case Sequence sequence -> new Named(NodeLists.distinct(value, this, forms.nodeRange()));
+      case Mapping mapping when sets().fits(value) -> sets().read(value);
+      case Mapping mapping -> drawn(most(value)).read(value).target();
+    };
+  }
+
+  private Target word(Value value, String word) {
+    Roster roster = forms.roster();
+    if (roles().words().containsKey(word)) {
+      return roles().read(value);
+    }
+    for (Placement.Site site : sites) {
+      if (site.name().equals(word)) {
+        if (site.servers().isEmpty()) {
+          throw value.error("there is no server in " + word);
+        }
+        return new Named(site.servers());
+      }
+    }
+    if (roster.groupsAndClients().containsKey(word)) {
+      return new Group(word);
+    }
+    boolean known =
+        Stream.concat(roster.servers().stream(), roster.clients().stream())
+            .anyMatch(node -> node.name().equals(word));
+    if (known || word.contains("..")) {
+      return new Named(forms.nodes().read(value));
+    }
+    List<String> words =
+        Stream.concat(
+                roles().words().keySet().stream(), roster.groupsAndClients().keySet().stream())
+            .toList();
+    throw value.error(
+        "expected " + what() + ", got " + value.tree().description() + Spelling.hint(word, words));
+  }
+
+  /** Returns whether a target names whole regions, zones or racks. */
+  boolean namesSites(Value value) {
+    return switch (value.tree()) {
+      case Scalar word -> sites.stream().anyMatch(site -> site.name().equals(word.text()));
+      case Sequence sequence -> value.items(this).stream().anyMatch(this::namesSites);
+      case Mapping mapping -> value.get("of").filter(this::drawsFromSites).isPresent();
+    };
+  }
+
+  private boolean drawsFromSites(Value of) {
+    return of.tree() instanceof Scalar word
+        ? sites.stream().anyMatch(site -> site.extent().plural().equals(word.text()))
+        : namesSites(of);
+  }
+
+  private Form<String> groupOrLevel() {
+    Stream<String> levels = sites.stream().map(site -> site.extent().plural()).distinct();
+    return EnumForm.of(
+        Stream.concat(levels, forms.roster().groupsAndClients().keySet().stream()).toList());
+  }
+
+  /** Returns the number of nodes that the target can be drawn from. */
+  private int most(Value value) {
+    Roster roster = forms.roster();
+    return drawn(1)
+        .keys(value)
+        .read("of", sites.isEmpty() ? forms.group() : groupOrLevel())
+        .flatMap(group -> Optional.ofNullable(roster.groupsAndClients().get(group)))
+        .orElse(roster.servers())
+        .size();
+  }
+
+  @Override
+  public Tree write(Target value) {
+    return switch (value) {
+      case Named(List<NodeId> nodes) -> forms.nodes().write(nodes);
+      case RandomNodes drawn -> drawn(1).write(Drawn.of(drawn));
+      case RandomOf drawn -> drawn(1).write(Drawn.of(drawn));
+      case Target.RandomSets drawn -> sets().write(drawn);
+      case Group(String name) -> Tree.text(name);
+      case Leader leader -> roles().write(leader);
+      case Follower follower -> roles().write(follower);
+      case Majority majority -> roles().write(majority);
+      case Minority minority -> roles().write(minority);
+      case All all -> roles().write(all);
+      case Reporter reporter -> roles().write(reporter);
+      case Spare spare -> roles().write(spare);
+    };
+  }
+
+  @Override
+  public ObjectNode schema(Schemas schemas) {
+    return schemas.named(
+        schema,
+        () ->
+            schemas.anyOf(
+                List.of(
+                    forms.nodes().schema(schemas),
+                    roles().schema(schemas),
+                    drawn(Integer.MAX_VALUE).schema(schemas),
+                    sets().schema(schemas))));
+  }
+
+  private RandomNodeSetsCodec sets() {
+    return new RandomNodeSetsCodec(forms, sites);
+  }
+
+  private static EnumForm<Target> roles() {
+    SequencedMap<String, Target> words = new LinkedHashMap<>();
+    words.put("leader", new Leader());
+    words.put("follower", new Follower());
+    words.put("majority", new Majority());
+    words.put("minority", new Minority());
+    words.put("all", new All());
+    words.put("reporter", new Reporter());
+    words.put("spare", new Spare());
+    return new EnumForm<>(words);
+  }
+
+  private RecordForm<Drawn> drawn(int most) {
+    return forms.record(Drawn.class).with("random", Forms.count(1, most)).with("of", forms.group());
+  }
+}

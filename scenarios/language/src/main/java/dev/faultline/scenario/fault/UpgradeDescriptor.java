@@ -1,0 +1,49 @@
+package dev.faultline.scenario.fault;
+
+import dev.faultline.fault.Effect.Upgrade;
+import dev.faultline.random.Luck;
+import dev.faultline.scenario.form.Form;
+import dev.faultline.simulation.Deployment;
+
+/** Describes the {@code upgrade} fault. */
+record UpgradeDescriptor() implements Traits<Upgrade> {
+  @Override
+  public String about() {
+    return "Stops servers; at the end they start again with the settings of system.upgrade.";
+  }
+
+  @Override
+  public Form<Upgrade> form(FaultForms forms) {
+    return forms.hit(forms.servers(), Upgrade::new, Upgrade::target);
+  }
+
+  @Override
+  public Upgrade draw(Pool pool, Luck luck) {
+    return new Upgrade(pool.one(luck));
+  }
+
+  @Override
+  public long strangeness(Upgrade effect) {
+    return 6;
+  }
+
+  @Override
+  public boolean isPossible(Deployment<?> system, boolean upgradable) {
+    return upgradable;
+  }
+
+  @Override
+  public String whyNever(String protocol) {
+    return "system.upgrade does not say what servers are upgraded to";
+  }
+
+  @Override
+  public boolean isFrequent() {
+    return true;
+  }
+
+  @Override
+  public boolean stops(Upgrade effect) {
+    return true;
+  }
+}

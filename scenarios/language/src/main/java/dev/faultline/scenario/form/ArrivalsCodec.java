@@ -1,0 +1,111 @@
+package dev.faultline.scenario.form;
+
+import dev.faultline.scenario.tree.Tree;
+import dev.faultline.values.Rate;
+import dev.faultline.workload.Arrivals;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.SequencedMap;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Codec for arrivals. Times from a file are written as a list, so output is self-contained. */
+final class ArrivalsCodec implements Form<Arrivals> {
+  private static final Form<Double> RATE_OR_NONE =
+      Forms.text(
+          "a rate such as 200/s or 0/s",
+          Forms.A_RATE,
+          text -> text.matches("0(\\.0*)? */ *(s|m|min|h)") ? 0 : Rate.parse(text).perSecond(),
+          rate -> rate == 0 ? "0/s" : new Rate(rate).toString());
+
+  private final Path folder;
+  private final Form<Arrivals> variants;
+
+  private ArrivalsCodec(Path folder, Form<Arrivals> variants) {
+    this.folder = folder;
+    this.variants = variants;
+  }
+
+  static Form<Arrivals> of(Path folder, Forms forms) {
+    SequencedMap<String, Arrivals> words = new LinkedHashMap<>();
+    words.put("poisson", new Arrivals.Poisson());
+    words.put("constant", new Arrivals.Constant());
+    Form<Arrivals.Point> point = forms.record(Arrivals.Point.class).with("rate", RATE_OR_NONE);
+    Form<Arrivals> variants =
+        new VariantCodec<>(
+            "Arrivals",
+            new EnumForm<>(words),
+            OneOfForm.<Arrivals>of("a mapping of one key")
+                .or(
+                    "bursts",
+                    "At random for a while, then none; the rate is the mean over both.",
+                    Arrivals.Bursts.class,
+                    forms.record(Arrivals.Bursts.class))
+                .or(
+                    "curve",
+                    "At random, at a rate that goes straight from point to point.",
+                    Arrivals.Curve.class,
+                    Forms.list(point, "a list of points such as { at: 10s, rate: 200/s }")
+                        .as(Arrivals.Curve::new, Arrivals.Curve::points))
+                .or(
+                    "times",
+                    "At these times after the start, in ascending order.",
+                    Arrivals.Times.class,
+                    Forms.list(Forms.DURATION, "a list of times")
+                        .as(Arrivals.Times::new, Arrivals.Times::times))
+                .or(
+                    "file",
+                    "The same from a table or a log beside the scenario.",
+                    arrivals -> false,
+                    new FileCodec(folder)));
+    return new ArrivalsCodec(folder, variants);
+  }
+
+  @Override
+  public String what() {
+    return variants.what();
+  }
+
+  /** {@code file} is the only variant that can have sibling keys. */
+  @Override
+  public Arrivals read(Value value) {
+    if (value.get("file").isEmpty()) {
+      return variants.read(value);
+    }
+    return new FileCodec(folder).read(Keys.of(value, FileOptions.OF_COLUMN, this).mapping());
+  }
+
+  @Override
+  public Tree write(Arrivals value) {
+    return variants.write(value);
+  }
+
+  @Override
+  public ObjectNode schema(Schemas schemas) {
+    return schemas.anyOf(
+        List.of(variants.schema(schemas), FileOptions.schema(FileOptions.OF_COLUMN, schemas)));
+  }
+
+  private record FileCodec(Path folder) implements Form<Arrivals> {
+    @Override
+    public String what() {
+      return "the name of a file";
+    }
+
+    @Override
+    public Arrivals read(Value file) {
+      return new Arrivals.Times(
+          TimesFile.read(new FileOptions(folder, file), TimeColumnKind.ARRIVALS));
+    }
+
+    @Override
+    public Tree write(Arrivals value) {
+      throw new IllegalStateException("times are written as a list");
+    }
+
+    @Override
+    public ObjectNode schema(Schemas schemas) {
+      return Forms.TEXT.schema(schemas);
+    }
+  }
+}

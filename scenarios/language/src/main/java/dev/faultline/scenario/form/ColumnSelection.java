@@ -1,0 +1,119 @@
+package dev.faultline.scenario.form;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+
+/**
+ * Selects the cells of a table that hold the times: by the scenario's options, else by the known
+ * format of the exporting tool, else by the headings.
+ *
+ * @param dateColumn has the date, where {@code column} has the time of day alone
+ * @param unit of plain numbers
+ * @param alternatives other columns whose headings would also fit
+ */
+record ColumnSelection(
+    Columns columns,
+    int column,
+    OptionalInt dateColumn,
+    Optional<Unit> unit,
+    RowFilter filter,
+    Optional<String> tool,
+    List<Integer> alternatives) {
+
+  /**
+   * Selects the column, its unit and the rows.
+   *
+   * @throws IllegalArgumentException when no column fits
+   */
+  static ColumnSelection of(Table table, FileOptions options, TimeColumnKind quantity) {
+    Columns columns = Columns.of(table);
+    Optional<LoadToolExport> export = LoadToolExport.of(columns, quantity);
+    List<Integer> candidates =
+        options
+            .column()
+            .map(columns::named)
+            .or(() -> export.map(known -> columns.find(known.column()).orElseThrow()))
+            .map(List::of)
+            .orElseGet(() -> byHeading(columns, quantity));
+    int column = candidates.getFirst();
+    OptionalInt date = dateColumn(table, columns, column);
+    Optional<Unit> unit =
+        options
+            .unit()
+            .or(() ->
+                columns.headings().stream()
+                    .skip(column)
+                    .findFirst()
+                    .flatMap(heading -> unitOf(heading, table)))
+            .or(() -> export.flatMap(LoadToolExport::unit));
+    return new ColumnSelection(
+        columns,
+        column,
+        date,
+        unit,
+        filter(table, columns, options, export.flatMap(LoadToolExport::metric)),
+        table instanceof AccessLog ? Optional.of("access log") : export.map(LoadToolExport::tool),
+        candidates.stream().skip(1).filter(other -> other != date.orElse(-1)).toList());
+  }
+
+  /** In spite of its name, nginx's {@code $msec} is in seconds. */
+  private static Optional<Unit> unitOf(String heading, Table table) {
+    return table instanceof AccessLog && heading.equals("msec")
+        ? Optional.empty()
+        : Unit.ofHeading(heading);
+  }
+
+  private static List<Integer> byHeading(Columns columns, TimeColumnKind quantity) {
+    List<Integer> candidates =
+        columns.count() == 1 ? List.of(0) : quantity.candidates(columns.headings());
+    if (candidates.isEmpty()) {
+      throw new IllegalArgumentException(
+          "expected one column, or a heading with "
+              + quantity.examples()
+              + " in it; put column beside file, with "
+              + columns.all());
+    }
+    return candidates;
+  }
+
+  private static OptionalInt dateColumn(Table table, Columns columns, int column) {
+    boolean timeOfDay =
+        table.sample().stream().anyMatch(row -> row.cell(column).matches("[0-9]{1,2}:.*"));
+    return timeOfDay ? columns.find("date") : OptionalInt.empty();
+  }
+
+  private static RowFilter filter(
+      Table table, Columns columns, FileOptions options, Optional<String> metric) {
+    RowFilter filter = new RowFilter();
+    options
+        .where()
+        .forEach((name, wanted) -> {
+          int column = columns.named(name);
+          filter.require(column, columns.name(column), wanted);
+        });
+    if (metric.isPresent()) {
+      int column = columns.find(LoadToolExport.METRIC).orElseThrow();
+      // An export that was already cut down to one metric is taken as it is.
+      boolean several = table.sample().stream().map(row -> row.cell(column)).distinct().count() > 1;
+      if (several && !filter.looksAt(column)) {
+        filter.require(column, columns.name(column), List.of(metric.get()));
+      }
+    }
+    return filter;
+  }
+
+  /** Returns the unparsed time of a row. */
+  String cell(Row row) {
+    return dateColumn.isPresent()
+        ? row.cell(dateColumn.getAsInt()) + " " + row.cell(column)
+        : row.cell(column);
+  }
+
+  /** Returns the name of the selected column for messages. */
+  String columnName() {
+    return dateColumn.isPresent()
+        ? "columns " + columns.name(dateColumn.getAsInt()) + " and " + columns.name(column)
+        : "column " + columns.name(column);
+  }
+}

@@ -1,0 +1,47 @@
+package dev.faultline.scenario.form;
+
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The column in which a load-testing tool's CSV export has a quantity.
+ *
+ * @param unit the unit of plain numbers; empty for timestamps, whose magnitude reveals it
+ * @param metric selects the rows to use, if there is a row for each metric of a request
+ */
+record LoadToolExport(String tool, String column, Optional<Unit> unit, Optional<String> metric) {
+  /** The column of k6 that names the metric. */
+  static final String METRIC = "metric_name";
+
+  /** Recognizes the exports of k6, JMeter and hey by their columns. */
+  static Optional<LoadToolExport> of(Columns columns, TimeColumnKind quantity) {
+    boolean arrivals = quantity == TimeColumnKind.ARRIVALS;
+    if (has(columns, METRIC, "timestamp", "metric_value")) {
+      return Optional.of(
+          arrivals
+              ? new LoadToolExport(
+                  "k6, which records when requests end",
+                  "timestamp",
+                  Optional.empty(),
+                  Optional.of("http_reqs"))
+              : new LoadToolExport(
+                  "k6", "metric_value", Optional.of(Unit.MS), Optional.of("http_req_duration")));
+    }
+    if (has(columns, "timeStamp", "elapsed", "label")) {
+      return Optional.of(
+          arrivals
+              ? new LoadToolExport("JMeter", "timeStamp", Optional.empty(), Optional.empty())
+              : new LoadToolExport("JMeter", "elapsed", Optional.of(Unit.MS), Optional.empty()));
+    }
+    if (has(columns, "response-time", "DNS+dialup", "offset")) {
+      return Optional.of(
+          new LoadToolExport(
+              "hey", arrivals ? "offset" : "response-time", Optional.of(Unit.S), Optional.empty()));
+    }
+    return Optional.empty();
+  }
+
+  private static boolean has(Columns columns, String... names) {
+    return Stream.of(names).allMatch(name -> columns.find(name).isPresent());
+  }
+}

@@ -1,0 +1,45 @@
+package dev.faultline.scenario.form;
+
+import dev.faultline.scenario.tree.Tree;
+import dev.faultline.scenario.tree.Tree.Kind;
+import dev.faultline.values.NodeId;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Codec for the name of one of the given servers and clients. */
+record NodeCodec(List<NodeId> servers, List<NodeId> clients) implements Form<NodeId> {
+  @Override
+  public String what() {
+    String kind = clients.isEmpty() ? "a server" : servers.isEmpty() ? "a client" : "a node";
+    return kind + " (" + Roster.span(servers, clients) + ")";
+  }
+
+  @Override
+  public NodeId read(Value value) {
+    return find(value.scalar(this, Kind.TEXT)).orElseThrow(() -> value.expected(what()));
+  }
+
+  /** Returns the node with this name, if there is one. */
+  Optional<NodeId> find(String name) {
+    return Stream.concat(servers.stream(), clients.stream())
+        .filter(node -> node.name().equals(name))
+        .findFirst();
+  }
+
+  @Override
+  public Tree write(NodeId value) {
+    return Tree.text(value.name());
+  }
+
+  @Override
+  public ObjectNode schema(Schemas schemas) {
+    return schemas.text("^" + letters() + "[1-9][0-9]*$");
+  }
+
+  /** Returns the regex character class for the first letter of these nodes' names. */
+  String letters() {
+    return "[" + (servers.isEmpty() ? "" : "abd-z") + (clients.isEmpty() ? "" : "c") + "]";
+  }
+}

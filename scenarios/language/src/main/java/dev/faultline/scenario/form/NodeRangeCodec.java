@@ -1,0 +1,73 @@
+package dev.faultline.scenario.form;
+
+import dev.faultline.fault.Target;
+import dev.faultline.scenario.tree.Spelling;
+import dev.faultline.scenario.tree.Tree;
+import dev.faultline.scenario.tree.Tree.Kind;
+import dev.faultline.values.NodeId;
+import java.util.List;
+import java.util.SequencedMap;
+import java.util.stream.Stream;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Codec for an entry of a node list: a name, a range such as {@code c1..c30}, or a group. */
+record NodeRangeCodec(NodeCodec node, SequencedMap<String, List<NodeId>> groups)
+    implements Form<List<NodeId>> {
+  static final String TO = "..";
+
+  @Override
+  public String what() {
+    return groups.isEmpty()
+        ? node.what()
+        : node.what() + " or a group (" + Words.either(groups.keySet()) + ")";
+  }
+
+  @Override
+  public List<NodeId> read(Value value) {
+    String text = value.scalar(this, Kind.TEXT);
+    int middle = text.indexOf(TO);
+    if (groups.containsKey(text)) {
+      return groups.get(text);
+    }
+    if (middle < 0) {
+      return List.of(
+          node.find(text)
+              .orElseThrow(() ->
+                  value.error(
+                      "expected "
+                          + what()
+                          + ", got "
+                          + value.tree().description()
+                          + Spelling.hint(text, groups.keySet()))));
+    }
+    String first = text.substring(0, middle);
+    String last = text.substring(middle + TO.length());
+    return Stream.of(node.servers(), node.clients())
+        .flatMap(nodes -> Roster.tiers(nodes).stream())
+        .map(nodes -> between(nodes, first, last))
+        .filter(nodes -> !nodes.isEmpty())
+        .findFirst()
+        .orElseThrow(
+            () -> value.expected("a range within " + Roster.span(node.servers(), node.clients())));
+  }
+
+  /** Returns the inclusive range; empty if an end is unknown or the ends are reversed. */
+  private static List<NodeId> between(List<NodeId> nodes, String first, String last) {
+    List<String> names = nodes.stream().map(NodeId::name).toList();
+    int from = names.indexOf(first);
+    int to = names.indexOf(last);
+    return from < 0 || to < from ? List.of() : nodes.subList(from, to + 1);
+  }
+
+  /** Writes single nodes only, so that a recording names exactly the nodes that were affected. */
+  @Override
+  public Tree write(List<NodeId> value) {
+    return node.write(value.getFirst());
+  }
+
+  @Override
+  public ObjectNode schema(Schemas schemas) {
+    String one = node.letters() + "[1-9][0-9]*";
+    return schemas.text("^(" + one + "([.][.]" + one + ")?|" + Target.Group.NAME + ")$");
+  }
+}

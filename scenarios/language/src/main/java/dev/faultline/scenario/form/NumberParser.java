@@ -1,0 +1,170 @@
+package dev.faultline.scenario.form;
+
+import java.math.BigDecimal;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Parses the numbers of one file, each with or without a unit. {@code 1,230} is ambiguous, so the
+ * cells are first {@linkplain #scan scanned} for one that reveals the decimal separator.
+ */
+final class NumberParser {
+  /** The decimal separator. */
+  enum Mark {
+    POINT,
+    COMMA
+  }
+
+  /** A number, and the unit that was written with it. */
+  record Amount(BigDecimal number, Optional<Unit> unit) {}
+
+  private static final String ADVICE =
+      "name the decimal mark: { file: …, decimal: point }, or comma";
+  private static final Pattern AMOUNT =
+      Pattern.compile("\\+?([0-9.,'’ ]{0,39}[0-9])([eE][+-]?[0-9]{1,3})? *(\\p{L}*)");
+  private static final Pattern AMBIGUOUS = Pattern.compile("[1-9][0-9]{0,2}[.,][0-9]{3}");
+  private static final Pattern WITH_POINT =
+      Pattern.compile("([0-9]*+|[1-9][0-9]{0,2}([,'’ ][0-9]{3})++)(\\.[0-9]+)?");
+  private static final Pattern WITH_COMMA =
+      Pattern.compile("([0-9]*+|[1-9][0-9]{0,2}([.'’ ][0-9]{3})++)(,[0-9]+)?");
+
+  private final boolean stated;
+  private final boolean semicolons;
+  private final Map<String, Optional<Unit>> units = new HashMap<>();
+  private Optional<Mark> mark;
+  private Optional<String> ambiguity = Optional.empty();
+
+  /**
+   * @param stated the decimal separator that the scenario specifies
+   * @param separator the cell separator; locales with a decimal comma use semicolons
+   */
+  NumberParser(Optional<Mark> stated, char separator) {
+    this.stated = stated.isPresent();
+    this.semicolons = separator == ';';
+    this.mark = stated;
+  }
+
+  /** Scans a cell, and returns whether the decimal separator is still unknown. */
+  boolean scan(String cell) {
+    if (mark.isEmpty() && (cell.contains(",") || cell.contains("."))) {
+      Matcher amount = AMOUNT.matcher(cell);
+      if (amount.matches()) {
+        boolean point = WITH_POINT.matcher(amount.group(1)).matches();
+        if (point != WITH_COMMA.matcher(amount.group(1)).matches()) {
+          mark = Optional.of(point ? Mark.POINT : Mark.COMMA);
+        }
+      }
+    }
+    return mark.isEmpty();
+  }
+
+  /**
+   * Reads a cell; empty when it holds no number, or one with an unknown unit.
+   *
+   * @throws IllegalArgumentException when its marks are ambiguous or differ from those of the file
+   */
+  Optional<Amount> read(String cell) {
+    if (isInteger(cell)) {
+      return Optional.of(new Amount(new BigDecimal(cell), Optional.empty()));
+    }
+    Matcher amount = AMOUNT.matcher(cell);
+    if (!amount.matches()) {
+      return Optional.empty();
+    }
+    String suffix = amount.group(3);
+    Optional<Unit> unit = units.computeIfAbsent(suffix, Unit::named);
+    if (unit.isEmpty() && !suffix.isEmpty()) {
+      return Optional.empty();
+    }
+    String exponent = amount.group(2) == null ? "" : amount.group(2);
+    return plain(amount.group(1))
+        .map(digits -> new Amount(new BigDecimal(digits + exponent), unit));
+  }
+
+  /** A fast path that avoids a regular expression for the most common kind of cell. */
+  private static boolean isInteger(String cell) {
+    for (int i = 0; i < cell.length(); i++) {
+      if (cell.charAt(i) < '0' || cell.charAt(i) > '9') {
+        return false;
+      }
+    }
+    return !cell.isEmpty() && cell.length() <= 40;
+  }
+
+  /** Normalizes digits to a decimal point and no thousands separators. */
+  private Optional<String> plain(String digits) {
+    boolean point = WITH_POINT.matcher(digits).matches();
+    boolean comma = WITH_COMMA.matcher(digits).matches();
+    if (!point && !comma) {
+      return Optional.empty();
+    }
+    Mark used = mark.orElse(Mark.POINT);
+    if (point && comma && !stated && AMBIGUOUS.matcher(digits).matches()) {
+      used = ofAmbiguous(digits);
+    }
+    if (used == Mark.POINT ? !point : !comma) {
+      throw stated
+          ? new IllegalArgumentException(
+              "expected a number with a decimal "
+                  + (used == Mark.POINT ? "point" : "comma")
+                  + ", got '"
+                  + digits
+                  + "'")
+          : bothMarks(digits);
+    }
+    StringBuilder plain = new StringBuilder();
+    for (int i = 0; i < digits.length(); i++) {
+      char c = digits.charAt(i);
+      if (c >= '0' && c <= '9') {
+        plain.append(c);
+      } else if (c == (used == Mark.POINT ? '.' : ',')) {
+        plain.append('.');
+      }
+    }
+    return Optional.of(plain.toString());
+  }
+
+  private Mark ofAmbiguous(String digits) {
+    Mark own = digits.contains(",") ? Mark.COMMA : Mark.POINT;
+    if (mark.isPresent()) {
+      if (mark.get() != own) {
+        throw bothMarks(digits);
+      }
+    } else if (semicolons) {
+      mark = Optional.of(own);
+      ambiguity = Optional.of(readings(digits) + "; it is read as the former unless you " + ADVICE);
+    } else if (own == Mark.COMMA) {
+      throw new IllegalArgumentException(readings(digits) + "; " + ADVICE);
+    }
+    return own;
+  }
+
+  private static String readings(String digits) {
+    return "'"
+        + digits
+        + "' can mean "
+        + digits.replace(',', '.')
+        + " or "
+        + digits.replaceAll("[.,]", "");
+  }
+
+  private static IllegalArgumentException bothMarks(String digits) {
+    return new IllegalArgumentException(
+        "expected numbers with points or with commas, got both, here '"
+            + digits
+            + "'; if one separates thousands, "
+            + ADVICE);
+  }
+
+  boolean hasDecimalCommas() {
+    return mark.equals(Optional.of(Mark.COMMA));
+  }
+
+  /** Returns a warning if a number could also be read as a thousand times as much. */
+  Optional<String> ambiguity() {
+    return ambiguity;
+  }
+}

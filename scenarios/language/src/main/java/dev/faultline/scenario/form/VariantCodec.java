@@ -1,0 +1,122 @@
+package dev.faultline.scenario.form;
+
+import dev.faultline.scenario.tree.Spelling;
+import dev.faultline.scenario.tree.Tree;
+import dev.faultline.scenario.tree.Tree.Kind;
+import dev.faultline.scenario.tree.Tree.Scalar;
+import dev.faultline.values.About;
+import java.lang.reflect.RecordComponent;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.SequencedMap;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * Codec for a sealed interface of records, each tagged with its name in lower camel case. A record
+ * without components is just the tag. Otherwise the tag maps to the single component, {@code {
+ * weighted: { n1: 3, n2: 1 } }}, or to all components, {@code { grid: { rows: 2, columns: 3 } }}.
+ */
+final class VariantCodec<T> implements Form<T> {
+  private final String name;
+  private final EnumForm<T> words;
+  private final OneOfForm<T> mappings;
+
+  VariantCodec(String name, EnumForm<T> words, OneOfForm<T> mappings) {
+    this.name = name;
+    this.words = words;
+    this.mappings = mappings;
+  }
+
+  /**
+   * Returns the codec for a sealed interface.
+   *
+   * @throws IllegalStateException when it permits anything but records
+   */
+  static <T> VariantCodec<T> of(Class<T> type, Forms forms) {
+    SequencedMap<String, T> words = new LinkedHashMap<>();
+    OneOfForm<T> mappings = OneOfForm.of("a mapping of one key");
+    for (Class<?> permitted : type.getPermittedSubclasses()) {
+      if (!permitted.isRecord()) {
+        throw new IllegalStateException("scenarios have no form for " + permitted);
+      }
+      RecordForm<?> record = forms.record(permitted.asSubclass(Record.class));
+      if (record.names().isEmpty()) {
+        words.put(word(permitted), type.cast(record.make()));
+      } else {
+        mappings =
+            mappings.or(
+                word(permitted), about(permitted), permitted::isInstance, values(type, record));
+      }
+    }
+    return new VariantCodec<>(type.getSimpleName(), new EnumForm<>(words), mappings);
+  }
+
+  private static String word(Class<?> type) {
+    String simple = type.getSimpleName();
+    return Character.toLowerCase(simple.charAt(0)) + simple.substring(1);
+  }
+
+  /** Returns the {@link About} text of a class, or an empty string. */
+  static String about(Class<?> type) {
+    About about = type.getAnnotation(About.class);
+    return about == null ? "" : about.value();
+  }
+
+  private static <T, R extends Record> Form<T> values(Class<T> type, RecordForm<R> record) {
+    Form<R> values = record.names().size() == 1 ? only(record) : record;
+    return values.as(type::cast, value -> record.type().cast(value));
+  }
+
+  /** A record of one component is written as that component. */
+  private static <R extends Record> Form<R> only(RecordForm<R> record) {
+    RecordComponent component = record.type().getRecordComponents()[0];
+    return record
+        .form(record.names().getFirst())
+        .as(value -> record.make(value), made -> RecordForm.get(component, made));
+  }
+
+  @Override
+  public String what() {
+    List<String> all = new ArrayList<>(words.words().keySet());
+    mappings.keys().forEach(key -> all.add("{ " + key + ": … }"));
+    return Words.either(all);
+  }
+
+  @Override
+  public T read(Value value) {
+    if (!(value.tree() instanceof Scalar scalar) || scalar.kind() != Kind.TEXT) {
+      return mappings.read(mapping(value));
+    }
+    if (!words.words().containsKey(scalar.text())) {
+      throw value.error(
+          "expected " + what() + ", got " + scalar.description() + hint(scalar.text()));
+    }
+    return words.read(value);
+  }
+
+  private Value mapping(Value value) {
+    if (!(value.tree() instanceof Tree.Mapping)) {
+      throw value.expected(what());
+    }
+    return value;
+  }
+
+  /** Suggests no spelling for a valid tag that only lacks its value. */
+  private String hint(String word) {
+    List<String> all = new ArrayList<>(words.words().keySet());
+    all.addAll(mappings.keys());
+    return mappings.keys().contains(word) ? "" : Spelling.hint(word, all);
+  }
+
+  @Override
+  public Tree write(T value) {
+    return words.words().containsValue(value) ? words.write(value) : mappings.write(value);
+  }
+
+  @Override
+  public ObjectNode schema(Schemas schemas) {
+    return schemas.named(
+        name, () -> schemas.anyOf(List.of(words.schema(schemas), mappings.schema(schemas))));
+  }
+}
