@@ -668,6 +668,38 @@
       </build>
     </profile>
 
+    <!-- mvn -Dquick -Djavadoc: one Javadoc for the whole product, in target/apidocs.
+         It must follow `quick`, because modules that skip their Javadoc are left out. -->
+    <profile>
+      <id>javadoc</id>
+      <activation>
+        <property>
+          <name>javadoc</name>
+        </property>
+      </activation>
+      <properties>
+        <maven.javadoc.skip>false</maven.javadoc.skip>
+      </properties>
+      <build>
+        <defaultGoal>javadoc:aggregate</defaultGoal>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-javadoc-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>default-cli</id>
+                <configuration>
+                  <overview>${maven.multiModuleProjectDirectory}/config/javadoc-overview.html</overview>
+                  <outputDirectory>${maven.multiModuleProjectDirectory}/target</outputDirectory>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+
     <!-- mvn -Dnightly …: the tests that take too long for every change, and only those. -->
     <profile>
       <id>nightly</id>

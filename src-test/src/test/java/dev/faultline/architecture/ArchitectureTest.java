@@ -14,7 +14,7 @@ import dev.faultline.outside.RunThread;
 import dev.faultline.trace.Fact;
 import org.junit.jupiter.api.Test;
 
-/** The house as ARCHITECTURE.md draws it. {@link RulesTest} shows that each rule can fail. */
+/** Checks the structure in ARCHITECTURE.md. {@link RulesTest} shows that each rule can fail. */
 class ArchitectureTest {
   private static final String ROOT = "dev.faultline";
   private static final JavaClasses CLASSES =
@@ -22,7 +22,7 @@ class ArchitectureTest {
           .withImportOption(location -> !location.contains("/test-classes/"))
           .importPackages(ROOT);
 
-  /** The simulated world, its judges and the systems under test: everything but the rest. */
+  /** The simulator, its checkers and the systems under test. */
   private static final DescribedPredicate<JavaClass> SIMULATED =
       resideInAPackage(ROOT + "..")
           .and(
@@ -47,14 +47,12 @@ class ArchitectureTest {
 
   @Test
   void importsRunOneWay() {
-    for (ImportOrder order : ImportOrder.ofFaultline()) {
-      Rules.importsRunOneWay(order).check(CLASSES);
-    }
+    Rules.importsRunOneWay(ImportOrder.ofFaultline()).check(CLASSES);
   }
 
   @Test
   void everyPackageHasItsPlace() {
-    Rules.everyPackageHasItsPlace(ImportOrder.ofFaultline(), ROOT).check(CLASSES);
+    Rules.everyPackageHasItsPlace(ImportOrder.ofFaultline()).check(CLASSES);
   }
 
   @Test

@@ -7,7 +7,6 @@ import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * The order of packages: each may import its own rank and the ranks before it. Packages are named
@@ -35,9 +34,13 @@ record ImportOrder(String root, List<Rank> ranks) {
           "tools.jackson.");
   private static final List<String> ANY_LIBRARY = List.of("");
 
-  /** Faultline's own order; and once more without protocols, which reports never read. */
-  static List<ImportOrder> ofFaultline() {
-    List<Rank> core =
+  /**
+   * Returns Faultline's order. Maven enforces the directions between modules, such as those between
+   * protocol families; this order adds the directions within a module, and the allowed libraries.
+   */
+  static ImportOrder ofFaultline() {
+    return new ImportOrder(
+        "dev.faultline",
         List.of(
             core("values", "random"),
             core("trace"),
@@ -48,30 +51,26 @@ record ImportOrder(String root, List<Rank> ranks) {
             core("hosting", "order", "fault", "history", "check"),
             core("service"),
             core("workload", "metrics"),
-            core("simulation"));
-    Rank protocols = new Rank(List.of("protocols"), PROTOCOL_LIBRARIES);
-    Rank reports = new Rank(List.of("reports"), REPORT_LIBRARIES);
-    List<Rank> scenarios =
-        List.of(
-            new Rank(List.of("outside"), ANY_LIBRARY),
-            new Rank(List.of("scenario"), ANY_LIBRARY),
-            new Rank(List.of("execution"), ANY_LIBRARY),
-            new Rank(List.of("comparison", "campaign", "sweep"), ANY_LIBRARY),
-            new Rank(List.of("cli", "junit"), ANY_LIBRARY));
-    return List.of(
-        new ImportOrder("dev.faultline", join(core, List.of(protocols, reports), scenarios)),
-        new ImportOrder("dev.faultline", join(core, List.of(reports), List.of())));
+            core("simulation"),
+            new Rank(List.of("protocols"), PROTOCOL_LIBRARIES),
+            new Rank(List.of("reports"), REPORT_LIBRARIES),
+            tools("outside"),
+            tools("scenario"),
+            tools("execution"),
+            tools("comparison", "campaign", "sweep"),
+            tools("cli"),
+            tools("junit")));
   }
 
   private static Rank core(String... packages) {
     return new Rank(List.of(packages), CORE_LIBRARIES);
   }
 
-  private static List<Rank> join(List<Rank> core, List<Rank> middle, List<Rank> scenarios) {
-    return Stream.of(core, middle, scenarios).flatMap(List::stream).toList();
+  private static Rank tools(String... packages) {
+    return new Rank(List.of(packages), ANY_LIBRARY);
   }
 
-  /** Whether the order says anything about a class. */
+  /** Returns whether the package of a class has a rank. */
   boolean knows(JavaClass type) {
     return partOf(type).isPresent() && rankOf(partOf(type).get()) >= 0;
   }

@@ -15,7 +15,6 @@ import com.tngtech.archunit.lang.ArchCondition;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
-import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -59,15 +58,15 @@ final class Rules {
   }
 
   /** A new package has to be given a place in {@link ImportOrder}. */
-  static ArchRule everyPackageHasItsPlace(List<ImportOrder> orders, String root) {
+  static ArchRule everyPackageHasItsPlace(ImportOrder order) {
     return classes()
         .that()
-        .resideInAPackage(root + "..")
+        .resideInAPackage(order.root() + "..")
         .should(
             new ArchCondition<>("be in a package with a place in the import order") {
               @Override
               public void check(JavaClass type, ConditionEvents events) {
-                if (orders.stream().noneMatch(order -> order.knows(type))) {
+                if (!order.knows(type)) {
                   events.add(
                       SimpleConditionEvent.violated(
                           type, type.getName() + " is in a package without a place"));

@@ -40,9 +40,7 @@ class RulesTest {
 
   @Test
   void packageWithoutPlaceIsCaught() {
-    assertThat(
-            violations(
-                Rules.everyPackageHasItsPlace(List.of(order()), FIXTURE + ".order"), "order"))
+    assertThat(violations(Rules.everyPackageHasItsPlace(order()), "order"))
         .singleElement()
         .asString()
         .contains("Homeless");

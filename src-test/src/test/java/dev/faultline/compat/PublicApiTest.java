@@ -2,12 +2,7 @@ package dev.faultline.compat;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
-import java.util.TreeMap;
-import java.util.TreeSet;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -16,33 +11,11 @@ public class PublicApiTest {
   @Test
   @DisplayName("no public type or member of the release is gone or incompatibly changed")
   void releaseIsStillOffered() {
-    Map<String, Set<String>> released = released();
-    assertThat(released.keySet().stream().filter(name -> !name.contains("$"))).hasSize(874);
+    ApiFile released = ApiFile.released();
+    assertThat(released.types().keySet().stream().filter(name -> !name.contains("$"))).hasSize(874);
 
-    List<String> broken = new ArrayList<>();
-    released.forEach((name, lines) -> {
-      try {
-        Signatures.incompatibilities(lines, Signatures.load(name))
-            .forEach(problem -> broken.add(name + ": " + problem));
-      } catch (ClassNotFoundException e) {
-        broken.add(name + ": removed");
-      }
-    });
+    List<String> broken = released.incompatibilities();
     assertThat(broken).withFailMessage(() -> String.join("\n", broken)).isEmpty();
-  }
-
-  private static Map<String, Set<String>> released() {
-    Map<String, Set<String>> types = new TreeMap<>();
-    Set<String> members = new TreeSet<>();
-    for (String line : Release.lines(Release.FOLDER.resolve("release-api.txt"))) {
-      if (line.startsWith(" ")) {
-        members.add(line.strip());
-      } else {
-        members = new TreeSet<>();
-        types.put(line, members);
-      }
-    }
-    return types;
   }
 
   public interface Original {

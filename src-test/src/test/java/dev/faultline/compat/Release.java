@@ -8,8 +8,8 @@ import java.util.List;
 
 /** The files that the release produced. */
 final class Release {
-  static final Path FOLDER =
-      Path.of(System.getProperty("faultline.root", "..")).resolve("src-test/compat");
+  static final Path ROOT = Path.of(System.getProperty("faultline.root", ".."));
+  static final Path FOLDER = ROOT.resolve("src-test/compat");
 
   private Release() {}
 

@@ -1,6 +1,7 @@
 package dev.faultline.compat;
 
 import java.io.IOException;
+import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Executable;
 import java.lang.reflect.Field;
@@ -21,6 +22,7 @@ import java.util.jar.JarFile;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apiguardian.api.API;
 
 /**
  * Describes a public type as lines of text. A line that starts with {@code requires} is a method
@@ -163,7 +165,7 @@ final class Signatures {
     return (method.getModifiers() & (Modifier.FINAL | Modifier.STATIC)) == 0;
   }
 
-  private static boolean isVisible(Class<?> type) {
+  static boolean isVisible(Class<?> type) {
     Class<?> outer = type.getEnclosingClass();
     return isVisible(type.getModifiers()) && (outer == null || isVisible(outer));
   }
@@ -172,9 +174,16 @@ final class Signatures {
     return Modifier.isPublic(modifiers) || Modifier.isProtected(modifiers);
   }
 
-  private static <M extends Member> List<M> visible(M[] members) {
+  static boolean isInternal(AnnotatedElement element) {
+    API mark = element.getDeclaredAnnotation(API.class);
+    return mark != null && mark.status() == API.Status.INTERNAL;
+  }
+
+  /** A member that is marked internal is not offered to users, even if it is public. */
+  private static <M extends Member & AnnotatedElement> List<M> visible(M[] members) {
     return Arrays.stream(members)
         .filter(member -> !member.isSynthetic() && isVisible(member.getModifiers()))
+        .filter(member -> !isInternal(member))
         .toList();
   }
 

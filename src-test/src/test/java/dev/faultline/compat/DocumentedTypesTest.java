@@ -1,0 +1,160 @@
+package dev.faultline.compat;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.faultline.documentation.Modules;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** Whatever users read or copy as a model for their own code uses only stable types. */
+class DocumentedTypesTest {
+  private static final Pattern QUALIFIED =
+      Pattern.compile("\\b(dev\\.faultline(\\.[a-z]\\w*)+\\.(\\*|[A-Z]\\w*(\\.[A-Z]\\w*)*))");
+  private static final Pattern SOURCE_LINK =
+      Pattern.compile("src/main/java/(dev/faultline/[\\w/]+)\\.java");
+  private static final Pattern JAVA_BLOCK = Pattern.compile("(?ms)^ *```java\\R(.*?)^ *```");
+  private static final Pattern COMMENT_OR_STRING =
+      Pattern.compile("(?s)/\\*.*?\\*/|//[^\\n]*|\"\"\".*?\"\"\"|\"[^\"\\n]*\"");
+  private static final Pattern SIMPLE_NAME = Pattern.compile("(?<![\\w.])([A-Z]\\w*)");
+  private static final Pattern DECLARED =
+      Pattern.compile("\\b(?:(?:class|record|interface|enum) |import [\\w.]+\\.)([A-Z]\\w*)");
+
+  private static final Set<String> STABLE_NAMES = simpleNames(DeclaredApi.stableTypes().stream());
+  private static final Set<String> TOP_LEVEL_NAMES =
+      simpleNames(DeclaredApi.TYPES.stream().filter(type -> type.getEnclosingClass() == null));
+
+  @Test
+  void manual() throws IOException {
+    List<Path> pages = new ArrayList<>(DeclaredApi.files(Release.ROOT.resolve("docs"), ".md"));
+    pages.add(Release.ROOT.resolve("README.md"));
+    // Pages show excerpts of the example and the guests, which name those programs' own types.
+    StringBuilder programs = new StringBuilder();
+    for (Path file : exampleAndGuestSources()) {
+      programs.append(Files.readString(file));
+    }
+    Set<String> own = groups(DECLARED, programs.toString()).collect(Collectors.toSet());
+    assertNone(pages, page -> internalInPage(page, own));
+  }
+
+  @Test
+  void exampleAndGuests() throws IOException {
+    assertNone(exampleAndGuestSources(), DocumentedTypesTest::internalInCode);
+  }
+
+  @Test
+  void template() throws IOException {
+    Path resources = Release.ROOT.resolve("scenarios/cli/src/main/resources");
+    assertNone(DeclaredApi.files(resources, ".java.txt"), DocumentedTypesTest::internalInCode);
+  }
+
+  @Test
+  void javadocOverview() throws IOException {
+    Path overview = Release.ROOT.resolve("config/javadoc-overview.html");
+    assertNone(List.of(overview), DocumentedTypesTest::internalInCode);
+  }
+
+  @Test
+  void internalTypesInCodeAreFound() {
+    String code =
+        """
+        import static dev.faultline.trace.EventKind.TIMER;
+        import dev.faultline.reports.Charts;
+        import dev.faultline.node.Node;
+        import dev.faultline.node.Missing;
+        import dev.faultline.reports.*;
+        """;
+    assertThat(internalInCode(code))
+        .containsExactly(
+            "dev.faultline.reports.Charts",
+            "dev.faultline.node.Missing",
+            "dev.faultline.reports.*");
+  }
+
+  @Test
+  void internalTypesInPagesAreFound() {
+    String page =
+        """
+        [a](../core/src/main/java/dev/faultline/node/Node.java), ReportPage in prose,
+        [b](../core/src/main/java/dev/faultline/reports/Charts.java)
+        ```java
+        record Story(Node node, Sentence own) {} // ReportPage in a comment
+        Storyteller teller;
+        ```
+        """;
+    assertThat(internalInPage(page, Set.of("Sentence")))
+        .containsExactly("dev.faultline.reports.Charts", "Storyteller");
+  }
+
+  private static void assertNone(List<Path> files, Function<String, List<String>> internalIn)
+      throws IOException {
+    assertThat(files).isNotEmpty();
+    List<String> found = new ArrayList<>();
+    for (Path file : files) {
+      for (String name : internalIn.apply(Files.readString(file))) {
+        found.add(Release.ROOT.relativize(file) + ": " + name);
+      }
+    }
+    assertThat(found).withFailMessage(() -> "Not stable:\n" + String.join("\n", found)).isEmpty();
+  }
+
+  /** Returns the qualified names that are not those of stable types. Wildcards count as such. */
+  private static List<String> internalInCode(String code) {
+    return groups(QUALIFIED, code).filter(name -> !isStable(name)).distinct().toList();
+  }
+
+  /**
+   * A block may omit imports or use wildcards, so a name that only internal types have counts too.
+   */
+  private static List<String> internalInPage(String page, Set<String> ownTypes) {
+    String blocks = groups(JAVA_BLOCK, page).collect(Collectors.joining());
+    String code = COMMENT_OR_STRING.matcher(blocks).replaceAll(" ");
+    Set<String> declared = groups(DECLARED, code).collect(Collectors.toSet());
+    Stream<String> linked =
+        groups(SOURCE_LINK, page).map(path -> path.replace('/', '.')).filter(n -> !isStable(n));
+    Stream<String> unqualified =
+        groups(SIMPLE_NAME, code)
+            .filter(name -> TOP_LEVEL_NAMES.contains(name) && !STABLE_NAMES.contains(name))
+            .filter(name -> !declared.contains(name) && !ownTypes.contains(name));
+    Stream<String> qualified = internalInCode(code).stream().filter(name -> !name.endsWith("*"));
+    return Stream.of(linked, qualified, unqualified)
+        .flatMap(Function.identity())
+        .distinct()
+        .toList();
+  }
+
+  /** Takes a name as source code has it, which may end in a nested type or a constant. */
+  private static boolean isStable(String name) {
+    String binary = name.replaceAll("(?<=\\.[A-Z]\\w{0,99})\\.", "\\$");
+    return DeclaredApi.find(binary)
+        .or(() -> DeclaredApi.find(binary.replaceFirst("\\$[A-Z_\\d]+$", "")))
+        .filter(DeclaredApi::isStable)
+        .isPresent();
+  }
+
+  private static List<Path> exampleAndGuestSources() throws IOException {
+    List<Path> files = new ArrayList<>();
+    for (Path module : Modules.all()) {
+      if (module.startsWith("src-test") && module.getNameCount() > 1) {
+        files.addAll(DeclaredApi.files(Release.ROOT.resolve(module).resolve("src"), ".java"));
+      }
+    }
+    return files;
+  }
+
+  private static Stream<String> groups(Pattern pattern, String text) {
+    return pattern.matcher(text).results().map(match -> match.group(1));
+  }
+
+  private static Set<String> simpleNames(Stream<Class<?>> types) {
+    return types.map(Class::getSimpleName).collect(Collectors.toUnmodifiableSet());
+  }
+}
