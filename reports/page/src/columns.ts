@@ -1,34 +1,35 @@
 import { fieldWords, valueWords } from './field-words.ts';
-import { tellingFields } from './fields.ts';
+import { rankedFields } from './fields.ts';
 import type { Run, State } from './run.ts';
 
-/** More would be a table to study, not to glance at. */
-const MOST = 5;
+/** The most columns that can be read at a glance. */
+const MAX_COLUMNS = 5;
 const PADDING = 8;
-/** How large the fonts of headings and values are beside the one that is measured. */
+/** The font sizes of headings and values, relative to the font that is measured. */
 const HEADING = 0.9;
 const VALUE = 1.1;
 
-/** A column beside the lanes: what each server believed, or last did. */
+/** A column of the state table beside the lanes: a field of each server, or its last action. */
 export interface Column {
   heading: string;
-  /** What it needs so that no word is broken. */
+  /** The width at which no word wraps. */
   width: number;
-  /** Are its texts so long that what was there before is left out? */
+  /** Whether its texts are too long to show the previous value as well. */
   long: boolean;
   value(state: State, node: number, event: number): string;
 }
 
 /**
- * The columns that say most about a story and fit side by side.
+ * Returns the columns that are most relevant to the story and fit side by side.
  *
- * @param text the width of a text
+ * @param text measures the width of a text
  */
 export function columnsOf(run: Run, room: number, text: (text: string) => number): Column[] {
   const { story } = run.data;
-  const fields = tellingFields(run);
-  // Where servers report only what the story has no word for, they are best known by their deeds.
-  if (story.marks.length > 0 && !fields.some(({ named }) => named)) return [deeds(run, room)];
+  const fields = rankedFields(run);
+  // If the story mentions none of the state fields, the servers' last actions say more.
+  if (story.marks.length > 0 && !fields.some(({ named }) => named))
+    return [lastActionColumn(run, room)];
   const widest = (texts: string[]) =>
     texts.flatMap((each) => each.split(' ')).reduce((most, word) => Math.max(most, text(word)), 0);
   const columns: Column[] = [];
@@ -38,7 +39,7 @@ export function columnsOf(run: Run, room: number, text: (text: string) => number
     // A value that changed is followed by an arrow.
     const value = widest(values.map(valueWords)) + text(' →');
     const width = Math.ceil(Math.max(HEADING * widest([heading]), VALUE * value)) + PADDING;
-    if (width > left || columns.length === MOST) continue;
+    if (width > left || columns.length === MAX_COLUMNS) continue;
     left -= width;
     columns.push({
       ...{ heading, width, long: false },
@@ -48,8 +49,8 @@ export function columnsOf(run: Run, room: number, text: (text: string) => number
   return columns;
 }
 
-/** What the story last told of each server. */
-function deeds({ data: { story } }: Run, width: number): Column {
+/** Returns a column with each server's latest fact in the story. */
+function lastActionColumn({ data: { story } }: Run, width: number): Column {
   return {
     heading: story.subject || 'last',
     width,

@@ -1,6 +1,6 @@
 /**
- * What the page knows, as `ReportPage` writes it. Times are virtual microseconds since the start of
- * the run, nodes are places in `nodes`, events are the numbers that traces and commands use.
+ * The page's data, as `ReportPage` writes it. Times are virtual microseconds since the start of the
+ * run, nodes are indexes into `nodes`, and events are numbered as in traces and commands.
  */
 export interface PageData {
   format: 1;
@@ -13,62 +13,62 @@ export interface PageData {
 
 export type Verdict = 'pass' | 'violation' | 'undecided';
 
-/** Which picture a reader needs first. */
+/** The kind of story, which decides what the page shows first. */
 export type Opening =
   /** Facts that contradict each other. */
   | 'facts'
   /** Operations that contradict each other, as bars in the clients' lanes. */
   | 'operations'
-  /** Nothing got done, or too slowly. */
+  /** The system made no progress, or was too slow. */
   | 'outage'
-  /** Too little got done under load, or too slowly: charts show it, no event. */
+  /** Throughput or latency was poor under load; charts show this, not single events. */
   | 'load'
   /** A handler threw, or never returned. */
   | 'exception'
-  /** Nothing went wrong: the faults of the run. */
+  /** There was no violation, or its cause is unknown; the run's faults are listed. */
   | 'faults';
 
 export interface RunData {
-  /** On the switch between several runs. */
+  /** The run's name in the run selector. */
   label: string;
   scenario: string;
-  /** Text, because it may exceed what a number holds exactly. */
+  /** A string, because a 64-bit seed does not fit into a JavaScript number. */
   seed: string;
   verdict: Verdict;
-  /** How that answers what the scenario expects: "as expected"; may be empty. */
+  /** How the verdict compares with the scenario's expectation: "as expected"; may be empty. */
   expected: string;
-  /** The broken check; empty when none was. */
+  /** The name of the failed check; empty if none failed. */
   check: string;
   headline: string;
-  /** The command that runs it again. */
+  /** The command that replays the run. */
   replay: string;
   opening: Opening;
   story: Story;
-  /** Why the broken rule matters; may be empty. */
+  /** Why the violated invariant matters; may be empty. */
   reason: string;
-  /** Of a handler that threw; may be empty. */
+  /** The stack trace of a handler that threw; may be empty. */
   stack: string;
-  /** What the page leaves out, a sentence each. */
+  /** Sentences that describe what the page omits. */
   notes: string[];
   figures: FiguresData;
   nodes: NodeData[];
   faults: FaultData[];
   leaders: LeaderData[];
-  levels: LevelData[];
+  levels: GaugeData[];
   load?: LoadData;
   checks: CheckData[];
-  /** Facts by kind, the most frequent first: [name, count]. */
+  /** The count of each fact type, the most frequent first: [name, count]. */
   coverage: [string, number][];
-  /** When the phase with faults ended; later is recovery. */
+  /** The end of the fault phase; the recovery phase follows. */
   measured: number;
   end: number;
-  /** How many events the run had. */
+  /** The number of events in the run. */
   events: number;
-  /** What text tables point into. */
+  /** The string table, which other tables refer to by index. */
   names: string[];
   /** Every step that was kept: see `STEPS`. */
   steps: Packed;
-  /** Every message that reached nobody: see `LOST`. */
+  /** Every lost message: see `LOST`. */
   lost: Packed;
   /** Every operation of a client: see `OPERATIONS`. */
   operations: Packed;
@@ -76,79 +76,79 @@ export interface RunData {
   details: string;
 }
 
-/** How clients fared while there were faults. Times are 0 when nothing succeeded. */
+/** Client-side figures for the fault phase. Latencies are 0 if nothing succeeded. */
 export interface FiguresData {
-  /** Operations that were due, and how many of them succeeded. */
+  /** The number of scheduled operations. */
   due: number;
   succeeded: number;
-  /** Refused by the business; they are not among those that were due. */
+  /** Operations that business rules refused; `due` does not include them. */
   refused?: number;
   outages: number;
   longestOutage: number;
-  /** Of the latency of those that succeeded. */
+  /** The latency quantiles cover only successful operations. */
   median: number;
   p99: number;
   slowest: number;
   messages: number;
-  /** Of the latency, where a run has workers or a warm-up; 0 otherwise. */
+  /** The mean latency if the run has workers or a warm-up, and otherwise 0. */
   mean?: number;
-  /** So long, from the start, counts for none of them but the messages. */
+  /** The length of the warm-up, which all figures except `messages` exclude. */
   warmUp?: number;
   /** Requests executed twice. */
   twice?: number;
   writesLost?: number;
 }
 
-/** What was measured window by window, from the start until `measured`. */
+/** Measurements per window, from the start until `measured`. */
 export interface LoadData {
-  /** The length of one. */
+  /** The window length. */
   window: number;
-  /** Of the operations due in each, where they were only counted; empty otherwise. */
+  /** The operations scheduled in each window, for runs without a history; otherwise empty. */
   traffic: TrafficData[];
-  /** Of groups of servers with workers. */
+  /** The load of each group of servers that have workers. */
   curves: CurveData[];
-  /** Of each such server, one for each measure that has something to show. */
+  /** The load per server: one heat map for each measure that is worth showing. */
   maps: HeatData[];
   attempts?: AttemptsData;
   success?: SuccessData;
-  /** What checks hold the latency to. */
+  /** The latency limits of the checks. */
   latencyLimits?: Label[];
-  /** How business transactions ended; none for other services. */
+  /** The outcomes of business transactions; empty for other services. */
   outcomes?: OutcomeData[];
 }
 
 export interface OutcomeData {
   key: 'completed' | 'refused' | 'compensated' | 'setAside' | 'unanswered';
   label: string;
-  /** Of those due in each window of `success`. */
+  /** One count per window of `success`, by scheduled time. */
   counts: number[];
 }
 
-/** A text at a value of an axis. */
+/** A label at a value of an axis. */
 export interface Label {
   at: number;
   text: string;
 }
 
-/** The share of the operations due in each window that succeeded. Heights run from 0 to 100. */
+/** The success rate of the operations scheduled in each window. Heights range from 0 to 100. */
 export interface SuccessData {
-  /** The length of one; not always that of the other windows. */
+  /** The window length, which may differ from that of `LoadData`. */
   window: number;
   due: number[];
   succeeded: number[];
-  /** -1 where nothing was due. */
+  /** -1 for a window without scheduled operations. */
   heights: number[];
-  /** Is the scale one of nines? */
+  /** Whether the scale is in nines. */
   nines: boolean;
   ticks: Label[];
-  /** What checks hold the availability to. */
+  /** The availability limits of the checks. */
   limits: Label[];
 }
 
-/** Requests a second that reached servers with workers, retries and hedges too. */
+/** Requests per second that reached servers with workers, including retries and hedges. */
 export interface AttemptsData {
   values: number[];
-  /** Up to here a chart shows all but brief peaks. */
+  /** The axis maximum, which covers everything but brief peaks. */
   height: number;
 }
 
@@ -158,19 +158,19 @@ export type LoadMeasure = 'queue length' | 'utilisation' | 'requests/s';
 
 export interface CurveData {
   measure: LoadMeasure;
-  /** "mean of servers" */
+  /** Which servers the curve covers: "mean of servers". */
   whose: string;
   values: number[];
-  /** The server that had far more than the mean, if there is one. */
+  /** The server whose load was far above the mean, if there is one. */
   worst: ServerValues[];
 }
 
 export interface HeatData {
   measure: LoadMeasure;
   caption: string;
-  /** Ascending from 0; a shade lies between two of them, and has the upper one. */
+  /** Ascending from 0; a shade covers the range between two, including the upper one. */
   bounds: number[];
-  /** At most 100; of neighbours that share one, it has the name of the first. */
+  /** At most 100; a row that several servers share has the name of the first. */
   rows: ServerValues[];
 }
 
@@ -182,19 +182,19 @@ export interface ServerValues {
 }
 
 export interface NodeData {
-  /** What the scenario calls it, or else its id. */
+  /** The node's name in the scenario, or else its id. */
   name: string;
-  /** The id of a node that has a name, or the tier of another; may be empty. */
+  /** The id of a named node, or the tier of an unnamed one; may be empty. */
   note?: string;
   kind: 'server' | 'client' | 'administrator';
 }
 
 export interface Story {
-  /** At most 20, in order of time; for a passing run none, and the faults take their place. */
+  /** At most 20, in time order; empty for a passing run, which lists its faults instead. */
   steps: StoryStep[];
-  /** The events of the diagram, ascending; among them those of the steps. */
+  /** The events of the diagram, ascending, including those of the steps. */
   events: number[];
-  /** The lanes of the diagram from top to bottom; both sides of a partition stand together. */
+  /** The diagram's lanes from top to bottom; nodes on one side of a partition are adjacent. */
   lanes: number[];
   /** What the labelled facts are about: "entry 15"; may be empty. */
   subject: string;
@@ -204,17 +204,17 @@ export interface Story {
   /** The contradiction in words: "term 1 ≠ term 3"; may be empty. */
   contradiction: string;
   bars: Bar[];
-  /** When nothing got done. */
+  /** The intervals without progress. */
   gaps: Gap[];
 }
 
 export interface StoryStep {
-  /** A sentence; names of nodes and `values` in it may be set off. */
+  /** A sentence; the page highlights node names and `values` in it. */
   text: string;
-  /** Its events, ascending; the first is where its number stands. May be empty. */
+  /** Its events, ascending; may be empty. The step's number is drawn at the first. */
   events: number[];
   time: number;
-  /** Is the violation seen in it? */
+  /** Whether the violation shows in this step. */
   culprit: boolean;
 }
 
@@ -222,13 +222,13 @@ export interface StoryStep {
 export interface Mark {
   event: number;
   node: number;
-  /** A few characters. */
+  /** A short label of a few characters. */
   label: string;
-  /** Its place in `values`; -1 for none. */
+  /** An index into `values`; -1 for none. */
   value: number;
-  /** Does it contradict another one? */
+  /** Whether it contradicts another fact. */
   culprit: boolean;
-  /** What happened, to be read after the name of the node: "committed entry 15 of term 1". */
+  /** Describes the fact, to follow the node's name: "committed entry 15 of term 1". */
   words: string;
 }
 
@@ -237,9 +237,9 @@ export interface Bar {
   node: number;
   from: number;
   to: number;
-  /** "put k1 = a" */
+  /** Describes the operation: "put k1 = a". */
   text: string;
-  /** "ok", "absent", "unknown" */
+  /** Describes its result: "ok", "absent", "unknown". */
   result: string;
   state: OperationState;
   culprit: boolean;
@@ -254,26 +254,26 @@ export interface Gap {
 }
 
 export interface FaultData {
-  /** What the scenario calls its kind: "partition", "crash". */
+  /** The fault kind, as in the scenario: "partition", "crash". */
   kind: string;
-  /** "partition n1 n2 | n3 n4 n5" */
+  /** Describes the fault: "partition n1 n2 | n3 n4 n5". */
   label: string;
   nodes: number[];
-  /** Of a partition: who could still reach whom. Empty otherwise. */
+  /** For a partition, the groups of nodes that could still reach each other; otherwise empty. */
   sides: number[][];
   from: number;
   to: number;
-  /** Of a `stop`: when each of its nodes exited, which worked until then. Empty otherwise. */
+  /** For a `stop`, the time at which each node exited; otherwise empty. */
   exits?: number[];
   /** The event in which it began; 0 when none is known. */
   event: number;
-  /** Does the story need it? */
+  /** Whether the fault is relevant to the story. */
   inStory: boolean;
-  /** What it ended or destroyed, a sentence each: "n2 lost 3 writes that were not yet durable". */
+  /** Sentences on what it destroyed: "n2 lost 3 writes that were not yet durable". */
   effects: string[];
-  /** Why it did nothing; usually empty. */
+  /** The reason why it was skipped; usually empty. */
   skipped: string;
-  /** What it did to clients; none of a fault that did nothing. */
+  /** Its impact on clients; empty for a skipped fault. */
   impact?: ImpactData[];
 }
 
@@ -281,7 +281,7 @@ export interface FaultData {
 export interface ImpactData {
   served: number;
   lost: number;
-  /** All outages together. */
+  /** The total duration of all outages. */
   outage: number;
   detect: TimeData;
   recover: TimeData;
@@ -293,7 +293,7 @@ export interface ImpactData {
 
 export interface TimeData {
   kind: 'untold' | 'no dip' | 'measured' | 'cut short' | 'unnoticed' | 'never';
-  /** Since the beginning of the fault; of what did not come, for how long it was awaited. */
+  /** The time since the fault began; if the event never came, how long it was awaited. */
   after: number;
 }
 
@@ -304,8 +304,8 @@ export interface LeaderData {
   to: number;
 }
 
-/** A number that nodes reported over time: locks held, transactions in doubt. */
-export interface LevelData {
+/** A gauge that nodes reported over time, such as locks held or transactions in doubt. */
+export interface GaugeData {
   name: string;
   /** [time, value] */
   changes: [number, number][];
@@ -314,15 +314,15 @@ export interface LevelData {
 export interface CheckData {
   name: string;
   verdict: Verdict;
-  /** How often it judged something. */
+  /** How many times the check was evaluated. */
   evaluations: number;
   /** What was found, measured, or missing; may be empty. */
   why: string;
-  /** Why the rule matters; may be empty. */
+  /** Why the invariant matters; may be empty. */
   reason: string;
 }
 
-/** A table of numbers, packed: see `unpack`. */
+/** A compressed table of numbers: see `unpack`. */
 export interface Packed {
   rows: number;
   data: string;
@@ -333,13 +333,13 @@ export const STEPS = {
   event: 'growing',
   time: 'growing',
   node: 'plain',
-  /** A place in `KINDS`. */
+  /** An index into `KINDS`. */
   kind: 'plain',
-  /** A place in `names`: the class of a message, the name of a timer, the key of a fault. */
+  /** An index into `names`: the message class, the timer name or the fault kind. */
   type: 'plain',
-  /** How many events before this one its cause was; 0 for none. A message was sent in its cause. */
+  /** The distance back to the causing event, such as the one that sent a message; 0 for none. */
   cause: 'plain',
-  /** The number of the message that arrived; 0 for none. Twice the same: it was duplicated. */
+  /** The number of the delivered message; 0 for none. A duplicate repeats the number. */
   message: 'plain',
 } as const;
 
@@ -358,50 +358,50 @@ export const KINDS = [
 export const LOST = {
   /** The event that sent it. */
   event: 'plain',
-  /** When it got lost. */
+  /** The time at which it was lost. */
   time: 'growing',
   from: 'plain',
   to: 'plain',
   type: 'plain',
-  /** A place in `names`: "lost", "cut", "down", … */
+  /** An index into `names`: "lost", "cut", "down", … */
   why: 'plain',
   message: 'plain',
 } as const;
 
-/** The columns of `operations`, in order of beginning. */
+/** The columns of `operations`, in invocation order. */
 export const OPERATIONS = {
   client: 'plain',
-  /** When it began. */
+  /** The invocation time. */
   from: 'growing',
-  /** How long it took. */
+  /** The time from invocation to completion. */
   took: 'plain',
-  /** How long it waited for its client before. */
+  /** The time it was queued at its client before the invocation. */
   waited: 'plain',
   /** Its class: 0 ok, 1 failed, 2 timed out, 3 refused, 4 never started, 5 cut off. */
   state: 'plain',
-  /** A place in `names`: the kind of operation. */
+  /** An index into `names`: the operation type. */
   type: 'plain',
   /** The event in which its client began it, and the one in which it ended; 0 for none. */
   begins: 'plain',
   ends: 'plain',
 } as const;
 
-/** Texts, and what nodes believed. Of long runs they are kept around what matters. */
+/** Texts and node states. For long runs, they are kept only around the important events. */
 export interface Details {
-  /** Facts in order: the event, the node, the kind (in `names`), the words. */
+  /** The facts in order: event, node, type (an index into `names`) and description. */
   facts: { event: number[]; node: number[]; type: number[]; words: string[] };
-  /** What messages and operations said, by the event that handled them. */
+  /** The contents of messages and operations, by the event that handled them. */
   contents: { event: number[]; text: string[] };
   /**
-   * What changed in a node's picture of itself up to and including an event. The state at an event
-   * is all changes until then, in order. An empty `field` text means that the node is down: all its
-   * fields are gone.
+   * The changes to the state that nodes expose. Applying all changes up to an event, in order,
+   * gives the state at that event. An empty field name means that the node is down and all its
+   * fields are cleared.
    */
   states: { event: number[]; node: number[]; field: number[]; value: string[] };
-  /** Messages that something held back: the event that handled it, for how long, and what. */
+  /** Delayed messages: the event that handled each, the delay, and the reason. */
   held: { event: number[]; time: number[]; why: string[] };
-  /** What operations said and how they ended, by their place in `operations`. */
+  /** The descriptions and results of operations, by their index in `operations`. */
   operations: { place: number[]; text: string[]; result: string[] };
-  /** The scenario with everything that counted, as YAML. */
+  /** The effective scenario, as YAML. */
   scenario: string;
 }

@@ -1,6 +1,6 @@
 import { useMemo, useState } from 'preact/hooks';
 import { useAppearance } from './diagram/appearance.ts';
-import { Everything } from './diagram/everything.tsx';
+import { FullRunDiagram } from './diagram/full-run.tsx';
 import { allRows, storyRows } from './diagram/rows.ts';
 import { around, sceneOf } from './diagram/scene.ts';
 import { StoryPicture } from './diagram/story-picture.tsx';
@@ -10,13 +10,13 @@ import { Overview } from './overview.tsx';
 import type { Run } from './run.ts';
 import { allEvents, Slider, storyEvents } from './slider.tsx';
 import { States } from './states.tsx';
-import { firstUntil, hasOverview, isUnderLoad } from './under-load.ts';
+import { hasOverview, initialEnd, isUnderLoad } from './under-load.ts';
 import type { View } from './view.ts';
 
-/** The space-time diagram, of the story or of the whole run, with the states at one moment. */
+/** The space-time diagram of the story or the whole run, with the node states at one event. */
 export function Diagram({ run, view }: { run: Run; view: View }) {
   const { data } = run;
-  const upright = useNarrow();
+  const vertical = useNarrow();
   const { printing } = useAppearance();
   const hasStory = data.story.events.length > 0;
   const hasLoad = hasOverview(data);
@@ -27,23 +27,23 @@ export function Diagram({ run, view }: { run: Run; view: View }) {
   );
   const whole = shown !== 'story';
   const rows = useMemo(
-    () => (whole ? allRows(run, upright) : storyRows(data)),
-    [run, whole, upright],
+    () => (whole ? allRows(run, vertical) : storyRows(data)),
+    [run, whole, vertical],
   );
   const story = useMemo(() => storyEvents(run), [run]);
   const events = useMemo(() => (whole ? allEvents(run) : story), [run, whole]);
   const scene = useMemo(() => sceneOf(run), [run]);
-  const Picture = whole ? Everything : StoryPicture;
+  const Picture = whole ? FullRunDiagram : StoryPicture;
   const showAll = () => {
-    // In a long run the story is a speck: it is shown with what was around it.
-    if (!whole && view.from === 0 && view.to === firstUntil(data))
+    // In a long run the story is too small to see, so zoom in on its surroundings.
+    if (!whole && view.from === 0 && view.to === initialEnd(data))
       view.zoom(...around(scene, data.end));
-    // Of a long run under load only the end has events.
+    // A long run under load keeps only its last events.
     if (shown === 'load' && view.from < run.steps.time[0]) view.zoom(run.steps.time[0], data.end);
     show('whole');
   };
   const showLoad = () => {
-    view.zoom(0, firstUntil(data));
+    view.zoom(0, initialEnd(data));
     show('load');
   };
   const before = events.at(events.until(view.event - 1)) ?? view.event - 1;
@@ -71,12 +71,12 @@ export function Diagram({ run, view }: { run: Run; view: View }) {
         {shown !== 'load' && <Legend data={data} rows={rows} scene={scene} />}
       </div>
       {shown === 'load' ? (
-        <Overview run={run} view={view} fitted={!upright && !printing} />
+        <Overview run={run} view={view} fitted={!vertical && !printing} />
       ) : (
         <>
           <div class="scene">
-            <Picture run={run} scene={scene} view={view} upright={upright} />
-            <States {...{ run, before, rows }} event={view.event} apart={upright || printing} />
+            <Picture run={run} scene={scene} view={view} vertical={vertical} />
+            <States {...{ run, before, rows }} event={view.event} apart={vertical || printing} />
           </div>
           <Slider run={run} view={view} events={events} />
         </>

@@ -4,25 +4,27 @@ import type { Run } from './run.ts';
 import { clock } from './time.ts';
 
 /**
- * When an event was, and what it was about, in one line.
+ * Returns one line with an event's time, number and description.
  *
- * @param said what is to be read of it; without that, what the story tells of it comes first
+ * @param description defaults to what the story says about the event
  */
-export function eventText(run: Run, event: number, said = whatHappened(run, event)): string {
+export function eventText(run: Run, event: number, description = whatHappened(run, event)): string {
   const row = run.row(event);
-  return row < 0 ? `event ${event}` : `${clock(run.steps.time[row])} s · event ${event} · ${said}`;
+  return row < 0
+    ? `event ${event}`
+    : `${clock(run.steps.time[row])} s · event ${event} · ${description}`;
 }
 
-/** The subject and what it did: "n1 voted for n2 in term 24". */
+/** Describes an event, starting with its node: "n1 voted for n2 in term 24". */
 export function whatHappened(run: Run, event: number): string {
   const row = run.row(event);
   if (row < 0) return '';
   const { steps, data, details } = run;
   const { marks, bars } = data.story;
-  const fault = faultDeed(run, row);
+  const fault = faultAction(run, row);
   if (fault !== '') return fault;
-  const told = marks.filter((mark) => mark.event === event);
-  const mark = told.find((each) => each.culprit) ?? told[0];
+  const marked = marks.filter((mark) => mark.event === event);
+  const mark = marked.find((each) => each.culprit) ?? marked[0];
   const bar = bars.find((each) => eventOf(run, each) === event);
   const node = data.nodes[mark?.node ?? steps.node[row]]?.name ?? '';
   const fact = mark?.words ?? (bar && barText(bar)) ?? details.facts.words[run.factsOf(event)[0]];
@@ -31,8 +33,8 @@ export function whatHappened(run: Run, event: number): string {
   return `${node} ${fact ?? (kind === 'message' ? `received ${type}` : type || kind)}`;
 }
 
-/** The fault that began or ended in an event: "crash n1", "end of crash n1"; empty for others. */
-export function faultDeed(run: Run, row: number): string {
+/** Describes a fault event: "crash n1", "end of crash n1"; empty for other events. */
+export function faultAction(run: Run, row: number): string {
   const kind = KINDS[run.steps.kind[row]];
   if (!kind.startsWith('fault')) return '';
   const fault = faultOf(run, row);
@@ -40,14 +42,14 @@ export function faultDeed(run: Run, row: number): string {
   return kind === 'fault' ? text : `end of ${text}`;
 }
 
-/** The fault that began or ended in an event. */
+/** Returns the fault that began or ended in an event. */
 export function faultOf(run: Run, row: number): FaultData | undefined {
   const begins = KINDS[run.steps.kind[row]] === 'fault ends' ? run.causeRow(row) : row;
   const event = run.steps.event[begins];
   return run.data.faults.find((fault) => fault.event === event);
 }
 
-/** What a fault was, its kind included. */
+/** Returns a fault's label, prefixed with its kind if necessary. */
 export function faultText({ kind, label }: FaultData): string {
   return label.includes('|') && !label.includes(kind) ? `${kind} ${label}` : label;
 }

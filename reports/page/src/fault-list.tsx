@@ -5,7 +5,7 @@ import { clock, duration } from './time.ts';
 import type { View } from './view.ts';
 import { Words } from './words.tsx';
 
-/** Of a run in which nothing went wrong: what it went through. A click zooms to a fault. */
+/** Lists the faults of a run without a violation. A click zooms to a fault. */
 export function FaultList({ data, view }: { data: RunData; view: View }) {
   const show = (fault: FaultData) => {
     const margin = Math.max(50_000, (fault.to - fault.from) / 2);
@@ -14,8 +14,8 @@ export function FaultList({ data, view }: { data: RunData; view: View }) {
   };
   return (
     <ol class="faults">
-      {data.faults.map((fault, place) => (
-        <li key={place}>
+      {data.faults.map((fault, index) => (
+        <li key={index}>
           <button type="button" class="step" onClick={() => show(fault)}>
             <time>{clock(fault.from)}</time>
             <span>

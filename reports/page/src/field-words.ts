@@ -1,4 +1,4 @@
-/** Names of fields as words: "commitIndex" is "commit index". */
+/** Splits a field name into words: "commitIndex" becomes "commit index". */
 export function fieldWords(field: string): string {
   return field.replace(
     /([a-z])([A-Z])/g,
@@ -6,7 +6,7 @@ export function fieldWords(field: string): string {
   );
 }
 
-/** Constants of the program as words: "PRE_COMMITTED" is "pre committed". Nothing is a dash. */
+/** Formats a value: "PRE_COMMITTED" becomes "pre committed", and an empty one a dash. */
 export function valueWords(value: string | undefined): string {
   if (value === '') return '–';
   if (value === undefined) return '';

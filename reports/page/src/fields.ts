@@ -1,34 +1,34 @@
 import { fieldWords, valueWords } from './field-words.ts';
 import type { Run, State } from './run.ts';
 
-/** Longer values are for the table of all fields. */
+/** Fields with longer values appear only in the full state table. */
 const LONGEST_VALUE = 16;
-/** Of a run without a story, so many moments are looked at. */
+/** The number of states to sample in a run without a story. */
 const SAMPLES = 20;
 
-/** A field of the servers, and why a reader may want to see it. */
-export interface Telling {
+/** A state field of the servers that is a candidate for the state table. */
+export interface RankedField {
   field: string;
-  /** Does the story speak of it by name? */
+  /** Whether the story mentions the field by name. */
   named: boolean;
-  /** What it said at the moments of the story. */
+  /** The field's values at the story's events. */
   values: string[];
 }
 
 /**
- * The fields that say something about a story, the best first: what it is about, what it names,
- * what it tells the values of, and what changes in it. Without those that always say the same.
+ * Ranks the state fields by relevance to the story: its subject first, then fields that it names,
+ * fields whose values it mentions, and fields that change. Constant fields are omitted.
  */
-export function tellingFields(run: Run): Telling[] {
+export function rankedFields(run: Run): RankedField[] {
   const { story, nodes, headline, events } = run.data;
   const lanes = story.lanes.length > 0 ? story.lanes : [...nodes.keys()];
   const servers = lanes.filter((node) => nodes[node].kind === 'server');
   const moments =
     story.events.length > 0
       ? story.events
-      : Array.from({ length: SAMPLES }, (_, place) => Math.ceil((events * (place + 1)) / SAMPLES));
+      : Array.from({ length: SAMPLES }, (_, index) => Math.ceil((events * (index + 1)) / SAMPLES));
   const states = moments.map((event) => run.statesAt(event));
-  const told = story.marks.map(({ words, node, event }) => ({
+  const facts = story.marks.map(({ words, node, event }) => ({
     words,
     state: states[moments.indexOf(event)]?.[node] ?? null,
   }));
@@ -37,46 +37,46 @@ export function tellingFields(run: Run): Telling[] {
     .join('\n');
 
   const fields = fieldsOf(states.flat());
-  const named = new Set(fields.filter((field) => says(text, fieldWords(field))));
-  // "Term 24" tells of the term, and not of another field that happens to be 24, too.
-  const tells = (field: string, words: string, state: State) =>
-    says(words, valueWords(state?.get(field))) &&
+  const named = new Set(fields.filter((field) => contains(text, fieldWords(field))));
+  // "Term 24" refers to the term, not to another field whose value happens to be 24.
+  const mentionsValue = (field: string, words: string, state: State) =>
+    contains(words, valueWords(state?.get(field))) &&
     (named.has(field) || ![...named].some((other) => state?.get(other) === state?.get(field)));
-  const rated = fields.flatMap((field) => {
+  const scored = fields.flatMap((field) => {
     const seen = servers.map((node) => states.map((state) => state[node]?.get(field)));
     const values = [...new Set(seen.flat())].filter((value) => value !== undefined);
-    const isName = seen.every((row, place) =>
-      row.every((value) => value === undefined || value === nodes[servers[place]].name),
+    const isName = seen.every((row, index) =>
+      row.every((value) => value === undefined || value === nodes[servers[index]].name),
     );
     if (values.length < 2 || isName) return [];
     if (values.some((value) => value.length > LONGEST_VALUE)) return [];
     const changed = Math.max(...seen.map(changesOf));
-    const meant = told.filter(({ words, state }) => tells(field, words, state));
-    const rate =
-      (says(story.subject, fieldWords(field)) ? 8 : 0) +
+    const meant = facts.filter(({ words, state }) => mentionsValue(field, words, state));
+    const score =
+      (contains(story.subject, fieldWords(field)) ? 8 : 0) +
       (named.has(field) ? 4 : 0) +
-      (3 * meant.length) / Math.max(1, told.length) +
+      (3 * meant.length) / Math.max(1, facts.length) +
       (changed > 0 ? 1 : 0) +
-      // Of equals those that read at a glance, like a role: words, and what changes seldom.
+      // On a tie, prefer fields like a role: non-numeric, and rarely changing.
       (values.some((value) => /^-?[\d.]*$/.test(value)) ? 0 : 1) +
       1 / (1 + changed);
-    return [{ field, named: named.has(field), values, rate }];
+    return [{ field, named: named.has(field), values, score }];
   });
-  return rated.sort((a, b) => b.rate - a.rate);
+  return scored.sort((a, b) => b.score - a.score);
 }
 
-/** How often a value changed while its server was up. */
+/** Counts how often a value changed while its server was up. */
 function changesOf(values: (string | undefined)[]): number {
   const known = values.filter((value) => value !== undefined);
-  return known.filter((value, place) => place > 0 && value !== known[place - 1]).length;
+  return known.filter((value, index) => index > 0 && value !== known[index - 1]).length;
 }
 
 function fieldsOf(states: State[]): string[] {
   return [...new Set(states.flatMap((state) => [...(state?.keys() ?? [])]))];
 }
 
-/** Are these words somewhere in a text? */
-function says(text: string, words: string): boolean {
+/** Returns whether a text contains these whole words. */
+function contains(text: string, words: string): boolean {
   if (words === '') return false;
   const pattern = words.replace(/[.*+?^${}()|[\]\\]/g, '\\$&');
   return new RegExp(`(?<![\\w.-])${pattern}(?![\\w-]|\\.\\w)`, 'iu').test(text);

@@ -2,7 +2,7 @@ import type { FiguresData } from './data.ts';
 import { percent } from './impact.ts';
 import { duration } from './time.ts';
 
-/** How clients fared, in a few lines. */
+/** Summarizes the client-side figures in a few lines. */
 export function Figures({ of: figures }: { of: FiguresData }) {
   const { due, succeeded, outages, longestOutage, mean = 0, warmUp = 0 } = figures;
   if (due === 0) return null;

@@ -8,7 +8,7 @@ const VERDICTS: Record<Verdict, string> = {
   undecided: '? Undecided',
 };
 
-/** How the run ended, and how to have it again. */
+/** Shows the run's verdict and the command that replays it. */
 export function Header(props: { runs: RunData[]; chosen: number; choose: (run: number) => void }) {
   const { runs, chosen, choose } = props;
   const run = runs[chosen];
@@ -22,8 +22,8 @@ export function Header(props: { runs: RunData[]; chosen: number; choose: (run: n
           value={chosen}
           onChange={(event) => choose(Number(event.currentTarget.value))}
         >
-          {runs.map((each, place) => (
-            <option key={place} value={place}>
+          {runs.map((each, index) => (
+            <option key={index} value={index}>
               {each.label}
             </option>
           ))}
@@ -39,7 +39,7 @@ export function Header(props: { runs: RunData[]; chosen: number; choose: (run: n
   );
 }
 
-/** Where a page may not write to the clipboard, the command is selected instead. */
+/** Copies the command, or selects it if the page may not write to the clipboard. */
 function Copy({ text }: { text: string }) {
   const [copied, setCopied] = useState(false);
   const copy = async () => {

@@ -2,12 +2,12 @@ import type { FaultData, ImpactData, TimeData } from './data.ts';
 import { count } from './panels/words.ts';
 import { duration } from './time.ts';
 
-/** A share in percent, never rounded up. */
+/** Formats a fraction as a percentage, rounded down. */
 export function percent(part: number, whole: number): string {
   return `${Math.floor((10_000 * part) / whole) / 100} %`;
 }
 
-/** What a fault did to clients and to its servers, a line each. */
+/** Returns lines that describe a fault's impact on clients and servers. */
 export function consequences({
   impact = [],
   effects,

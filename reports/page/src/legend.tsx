@@ -8,7 +8,7 @@ const ARROWS: [Arrow['role'], string][] = [
   ['lost', 'lost'],
 ];
 
-/** What colours, lines and arrows stand for. */
+/** The legend for the diagram's colours, lines and arrows. */
 export function Legend(props: { data: RunData; rows: Row[]; scene: Scene }) {
   const { data, rows, scene } = props;
   const { values, marks, bars, gaps } = data.story;
@@ -16,11 +16,11 @@ export function Legend(props: { data: RunData; rows: Row[]; scene: Scene }) {
   const alarming = gaps.length > 0 || [...marks, ...bars].some((each) => each.culprit);
   return (
     <span class="legend">
-      {values.map((value, place) => (
+      {values.map((value, index) => (
         <span
           key={value}
           class="value"
-          style={{ '--value': `var(--value-${place}, var(--faint))` }}
+          style={{ '--value': `var(--value-${index}, var(--faint))` }}
         >
           {value}
         </span>

@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'preact/hooks';
 
-/** Too narrow for time to run to the right; `page.css` changes its layout at the same width. */
+/** Below this width, time runs downwards; `page.css` uses the same breakpoint. */
 const NARROW = '(max-width: 760px)';
 
 export function useNarrow(): boolean {

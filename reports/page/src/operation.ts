@@ -1,18 +1,18 @@
 import type { Bar } from './data.ts';
 import { after, type Run } from './run.ts';
 
-/** The event that ended the operation of a bar; that which began it when it never ended. */
+/** Returns the event that ended a bar's operation, or its first event if it never ended. */
 export function eventOf({ operations }: Run, bar: Bar): number {
-  for (let place = after(operations.from, bar.from) - 1; place >= 0; place--) {
-    if (operations.from[place] !== bar.from) break;
-    if (operations.client[place] === bar.node) {
-      return operations.ends[place] || operations.begins[place];
+  for (let index = after(operations.from, bar.from) - 1; index >= 0; index--) {
+    if (operations.from[index] !== bar.from) break;
+    if (operations.client[index] === bar.node) {
+      return operations.ends[index] || operations.begins[index];
     }
   }
   return 0;
 }
 
-/** What a client did, and how it ended if not well. */
+/** Returns an operation's label, with its result unless it succeeded. */
 export function barText({ text, result }: Bar): string {
   return result === 'ok' ? text : `${text} → ${result}`;
 }

@@ -1,44 +1,44 @@
 import { useMemo, useRef } from 'preact/hooks';
-import { Numbers } from './diagram/numbers.tsx';
+import { StepNumbers } from './diagram/numbers.tsx';
 import { useSize } from './diagram/size.ts';
 import type { Chart } from './panels/charts/chart.ts';
 import { overviewOf } from './panels/charts/index.tsx';
-import { AFTER, BESIDE, Plot } from './panels/charts/plot.tsx';
+import { LEFT_MARGIN, Plot, RIGHT_MARGIN } from './panels/charts/plot.tsx';
 import type { Run } from './run.ts';
-import { firstUntil } from './under-load.ts';
+import { initialEnd } from './under-load.ts';
 import type { View } from './view.ts';
 
-/** Pixels around each chart, and for numbers above and times below all of them. */
-const AROUND = 40;
-const ENDS = 54;
+/** The pixels around each chart, and those for the step numbers and the time axis. */
+const CHART_MARGIN = 40;
+const OUTER_MARGIN = 54;
 
-/** What clients saw and where requests waited, on the first screen. */
+/** The charts on the first screen: client-side results and server queues. */
 export function Overview({ run, view, fitted }: { run: Run; view: View; fitted: boolean }) {
-  const around = useRef<HTMLDivElement>(null);
-  const [width, height] = useSize(around);
+  const container = useRef<HTMLDivElement>(null);
+  const [width, height] = useSize(container);
   const room = fitted ? height : 0;
   const charts = useMemo(
     () => (room > 0 ? fit(overviewOf(run), room) : overviewOf(run)),
     [run, room],
   );
-  const [start, end] = [BESIDE, width - AFTER];
-  const last = Math.max(view.to, firstUntil(run.data));
+  const [start, end] = [LEFT_MARGIN, width - RIGHT_MARGIN];
+  const last = Math.max(view.to, initialEnd(run.data));
   const places = run.data.story.steps.map(
     ({ time }) =>
       start + ((Math.min(time, last) - view.from) / (view.to - view.from)) * (end - start),
   );
   return (
-    <div ref={around} class="overview">
+    <div ref={container} class="overview">
       {width > 0 && (
-        <Numbers run={run} view={view} upright={false} places={places} range={[start, end]} />
+        <StepNumbers run={run} view={view} vertical={false} places={places} range={[start, end]} />
       )}
       {width > 0 &&
-        charts.map((chart, place) => (
+        charts.map((chart, index) => (
           <Plot
-            key={place}
+            key={index}
             {...{ run, chart, view, width }}
             choose={view.choose}
-            last={place === charts.length - 1}
+            last={index === charts.length - 1}
           />
         ))}
     </div>
@@ -47,12 +47,13 @@ export function Overview({ run, view, fitted }: { run: Run; view: View; fitted: 
 
 function fit(charts: Chart[], room: number): Chart[] {
   const sum = (some: Chart[]) => some.reduce((all, chart) => all + chart.height, 0);
-  const rigid = sum(charts.filter((chart) => chart.rigid));
+  const fixedHeight = sum(charts.filter((chart) => chart.fixedHeight));
   const factor = Math.max(
     0.5,
-    (room - ENDS - charts.length * AROUND - rigid) / (sum(charts) - rigid),
+    (room - OUTER_MARGIN - charts.length * CHART_MARGIN - fixedHeight) /
+      (sum(charts) - fixedHeight),
   );
   return charts.map((chart) =>
-    chart.rigid ? chart : { ...chart, height: Math.floor(chart.height * factor) },
+    chart.fixedHeight ? chart : { ...chart, height: Math.floor(chart.height * factor) },
   );
 }

@@ -4,14 +4,14 @@ import { Diagram } from './diagram.tsx';
 import { Panels } from './panels/index.tsx';
 import { Run } from './run.ts';
 import { StoryText } from './story.tsx';
-import { firstUntil } from './under-load.ts';
+import { initialEnd } from './under-load.ts';
 import { withFewValues } from './values.ts';
 import type { View } from './view.ts';
 
-/** So many steps fit the first screen at the usual size. */
+/** This many steps fit on the first screen at the default font size. */
 const FEW_STEPS = 10;
 
-/** All about one run. */
+/** The page for one run. */
 export function RunPage({ data: written, program }: { data: RunData; program: string }) {
   const data = useMemo(() => ({ ...written, story: withFewValues(written.story) }), [written]);
   const run = useRun(data);
@@ -29,7 +29,7 @@ export function RunPage({ data: written, program }: { data: RunData; program: st
   );
 }
 
-/** The text is there at once, the diagram when the run is unpacked. */
+/** Decompresses the run asynchronously, so that the text can appear before the diagram. */
 function useRun(data: RunData): Run | null {
   const [run, setRun] = useState<Run | null>(null);
   useEffect(() => {
@@ -42,7 +42,7 @@ function useView(data: RunData): View {
   const [{ event, said }, setChosen] = useState<Pick<View, 'event' | 'said'>>(() => ({
     event: firstEvent(data),
   }));
-  const [[from, to], setShown] = useState([0, firstUntil(data)]);
+  const [[from, to], setShown] = useState([0, initialEnd(data)]);
   return useMemo(
     () => ({
       event,
@@ -56,7 +56,7 @@ function useView(data: RunData): View {
   );
 }
 
-/** Where the violation is seen. */
+/** Returns the initially selected event, preferably the one that shows the violation. */
 function firstEvent({ story, events }: RunData): number {
   const culprits = story.steps.filter((step) => step.culprit).flatMap((step) => step.events);
   return Math.max(0, ...culprits) || story.events[story.events.length - 1] || events;

@@ -1,15 +1,15 @@
 import { type Details, LOST, OPERATIONS, type RunData, STEPS } from './data.ts';
 import { type Table, unpack, unpackJson } from './table.ts';
 
-/** A node's picture of itself, field by field; null while it is down. */
+/** The state that a node exposes, by field name; null while the node is down. */
 export type State = Map<string, string> | null;
 
-/** After so many changes a copy of all states is kept, so that any event is reached quickly. */
-const CHANGES_PER_COPY = 2_000;
+/** All states are snapshotted after this many changes, so that any event is reached quickly. */
+const CHANGES_PER_SNAPSHOT = 2_000;
 
-/** A run, unpacked: answers what happened in an event, why, and what came of it. */
+/** A decompressed run, with lookups for the content, cause and effects of each event. */
 export class Run {
-  private readonly copies: State[][] = [];
+  private readonly snapshots: State[][] = [];
   private effects?: { from: Int32Array; rows: Int32Array };
   private lostBy?: Map<number, number[]>;
   private begunBy?: Map<number, number[]>;
@@ -33,39 +33,39 @@ export class Run {
     return new Run(data, steps, lost, operations, details);
   }
 
-  /** The row of an event, or -1 when it was left out. */
+  /** Returns the row of an event, or -1 if it was omitted. */
   row(event: number): number {
-    // Most runs are kept whole: then the number says the place.
+    // Most runs keep all events, and then the event's number gives the row directly.
     const guess = event - this.steps.event[0];
     if (this.steps.event[guess] === event) return guess;
     const row = this.rowUntil(event);
     return this.steps.event[row] === event ? row : -1;
   }
 
-  /** The row of the last kept event up to this one, or -1. */
+  /** Returns the row of the last kept event up to this one, or -1. */
   rowUntil(event: number): number {
     return after(this.steps.event, event) - 1;
   }
 
-  /** The row of the last event up to a time, or -1. */
+  /** Returns the row of the last event up to a time, or -1. */
   rowAt(time: number): number {
     return after(this.steps.time, time) - 1;
   }
 
-  /** The row of what caused a step, or -1. */
+  /** Returns the row of a step's cause, or -1. */
   causeRow(row: number): number {
     const distance = this.steps.cause[row];
     return distance ? this.row(this.steps.event[row] - distance) : -1;
   }
 
-  /** The rows of what a step caused: arrivals of its messages, timers that it set, … */
+  /** Returns the rows that a step caused, such as its messages' deliveries and its timers. */
   effectRows(row: number): Int32Array {
     this.effects ??= this.effectsByCause();
     const { from, rows } = this.effects;
     return rows.subarray(from[row], from[row + 1]);
   }
 
-  /** The rows of all effects, cause by cause, and where those of each cause begin. */
+  /** Builds an adjacency list: all effects grouped by cause, and the offset of each group. */
   private effectsByCause(): { from: Int32Array; rows: Int32Array } {
     const causes = Int32Array.from(this.steps.cause, (_, row) => this.causeRow(row));
     const from = new Int32Array(causes.length + 1);
@@ -81,70 +81,74 @@ export class Run {
     return { from, rows };
   }
 
-  /** Places in `details.facts` of the facts of an event. */
+  /** Returns the indexes of an event's facts in `details.facts`. */
   factsOf(event: number): number[] {
     return places(this.details.facts.event, event);
   }
 
-  /** What a message or operation said, if it was kept. */
+  /** Returns the content of an event's message or operation, if it was kept. */
   contentOf(event: number): string {
-    const [place] = places(this.details.contents.event, event);
-    return place === undefined ? '' : this.details.contents.text[place];
+    const [index] = places(this.details.contents.event, event);
+    return index === undefined ? '' : this.details.contents.text[index];
   }
 
-  /** Places in `details.held`. */
+  /** Returns the indexes of an event's delays in `details.held`. */
   heldOf(event: number): number[] {
     return places(this.details.held.event, event);
   }
 
-  /** Places in `lost` of the messages that an event sent in vain. */
+  /** Returns the indexes in `lost` of the messages that an event sent. */
   lostOf(event: number): number[] {
     this.lostBy ??= group(this.lost.event);
     return this.lostBy.get(event) ?? [];
   }
 
-  /** Places in `operations` of those that began or ended in an event. */
+  /** Returns the indexes of the operations that began or ended in an event. */
   operationsOf(event: number): number[] {
     this.begunBy ??= group(this.operations.begins);
     this.endedBy ??= group(this.operations.ends);
     return [...(this.begunBy.get(event) ?? []), ...(this.endedBy.get(event) ?? [])];
   }
 
-  /** What an operation was and how it ended, by its place in `operations`; empty if not kept. */
+  /** Returns an operation's description and result; both are empty if they were not kept. */
   wordsOf(operation: number): { text: string; result: string } {
-    const [place] = places(this.details.operations.place, operation);
+    const [index] = places(this.details.operations.place, operation);
     const { text, result } = this.details.operations;
-    return { text: text[place] ?? '', result: result[place] ?? '' };
+    return { text: text[index] ?? '', result: result[index] ?? '' };
   }
 
-  /** The states of all nodes, by their places, after an event. */
+  /** Returns the state of each node after an event, by node index. */
   statesAt(event: number): State[] {
     const { states } = this.details;
     const until = after(states.event, event);
-    if (this.copies.length === 0) {
-      this.copies.push(this.data.nodes.map(() => null));
+    if (this.snapshots.length === 0) {
+      this.snapshots.push(this.data.nodes.map(() => null));
     }
-    const wanted = Math.floor(until / CHANGES_PER_COPY);
-    while (this.copies.length <= wanted) {
-      const made = this.copies.length;
-      this.copies.push(
-        this.changed(this.copies[made - 1], (made - 1) * CHANGES_PER_COPY, made * CHANGES_PER_COPY),
+    const wanted = Math.floor(until / CHANGES_PER_SNAPSHOT);
+    while (this.snapshots.length <= wanted) {
+      const made = this.snapshots.length;
+      this.snapshots.push(
+        this.changed(
+          this.snapshots[made - 1],
+          (made - 1) * CHANGES_PER_SNAPSHOT,
+          made * CHANGES_PER_SNAPSHOT,
+        ),
       );
     }
-    return this.changed(this.copies[wanted], wanted * CHANGES_PER_COPY, until);
+    return this.changed(this.snapshots[wanted], wanted * CHANGES_PER_SNAPSHOT, until);
   }
 
   private changed(before: State[], from: number, to: number): State[] {
     const result = before.map((state) => state && new Map(state));
     const { states } = this.details;
-    for (let place = from; place < to; place++) {
-      const node = states.node[place];
-      const field = this.data.names[states.field[place]];
+    for (let index = from; index < to; index++) {
+      const node = states.node[index];
+      const field = this.data.names[states.field[index]];
       if (field === '') {
         result[node] = null;
       } else {
         const state = result[node] ?? new Map<string, string>();
-        state.set(field, states.value[place]);
+        state.set(field, states.value[index]);
         result[node] = state;
       }
     }
@@ -152,7 +156,7 @@ export class Run {
   }
 }
 
-/** How many of the ascending values are at most a bound. */
+/** Binary search: returns how many of the ascending values are at most the bound. */
 export function after(values: ArrayLike<number>, bound: number): number {
   let low = 0;
   let high = values.length;
@@ -167,28 +171,28 @@ export function after(values: ArrayLike<number>, bound: number): number {
   return low;
 }
 
-/** Where each value but 0 stands. */
+/** Maps each non-zero value to its indexes. */
 function group(values: ArrayLike<number>): Map<number, number[]> {
   const groups = new Map<number, number[]>();
-  for (let place = 0; place < values.length; place++) {
-    const value = values[place];
+  for (let index = 0; index < values.length; index++) {
+    const value = values[index];
     if (value === 0) continue;
     const found = groups.get(value);
     if (found) {
-      found.push(place);
+      found.push(index);
     } else {
-      groups.set(value, [place]);
+      groups.set(value, [index]);
     }
   }
   return groups;
 }
 
-/** Where a value stands in ascending ones; several places when it stands there several times. */
+/** Returns all indexes of a value in an ascending array. */
 function places(values: ArrayLike<number>, value: number): number[] {
   const last = after(values, value);
   const found: number[] = [];
-  for (let place = last - 1; place >= 0 && values[place] === value; place--) {
-    found.unshift(place);
+  for (let index = last - 1; index >= 0 && values[index] === value; index--) {
+    found.unshift(index);
   }
   return found;
 }

@@ -3,29 +3,29 @@ import { type Column, columnsOf } from './columns.ts';
 import { measureOf } from './diagram/measure.ts';
 import type { Row } from './diagram/rows.ts';
 import { useSize } from './diagram/size.ts';
-import { SIDE } from './diagram/story-layout.ts';
+import { MARGINS } from './diagram/story-layout.ts';
 import type { Run, State } from './run.ts';
 
-/** When the table stands alone: for the names of servers, and around it. */
+/** The minimum width of the name column when the table stands alone. */
 const NAMES = 56;
-/** What a letter of a longer name takes. */
+/** The estimated width of one character of a name. */
 const LETTER = 8;
 const MARGIN = 16;
 
-/** What every server of the diagram believed at an event, a row beside each lane. */
+/** A table of each server's state at an event, with a row beside each lane. */
 export function States(props: {
   run: Run;
   event: number;
-  /** The event that the reader saw before. */
+  /** The previous event, against which changes are shown. */
   before: number;
   /** The lanes of the diagram. */
   rows: Row[];
-  /** Does the table stand alone, not beside the lanes? */
+  /** Whether the table stands alone instead of beside the lanes. */
   apart: boolean;
 }) {
   const { run, event, before, rows, apart } = props;
-  const around = useRef<HTMLDivElement>(null);
-  const [width, height] = useSize(around);
+  const container = useRef<HTMLDivElement>(null);
+  const [width, height] = useSize(container);
   const names = Math.min(
     2.5 * NAMES,
     Math.max(
@@ -45,11 +45,11 @@ export function States(props: {
   const [now, then] = [run.statesAt(event), run.statesAt(before)];
   const isServer = (row: Row) => row.nodes.length === 1 && nodes[row.nodes[0]].kind === 'server';
   const lanes = apart ? rows.filter(isServer) : rows;
-  const lane = apart ? 'auto' : `${(height - SIDE.top - SIDE.bottom) / lanes.length}px`;
+  const lane = apart ? 'auto' : `${(height - MARGINS.top - MARGINS.bottom) / lanes.length}px`;
   return (
-    <div ref={around} class={apart ? 'states apart' : 'states'}>
+    <div ref={container} class={apart ? 'states apart' : 'states'}>
       {columns.length > 0 && (
-        <table aria-label="What each server believed at this moment">
+        <table aria-label="State of each server at this event">
           <colgroup>
             <col style={{ width: apart ? `${names}px` : '0' }} />
             {columns.map(({ heading, width }) => (
@@ -57,7 +57,7 @@ export function States(props: {
             ))}
           </colgroup>
           <thead>
-            <tr style={{ height: apart ? 'auto' : `${SIDE.top}px` }}>
+            <tr style={{ height: apart ? 'auto' : `${MARGINS.top}px` }}>
               <th scope="col" class="name">
                 server
               </th>

@@ -5,13 +5,13 @@ import { duration } from './time.ts';
 import type { View } from './view.ts';
 import { Words } from './words.tsx';
 
-/** What happened, in numbered steps. */
+/** The story's text, in numbered steps. */
 export function StoryText({ data, view }: { data: RunData; view: View }) {
   const { story, nodes } = data;
-  const said = (text: string) => <Words text={text} nodes={nodes} values={story.values} />;
+  const highlighted = (text: string) => <Words text={text} nodes={nodes} values={story.values} />;
   return (
     <section class="story" aria-label="What happened">
-      <h1 class={data.headline.length > 90 ? 'long' : ''}>{said(data.headline)}</h1>
+      <h1 class={data.headline.length > 90 ? 'long' : ''}>{highlighted(data.headline)}</h1>
       {data.opening === 'faults' ? (
         <>
           <Figures of={data.figures} />
@@ -22,7 +22,7 @@ export function StoryText({ data, view }: { data: RunData; view: View }) {
       )}
       {data.reason && (
         <p class="reason">
-          <b>Why it matters.</b> {said(data.reason)}
+          <b>Why it matters.</b> {highlighted(data.reason)}
         </p>
       )}
       {data.stack && <pre class="stack">{data.stack}</pre>}
@@ -39,15 +39,15 @@ function Steps({ data, view }: { data: RunData; view: View }) {
   const { story, nodes } = data;
   return (
     <ol>
-      {story.steps.map((step, place) => (
-        <li key={place}>
+      {story.steps.map((step, index) => (
+        <li key={index}>
           <button
             type="button"
             class={step.culprit ? 'step culprit' : 'step'}
             aria-current={step.events.includes(view.event) ? 'step' : undefined}
             onClick={() => view.choose(step.events[0] ?? view.event)}
           >
-            <span class="number">{place + 1}</span>
+            <span class="number">{index + 1}</span>
             <span>
               {data.opening === 'load' && <span class="faint">{`${duration(step.time)} `}</span>}
               <Words text={step.text} nodes={nodes} values={story.values} />

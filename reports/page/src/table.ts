@@ -1,39 +1,39 @@
 import type { Packed } from './data.ts';
 
-/** How a column is written: as it is, or as the difference to the row before. */
+/** A column's encoding: unchanged, or as the difference to the previous row. */
 export type Column = 'plain' | 'growing';
 
 export type Table<C extends Record<string, Column>> = { rows: number } & {
   [name in keyof C]: Float64Array;
 };
 
-/** Bytes from base64 and zlib. */
+/** Decodes base64 and decompresses zlib. */
 export async function inflate(text: string): Promise<Uint8Array> {
   const { readable, writable } = new DecompressionStream('deflate');
-  // Not from a Blob: each piece of it would come from another process.
+  // A Blob would be slower, because each chunk would come from another process.
   const writer = writable.getWriter();
   const written = Promise.all([writer.write(bytesOf(text)), writer.close()]);
   const [bytes] = await Promise.all([new Response(readable).arrayBuffer(), written]);
   return new Uint8Array(bytes);
 }
 
-/** Newer browsers do it in a tenth of the time. */
+/** Decodes base64, with the native decoder if there is one: it is ten times as fast. */
 function bytesOf(text: string): Uint8Array<ArrayBuffer> {
   const newer = Uint8Array as { fromBase64?: (text: string) => Uint8Array<ArrayBuffer> };
   if (newer.fromBase64) return newer.fromBase64(text);
   const characters = atob(text);
   // A loop, because Uint8Array.from takes a second for a long run.
   const bytes = new Uint8Array(characters.length);
-  for (let place = 0; place < bytes.length; place++) bytes[place] = characters.charCodeAt(place);
+  for (let index = 0; index < bytes.length; index++) bytes[index] = characters.charCodeAt(index);
   return bytes;
 }
 
-/** JSON from base64 and zlib. */
+/** Decodes, decompresses and parses JSON. */
 export async function unpackJson<T>(text: string): Promise<T> {
   return JSON.parse(new TextDecoder().decode(await inflate(text)));
 }
 
-/** Column after column, each a row of numbers with seven bits in a byte, the lowest first. */
+/** Decodes a table that is stored by column, as little-endian base-128 varints. */
 export async function unpack<C extends Record<string, Column>>(
   packed: Packed,
   columns: C,
@@ -52,7 +52,7 @@ export async function unpack<C extends Record<string, Column>>(
   return table as Table<C>;
 }
 
-/** Fills a column from where it begins, and answers where the next one does. */
+/** Reads one column from an offset, and returns the offset of the next. */
 function readColumn(bytes: Uint8Array, from: number, values: Float64Array): number {
   let at = from;
   for (let row = 0; row < values.length; row++) {

@@ -1,4 +1,4 @@
-/** Parts what overlaps in time: each stands on the first track that is free by then. */
+/** Separates overlapping spans by putting each on the first track that is free. */
 export function tracksOf<T extends { from: number; to: number }>(spans: T[]): T[][] {
   const tracks: T[][] = [];
   for (const span of [...spans].sort((one, other) => one.from - other.from || one.to - other.to)) {

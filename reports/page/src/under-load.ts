@@ -1,11 +1,11 @@
 import type { RunData } from './data.ts';
 
-/** Do charts tell more of a run than its events? */
+/** Returns whether charts describe a run better than its events do. */
 export function isUnderLoad({ load, opening }: RunData): boolean {
   return opening === 'load' || (load !== undefined && load.maps.length + load.traffic.length > 0);
 }
 
-/** Is there more to chart about clients than that all went well? */
+/** Returns whether the client-side charts would show more than uniform success. */
 export function hasOverview(data: RunData): boolean {
   const { due, succeeded } = data.figures;
   const { success, outcomes = [] } = data.load ?? {};
@@ -16,9 +16,9 @@ export function hasOverview(data: RunData): boolean {
   );
 }
 
-/** Until when a run is shown at first: a recovery under load may be many times the rest. */
-export function firstUntil(data: RunData): number {
-  // Without a history, charts have no values for it.
+/** Returns the end of the initial view, which omits most of a long recovery under load. */
+export function initialEnd(data: RunData): number {
+  // Without a history, charts have no values for the recovery phase.
   const recovery = data.operations.rows > 0 ? data.measured / 2 : 0;
   return isUnderLoad(data) ? Math.min(data.end, data.measured + recovery) : data.end;
 }

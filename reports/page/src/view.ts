@@ -1,11 +1,11 @@
-/** What all parts of the page look at together. */
+/** The view state that all parts of the page share. */
 export interface View {
-  /** The chosen event. */
+  /** The selected event. */
   event: number;
-  /** The words of the very thing that was chosen, when the event did several. */
+  /** The description of the selected item, for an event that has several. */
   said?: string;
   choose(event: number, said?: string): void;
-  /** The shown stretch of time, for charts and the picture of everything alike. */
+  /** The visible time range, for both the charts and the full-run diagram. */
   from: number;
   to: number;
   zoom(from: number, to: number): void;

@@ -2,15 +2,15 @@ import type { NodeData } from './data.ts';
 
 export interface Part {
   text: string;
-  /** The name of a node, one of the story's values by its place, or nothing special. */
+  /** Whether it is a node name, plain text, or a value of the story (by its index). */
   is: 'node' | 'plain' | number;
 }
 
 /** Finds the names of nodes and the values of the story in a sentence. */
 export function partsOf(text: string, nodes: NodeData[], values: string[]): Part[] {
   const known = new Map<string, Part['is']>(nodes.map((node) => [node.name, 'node']));
-  values.forEach((value, place) => {
-    known.set(value, place);
+  values.forEach((value, index) => {
+    known.set(value, index);
   });
   // The longest first, so that "term 12" is not read as "term 1".
   const words = [...known.keys()]
@@ -21,9 +21,9 @@ export function partsOf(text: string, nodes: NodeData[], values: string[]): Part
   const pattern = new RegExp(`(?<![\\w.-])(${words.join('|')})(?![\\w-]|\\.\\w)`, 'u');
   return text
     .split(pattern)
-    .map((part, place) => ({
+    .map((part, index) => ({
       text: part,
-      is: place % 2 === 1 ? (known.get(part) ?? 'plain') : 'plain',
+      is: index % 2 === 1 ? (known.get(part) ?? 'plain') : 'plain',
     }))
     .filter((part) => part.text !== '');
 }
@@ -32,11 +32,11 @@ export function partsOf(text: string, nodes: NodeData[], values: string[]): Part
 export function Words(props: { text: string; nodes: NodeData[]; values: string[] }) {
   return (
     <>
-      {partsOf(props.text, props.nodes, props.values).map(({ text, is }, place) => {
+      {partsOf(props.text, props.nodes, props.values).map(({ text, is }, index) => {
         if (is === 'plain') return unbroken(text);
-        if (is === 'node') return <b key={place}>{text}</b>;
+        if (is === 'node') return <b key={index}>{text}</b>;
         return (
-          <b key={place} class="value" style={{ '--value': `var(--value-${is}, var(--faint))` }}>
+          <b key={index} class="value" style={{ '--value': `var(--value-${is}, var(--faint))` }}>
             {text}
           </b>
         );
@@ -45,11 +45,11 @@ export function Words(props: { text: string; nodes: NodeData[]; values: string[]
   );
 }
 
-/** Names like "c3-7" are not broken after their hyphen. */
+/** Prevents line breaks after the hyphen of names like "c3-7". */
 function unbroken(text: string) {
-  return text.split(/(\b\w+-\d+\b)/).map((part, place) =>
-    place % 2 === 1 ? (
-      <span key={place} class="whole">
+  return text.split(/(\b\w+-\d+\b)/).map((part, index) =>
+    index % 2 === 1 ? (
+      <span key={index} class="whole">
         {part}
       </span>
     ) : (

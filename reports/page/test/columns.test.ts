@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { columnsOf } from '../src/columns.ts';
 import type { RunData } from '../src/data.ts';
-import { tellingFields } from '../src/fields.ts';
+import { rankedFields } from '../src/fields.ts';
 import { Run } from '../src/run.ts';
 import { Recording } from './recording.ts';
 import { SAMPLES } from './samples.ts';
@@ -36,7 +36,7 @@ test('what the story names and tells the values of comes first, what never chang
     ['voted for n2 in term 24', 'became leader of term 24'],
   );
   assert.deepEqual(
-    tellingFields(run).map(({ field }) => field),
+    rankedFields(run).map(({ field }) => field),
     ['term', 'votedFor', 'role', 'last', 'size'],
   );
 });

@@ -1,8 +1,8 @@
 import type { RunData } from '../src/data.ts';
+import type { Box } from '../src/diagram/occupancy.ts';
 import { paintStory } from '../src/diagram/paint-story.ts';
 import { Pen } from '../src/diagram/pen.ts';
 import { sceneOf } from '../src/diagram/scene.ts';
-import type { Box } from '../src/diagram/space.ts';
 import { type StoryLayout, storyLayout } from '../src/diagram/story-layout.ts';
 import { Run } from '../src/run.ts';
 
@@ -17,7 +17,7 @@ export interface Drawing {
 }
 
 /** Draws the story of a run on a canvas that only takes notes. */
-export async function drawn(data: RunData, upright = false): Promise<Drawing> {
+export async function drawn(data: RunData, vertical = false): Promise<Drawing> {
   const texts: Drawing['texts'] = [];
   const curves: Drawing['curves'] = [];
   let at: [number, number] = [0, 0];
@@ -58,8 +58,8 @@ export async function drawn(data: RunData, upright = false): Promise<Drawing> {
     { get: (known, name) => Reflect.get(known, name) ?? '' },
   );
   const run = await Run.load(data);
-  const measure = { upright, text: (text: string) => text.length * LETTER };
-  const layout = storyLayout(data, sceneOf(run), upright ? 390 : 700, 500, measure);
-  paintStory(new Pen(canvas, upright, colours as never), data, layout, data.end);
+  const measure = { vertical, text: (text: string) => text.length * LETTER };
+  const layout = storyLayout(data, sceneOf(run), vertical ? 390 : 700, 500, measure);
+  paintStory(new Pen(canvas, vertical, colours as never), data, layout, data.end);
   return { layout, texts, curves };
 }

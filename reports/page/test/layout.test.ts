@@ -1,13 +1,13 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { densities, levelOf } from '../src/diagram/levels.ts';
+import { compressTime } from '../src/diagram/compress-time.ts';
+import { Occupancy } from '../src/diagram/occupancy.ts';
 import { allRows } from '../src/diagram/rows.ts';
 import { around, type Scene, sceneOf } from '../src/diagram/scene.ts';
 import { cutOf } from '../src/diagram/sides.ts';
-import { Space } from '../src/diagram/space.ts';
 import { spread } from '../src/diagram/spread.ts';
-import { squeeze } from '../src/diagram/squeeze.ts';
 import { storyLayout } from '../src/diagram/story-layout.ts';
+import { densities, visibleRows } from '../src/diagram/visible-rows.ts';
 import { Run } from '../src/run.ts';
 import { withFewValues } from '../src/values.ts';
 import { partsOf } from '../src/words.tsx';
@@ -17,7 +17,7 @@ const load = (sample: string) => Run.load(SAMPLES[sample]().runs[0]);
 const OPENINGS = ['facts', 'operations', 'outage', 'exception'];
 
 test('quiet times are squeezed, and moments keep their order', () => {
-  const scale = squeeze([0, 100, 200, 1_000_200], [], new Map(), 0, 500);
+  const scale = compressTime([0, 100, 200, 1_000_200], [], new Map(), 0, 500);
   assert(scale);
   const places = [0, 100, 200, 1_000_200].map(scale.at);
   assert.deepEqual([places[0], Math.round(places[3])], [0, 500]);
@@ -28,27 +28,27 @@ test('quiet times are squeezed, and moments keep their order', () => {
 });
 
 test('what needs room gets it, or there is no scale', () => {
-  const rooms = [{ from: 10, to: 11, pixels: 60 }];
-  const scale = squeeze([0, 10, 11, 5_000], rooms, new Map([[5_000, 10]]), 0, 100);
+  const distances = [{ from: 10, to: 11, pixels: 60 }];
+  const scale = compressTime([0, 10, 11, 5_000], distances, new Map([[5_000, 10]]), 0, 100);
   assert(scale);
   assert(scale.at(11) - scale.at(10) >= 60);
   assert(scale.at(5_000) <= 90);
-  assert.equal(squeeze([0, 10, 11], rooms, new Map(), 0, 50), null);
+  assert.equal(compressTime([0, 10, 11], distances, new Map(), 0, 50), null);
 });
 
 for (const sample of OPENINGS) {
-  for (const upright of [false, true]) {
-    test(`${sample}: labels on a lane do not overlap${upright ? ', upright' : ''}`, async () => {
+  for (const vertical of [false, true]) {
+    test(`${sample}: labels on a lane do not overlap${vertical ? ', upright' : ''}`, async () => {
       const run = await load(sample);
-      const measure = { upright, text: (text: string) => text.length * 7 };
+      const measure = { vertical, text: (text: string) => text.length * 7 };
       const scene = sceneOf(run);
-      const layout = storyLayout(run.data, scene, upright ? 390 : 700, 500, measure);
+      const layout = storyLayout(run.data, scene, vertical ? 390 : 700, 500, measure);
       const { frame, marks } = layout;
       const spots = scene.spots.map((spot) => {
         const at = frame.scale.at(spot.time);
         const boxes = marks.filter((each) => each.spot === spot).map(({ box }) => box);
-        const from = boxes.map((box) => (upright ? box.y : box.x));
-        const to = boxes.map((box) => (upright ? box.y + box.height : box.x + box.width));
+        const from = boxes.map((box) => (vertical ? box.y : box.x));
+        const to = boxes.map((box) => (vertical ? box.y + box.height : box.x + box.width));
         return { node: spot.node, from: Math.min(at, ...from), to: Math.max(at, ...to) };
       });
       assert(spots.length > 0);
@@ -95,7 +95,7 @@ test('a partition has its field over the smaller side and a wall between the sid
       ],
       lanes,
     ),
-    { fields: [{ from: 1, to: 2 }], walls: [3] },
+    { fields: [{ from: 1, to: 2 }], dividers: [3] },
   );
   assert.deepEqual(
     cutOf(
@@ -110,7 +110,7 @@ test('a partition has its field over the smaller side and a wall between the sid
 });
 
 test('a label takes the first place that is free and on the canvas', () => {
-  const space = new Space(100, 100);
+  const space = new Occupancy(100, 100);
   const box = (x: number) => ({ x, y: 0, width: 30, height: 10 });
   assert.equal(space.takeFirst([box(80), box(0), box(40)])?.x, 0);
   assert.equal(space.takeFirst([box(0), box(40)])?.x, 40);
@@ -133,9 +133,9 @@ test('everything opens around the story, within the run', () => {
 
 test('far away events are counted, near ones are drawn', async () => {
   const run = await load('faults');
-  const whole = levelOf(run, 0, run.data.end);
+  const whole = visibleRows(run, 0, run.data.end);
   assert.equal(whole.single, false);
-  assert.equal(levelOf(run, 0, 1_000_000).single, true);
+  assert.equal(visibleRows(run, 0, 1_000_000).single, true);
   const laneOf = Int32Array.from(run.data.nodes, (node) => (node.kind === 'client' ? 0 : 1));
   const counts = densities(run, whole, laneOf, 2, 0, run.data.end, 50);
   const sum = counts.flatMap((lane) => [...lane]).reduce((a, b) => a + b, 0);

@@ -4,29 +4,29 @@ import { KINDS } from '../src/data.ts';
 import { windowsOf } from '../src/panels/charts/windows.ts';
 import { messagesOf } from '../src/panels/coverage.tsx';
 import { fieldsOf, layOut } from '../src/panels/record.ts';
-import { EVERYTHING, find, neighbour, placeOf, typeKey, typesOf } from '../src/panels/search.ts';
-import { count, deed, outcomes } from '../src/panels/words.ts';
+import { find, matchIndex, NO_FILTER, neighbour, typeKey, typesOf } from '../src/panels/search.ts';
+import { action, count, outcomes } from '../src/panels/words.ts';
 import { Run } from '../src/run.ts';
 import { sampleRun } from './panels-samples.ts';
 
 const run = await Run.load(sampleRun(100));
 const node = (name: string) => run.data.nodes.findIndex((each) => each.name === name);
-const deeds = (rows: Int32Array) => new Set(Array.from(rows, (row) => deed(run, row)));
+const lastActionColumn = (rows: Int32Array) => new Set(Array.from(rows, (row) => action(run, row)));
 
 test('without a filter every event is found', () => {
-  assert.equal(find(run, EVERYTHING).length, run.steps.rows);
+  assert.equal(find(run, NO_FILTER).length, run.steps.rows);
 });
 
 test('a search looks at facts, contents and types, whatever the case', () => {
-  const facts = find(run, { ...EVERYTHING, text: 'BECAME leader of term 3' });
-  assert.deepEqual([...deeds(facts)], ['timer: election timeout']);
-  const contents = find(run, { ...EVERYTHING, text: 'matchindex=7]' });
+  const facts = find(run, { ...NO_FILTER, text: 'BECAME leader of term 3' });
+  assert.deepEqual([...lastActionColumn(facts)], ['timer: election timeout']);
+  const contents = find(run, { ...NO_FILTER, text: 'matchindex=7]' });
   assert.equal(contents.length, 4);
-  for (const each of deeds(contents)) assert.match(each, /^AppendAccepted/);
-  assert.ok(find(run, { ...EVERYTHING, text: 'answer' }).length > 50);
-  const received = find(run, { ...EVERYTHING, text: 'accepted from n2' });
-  assert.deepEqual([...deeds(received)], ['AppendAccepted from n2']);
-  assert.equal(find(run, { ...EVERYTHING, text: 'nowhere' }).length, 0);
+  for (const each of lastActionColumn(contents)) assert.match(each, /^AppendAccepted/);
+  assert.ok(find(run, { ...NO_FILTER, text: 'answer' }).length > 50);
+  const received = find(run, { ...NO_FILTER, text: 'accepted from n2' });
+  assert.deepEqual([...lastActionColumn(received)], ['AppendAccepted from n2']);
+  assert.equal(find(run, { ...NO_FILTER, text: 'nowhere' }).length, 0);
 });
 
 test('the filters for node, type and fact hold together', () => {
@@ -36,14 +36,14 @@ test('the filters for node, type and fact hold together', () => {
   assert.ok(rows.length > 0);
   for (const row of rows) {
     assert.equal(run.steps.node[row], node('n3'));
-    assert.match(deed(run, row), /^AppendAccepted from n/);
+    assert.match(action(run, row), /^AppendAccepted from n/);
     assert.match(run.details.facts.words[run.factsOf(run.steps.event[row])[0]], /^committed/);
   }
 });
 
 test('the filter for a node keeps the faults that hit it, and no others', () => {
   const faultsOf = (name: string) =>
-    [...deeds(find(run, { ...EVERYTHING, node: node(name) }))].filter((each) =>
+    [...lastActionColumn(find(run, { ...NO_FILTER, node: node(name) }))].filter((each) =>
       /crash|drop/.test(each),
     );
   assert.deepEqual(faultsOf('n1'), ['crash n1', 'end of crash n1']);
@@ -54,7 +54,7 @@ test('the filter for a node keeps the faults that hit it, and no others', () => 
 });
 
 test('a fault is found where it began and where it ended, by all that its name says', () => {
-  const found = [...deeds(find(run, { ...EVERYTHING, text: 'entries all →' }))];
+  const found = [...lastActionColumn(find(run, { ...NO_FILTER, text: 'entries all →' }))];
   assert.deepEqual(found, ['drop AppendEntries all → all', 'end of drop AppendEntries all → all']);
 });
 
@@ -70,7 +70,7 @@ test('hits follow each other in a circle, from any event', () => {
   );
   assert.equal(neighbour(Int32Array.of(), 3, 1), undefined);
   assert.deepEqual(
-    [3, 4, 9].map((row) => placeOf(found, row)),
+    [3, 4, 9].map((row) => matchIndex(found, row)),
     [0, -1, 2],
   );
 });
@@ -113,11 +113,11 @@ test('digits of large numbers stand in groups', () => {
 test('messages are counted by type, lost ones by why', () => {
   const [down, lost] = ['down', 'lost'].map((why) => run.data.names.indexOf(why));
   const messages = new Map(messagesOf(run).map((each) => [run.data.names[each.type], each]));
-  const copies = messages.get('AppendEntries');
+  const snapshots = messages.get('AppendEntries');
   const requests = messages.get('ClientRequest');
   // Every request that arrived was copied to four others.
   assert.equal(
-    (copies?.arrived ?? 0) + (copies?.lost.get(lost) ?? 0),
+    (snapshots?.arrived ?? 0) + (snapshots?.lost.get(lost) ?? 0),
     4 * (requests?.arrived ?? 0),
   );
   assert.equal((requests?.arrived ?? 0) + (requests?.lost.get(down) ?? 0), 100);
@@ -139,14 +139,14 @@ test('windows hold every operation that ended in them, however short they are', 
 test('messages of a type that never arrived lead to the event that sent them', () => {
   const snapshots = messagesOf(run).find(({ type }) => run.data.names[type] === 'InstallSnapshot');
   assert.equal(snapshots?.arrived, 0);
-  const byType = find(run, { ...EVERYTHING, type: snapshots?.key ?? -1 });
-  assert.deepEqual([...deeds(byType)], ['timer: election timeout']);
-  assert.deepEqual(find(run, { ...EVERYTHING, text: 'installsnapshot' }), byType);
+  const byType = find(run, { ...NO_FILTER, type: snapshots?.key ?? -1 });
+  assert.deepEqual([...lastActionColumn(byType)], ['timer: election timeout']);
+  assert.deepEqual(find(run, { ...NO_FILTER, text: 'installsnapshot' }), byType);
 });
 
 test('a message that never arrived is found with the events that sent it', () => {
-  const rows = find(run, { ...EVERYTHING, text: 'clientrequest' });
-  const senders = Array.from(rows).filter((row) => deed(run, row).startsWith('asked'));
+  const rows = find(run, { ...NO_FILTER, text: 'clientrequest' });
+  const senders = Array.from(rows).filter((row) => action(run, row).startsWith('asked'));
   assert.ok(senders.length > 0);
   for (const row of senders) {
     assert.match(outcomes(run, run.steps.event[row]).join(), /ClientRequest to n\d got lost/);

@@ -650,14 +650,14 @@ function traffic(
       facts: [['Appended', `appended entry ${place} of term 1`]],
       content: `ClientRequest[${text}]`,
     });
-    const copies = [0, 1].map((which) => followers[(place + which) % followers.length]);
-    const accepted = copies.map((copy) => {
+    const snapshots = [0, 1].map((which) => followers[(place + which) % followers.length]);
+    const accepted = snapshots.map((copy) => {
       const copied = all.send(written, copy, 'AppendEntries', delay(), {
         facts: [['Appended', `appended entry ${place} of term 1`]],
       });
       return all.send(copied, how.leader, 'AppendAccepted', delay());
     });
-    if (place % 17 === 0) all.lose(written, copies[0], 'AppendEntries', delay(), 'lost');
+    if (place % 17 === 0) all.lose(written, snapshots[0], 'AppendEntries', delay(), 'lost');
     Object.assign(accepted[0].state, { commitIndex: `${place}` });
     const answered = all.send(accepted[0], client, 'Answer', delay());
     all.operation(asked, answered, text, 'ok');

@@ -1,13 +1,13 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Label, RunData } from '../src/data.ts';
-import { firstUntil, hasOverview } from '../src/under-load.ts';
+import { hasOverview, initialEnd } from '../src/under-load.ts';
 
 test('a recovery is shown only where a history has values for it', () => {
   const run = (rows: number) =>
     ({ opening: 'load', measured: 100, end: 900, operations: { rows } }) as RunData;
-  assert.equal(firstUntil(run(0)), 100);
-  assert.equal(firstUntil(run(5)), 150);
+  assert.equal(initialEnd(run(0)), 100);
+  assert.equal(initialEnd(run(5)), 150);
 });
 
 test('a run without load has an overview if operations failed or a check sets a limit', () => {

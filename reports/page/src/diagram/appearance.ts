@@ -1,12 +1,12 @@
 import { useEffect, useState } from 'preact/hooks';
 
-/** What decides how a canvas looks beside its content; a new object whenever that changes. */
+/** Returns a new object whenever the colour scheme or print mode changes, to trigger a repaint. */
 export function useAppearance(): { printing: boolean } {
   const [appearance, setAppearance] = useState({ printing: false });
   useEffect(() => {
     const dark = matchMedia('(prefers-color-scheme: dark)');
     const changed = () => setAppearance(({ printing }) => ({ printing }));
-    // The stylesheet has to know before the page is painted for paper: on it, all is light.
+    // Printing uses the light scheme, and the stylesheet must switch before the canvas is painted.
     const print = (event: Event) => {
       const printing = event.type === 'beforeprint';
       document.documentElement.classList.toggle('printing', printing);

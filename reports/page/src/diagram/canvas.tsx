@@ -3,17 +3,17 @@ import { useAppearance } from './appearance.ts';
 import { readColours } from './colours.ts';
 import { Pen } from './pen.ts';
 
-/** A canvas that is as sharp as the screen and painted again when its colours change. */
+/** A canvas at the screen's pixel density that repaints when its colours change. */
 export function Canvas(props: {
   width: number;
   height: number;
-  upright: boolean;
+  vertical: boolean;
   label: string;
   paint: (pen: Pen) => void;
-  /** While it moves, fewer pixels do: on a sharp screen four times as many are slow. */
+  /** While moving, it draws at low resolution, because high-density screens are slow to fill. */
   moving?: boolean;
 }) {
-  const { width, height, upright, label, paint, moving } = props;
+  const { width, height, vertical, label, paint, moving } = props;
   const element = useRef<HTMLCanvasElement>(null);
   const appearance = useAppearance();
   useLayoutEffect(() => {
@@ -24,8 +24,8 @@ export function Canvas(props: {
     canvas.width = Math.round(width * ratio);
     canvas.height = Math.round(height * ratio);
     context.scale(ratio, ratio);
-    paint(new Pen(context, upright, readColours(canvas)));
-  }, [width, height, upright, paint, moving, appearance]);
+    paint(new Pen(context, vertical, readColours(canvas)));
+  }, [width, height, vertical, paint, moving, appearance]);
   return (
     <canvas
       ref={element}

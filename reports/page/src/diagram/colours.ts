@@ -8,21 +8,21 @@ export interface Colours {
   alarm: string;
   alarmSoft: string;
   onAlarm: string;
-  /** The ground of a partition. */
+  /** The background of a partition. */
   cut: string;
-  /** How much happened. */
-  hill: string;
-  /** Of a leader that the story is not about. */
+  /** The fill of the event-density histogram. */
+  density: string;
+  /** The colour of a leader whose term is not a value of the story. */
   leader: string;
-  /** Text on a coloured ground. */
+  /** The colour of text on a coloured background. */
   onValue: string;
-  /** Of `story.values`, by their places. */
+  /** The colours of `story.values`, by index. */
   values: string[];
 }
 
 const VALUES = 6;
 
-/** What a thing is coloured by: values beyond the palette, and none (-1), stay grey. */
+/** Returns the colour for a value's index; grey for -1 and beyond the palette. */
 export function colourOf(colours: Colours, value: number): string {
   return colours.values[value] ?? colours.faint;
 }
@@ -40,7 +40,7 @@ export function readColours(element: Element): Colours {
     alarmSoft: read('alarm-soft'),
     onAlarm: read('on-alarm'),
     cut: read('cut'),
-    hill: read('hill'),
+    density: read('hill'),
     leader: read('leader'),
     onValue: read('on-value'),
     values: Array.from({ length: VALUES }, (_, place) => read(`value-${place}`)),

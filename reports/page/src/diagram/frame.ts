@@ -1,25 +1,25 @@
-import type { Scale } from './squeeze.ts';
+import type { Scale } from './compress-time.ts';
 
-/** Where a lane lies, and whose it is. */
+/** A lane's position and the nodes that it shows. */
 export interface Lane {
   name: string;
   nodes: number[];
   across: number;
 }
 
-/** The room in which a diagram is drawn. */
+/** The geometry of a diagram. */
 export interface Frame {
   scale: Scale;
-  /** The first and the last moment that is shown. */
+  /** The visible time range. */
   from: number;
   to: number;
-  /** Where these stand. */
+  /** The pixel positions of `from` and `to`. */
   start: number;
   end: number;
   lanes: Lane[];
-  /** From one lane to the next. */
+  /** The distance between adjacent lanes. */
   gap: number;
-  /** The lane of a node, by its place; undefined for those that are not shown. */
+  /** The lane of each node, by node index; undefined for nodes that are not shown. */
   laneOf: (Lane | undefined)[];
 }
 

@@ -3,13 +3,13 @@ import { type D3ZoomEvent, type ZoomBehavior, zoom, zoomIdentity, zoomTransform 
 import type { RefObject } from 'preact';
 import { useEffect, useMemo, useRef } from 'preact/hooks';
 
-/** Nobody needs to see less time than this, in microseconds. */
-const SHORTEST = 200;
+/** The shortest visible time range, in microseconds. */
+const MIN_RANGE = 200;
 
-/** The axis on which gestures move time. */
+/** The time axis that gestures pan and zoom. */
 export interface Axis {
-  upright: boolean;
-  /** Where time begins and ends on it, and how long the run took. */
+  vertical: boolean;
+  /** The axis's start and end in pixels, followed by the duration of the run. */
   start: number;
   end: number;
   length: number;
@@ -17,26 +17,26 @@ export interface Axis {
 
 export interface Gestures {
   show(from: number, to: number): void;
-  /** Nearer with more than one, wider with less. */
+  /** Zooms in for a factor above 1, and out for one below. */
   scale(factor: number): void;
-  /** By a share of what is shown. */
+  /** Pans by a fraction of the visible range. */
   move(share: number): void;
 }
 
-/** Wheel, drag and touch move through time; `moved` is told what is shown then. */
+/** Pans and zooms by wheel, drag and touch, and passes the new time range to `moved`. */
 export function useGestures(
   element: RefObject<HTMLElement | null>,
   axis: Axis,
-  moved: (from: number, to: number, byHand: boolean) => void,
+  moved: (from: number, to: number, byUser: boolean) => void,
 ): Gestures {
-  const { upright, start, end, length } = axis;
+  const { vertical, start, end, length } = axis;
   const behaviour = useRef<ZoomBehavior<HTMLElement, unknown>>(null);
-  const told = useRef(moved);
-  told.current = moved;
+  const onMoved = useRef(moved);
+  onMoved.current = moved;
   useEffect(() => {
     const target = element.current;
     if (!target || end <= start) return;
-    const corners: [[number, number], [number, number]] = upright
+    const corners: [[number, number], [number, number]] = vertical
       ? [
           [0, start],
           [1, end],
@@ -49,22 +49,22 @@ export function useGestures(
     const zooming = zoom<HTMLElement, unknown>()
       .extent(corners)
       .translateExtent(corners)
-      .scaleExtent([1, Math.max(1, length / SHORTEST)])
-      .filter((event) => wanted(event, target, upright))
+      .scaleExtent([1, Math.max(1, length / MIN_RANGE)])
+      .filter((event) => wanted(event, target, vertical))
       .on('zoom', ({ transform, sourceEvent }: D3ZoomEvent<HTMLElement, unknown>) => {
-        const shift = upright ? transform.y : transform.x;
+        const shift = vertical ? transform.y : transform.x;
         const time = (place: number) =>
           (((place - shift) / transform.k - start) / (end - start)) * length;
-        // Whole numbers, so that what is shown stays the same when it is set from outside.
+        // Round, so that the range is unchanged when it is set again from outside.
         const [from, to] = [start, end].map((place) => Math.round(time(place)));
-        told.current(Math.max(0, from), Math.min(length, to), sourceEvent !== null);
+        onMoved.current(Math.max(0, from), Math.min(length, to), sourceEvent !== null);
       });
     behaviour.current = zooming;
     selection.call(zooming).on('dblclick.zoom', null);
     return () => {
       selection.on('.zoom', null);
     };
-  }, [element, upright, start, end, length]);
+  }, [element, vertical, start, end, length]);
   return useMemo(() => {
     const act = (
       how: (zooming: ZoomBehavior<HTMLElement, unknown>, target: HTMLElement) => void,
@@ -74,29 +74,29 @@ export function useGestures(
     return {
       show: (from, to) =>
         act((zooming, target) => {
-          const scale = length / Math.max(SHORTEST, to - from);
+          const scale = length / Math.max(MIN_RANGE, to - from);
           const shift = start - scale * (start + (from / length) * (end - start));
-          const transform = zoomIdentity.translate(upright ? 0 : shift, upright ? shift : 0);
+          const transform = zoomIdentity.translate(vertical ? 0 : shift, vertical ? shift : 0);
           select(target).call(zooming.transform, transform.scale(scale));
         }),
       scale: (factor) => act((zooming, target) => select(target).call(zooming.scaleBy, factor)),
       move: (share) =>
         act((zooming, target) => {
           const pixels = (-share * (end - start)) / zoomTransform(target).k;
-          select(target).call(zooming.translateBy, upright ? 0 : pixels, upright ? pixels : 0);
+          select(target).call(zooming.translateBy, vertical ? 0 : pixels, vertical ? pixels : 0);
         }),
     };
-  }, [element, upright, start, end, length]);
+  }, [element, vertical, start, end, length]);
 }
 
 /**
- * The page still scrolls: with the wheel when all is shown already, and with one finger where time
- * runs down.
+ * Leaves an event to page scrolling: the wheel when fully zoomed out, and a one-finger drag when
+ * time runs downwards.
  */
-function wanted(event: Event, target: HTMLElement, upright: boolean): boolean {
+function wanted(event: Event, target: HTMLElement, vertical: boolean): boolean {
   if (event instanceof WheelEvent) return event.deltaY < 0 || zoomTransform(target).k > 1;
   if (typeof TouchEvent !== 'undefined' && event instanceof TouchEvent) {
-    return !upright || event.touches.length > 1;
+    return !vertical || event.touches.length > 1;
   }
   return !(event instanceof MouseEvent && event.button !== 0);
 }

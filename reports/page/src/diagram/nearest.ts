@@ -2,10 +2,10 @@ import type { Run } from '../run.ts';
 import type { Frame } from './frame.ts';
 import type { Place } from './pen.ts';
 
-/** A finger is not more exact than this. */
+/** The hit radius in pixels, which is about the precision of a finger. */
 const REACH = 14;
 
-/** The event at a place of the diagram, if one is near enough. */
+/** Returns the event nearest to a position in the diagram, if one is within reach. */
 export function nearestEvent(run: Run, frame: Frame, [along, across]: Place): number | undefined {
   const lane = frame.lanes.find((each) => Math.abs(each.across - across) <= frame.gap / 2);
   if (!lane || along < frame.start - REACH || along > frame.end + REACH) return undefined;
@@ -21,9 +21,9 @@ export function nearestEvent(run: Run, frame: Frame, [along, across]: Place): nu
   return best < 0 ? undefined : steps.event[best];
 }
 
-/** Where in a diagram the mouse is. */
-export function placeIn(event: MouseEvent & { currentTarget: Element }, upright: boolean): Place {
+/** Returns the mouse position in diagram coordinates. */
+export function placeIn(event: MouseEvent & { currentTarget: Element }, vertical: boolean): Place {
   const box = event.currentTarget.getBoundingClientRect();
   const [x, y] = [event.clientX - box.left, event.clientY - box.top];
-  return upright ? [y, x] : [x, y];
+  return vertical ? [y, x] : [x, y];
 }

@@ -3,34 +3,34 @@ import { clock } from '../time.ts';
 import type { View } from '../view.ts';
 import { spread } from './spread.ts';
 
-/** From the middle of one number to the next. */
-const APART = 24;
-/** Where a number ends, and where the diagram begins. */
-const TIE = { from: 26, to: 34 };
-const UPRIGHT_TIE = { from: 24, to: 40 };
+/** The minimum distance between the centres of two numbers. */
+const SPACING = 24;
+/** A connector runs from the edge of a number to the edge of the diagram. */
+const CONNECTOR = { from: 26, to: 34 };
+const VERTICAL_CONNECTOR = { from: 24, to: 40 };
 
-/** The numbers of the story's steps beside the diagram, each at its time or tied to it. */
-export function Numbers(props: {
+/** Draws the story's step numbers beside the diagram, at their times or connected to them. */
+export function StepNumbers(props: {
   run: Run;
   view: View;
-  upright: boolean;
+  vertical: boolean;
   places: number[];
-  /** Where the diagram begins and ends; what lies outside is not shown. */
+  /** The diagram's pixel range; numbers outside it are hidden. */
   range: [number, number];
-  /** Write the times, too? */
+  /** Whether to print the times as well. */
   times?: boolean;
 }) {
-  const { run, view, upright, range } = props;
-  const style = (place: number) => ({ [upright ? 'top' : 'left']: `${place}px` });
+  const { run, view, vertical, range } = props;
+  const style = (place: number) => ({ [vertical ? 'top' : 'left']: `${place}px` });
   const seen = run.data.story.steps
     .map((step, index) => ({ step, index, place: props.places[index] }))
     .filter(({ place }) => place >= range[0] - 1 && place <= range[1] + 1);
   const places = seen.map(({ place }) => place);
-  const moved = spread(places, APART, range);
+  const moved = spread(places, SPACING, range);
   const ties = places.map((place, index) =>
-    Math.abs(place - moved[index]) < 2 ? '' : tie(moved[index], place, upright),
+    Math.abs(place - moved[index]) < 2 ? '' : tie(moved[index], place, vertical),
   );
-  const times = upright ? moved : places;
+  const times = vertical ? moved : places;
   return (
     <>
       <svg class="ties" aria-hidden="true">
@@ -54,7 +54,7 @@ export function Numbers(props: {
         </button>
       ))}
       {props.times &&
-        timed(times, upright).map((index) => (
+        timed(times, vertical).map((index) => (
           <span key={index} class="when" style={style(times[index])}>
             {clock(seen[index].step.time)}
           </span>
@@ -63,15 +63,15 @@ export function Numbers(props: {
   );
 }
 
-function tie(from: number, to: number, upright: boolean): string {
-  return upright
-    ? `M${UPRIGHT_TIE.from} ${from}L${UPRIGHT_TIE.to} ${to}`
-    : `M${from} ${TIE.from}L${to} ${TIE.to}`;
+function tie(from: number, to: number, vertical: boolean): string {
+  return vertical
+    ? `M${VERTICAL_CONNECTOR.from} ${from}L${VERTICAL_CONNECTOR.to} ${to}`
+    : `M${from} ${CONNECTOR.from}L${to} ${CONNECTOR.to}`;
 }
 
-/** Where there is room for a time: under the number when time runs down, else in a row below. */
-function timed(places: number[], upright: boolean): number[] {
-  const room = upright ? 38 : 46;
+/** Returns the indexes of the steps that have room for a time label. */
+function timed(places: number[], vertical: boolean): number[] {
+  const room = vertical ? 38 : 46;
   const order = places.map((_, index) => index).sort((a, b) => places[a] - places[b] || a - b);
   return order.filter((index, rank) => {
     const next = places[order[rank + 1]];

@@ -3,14 +3,14 @@ import type { Frame } from './frame.ts';
 import type { Pen } from './pen.ts';
 import type { Arrow } from './scene.ts';
 
-/** How far before its lane an arrow ends, and before a lane with an operation on it. */
-const SHORT = 10;
-const SHORT_OF_BAR = 15;
-/** An arrow that is less wide than this shows no direction in time. */
+/** The gap between an arrow's tip and its lane, without and with an operation bar there. */
+const TIP_GAP = 10;
+const TIP_GAP_AT_BAR = 15;
+/** Narrower arrows are omitted, because they show no direction in time. */
 const NARROW = 3;
 const HEAD = 7;
 
-/** Black arrows are the chain of causes, grey ones are context, lost ones end in a cross. */
+/** Draws the causal chain in black, context in grey, and lost messages ending in a cross. */
 export function paintArrows(pen: Pen, frame: Frame, arrows: Arrow[], bars: Bar[]): void {
   const order = ['lost', 'context', 'cause'];
   const sorted = [...arrows].sort((a, b) => order.indexOf(a.role) - order.indexOf(b.role));
@@ -24,7 +24,7 @@ export function paintArrows(pen: Pen, frame: Frame, arrows: Arrow[], bars: Bar[]
     const onBar = bars.some((bar) => bar.node === node && bar.from <= time && time <= bar.to);
     const steep =
       Math.abs(to.across - from.across) / Math.hypot(ends - begins, to.across - from.across);
-    const short = (onBar ? SHORT_OF_BAR : SHORT) / steep;
+    const short = (onBar ? TIP_GAP_AT_BAR : TIP_GAP) / steep;
     paintArrow(pen, pen.xy([begins, from.across]), pen.xy([ends, to.across]), arrow.role, short);
   }
 }

@@ -1,10 +1,10 @@
 import { barText } from '../operation.ts';
 import type { BarBox } from './boxes.ts';
+import type { Occupancy } from './occupancy.ts';
 import { font, type Pen, write } from './pen.ts';
-import type { Space } from './space.ts';
 
-/** Operations of clients, with their results. */
-export function paintBars(pen: Pen, bars: BarBox[], space: Space): void {
+/** Draws client operations with their results. */
+export function paintBars(pen: Pen, bars: BarBox[], space: Occupancy): void {
   const { canvas, colours } = pen;
   for (const { bar, box } of bars) {
     canvas.beginPath();
@@ -16,16 +16,20 @@ export function paintBars(pen: Pen, bars: BarBox[], space: Space): void {
   for (const each of bars) writeBar(pen, each, space);
 }
 
-/** On the bar if there is room, else beside it. */
-function writeBar({ canvas, colours, upright }: Pen, { bar, box }: BarBox, space: Space): void {
+/** Labels a bar: inside if the text fits, and otherwise beside it. */
+function writeBar(
+  { canvas, colours, vertical }: Pen,
+  { bar, box }: BarBox,
+  space: Occupancy,
+): void {
   const text = barText(bar);
   const how = { colour: colours.text, size: 11, bold: true, align: 'center' } as const;
   canvas.font = font(11, true);
   const width = canvas.measureText(text).width + 8;
-  if (width <= (upright ? box.height : box.width)) {
+  if (width <= (vertical ? box.height : box.width)) {
     canvas.save();
     canvas.translate(box.x + box.width / 2, box.y + box.height / 2);
-    if (upright) canvas.rotate(Math.PI / 2);
+    if (vertical) canvas.rotate(Math.PI / 2);
     write(canvas, text, 0, 0.5, how);
     canvas.restore();
     return;

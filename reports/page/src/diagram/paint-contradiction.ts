@@ -1,31 +1,31 @@
 import { grown, type MarkBox } from './boxes.ts';
+import type { Box, Occupancy } from './occupancy.ts';
 import { font, type Pen, write } from './pen.ts';
-import type { Box, Space } from './space.ts';
 
-/** Rings around what contradicts itself, lines between them, and why in words. */
+/** The rings around conflicting items, the lines between them, and a caption. */
 export interface Contradiction {
   rings: Box[];
-  /** What the lines connect. */
+  /** The boxes that the lines connect. */
   ends: Box[];
   lines: Curve[];
   words: string;
-  /** Where the words stand, if there are any. */
+  /** The position of the caption, if there is one. */
   box?: Box;
 }
 
-/** Finds the places and takes them, so that other labels keep away. */
+/** Lays out the contradiction and reserves its space, so that other labels avoid it. */
 export function contradictionOf(
-  { canvas, upright }: Pen,
+  { canvas, vertical }: Pen,
   bars: Box[],
   facts: MarkBox[],
   words: string,
-  space: Space,
+  space: Occupancy,
 ): Contradiction {
-  const along = (box: Box) => (upright ? box.y : box.x);
+  const along = (box: Box) => (vertical ? box.y : box.x);
   const rings = [...bars, ...facts.filter(({ mark }) => mark.culprit).map(({ box }) => box)];
   const ends = [...rings, ...(rings.length === 1 && words ? opposite(facts) : [])];
   ends.sort((a, b) => along(a) - along(b));
-  const lines = ends.slice(1).map((end, place) => curve(ends[place], end, upright));
+  const lines = ends.slice(1).map((end, place) => curve(ends[place], end, vertical));
   for (const ring of rings) space.take(grown(ring, 7));
   const longest = lines.reduce<Curve | undefined>(
     (best, line) => (best && length(best) >= length(line) ? best : line),
@@ -64,8 +64,8 @@ export function paintContradiction(pen: Pen, { rings, ends, lines, words, box }:
 }
 
 /**
- * What a single culprit contradicts: the last fact before it with another value, on its own node if
- * there is one.
+ * Finds what a single culprit contradicts: the last earlier fact with another value, preferably on
+ * the same node.
  */
 function opposite(facts: MarkBox[]): Box[] {
   const culprit = facts.find(({ mark }) => mark.culprit);
@@ -77,7 +77,7 @@ function opposite(facts: MarkBox[]): Box[] {
   return (own.length > 0 ? own : others).slice(-1).map(({ box }) => box);
 }
 
-/** Nothing is drawn over what the lines connect. */
+/** Clips the boxes out of the drawing area, so that lines do not cover them. */
 function clipOut({ canvas }: Pen, boxes: Box[]): void {
   canvas.beginPath();
   canvas.rect(0, 0, canvas.canvas.width, canvas.canvas.height);
@@ -91,18 +91,18 @@ function clipOut({ canvas }: Pen, boxes: Box[]): void {
 type Point = [number, number];
 type Curve = [Point, Point, Point, Point];
 
-function curve(from: Box, to: Box, upright: boolean): Curve {
+function curve(from: Box, to: Box, vertical: boolean): Curve {
   const middle = (box: Box): Point => [box.x + box.width / 2, box.y + box.height / 2];
   const [a, b] = [middle(from), middle(to)];
-  const level = upright ? Math.abs(a[0] - b[0]) < 4 : Math.abs(a[1] - b[1]) < 4;
+  const level = vertical ? Math.abs(a[0] - b[0]) < 4 : Math.abs(a[1] - b[1]) < 4;
   if (level) {
-    // On one lane the line leaves it, to be seen.
+    // A line between two points on one lane bends away from the lane, to stay visible.
     const out = 44;
-    return upright
+    return vertical
       ? [a, [a[0] - out, a[1] + 20], [b[0] - out, b[1] - 20], b]
       : [a, [a[0] + 20, a[1] - out], [b[0] - 20, b[1] - out], b];
   }
-  return upright
+  return vertical
     ? [a, [a[0], (a[1] + b[1]) / 2], [b[0], (a[1] + b[1]) / 2], b]
     : [a, [(a[0] + b[0]) / 2, a[1]], [(a[0] + b[0]) / 2, b[1]], b];
 }
@@ -118,8 +118,8 @@ function pointOn([a, b, c, d]: Curve, t: number): Point {
   return [at(0), at(1)];
 }
 
-/** A place for words on a line, or near it. */
-function placeOn(line: Curve, width: number, space: Space): Box {
+/** Finds a free position for a caption on or near a line. */
+function placeOn(line: Curve, width: number, space: Occupancy): Box {
   const boxes = [0.5, 0.42, 0.58, 0.34, 0.66, 0.25, 0.75, 0.15, 0.85].flatMap((t) =>
     [0, -18, 18, -34, 34].map((shift) => {
       const [x, y] = pointOn(line, t);
@@ -129,7 +129,7 @@ function placeOn(line: Curve, width: number, space: Space): Box {
   return space.takeFirst(boxes) ?? boxes[0];
 }
 
-function takeLine(line: Curve, space: Space): void {
+function takeLine(line: Curve, space: Occupancy): void {
   const pieces = Math.ceil(length(line) / 8);
   for (let piece = 0; piece <= pieces; piece++) {
     const [x, y] = pointOn(line, piece / pieces);

@@ -1,17 +1,22 @@
 import type { FaultData } from '../data.ts';
-import type { StrikeBox } from './boxes.ts';
+import type { DowntimeBox } from './boxes.ts';
+import { causesDowntime } from './downtime.ts';
 import type { Frame } from './frame.ts';
-import { stretch } from './paint-lanes.ts';
+import type { Box, Occupancy } from './occupancy.ts';
+import { pixelRange } from './paint-lanes.ts';
 import { font, type Pen, write } from './pen.ts';
 import { cutOf } from './sides.ts';
-import type { Box, Space } from './space.ts';
-import { isStrike } from './strikes.ts';
 
-/** What lies under the lanes: partitions as fields with a wall, other faults as bands. */
-export function paintFaultFields(pen: Pen, frame: Frame, faults: FaultData[], space: Space): void {
+/** Draws faults behind the lanes: partitions as areas with a divider, other faults as bands. */
+export function paintFaultAreas(
+  pen: Pen,
+  frame: Frame,
+  faults: FaultData[],
+  space: Occupancy,
+): void {
   for (const fault of faults) {
-    const [from, to] = stretch(frame, fault);
-    if (to < from || fault.skipped || isStrike(fault)) continue;
+    const [from, to] = pixelRange(frame, fault);
+    if (to < from || fault.skipped || causesDowntime(fault)) continue;
     if (to === from && (from === frame.start || from === frame.end)) continue;
     if (fault.sides.length > 1) {
       paintCut(pen, frame, fault, [from, to], space);
@@ -26,19 +31,19 @@ function paintCut(
   frame: Frame,
   fault: FaultData,
   [from, to]: [number, number],
-  space: Space,
+  space: Occupancy,
 ): void {
   const { colours } = pen;
-  const { fields, walls } = cutOf(fault.sides, frame.lanes);
+  const { fields, dividers } = cutOf(fault.sides, frame.lanes);
   const before = (place: number) => frame.lanes[0].across + (place - 0.5) * frame.gap;
   for (const field of fields) {
     pen.area([from, before(field.from)], [to, before(field.to + 1)], colours.cut);
   }
-  for (const wall of walls) {
+  for (const divider of dividers) {
     pen.line(
       [
-        [from, before(wall)],
-        [to, before(wall)],
+        [from, before(divider)],
+        [to, before(divider)],
       ],
       { colour: colours.text, width: 2.5 },
     );
@@ -52,16 +57,16 @@ function paintBand(
   frame: Frame,
   fault: FaultData,
   [from, to]: [number, number],
-  space: Space,
+  space: Occupancy,
 ): void {
   const lanes = frame.lanes.filter(
     (lane) => fault.nodes.length === 0 || lane.nodes.some((node) => fault.nodes.includes(node)),
   );
   if (fault.kind !== 'partition' && lanes.length > 1 && lanes.length === frame.lanes.length) {
-    paintEverywhere(pen, frame, fault, [from, to], space);
+    paintGlobalFault(pen, frame, fault, [from, to], space);
     return;
   }
-  // Who cannot be reached is in a field like that of a partition whose sides are known.
+  // Isolated nodes are shaded like the sides of a partition.
   const half = fault.kind === 'partition' ? frame.gap / 2 : Math.min(11, frame.gap * 0.35);
   for (const lane of lanes) {
     pen.area([from, lane.across - half], [to, lane.across + half], pen.colours.cut);
@@ -73,30 +78,30 @@ function paintBand(
   }
 }
 
-/** What concerns everybody, like the loss of some messages, is a strip at the edge. */
-function paintEverywhere(
+/** Draws a fault that affects all nodes, such as message loss, as a strip at the edge. */
+function paintGlobalFault(
   pen: Pen,
   frame: Frame,
   fault: FaultData,
   [from, to]: [number, number],
-  space: Space,
+  space: Occupancy,
 ): void {
   const edge = frame.lanes[0].across - frame.gap / 2;
   pen.area([from, edge], [to, edge + 5], pen.colours.leader);
   label(pen, fault, [from, to], edge + 5, edge + 24, space);
 }
 
-/** On the lanes: crosses for crashes and kills, squares for orderly stops, two bars for pauses. */
-export function paintStrikes(pen: Pen, strikes: StrikeBox[], space: Space): void {
+/** Draws crosses for crashes and kills, squares for graceful stops, and two bars for pauses. */
+export function paintDowntimes(pen: Pen, downtimes: DowntimeBox[], space: Occupancy): void {
   const stroke = { colour: pen.colours.text, width: 2.5 };
-  for (const { box } of strikes) space.take(box);
-  for (const { fault, deadly, place } of strikes) {
+  for (const { box } of downtimes) space.take(box);
+  for (const { fault, losesMemory, place } of downtimes) {
     const [at, across] = place;
     if (fault.kind === 'stop') {
       pen.area([at - 4.5, across - 4.5], [at + 4.5, across + 4.5], pen.colours.text);
       continue;
     }
-    if (deadly) {
+    if (losesMemory) {
       pen.cross(place, 5, stroke);
       continue;
     }
@@ -111,14 +116,14 @@ export function paintStrikes(pen: Pen, strikes: StrikeBox[], space: Space): void
     }
   }
   const labelled = new Set<FaultData>();
-  for (const { fault, box } of strikes) {
-    if (!labelled.has(fault)) nameStrike(pen, fault, box, space);
+  for (const { fault, box } of downtimes) {
+    if (!labelled.has(fault)) labelDowntime(pen, fault, box, space);
     labelled.add(fault);
   }
 }
 
-/** Above the lane or below it, wherever nothing is in the way. */
-function nameStrike(pen: Pen, fault: FaultData, { x, y, width }: Box, space: Space): void {
+/** Labels a downtime marker above or below its lane, wherever there is room. */
+function labelDowntime(pen: Pen, fault: FaultData, { x, y, width }: Box, space: Occupancy): void {
   const { canvas, colours } = pen;
   canvas.font = font(11);
   for (const text of [fault.label, fault.kind]) {
@@ -141,26 +146,26 @@ function nameStrike(pen: Pen, fault: FaultData, { x, y, width }: Box, space: Spa
   }
 }
 
-/** Writes what a fault is into its corner, or as near as there is room; its kind alone if need be. */
+/** Labels a fault in or near its corner; with only its kind if the full label does not fit. */
 function label(
   pen: Pen,
   fault: FaultData,
   [from, to]: [number, number],
   top: number,
   bottom: number,
-  space: Space,
+  space: Occupancy,
 ): void {
-  const { canvas, colours, upright } = pen;
+  const { canvas, colours, vertical } = pen;
   const [x, y] = pen.xy([from, top]);
   const [right, low] = pen.xy([to, bottom]);
   canvas.font = font(11);
   for (const text of [fault.label, fault.kind]) {
     const width = canvas.measureText(text).width + 4;
-    if (width > Math.max(right - x, upright ? 0 : 60)) continue;
+    if (width > Math.max(right - x, vertical ? 0 : 60)) continue;
     const box = space.takeFirst(
       [0, 0.25, 0.5, 0.75, 1].map((share) => ({
-        x: x + 4 + (upright ? 0 : share * Math.max(0, right - x - width - 8)),
-        y: y + 2 + (upright ? share * Math.max(0, low - y - 18) : 0),
+        x: x + 4 + (vertical ? 0 : share * Math.max(0, right - x - width - 8)),
+        y: y + 2 + (vertical ? share * Math.max(0, low - y - 18) : 0),
         width,
         height: 14,
       })),

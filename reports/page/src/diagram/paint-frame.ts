@@ -1,14 +1,14 @@
 import type { RunData } from '../data.ts';
 import type { Frame } from './frame.ts';
 import { font, type Pen, write } from './pen.ts';
-import { SIDE } from './story-layout.ts';
+import { MARGINS } from './story-layout.ts';
 
-/** Pixels left of the lanes, and from lane to lane if a note is to fit below a name. */
-const NAME_ROOM = SIDE.left - 13;
+/** The width for lane names, and the lane distance at which a note fits below a name. */
+const NAME_ROOM = MARGINS.left - 13;
 const TWO_LINES = 30;
 const SMALLEST = 9;
 
-/** A long name gets smaller first, and is cut after that. */
+/** Fits a name into a width: first with a smaller font, then by truncating it. */
 function fitted(canvas: Pen['canvas'], name: string, room: number, largest: number) {
   canvas.font = font(largest, true);
   const width = (text: string) => canvas.measureText(text).width / largest;
@@ -20,12 +20,12 @@ function fitted(canvas: Pen['canvas'], name: string, room: number, largest: numb
   return { text, size };
 }
 
-/** Which lane is whose. */
-export function paintNames({ canvas, colours, upright }: Pen, data: RunData, frame: Frame): void {
+/** Draws the name of each lane. */
+export function paintNames({ canvas, colours, vertical }: Pen, data: RunData, frame: Frame): void {
   for (const { name, nodes, across } of frame.lanes) {
     const node = data.nodes[nodes[0]];
     const note = node.name === name ? (node.note ?? '') : '';
-    if (upright) {
+    if (vertical) {
       const { text, size } = fitted(canvas, name, frame.gap - 4, 13);
       write(canvas, text, across, 12, { colour: colours.text, size, bold: true, align: 'center' });
       continue;
@@ -46,7 +46,7 @@ export function paintNames({ canvas, colours, upright }: Pen, data: RunData, fra
   }
 }
 
-/** The moment that the states beside the diagram are of. */
+/** Draws a line at the time that the state table shows. */
 export function paintMoment(pen: Pen, frame: Frame, at: number): void {
   if (at < frame.start || at > frame.end) return;
   const first = frame.lanes[0]?.across ?? 0;
@@ -60,28 +60,28 @@ export function paintMoment(pen: Pen, frame: Frame, at: number): void {
   );
 }
 
-/** A scale of real time: its ticks as thin lines with their times. */
+/** Draws the ticks of a linear time axis as thin labelled lines. */
 export function paintTicks(
   pen: Pen,
   frame: Frame,
   ticks: { time: number; text: string }[],
   edge: number,
 ): void {
-  const { canvas, colours, upright } = pen;
+  const { canvas, colours, vertical } = pen;
   for (const { time, text } of ticks) {
     const at = frame.scale.at(time);
     pen.line(
       [
-        [at, upright ? 40 : 30],
+        [at, vertical ? 40 : 30],
         [at, edge],
       ],
       { colour: colours.line },
     );
-    const [x, y] = pen.xy([at, upright ? 4 : edge + 9]);
+    const [x, y] = pen.xy([at, vertical ? 4 : edge + 9]);
     write(canvas, text, x, y, {
       colour: colours.faint,
       size: 11,
-      align: upright ? 'left' : 'center',
+      align: vertical ? 'left' : 'center',
     });
   }
 }

@@ -1,18 +1,23 @@
 import type { RunData } from '../data.ts';
 import type { Frame } from './frame.ts';
-import { stretch } from './paint-lanes.ts';
+import type { Occupancy } from './occupancy.ts';
+import { pixelRange } from './paint-lanes.ts';
 import { font, type Pen, write } from './pen.ts';
 import { runsOf } from './sides.ts';
-import type { Space } from './space.ts';
 
-/** When nothing got done: fields over the lanes of the clients, or over all if there are none. */
-export function paintGaps(pen: Pen, frame: Frame, { nodes, story }: RunData, space: Space): void {
+/** Shades the intervals without progress on the client lanes, or on all if there are none. */
+export function paintGaps(
+  pen: Pen,
+  frame: Frame,
+  { nodes, story }: RunData,
+  space: Occupancy,
+): void {
   const { colours } = pen;
   const waits = frame.lanes.map((lane) => nodes[lane.nodes[0]].kind === 'client');
   const fields = runsOf(waits.includes(true) ? waits : waits.map(() => true));
   const before = (place: number) => frame.lanes[0].across + (place - 0.5) * frame.gap;
   for (const gap of story.gaps) {
-    const [from, to] = stretch(frame, gap);
+    const [from, to] = pixelRange(frame, gap);
     if (to <= from) continue;
     for (const field of fields) {
       const [top, bottom] = [before(field.from) + 1, before(field.to + 1) - 1];
@@ -23,13 +28,13 @@ export function paintGaps(pen: Pen, frame: Frame, { nodes, story }: RunData, spa
   }
 }
 
-function label(pen: Pen, text: string, at: [number, number], space: Space): void {
-  const { canvas, colours, upright } = pen;
+function label(pen: Pen, text: string, at: [number, number], space: Occupancy): void {
+  const { canvas, colours, vertical } = pen;
   canvas.font = font(13, true);
   const width = canvas.measureText(text).width + 12;
   const [x, y] = pen.xy(at);
   const box = space.inside(
-    upright ? { x, y: y - 10, width, height: 20 } : { x: x - width / 2, y, width, height: 20 },
+    vertical ? { x, y: y - 10, width, height: 20 } : { x: x - width / 2, y, width, height: 20 },
   );
   space.take(box);
   canvas.beginPath();

@@ -1,15 +1,15 @@
 import type { LeaderData } from '../data.ts';
 import { colourOf } from './colours.ts';
+import type { Downtime } from './downtime.ts';
 import type { Frame } from './frame.ts';
 import type { Pen } from './pen.ts';
-import type { Strike } from './strikes.ts';
 
-/** Thin lines, thick where a node leads, dotted where it is down. */
+/** Draws the lanes: thick while a node leads, and dotted while it is down. */
 export function paintLanes(
   pen: Pen,
   frame: Frame,
   leaders: LeaderData[],
-  rests: Strike[],
+  downtimes: Downtime[],
   values: string[],
 ): void {
   const { colours } = pen;
@@ -27,17 +27,17 @@ export function paintLanes(
   }
   for (const leader of leaders) {
     const across = frame.laneOf[leader.node]?.across;
-    const [from, to] = stretch(frame, leader);
+    const [from, to] = pixelRange(frame, leader);
     if (across === undefined || to <= from) continue;
     const value = values.indexOf(`term ${leader.term}`);
     const colour = value < 0 ? colours.leader : colourOf(colours, value);
     pen.area([from, across - 5], [to, across + 5], colour);
   }
-  for (const rest of rests) {
-    // A shared lane goes on while one of its nodes is down.
-    const lane = frame.laneOf[rest.node];
+  for (const downtime of downtimes) {
+    // A shared lane is not interrupted when one of its nodes is down.
+    const lane = frame.laneOf[downtime.node];
     const across = lane?.nodes.length === 1 ? lane.across : undefined;
-    const [from, to] = stretch(frame, rest);
+    const [from, to] = pixelRange(frame, downtime);
     if (across === undefined || to <= from) continue;
     pen.area([from, across - 6], [to, across + 6], colours.back);
     pen.line(
@@ -50,8 +50,8 @@ export function paintLanes(
   }
 }
 
-/** From where to where something lasts, as far as it is seen. */
-export function stretch(frame: Frame, span: { from: number; to: number }): [number, number] {
+/** Returns the pixel range of a time span, clamped to the visible range. */
+export function pixelRange(frame: Frame, span: { from: number; to: number }): [number, number] {
   const { scale, from, to, start, end } = frame;
   const place = (time: number) => (time <= from ? start : time >= to ? end : scale.at(time));
   return [place(span.from), place(span.to)];

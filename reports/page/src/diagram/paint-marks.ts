@@ -1,23 +1,23 @@
 import type { MarkBox } from './boxes.ts';
 import { colourOf } from './colours.ts';
 import type { Frame } from './frame.ts';
+import type { Box } from './occupancy.ts';
 import { font, type Pen, write } from './pen.ts';
-import type { Spot } from './scene.ts';
-import type { Box } from './space.ts';
+import type { LanePoint } from './scene.ts';
 
-/** Events of which nothing is said. */
-export function paintDots(pen: Pen, frame: Frame, spots: Spot[]): void {
+/** Draws a dot for each event that has no label. */
+export function paintDots(pen: Pen, frame: Frame, spots: LanePoint[]): void {
   for (const spot of spots) {
     const lane = frame.laneOf[spot.node];
     const at = frame.scale.at(spot.time);
-    if (!lane || spot.strike || spot.marks.length > 0) continue;
+    if (!lane || spot.downtime || spot.marks.length > 0) continue;
     if (at < frame.start || at > frame.end) continue;
     pen.dot([at, lane.across], 4.5, pen.colours.back);
     pen.dot([at, lane.across], 3, pen.colours.text);
   }
 }
 
-/** Facts as labels in the colour of their value. */
+/** Draws facts as labels in the colour of their value. */
 export function paintMarks(pen: Pen, marks: MarkBox[]): void {
   const { canvas, colours } = pen;
   for (const { mark, box, labelled } of marks) {
@@ -45,7 +45,7 @@ function fillBox({ canvas, colours }: Pen, box: Box, value: number): void {
   canvas.stroke();
 }
 
-/** As much of a text as there is room for. */
+/** Truncates a text to a width. */
 function shortened(canvas: CanvasRenderingContext2D, text: string, width: number): string {
   if (canvas.measureText(text).width <= width) return text;
   let length = text.length - 1;

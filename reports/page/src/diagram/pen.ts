@@ -1,6 +1,6 @@
 import type { Colours } from './colours.ts';
 
-/** A place in the diagram: how far along the time, how far across the lanes. */
+/** A position in the diagram: along the time axis, and across the lanes. */
 export type Place = [along: number, across: number];
 
 export interface Stroke {
@@ -11,17 +11,17 @@ export interface Stroke {
 
 export const FONT = 'system-ui, sans-serif';
 
-/** Draws in terms of time and lanes, whether time runs to the right or down. */
+/** Draws in time and lane coordinates, for both horizontal and vertical diagrams. */
 export class Pen {
   constructor(
     readonly canvas: CanvasRenderingContext2D,
-    readonly upright: boolean,
+    readonly vertical: boolean,
     readonly colours: Colours,
   ) {}
 
-  /** The place on the canvas. */
+  /** Converts a position to canvas coordinates. */
   xy([along, across]: Place): [number, number] {
-    return this.upright ? [across, along] : [along, across];
+    return this.vertical ? [across, along] : [along, across];
   }
 
   line(places: Place[], { colour, width = 1, dash = [] }: Stroke): void {
@@ -40,7 +40,7 @@ export class Pen {
     canvas.setLineDash([]);
   }
 
-  /** A rectangle between two corners. */
+  /** Fills a rectangle between two corners. */
   area(from: Place, to: Place, fill: string | CanvasPattern, radius = 0): void {
     this.outline(from, to, radius);
     this.canvas.fillStyle = fill;
@@ -60,7 +60,7 @@ export class Pen {
     canvas.fill();
   }
 
-  /** A cross: something ended here. */
+  /** Draws a diagonal cross. */
   cross([along, across]: Place, size: number, stroke: Stroke): void {
     this.line(
       [
@@ -86,7 +86,7 @@ export class Pen {
   }
 }
 
-/** Text on the canvas, always readable from left to right. */
+/** Draws horizontal text at canvas coordinates. */
 export function write(
   canvas: CanvasRenderingContext2D,
   text: string,

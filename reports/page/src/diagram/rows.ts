@@ -3,26 +3,26 @@ import type { Run } from '../run.ts';
 
 const START = KINDS.indexOf('start');
 
-/** More lanes than these have no room for their names; on a phone, far fewer. */
-const MOST = 16;
-const MOST_UPRIGHT = 9;
+/** The most lanes whose names fit, in a horizontal and in a vertical diagram. */
+const MAX_LANES = 16;
+const MAX_VERTICAL_LANES = 9;
 
-/** A lane before it has its place: a server, or many nodes together. */
+/** A lane without a position yet: one server, or a group of nodes. */
 export interface Row {
   name: string;
   nodes: number[];
 }
 
-/** The lanes of a story's diagram. */
+/** Returns the lanes of a story's diagram. */
 export function storyRows({ nodes, story }: RunData): Row[] {
   return story.lanes.map((node) => ({ name: nodes[node].name, nodes: [node] }));
 }
 
 /**
- * Lanes of the whole run: the clients share one, servers stand as they do in the story, and an
- * administrator who only started has none.
+ * Returns the lanes of the whole run. Clients share one lane, servers keep the story's order, and
+ * an idle administrator is omitted.
  */
-export function allRows({ data, steps }: Run, upright = false): Row[] {
+export function allRows({ data, steps }: Run, vertical = false): Row[] {
   const { nodes, story } = data;
   const acted = new Set(steps.node.filter((_, row) => steps.kind[row] !== START));
   const order = [...new Set([...story.lanes, ...nodes.keys()])].filter(
@@ -31,13 +31,16 @@ export function allRows({ data, steps }: Run, upright = false): Row[] {
   const rows = serverRows(
     data,
     order.filter((node) => nodes[node].kind !== 'client'),
-    upright ? MOST_UPRIGHT : MOST,
+    vertical ? MAX_VERTICAL_LANES : MAX_LANES,
   );
   const clients = order.filter((node) => nodes[node].kind === 'client');
   return clients.length === 0 ? rows : [{ name: 'clients', nodes: clients }, ...rows];
 }
 
-/** Of too many, those of the story and of faults have lanes, and the first few; the rest share one. */
+/**
+ * If there are too many servers, only those in the story or in faults, and the first few, get their
+ * own lane.
+ */
 function serverRows({ nodes, story, faults }: RunData, servers: number[], most: number): Row[] {
   const rowOf = (node: number) => ({ name: nodes[node].name, nodes: [node] });
   if (servers.length <= most) return servers.map(rowOf);

@@ -2,34 +2,34 @@ import type { FaultData, Mark, Story } from '../data.ts';
 import { KINDS } from '../data.ts';
 import { eventOf } from '../operation.ts';
 import type { Run } from '../run.ts';
-import { strikesOf } from './strikes.ts';
+import { downtimesOf } from './downtime.ts';
 
-/** Something that happened on a lane, with the facts that the story is about. */
-export interface Spot {
+/** A point on a lane: an event with the story's facts about it. */
+export interface LanePoint {
   event: number;
   node: number;
   time: number;
   marks: Mark[];
-  /** Did its node crash or pause here? */
-  strike?: boolean;
+  /** Whether the node crashed or paused here. */
+  downtime?: boolean;
 }
 
 /** A message from one lane to another. */
 export interface Arrow {
-  /** The event in which it arrived; that which sent it when it got lost. */
+  /** The event that received the message, or the one that sent it if it was lost. */
   event: number;
   from: { node: number; time: number };
   to: { node: number; time: number };
-  /** Did it lead to the violation, is it context, or did it reach nobody? */
+  /** Whether the message led to the violation, is only context, or was lost. */
   role: 'cause' | 'context' | 'lost';
 }
 
-/** The events of a story as spots and arrows. */
+/** The events of a story as points and arrows. */
 export interface Scene {
-  spots: Spot[];
+  spots: LanePoint[];
   arrows: Arrow[];
   faults: FaultData[];
-  /** The first and the last moment. */
+  /** The story's time range. */
   from: number;
   to: number;
 }
@@ -38,8 +38,8 @@ const SYNC = KINDS.indexOf('sync');
 const MESSAGE = KINDS.indexOf('message');
 const FAULTS = [KINDS.indexOf('fault'), KINDS.indexOf('fault ends')];
 
-/** More lost messages than these would hide the others. */
-const MOST_LOST = 12;
+/** The most lost messages to draw; more would hide the delivered ones. */
+const MAX_LOST = 12;
 
 export function sceneOf(run: Run): Scene {
   const { story } = run.data;
@@ -54,7 +54,7 @@ export function sceneOf(run: Run): Scene {
     if (run.steps.kind[row] !== MESSAGE || !known.has(cause)) return [];
     const from = { node: run.steps.node[cause], time: timeOf(cause) };
     const to = { node: run.steps.node[row], time: timeOf(row) };
-    // A story of operations has every reply of a quorum, though only the last is a cause.
+    // A story of operations includes every reply of a quorum, though only the last is a cause.
     const role = chain.has(row) || run.data.opening === 'operations' ? 'cause' : 'context';
     return [{ event: run.steps.event[row], from, to, role }];
   });
@@ -62,7 +62,7 @@ export function sceneOf(run: Run): Scene {
     ({ from, to }) => shown.has(from.node) && shown.has(to.node) && from.node !== to.node,
   );
   const spots = spotsOf(run, rows, timeOf).filter(
-    (spot) => shown.has(spot.node) && matters(spot, run.data.story, all),
+    (spot) => shown.has(spot.node) && isRelevant(spot, run.data.story, all),
   );
   const times = [
     ...story.steps.map((step) => step.time),
@@ -76,29 +76,29 @@ export function sceneOf(run: Run): Scene {
   const faults = run.data.faults.filter(
     (fault) => fault.inStory && fault.from <= to && fault.to >= from,
   );
-  const strikes = strikesOf(faults)
+  const downtimes = downtimesOf(faults)
     .filter(({ node, from: time }) => shown.has(node) && time >= from)
-    .map(({ node, from: time, event }) => ({ event, node, time, marks: [], strike: true }));
-  return { spots: [...spots, ...strikes], arrows: all, faults, from, to };
+    .map(({ node, from: time, event }) => ({ event, node, time, marks: [], downtime: true }));
+  return { spots: [...spots, ...downtimes], arrows: all, faults, from, to };
 }
 
-/** Where an event is drawn: several may share a spot. */
-export function spotOf({ spots }: Scene, event: number | undefined): Spot | undefined {
+/** Returns the point at which an event is drawn; several events may share one. */
+export function spotOf({ spots }: Scene, event: number | undefined): LanePoint | undefined {
   return (
     spots.find((spot) => spot.event === event) ??
     spots.find((spot) => spot.marks.some((mark) => mark.event === event))
   );
 }
 
-/** A stretch of the run that is three times as long as the story, which stands in its middle. */
+/** Returns a time range three times as long as the story, centred on it. */
 export function around({ from, to }: Scene, end: number): [number, number] {
   const length = Math.max(to - from, 1_000);
   const start = Math.max(0, Math.min(from - length, end - 3 * length));
   return [start, Math.min(end, start + 3 * length)];
 }
 
-/** A dot that nothing is said of and no arrow touches is only in the way, and so is one on a bar. */
-function matters(spot: Spot, story: Story, arrows: Arrow[]): boolean {
+/** Omits unlabelled dots that lie on a bar, or that belong to no step and no arrow. */
+function isRelevant(spot: LanePoint, story: Story, arrows: Arrow[]): boolean {
   const onBar = story.bars.some(
     (bar) => bar.node === spot.node && bar.from <= spot.time && spot.time <= bar.to,
   );
@@ -112,8 +112,8 @@ function matters(spot: Spot, story: Story, arrows: Arrow[]): boolean {
 }
 
 /**
- * A sync is an event of its own, a moment after the message that asked for it: both stand where
- * the message does, unless their node did something in between.
+ * Moves each sync event to the time of the message that requested it, so that both share one point,
+ * unless their node did something in between.
  */
 function momentsOf(run: Run, rows: number[]): Map<number, number> {
   const { steps } = run;
@@ -130,17 +130,17 @@ function momentsOf(run: Run, rows: number[]): Map<number, number> {
   return moments;
 }
 
-function spotsOf(run: Run, rows: number[], timeOf: (row: number) => number): Spot[] {
+function spotsOf(run: Run, rows: number[], timeOf: (row: number) => number): LanePoint[] {
   const marksOf = (event: number) =>
     run.data.story.marks
       .filter((mark) => mark.event === event)
       .map((mark) => ({ ...mark, label: mark.label || mark.words.split(' ')[0] }));
-  const spots = new Map<string, Spot>();
+  const spots = new Map<string, LanePoint>();
   for (const row of rows) {
     const event = run.steps.event[row];
     const own = { event, node: run.steps.node[row], time: timeOf(row), marks: [] as Mark[] };
     const marks = marksOf(event);
-    // A fault has no node of its own: it is drawn where it struck.
+    // A fault event has no node; it is drawn on the nodes that it affected.
     if (marks.length === 0 && FAULTS.includes(run.steps.kind[row])) continue;
     const nodes = new Set([own.node, ...marks.map((mark) => mark.node)]);
     for (const node of nodes) {
@@ -155,8 +155,8 @@ function spotsOf(run: Run, rows: number[], timeOf: (row: number) => number): Spo
   return [...spots.values()];
 }
 
-/** The same label twice says no more than once. */
-function add(spot: Spot, mark: Mark): void {
+/** Adds a label to a point, unless the point already has an equal one. */
+function add(spot: LanePoint, mark: Mark): void {
   const same = spot.marks.findIndex(
     (each) => each.label === mark.label && each.value === mark.value,
   );
@@ -168,7 +168,7 @@ function add(spot: Spot, mark: Mark): void {
   if (mark.culprit) spot.event = mark.event;
 }
 
-/** The rows that led to what contradicts itself, cause by cause. */
+/** Returns the rows in the causal chains of the conflicting items. */
 function chainOf(run: Run, rows: Set<number>): Set<number> {
   const { story } = run.data;
   const culprits = [
@@ -190,7 +190,7 @@ function chainOf(run: Run, rows: Set<number>): Set<number> {
 function lostOf(run: Run, rows: Set<number>, timeOf: (row: number) => number): Arrow[] {
   const { lost } = run;
   const arrows: Arrow[] = [];
-  for (let place = 0; place < lost.rows && arrows.length < MOST_LOST; place++) {
+  for (let place = 0; place < lost.rows && arrows.length < MAX_LOST; place++) {
     const sent = run.row(lost.event[place]);
     if (!rows.has(sent)) continue;
     arrows.push({

@@ -1,34 +1,34 @@
 import type { Lane } from './frame.ts';
 
-/** Neighbouring lanes, by their places; the last one is part of it. */
-export interface Stretch {
+/** An inclusive range of lane indexes. */
+export interface LaneRange {
   from: number;
   to: number;
 }
 
-/** The lanes that a partition cuts off, as stretches of places, and the walls before lanes. */
+/** The lane ranges that a partition isolates, and the lanes that have a divider before them. */
 export interface Cut {
-  fields: Stretch[];
-  walls: number[];
+  fields: LaneRange[];
+  dividers: number[];
 }
 
-/** The largest side counts as the network; all others are cut off from it. */
+/** Treats the largest side as the main network, and all other sides as isolated from it. */
 export function cutOf(sides: number[][], lanes: Lane[]): Cut {
   const largest = sides.reduce((a, b) => (b.length > a.length ? b : a), []);
   const sideOf = lanes.map((lane) =>
     sides.findIndex((side) => lane.nodes.some((node) => side.includes(node))),
   );
-  const walls: number[] = [];
+  const dividers: number[] = [];
   lanes.forEach((_, place) => {
     const [above, here] = [sideOf[place - 1] ?? -1, sideOf[place]];
-    if (above >= 0 && here >= 0 && above !== here) walls.push(place);
+    if (above >= 0 && here >= 0 && above !== here) dividers.push(place);
   });
-  return { fields: runsOf(sideOf.map((side) => side >= 0 && sides[side] !== largest)), walls };
+  return { fields: runsOf(sideOf.map((side) => side >= 0 && sides[side] !== largest)), dividers };
 }
 
-/** The stretches of places that are true. */
-export function runsOf(places: boolean[]): Stretch[] {
-  const runs: Stretch[] = [];
+/** Returns the ranges of consecutive true values. */
+export function runsOf(places: boolean[]): LaneRange[] {
+  const runs: LaneRange[] = [];
   places.forEach((here, place) => {
     if (!here) return;
     const last = runs[runs.length - 1];

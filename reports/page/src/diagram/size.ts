@@ -2,10 +2,10 @@ import type { RefObject } from 'preact';
 import { useLayoutEffect, useState } from 'preact/hooks';
 import { useAppearance } from './appearance.ts';
 
-/** What fits on a sheet of A4 or Letter beneath the story. */
+/** The diagram size that fits below the story on A4 or Letter paper. */
 const PAPER: [number, number] = [690, 440];
 
-/** The inner size of an element, as it changes; nothing before it is on the page. */
+/** Tracks the inner size of an element; it is zero until the element is mounted. */
 export function useSize(element: RefObject<HTMLElement | null>): [width: number, height: number] {
   const { printing } = useAppearance();
   const [size, setSize] = useState<[number, number]>([0, 0]);

@@ -1,24 +1,24 @@
 /**
- * Moves things away from each other until neighbours are so far apart, each as little as possible
- * and none beyond the range.
+ * Moves positions apart to a minimum distance, each as little as possible, and keeps them within
+ * the range.
  */
 export function spread(places: number[], apart: number, [start, end]: [number, number]): number[] {
   const order = places.map((_, index) => index).sort((a, b) => places[a] - places[b] || a - b);
-  // Neighbours that push each other stand around the middle of where they would like to be.
-  const crowds: { sum: number; count: number }[] = [];
+  // Positions that collide form a cluster, centred on the mean of their preferred positions.
+  const clusters: { sum: number; count: number }[] = [];
   order.forEach((index, rank) => {
-    let crowd = { sum: places[index] - rank * apart, count: 1 };
-    for (let before = crowds.pop(); before; before = crowds.pop()) {
-      if (before.sum / before.count < crowd.sum / crowd.count) {
-        crowds.push(before);
+    let cluster = { sum: places[index] - rank * apart, count: 1 };
+    for (let before = clusters.pop(); before; before = clusters.pop()) {
+      if (before.sum / before.count < cluster.sum / cluster.count) {
+        clusters.push(before);
         break;
       }
-      crowd = { sum: before.sum + crowd.sum, count: before.count + crowd.count };
+      cluster = { sum: before.sum + cluster.sum, count: before.count + cluster.count };
     }
-    crowds.push(crowd);
+    clusters.push(cluster);
   });
   const last = end - (places.length - 1) * apart;
-  const firsts = crowds.flatMap(({ sum, count }) =>
+  const firsts = clusters.flatMap(({ sum, count }) =>
     Array.from({ length: count }, () => Math.max(start, Math.min(last, sum / count))),
   );
   const moved: number[] = [];

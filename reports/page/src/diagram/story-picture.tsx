@@ -2,29 +2,30 @@ import { useCallback, useMemo, useRef } from 'preact/hooks';
 import type { Run } from '../run.ts';
 import type { View } from '../view.ts';
 import { Canvas } from './canvas.tsx';
+import { HoverTargets } from './hover-targets.tsx';
 import { measureOf } from './measure.ts';
-import { Numbers } from './numbers.tsx';
+import { StepNumbers } from './numbers.tsx';
 import { paintStory } from './paint-story.ts';
 import type { Pen } from './pen.ts';
-import { Pointing } from './pointing.tsx';
 import { type Scene, spotOf } from './scene.ts';
 import { useSize } from './size.ts';
 import { storyLayout } from './story-layout.ts';
 import { targetsOf } from './targets.ts';
 
-/** What led to it: the events of the story alone, quiet times squeezed. */
-export function StoryPicture(props: { run: Run; scene: Scene; view: View; upright: boolean }) {
-  const { run, scene, view, upright } = props;
-  const around = useRef<HTMLDivElement>(null);
-  const [width, height] = useSize(around);
-  const measure = useMemo(() => measureOf(upright), [upright]);
+/** The diagram of the story's events alone, with idle periods compressed. */
+export function StoryPicture(props: { run: Run; scene: Scene; view: View; vertical: boolean }) {
+  const { run, scene, view, vertical } = props;
+  const container = useRef<HTMLDivElement>(null);
+  const [width, height] = useSize(container);
+  const measure = useMemo(() => measureOf(vertical), [vertical]);
   const layout = useMemo(
-    () => (width > 0 ? storyLayout(run.data, scene, width, upright ? 420 : height, measure) : null),
-    [run, scene, width, upright ? 0 : height, measure],
+    () =>
+      width > 0 ? storyLayout(run.data, scene, width, vertical ? 420 : height, measure) : null,
+    [run, scene, width, vertical ? 0 : height, measure],
   );
   const targets = useMemo(
-    () => (layout ? targetsOf(run, layout, upright) : []),
-    [run, layout, upright],
+    () => (layout ? targetsOf(run, layout, vertical) : []),
+    [run, layout, vertical],
   );
   const row = run.row(view.event);
   const moment = spotOf(scene, view.event)?.time;
@@ -35,18 +36,18 @@ export function StoryPicture(props: { run: Run; scene: Scene; view: View; uprigh
   );
   const { story } = run.data;
   return (
-    <div ref={around} class="picture">
+    <div ref={container} class="picture">
       {layout && (
         <>
           <Canvas
-            {...{ width, height: layout.height, upright, paint }}
+            {...{ width, height: layout.height, vertical, paint }}
             label={`Space-time diagram of the story: ${story.steps.map((step) => step.text).join(' ')}`}
           />
-          <Pointing {...{ targets, view, width }} />
-          <Numbers
-            {...{ run, view, upright }}
+          <HoverTargets {...{ targets, view, width }} />
+          <StepNumbers
+            {...{ run, view, vertical }}
             places={layout.numbers}
-            range={[14, (upright ? layout.height : width) - 14]}
+            range={[14, (vertical ? layout.height : width) - 14]}
             times
           />
         </>

@@ -1,35 +1,35 @@
 import type { Bar, Mark, Story } from '../data.ts';
 import { barText } from '../operation.ts';
-import { type Scene, type Spot, spotOf } from './scene.ts';
-import { type Room, type Scale, squeeze } from './squeeze.ts';
+import { compressTime, type MinDistance, type Scale } from './compress-time.ts';
+import { type LanePoint, type Scene, spotOf } from './scene.ts';
 
 export const CHIP_HEIGHT = 18;
-/** Between two things on a lane. */
-const APART = 7;
-/** Along the time, so that an arrow still shows which way it points. */
+/** The minimum distance between two items on a lane. */
+const SPACING = 7;
+/** The minimum extent of an arrow on the time axis, so that its direction is visible. */
 const ARROW = 16;
 const NUMBER = 26;
-/** The ring around a culprit. */
+/** The width of the ring around a conflicting item. */
 export const EDGE = 6;
-/** A bar whose text stands elsewhere. */
+/** The minimum length of a bar whose label is outside it. */
 const BAR = 14;
 
-/** How the things of a story are measured. */
+/** Measures the labels of a story. */
 export interface Measure {
-  upright: boolean;
+  vertical: boolean;
   /** The width of a text on a mark or bar. */
   text(text: string): number;
 }
 
 export interface StoryScale {
   scale: Scale;
-  /** Marks that find no room for their label are drawn small. */
+  /** Returns whether a mark has room for its label; the others are drawn small. */
   labelled(mark: Mark): boolean;
-  /** How much had to go without its label: 0 is nothing. */
+  /** The level of label omission; 0 means that everything is labelled. */
   level: number;
 }
 
-/** What has its label, from all to the culprits alone. */
+/** Returns the levels of label omission, from labelling everything to only the culprits. */
 function levelsOf(story: Story): { mark(mark: Mark): boolean; bar(bar: Bar): boolean }[] {
   const first = new Set(story.steps.map((step) => step.events[0]));
   return [
@@ -40,13 +40,13 @@ function levelsOf(story: Story): { mark(mark: Mark): boolean; bar(bar: Bar): boo
   ];
 }
 
-/** How close things may come, as a share of what looks best; the last ones only if all else fails. */
-const CLOSE = [1, 0.6, 0.35];
-const CLOSEST = [0.2, 0.1, 0.05];
+/** Factors that shrink the preferred spacing; the second list is the last resort. */
+const SPACING_FACTORS = [1, 0.6, 0.35];
+const FALLBACK_FACTORS = [0.2, 0.1, 0.05];
 
 /**
- * Places the moments of a story so that labels do not overlap. When there are too many, things come
- * closer, and those that matter least go without their label. Null when not even that is enough.
+ * Positions the times of a story so that labels do not overlap. If space is short, it reduces the
+ * spacing and then omits the least important labels. Returns null if that is not enough.
  */
 export function storyScale(
   scene: Scene,
@@ -58,17 +58,19 @@ export function storyScale(
   const moments = momentsOf(scene, story);
   const levels = levelsOf(story);
   for (const [level, { mark: labelled, bar }] of levels.entries()) {
-    for (const close of level === levels.length - 1 ? [...CLOSE, ...CLOSEST] : CLOSE) {
-      const sizeOf = (spot: Spot) =>
+    for (const close of level === levels.length - 1
+      ? [...SPACING_FACTORS, ...FALLBACK_FACTORS]
+      : SPACING_FACTORS) {
+      const sizeOf = (spot: LanePoint) =>
         spotSize(spot, measure, labelled) * (spot.marks.some(labelled) ? 1 : close);
       const halves = new Map(moments.map((moment) => [moment, EDGE]));
       for (const spot of scene.spots) {
         const half = sizeOf(spot) / 2 + EDGE;
         halves.set(spot.time, Math.max(half, halves.get(spot.time) ?? 0));
       }
-      const rooms = [
-        ...spotRooms(scene.spots, sizeOf, close),
-        ...numberRooms(story, scene, close),
+      const distances = [
+        ...pointDistances(scene.spots, sizeOf, close),
+        ...numberDistances(story, scene, close),
         ...scene.arrows.map(({ from, to }) => ({
           from: from.time,
           to: to.time,
@@ -80,28 +82,32 @@ export function storyScale(
           pixels: bar(each) ? measure.text(barText(each)) + 14 : BAR * close,
         })),
       ];
-      const scale = squeeze(moments, rooms, halves, start, end);
+      const scale = compressTime(moments, distances, halves, start, end);
       if (scale) return { scale, labelled, level };
     }
   }
   return null;
 }
 
-/** When all is too tight: only the times count. */
+/** The fallback scale, which ignores all labels and spacing. */
 export function tightScale(scene: Scene, story: Story, start: number, end: number): StoryScale {
-  const scale = squeeze(momentsOf(scene, story), [], new Map(), start + 8, end - 12) as Scale;
+  const scale = compressTime(momentsOf(scene, story), [], new Map(), start + 8, end - 12) as Scale;
   return { scale, labelled: () => false, level: 4 };
 }
 
-/** How much of the axis a spot takes: its labels beside each other, or a dot. */
-export function spotSize(spot: Spot, measure: Measure, labelled: (mark: Mark) => boolean): number {
+/** Returns a point's extent on the time axis: that of its labels side by side, or of a dot. */
+export function spotSize(
+  spot: LanePoint,
+  measure: Measure,
+  labelled: (mark: Mark) => boolean,
+): number {
   const sizes = spot.marks.map((mark) => markSize(mark, measure, labelled));
   return sizes.reduce((sum, size) => sum + size, 0) || 8;
 }
 
 export function markSize(mark: Mark, measure: Measure, labelled: (mark: Mark) => boolean): number {
   if (!labelled(mark)) return 10;
-  return measure.upright ? CHIP_HEIGHT + 2 : measure.text(mark.label) + 12;
+  return measure.vertical ? CHIP_HEIGHT + 2 : measure.text(mark.label) + 12;
 }
 
 function momentsOf(scene: Scene, story: Story): number[] {
@@ -118,22 +124,26 @@ function momentsOf(scene: Scene, story: Story): number[] {
   return [...new Set(times)].sort((a, b) => a - b);
 }
 
-function spotRooms(spots: Spot[], sizeOf: (spot: Spot) => number, close: number): Room[] {
-  const latest = new Map<number, Spot>();
-  const rooms: Room[] = [];
+function pointDistances(
+  spots: LanePoint[],
+  sizeOf: (spot: LanePoint) => number,
+  close: number,
+): MinDistance[] {
+  const latest = new Map<number, LanePoint>();
+  const distances: MinDistance[] = [];
   for (const spot of [...spots].sort((a, b) => a.time - b.time)) {
     const before = latest.get(spot.node);
     if (before) {
-      const pixels = (sizeOf(before) + sizeOf(spot)) / 2 + APART * close;
-      rooms.push({ from: before.time, to: spot.time, pixels });
+      const pixels = (sizeOf(before) + sizeOf(spot)) / 2 + SPACING * close;
+      distances.push({ from: before.time, to: spot.time, pixels });
     }
     latest.set(spot.node, spot);
   }
-  return rooms;
+  return distances;
 }
 
-/** The numbers of the steps stand beside the diagram, each at its time. */
-function numberRooms(story: Story, scene: Scene, close: number): Room[] {
+/** Returns the minimum distances that keep the step numbers apart. */
+function numberDistances(story: Story, scene: Scene, close: number): MinDistance[] {
   const times = story.steps
     .map((step) => stepTime(step.events[0], step.time, scene))
     .sort((a, b) => a - b);
@@ -142,7 +152,7 @@ function numberRooms(story: Story, scene: Scene, close: number): Room[] {
     .map((time, place) => ({ from: times[place], to: time, pixels: NUMBER * close }));
 }
 
-/** Where the number of a step stands: where its first event is drawn. */
+/** Returns the time at which a step's number is drawn: that of its first event's point. */
 export function stepTime(event: number | undefined, time: number, scene: Scene): number {
   return spotOf(scene, event)?.time ?? time;
 }

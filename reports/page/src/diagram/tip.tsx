@@ -1,8 +1,8 @@
-/** A few words beside what the mouse or the keyboard points at, always within its picture. */
+/** A tooltip for the hovered or focused item, kept inside the diagram. */
 export function Tip(props: { x: number; y: number; width: number; text: string }) {
   const { x, y, width, text } = props;
   const side = x > width / 2 ? { right: `${width - x - 10}px` } : { left: `${x - 10}px` };
-  // Above, unless that is where the picture ends.
+  // It goes above the item, unless that is too near the top edge.
   const above = y > 70;
   return (
     <div

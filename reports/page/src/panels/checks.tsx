@@ -5,7 +5,7 @@ import { counted } from './words.ts';
 const MARKS: Record<Verdict, string> = { violation: '✗', undecided: '?', pass: '✓' };
 const ORDER = Object.keys(MARKS);
 
-/** What was checked: first what failed, then what nobody could tell. */
+/** Lists the checks: the failed ones first, then the undecided ones. */
 export function Checks({ data }: { data: RunData }) {
   const { checks } = data;
   const expected = expectation(data);
@@ -33,37 +33,37 @@ export function Checks({ data }: { data: RunData }) {
 function Check({ check, reason }: { check: CheckData; reason: string }) {
   const { name, verdict, evaluations, why } = check;
   const broken = verdict === 'violation';
-  const asks = reason !== '' && !broken;
+  const collapsible = reason !== '' && !broken;
   const line = (
     <>
       <span role="img" aria-label={verdict} class={`mark ${verdict}`}>
         {MARKS[verdict]}
       </span>
-      <bdi class={asks ? 'asks' : ''}>{name}</bdi>
+      <bdi class={collapsible ? 'asks' : ''}>{name}</bdi>
       <span class="faint">
-        {evaluations > 0 ? `judged ${counted(evaluations, 'time')}` : 'never judged'}
+        {evaluations > 0 ? `evaluated ${counted(evaluations, 'time')}` : 'never evaluated'}
       </span>
     </>
   );
   return (
     <li>
-      {asks ? (
+      {collapsible ? (
         <details>
           <summary class="check" title="Why it matters">
             {line}
           </summary>
-          <Says text={reason} />
+          <Note text={reason} />
         </details>
       ) : (
         <div class="check">{line}</div>
       )}
-      <Says text={why} faint={verdict === 'pass'} />
-      {broken && <Says text={reason} />}
+      <Note text={why} faint={verdict === 'pass'} />
+      {broken && <Note text={reason} />}
     </li>
   );
 }
 
-function Says({ text, faint = false }: { text: string; faint?: boolean }) {
+function Note({ text, faint = false }: { text: string; faint?: boolean }) {
   if (text === '') return null;
   return (
     <p class={faint ? 'faint' : ''}>

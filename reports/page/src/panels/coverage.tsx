@@ -3,23 +3,23 @@ import type { Run } from '../run.ts';
 import { Find, type Search } from './links.tsx';
 import {
   add,
-  EVERYTHING,
   factsOf,
   LOST_KIND,
   lostTypesOf,
+  NO_FILTER,
   typeKey,
   typeOf,
   typesOf,
 } from './search.ts';
 import { count, counted, whyLost } from './words.ts';
 
-/** Which facts were seen, and which messages were sent: what a run never did shows here. */
+/** Counts facts and messages by type, which shows what the run did not cover. */
 export function Coverage({ run, search }: { run: Run; search: Search }) {
   const facts = useMemo(() => new Map(factsOf(run).map(({ label, key }) => [label, key])), [run]);
   const messages = useMemo(() => messagesOf(run), [run]);
   const { names, coverage } = run.data;
   const seen = coverage.reduce((sum, [, times]) => sum + times, 0);
-  const told = run.details.facts.event.length;
+  const kept = run.details.facts.event.length;
   const reasons = [...new Set(messages.flatMap(({ lost }) => [...lost.keys()]))];
   return (
     <>
@@ -34,7 +34,7 @@ export function Coverage({ run, search }: { run: Run; search: Search }) {
                     {facts.has(name) ? (
                       <Find
                         name={name}
-                        filter={{ ...EVERYTHING, fact: facts.get(name) ?? -1 }}
+                        filter={{ ...NO_FILTER, fact: facts.get(name) ?? -1 }}
                         search={search}
                       />
                     ) : (
@@ -46,8 +46,8 @@ export function Coverage({ run, search }: { run: Run; search: Search }) {
               ))}
             </tbody>
           </table>
-          {told < seen && (
-            <p class="faint">{`The page has the words of ${count(told)} of them: the links find those.`}</p>
+          {kept < seen && (
+            <p class="faint">{`The page keeps the text of ${count(kept)} of them; the links find only those.`}</p>
           )}
         </section>
       )}
@@ -75,7 +75,7 @@ export function Coverage({ run, search }: { run: Run; search: Search }) {
                     ) : (
                       <Find
                         name={names[type]}
-                        filter={{ ...EVERYTHING, type: key }}
+                        filter={{ ...NO_FILTER, type: key }}
                         search={search}
                       />
                     )}
@@ -98,23 +98,23 @@ export function Coverage({ run, search }: { run: Run; search: Search }) {
 }
 
 interface Messages {
-  /** A place in `names`. */
+  /** An index into `names`. */
   type: number;
-  /** For the filter of all events: those that got it, or sent it in vain; -1 when none is known. */
+  /** The event filter's key for its deliveries, or for its senders if all were lost; else -1. */
   key: number;
   arrived: number;
-  /** How many got lost, by why: a place in `names`. */
+  /** The number of lost messages by reason, which is an index into `names`. */
   lost: Map<number, number>;
 }
 
-/** Messages by type: those that arrived, the most frequent first, then those that never did. */
+/** Counts messages by type: delivered types by frequency, then those that never arrived. */
 export function messagesOf(run: Run): Messages[] {
   const lost = new Map<number, Map<number, number>>();
-  for (let place = 0; place < run.lost.rows; place++) {
-    const type = run.lost.type[place];
+  for (let index = 0; index < run.lost.rows; index++) {
+    const type = run.lost.type[index];
     const reasons = lost.get(type) ?? new Map<number, number>();
     lost.set(type, reasons);
-    add(reasons, run.lost.why[place]);
+    add(reasons, run.lost.why[index]);
   }
   const messages = typesOf(run, 'message').map(({ key, count }) => {
     const type = typeOf(key);

@@ -5,18 +5,18 @@ import { duration } from '../time.ts';
 import { type Choose, EventLink, Find, LongList, type Search } from './links.tsx';
 import { Part } from './part.tsx';
 import { fieldsOf, layOut } from './record.ts';
-import { EVERYTHING } from './search.ts';
+import { NO_FILTER } from './search.ts';
 import { States } from './states.tsx';
 import { Steps } from './steps.tsx';
 import {
+  action,
   actor,
-  deed,
-  ENDINGS,
   kindOf,
   lostMessage,
   moment,
   nodeName,
   operationText,
+  STATUSES,
   whyLost,
 } from './words.ts';
 
@@ -30,7 +30,7 @@ interface ChosenProps extends Props {
   search: Search;
 }
 
-/** Everything about the chosen event: what was handled, why, and what came of it. */
+/** Shows the selected event: what was handled, its cause and its effects. */
 export function ChosenEvent({ run, event, choose, search }: ChosenProps) {
   const row = run.row(event);
   return (
@@ -50,23 +50,23 @@ function Contents({ run, row, choose, search }: Omit<ChosenProps, 'event'> & { r
   const event = steps.event[row];
   const content = run.contentOf(event);
   const facts = run.factsOf(event);
-  // Faults are no doing of a node.
+  // A fault event belongs to no node.
   const isFault = kindOf(run, row).startsWith('fault');
   return (
     <>
       <h3>
-        <b>{actor(run, row)}</b> <bdi>{deed(run, row)}</bdi>
+        <b>{actor(run, row)}</b> <bdi>{action(run, row)}</bdi>
       </h3>
       <p class="faint">{`event ${event} · ${moment(steps.time[row])} s`}</p>
       {facts.length > 0 && (
         <ul class="facts">
-          {facts.map((place) => (
-            <li key={place}>
-              <b>{nodeName(run, run.details.facts.node[place])}</b>{' '}
-              <bdi>{run.details.facts.words[place]}</bdi>{' '}
+          {facts.map((index) => (
+            <li key={index}>
+              <b>{nodeName(run, run.details.facts.node[index])}</b>{' '}
+              <bdi>{run.details.facts.words[index]}</bdi>{' '}
               <Find
-                name={run.data.names[run.details.facts.type[place]]}
-                filter={{ ...EVERYTHING, fact: run.details.facts.type[place] }}
+                name={run.data.names[run.details.facts.type[index]]}
+                filter={{ ...NO_FILTER, fact: run.details.facts.type[index] }}
                 search={search}
               />
             </li>
@@ -75,10 +75,10 @@ function Contents({ run, row, choose, search }: Omit<ChosenProps, 'event'> & { r
       )}
       <dl>
         <Cause run={run} row={row} choose={choose} />
-        {run.heldOf(event).map((place) => (
-          <Part key={place} name="Held back">
-            {`${duration(run.details.held.time[place])}: `}
-            <bdi>{run.details.held.why[place]}</bdi>
+        {run.heldOf(event).map((index) => (
+          <Part key={index} name="Held back">
+            {`${duration(run.details.held.time[index])}: `}
+            <bdi>{run.details.held.why[index]}</bdi>
           </Part>
         ))}
         <FaultEffects fault={faultOf(run, row)} />
@@ -95,15 +95,15 @@ function Contents({ run, row, choose, search }: Omit<ChosenProps, 'event'> & { r
   );
 }
 
-/** What a message or an operation said: a record by its names, any other text as it is. */
+/** Shows a message or an operation: a record as a table of fields, other text unchanged. */
 function Content({ text }: { text: string }) {
   const parts = fieldsOf(text);
   if (parts.length === 0) return <pre>{layOut(text)}</pre>;
   return (
     <table class="state">
       <tbody>
-        {parts.map(([name, value], place) => (
-          <tr key={place}>
+        {parts.map(([name, value], index) => (
+          <tr key={index}>
             <th scope="row">{name}</th>
             <td>
               <pre>{layOut(value)}</pre>
@@ -123,7 +123,7 @@ function Cause({ run, row, choose }: { run: Run; row: number; choose: Choose }) 
     ) : null;
   }
   const message = run.steps.message[row];
-  const twins = [...run.effectRows(cause)].filter(
+  const duplicates = [...run.effectRows(cause)].filter(
     (each) => message > 0 && each !== row && run.steps.message[each] === message,
   );
   return (
@@ -134,10 +134,10 @@ function Cause({ run, row, choose }: { run: Run; row: number; choose: Choose }) 
           {`${duration(run.steps.time[row] - run.steps.time[cause])} before`}
         </span>
       </Part>
-      {twins.length > 0 && (
+      {duplicates.length > 0 && (
         <Part name="Twice">
-          {twins.map((twin) => (
-            <EventLink key={twin} run={run} row={twin} choose={choose} />
+          {duplicates.map((duplicate) => (
+            <EventLink key={duplicate} run={run} row={duplicate} choose={choose} />
           ))}
           <span class="faint">The network delivered the same message again.</span>
         </Part>
@@ -159,22 +159,22 @@ function FaultEffects({ fault }: { fault?: FaultData }) {
   );
 }
 
-/** The operations of clients that began or ended here. */
+/** Shows the client operations that began or ended in this event. */
 function Operations({ run, event, choose }: Props) {
   const { operations } = run;
   return (
     <>
-      {run.operationsOf(event).map((place) => {
-        const { result } = run.wordsOf(place);
-        const ending = ENDINGS[operations.state[place]];
-        const began = operations.begins[place] === event;
-        const other = run.row(began ? operations.ends[place] : operations.begins[place]);
+      {run.operationsOf(event).map((index) => {
+        const { result } = run.wordsOf(index);
+        const status = STATUSES[operations.state[index]];
+        const began = operations.begins[index] === event;
+        const other = run.row(began ? operations.ends[index] : operations.begins[index]);
         return (
-          <Part key={place} name="Operation">
-            <pre>{operationText(run, place)}</pre>
+          <Part key={index} name="Operation">
+            <pre>{operationText(run, index)}</pre>
             <p>
-              {`${ending} after ${duration(operations.took[place])}`}
-              {result !== '' && result !== ending && (
+              {`${status} after ${duration(operations.took[index])}`}
+              {result !== '' && result !== status && (
                 <>
                   {': '}
                   <bdi>{result}</bdi>
@@ -197,7 +197,7 @@ function Operations({ run, event, choose }: Props) {
   );
 }
 
-/** What the event led to: everything that it caused, and the messages that got lost. */
+/** Lists the events that this one caused, and the messages it sent that were lost. */
 function Effects({ run, row, choose }: { run: Run; row: number; choose: Choose }) {
   const { lost, steps } = run;
   const time = steps.time[row];
@@ -207,10 +207,10 @@ function Effects({ run, row, choose }: { run: Run; row: number; choose: Choose }
       <span class="faint whole">{`after ${duration(steps.time[effect] - time)}`}</span>
     </>
   ));
-  const gone = run.lostOf(steps.event[row]).map((place) => () => (
+  const gone = run.lostOf(steps.event[row]).map((index) => () => (
     <span class="lost">
-      <bdi>{lostMessage(run, place)}</bdi>
-      <span class="faint">{whyLost(run.data.names[lost.why[place]])}</span>
+      <bdi>{lostMessage(run, index)}</bdi>
+      <span class="faint">{whyLost(run.data.names[lost.why[index]])}</span>
     </span>
   ));
   if (caused.length + gone.length === 0) return null;

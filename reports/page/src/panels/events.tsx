@@ -3,24 +3,24 @@ import type { Run } from '../run.ts';
 import type { Choose } from './links.tsx';
 import {
   type Choice,
-  EVERYTHING,
   type Filter,
   factsOf,
   find,
   lostTypesOf,
+  matchIndex,
+  NO_FILTER,
   neighbour,
-  placeOf,
-  sought,
+  searchText,
   typesOf,
 } from './search.ts';
-import { usePassingWheel } from './wheel.ts';
-import { actor, count, counted, deed, kindOf, moment, outcomes } from './words.ts';
+import { useWheelPassThrough } from './wheel.ts';
+import { action, actor, count, counted, kindOf, moment, outcomes } from './words.ts';
 
 /** Height of a row, as in the stylesheet. */
 const ROW = 28;
-/** Rows drawn above and below the visible ones. */
-const SPARE = 8;
-/** A row shows so many characters at most; the chosen event shows all. */
+/** The number of extra rows rendered above and below the visible ones. */
+const OVERSCAN = 8;
+/** The most characters in a row; the selected event's panel shows the full text. */
 const SHOWN = 300;
 
 interface Props {
@@ -31,7 +31,7 @@ interface Props {
   setFilter(filter: Filter): void;
 }
 
-/** A table of all events, with search and filters. Only the rows that can be seen are drawn. */
+/** A virtualized table of all events, with search and filters. */
 export function Events({ run, event, choose, filter, setFilter }: Props) {
   const found = useMemo(() => find(run, filter), [run, filter]);
   const chosen = run.row(event);
@@ -46,8 +46,8 @@ export function Events({ run, event, choose, filter, setFilter }: Props) {
         setFilter={setFilter}
         next={(step) => go(neighbour(found, chosen, step))}
       />
-      <Count run={run} found={found} chosen={chosen} clear={() => setFilter(EVERYTHING)} />
-      <Rows run={run} found={found} sought={sought(run, filter)} chosen={chosen} go={go} />
+      <Count run={run} found={found} chosen={chosen} clear={() => setFilter(NO_FILTER)} />
+      <Rows run={run} found={found} searchText={searchText(run, filter)} chosen={chosen} go={go} />
     </>
   );
 }
@@ -155,7 +155,7 @@ interface CountProps {
   clear(): void;
 }
 
-/** How many there are, and whether the chosen event is one of them. */
+/** Shows the number of matches, and whether the selected event is among them. */
 function Count({ run, found, chosen, clear }: CountProps) {
   const all = run.steps.rows;
   if (found.length === all) {
@@ -166,14 +166,14 @@ function Count({ run, found, chosen, clear }: CountProps) {
       </p>
     );
   }
-  const place = placeOf(found, chosen);
+  const index = matchIndex(found, chosen);
   return (
     <p class="count" role="status">
       <span>
-        {place < 0
+        {index < 0
           ? `${counted(found.length, 'hit')} in ${counted(all, 'event')}`
-          : `hit ${count(place + 1)} of ${count(found.length)}`}
-        {place < 0 && chosen >= 0 && ' · the chosen event is hidden'}
+          : `hit ${count(index + 1)} of ${count(found.length)}`}
+        {index < 0 && chosen >= 0 && ' · the chosen event is hidden'}
       </span>
       <button type="button" onClick={clear}>
         Show all
@@ -185,16 +185,16 @@ function Count({ run, found, chosen, clear }: CountProps) {
 interface RowsProps {
   run: Run;
   found: Int32Array;
-  sought: string;
+  searchText: string;
   chosen: number;
   go(row: number | undefined): void;
 }
 
-function Rows({ run, found, sought, chosen, go }: RowsProps) {
+function Rows({ run, found, searchText, chosen, go }: RowsProps) {
   const box = useRef<HTMLDivElement>(null);
   const [seen, setSeen] = useState({ top: 0, height: 600 });
-  usePassingWheel(box);
-  const place = placeOf(found, chosen);
+  useWheelPassThrough(box);
+  const index = matchIndex(found, chosen);
   const look = () => {
     if (box.current) setSeen({ top: box.current.scrollTop, height: box.current.clientHeight });
   };
@@ -205,20 +205,20 @@ function Rows({ run, found, sought, chosen, go }: RowsProps) {
   }, []);
   useEffect(() => {
     const rows = box.current;
-    if (!rows || place < 0) return;
-    const top = place * ROW;
+    if (!rows || index < 0) return;
+    const top = index * ROW;
     if (top < rows.scrollTop || top + ROW > rows.scrollTop + rows.clientHeight) {
       rows.scrollTop = top - rows.clientHeight / 2;
     }
-  }, [place, found]);
+  }, [index, found]);
   const keys: Record<string, () => number | undefined> = {
-    ArrowDown: () => found[place < 0 ? 0 : place + 1],
-    ArrowUp: () => found[place - 1],
+    ArrowDown: () => found[index < 0 ? 0 : index + 1],
+    ArrowUp: () => found[index - 1],
     Home: () => found[0],
     End: () => found[found.length - 1],
   };
-  const first = Math.max(0, Math.floor(seen.top / ROW) - SPARE);
-  const last = Math.min(found.length, Math.ceil((seen.top + seen.height) / ROW) + SPARE);
+  const first = Math.max(0, Math.floor(seen.top / ROW) - OVERSCAN);
+  const last = Math.min(found.length, Math.ceil((seen.top + seen.height) / ROW) + OVERSCAN);
   return (
     <div
       ref={box}
@@ -226,7 +226,7 @@ function Rows({ run, found, sought, chosen, go }: RowsProps) {
       role="listbox"
       aria-label="Events"
       tabIndex={0}
-      aria-activedescendant={place < 0 ? undefined : `event-${run.steps.event[chosen]}`}
+      aria-activedescendant={index < 0 ? undefined : `event-${run.steps.event[chosen]}`}
       onScroll={look}
       onKeyDown={(key) => {
         const way = keys[key.key];
@@ -239,11 +239,18 @@ function Rows({ run, found, sought, chosen, go }: RowsProps) {
       <div style={{ height: `${found.length * ROW}px` }}>
         <div style={{ transform: `translateY(${first * ROW}px)` }}>
           {Array.from(found.subarray(first, last), (row) => (
-            <Row key={row} run={run} row={row} sought={sought} chosen={row === chosen} go={go} />
+            <Row
+              key={row}
+              run={run}
+              row={row}
+              searchText={searchText}
+              chosen={row === chosen}
+              go={go}
+            />
           ))}
         </div>
       </div>
-      {found.length === 0 && <p class="faint">No event is like that.</p>}
+      {found.length === 0 && <p class="faint">No event matches.</p>}
     </div>
   );
 }
@@ -251,24 +258,24 @@ function Rows({ run, found, sought, chosen, go }: RowsProps) {
 interface RowProps {
   run: Run;
   row: number;
-  /** In small letters; what has it is said first, because there may be no room for all. */
-  sought: string;
+  /** The search text in lower case; matching parts come first, because the row may be cut off. */
+  searchText: string;
   chosen: boolean;
   go(row: number): void;
 }
 
-function Row({ run, row, sought, chosen, go }: RowProps) {
+function Row({ run, row, searchText, chosen, go }: RowProps) {
   const event = run.steps.event[row];
-  const lacks = (words: string) => Number(!words.toLowerCase().includes(sought));
+  const lacks = (words: string) => Number(!words.toLowerCase().includes(searchText));
   const said = outcomes(run, event)
     .sort((one, other) => lacks(one) - lacks(other))
     .join(' · ');
-  const dull = said === '' && kindOf(run, row) === 'sync';
+  const dimmed = said === '' && kindOf(run, row) === 'sync';
   return (
     // biome-ignore lint/a11y/useKeyWithClickEvents: the list handles the keys
     // biome-ignore lint/a11y/useFocusableInteractive: the list has the focus
     <div
-      class={dull ? 'row dull' : 'row'}
+      class={dimmed ? 'row dull' : 'row'}
       id={`event-${event}`}
       role="option"
       aria-selected={chosen}
@@ -277,7 +284,7 @@ function Row({ run, row, sought, chosen, go }: RowProps) {
       <span class="event-number">{event}</span>
       <span class="time">{moment(run.steps.time[row])}</span>
       <b>{actor(run, row)}</b>
-      <bdi class="deed">{deed(run, row).slice(0, SHOWN)}</bdi>
+      <bdi class="deed">{action(run, row).slice(0, SHOWN)}</bdi>
       <bdi class="said">{said.slice(0, SHOWN)}</bdi>
     </div>
   );

@@ -6,14 +6,14 @@ import { clock } from '../time.ts';
 
 interface Props {
   run: Run;
-  /** Chooses the beginning of a fault, and shows its stretch of time. */
+  /** Selects a fault's first event, and zooms to its time range. */
   show(event: number, from: number, to: number): void;
 }
 
-/** What went wrong on purpose, and what each fault did. */
+/** Lists the injected faults and the impact of each. */
 export function Faults({ run, show }: Props) {
   if (run.data.faults.length === 0) return null;
-  // What was planned for later than the end of the run did not happen.
+  // A fault that was scheduled to outlast the run ends with the run.
   const faults = run.data.faults.map((fault) => ({
     ...fault,
     to: Math.min(fault.to, run.data.end),
@@ -22,8 +22,8 @@ export function Faults({ run, show }: Props) {
     <section aria-labelledby="faults">
       <h2 id="faults">Faults</h2>
       <ul class="fault-list">
-        {faults.map((fault, place) => (
-          <li key={place} class={fault.skipped === '' ? '' : 'faint'}>
+        {faults.map((fault, index) => (
+          <li key={index} class={fault.skipped === '' ? '' : 'faint'}>
             <span class="time">{`${clock(fault.from)} – ${clock(fault.to)} s`}</span>
             <div>
               <button
@@ -52,7 +52,7 @@ export function Faults({ run, show }: Props) {
   );
 }
 
-/** The event in which a fault began, or the last one before. */
+/** Returns the event in which a fault began, or the last event before it. */
 function eventOf(run: Run, { event, from }: FaultData): number {
   return event || run.steps.event[Math.max(0, run.rowAt(from))];
 }

@@ -10,16 +10,16 @@ import { Events } from './events.tsx';
 import { Faults } from './faults.tsx';
 import { Parts } from './parts.tsx';
 import { Scenario } from './scenario.tsx';
-import { EVERYTHING, type Filter } from './search.ts';
+import { type Filter, NO_FILTER } from './search.ts';
 
 interface Props {
   run: Run;
   view: View;
-  /** Name and version of what wrote the page. */
+  /** Name and version of the program that wrote the page. */
   program?: string;
 }
 
-/** Everything below the first screen, which is painted before work on this begins. */
+/** Everything below the first screen. It renders only after the first screen is painted. */
 export function Panels(props: Props) {
   const [begun, begin] = useState(false);
   useEffect(() => {
@@ -34,7 +34,7 @@ function All({ run, view, program = '' }: Props) {
   latest.current = view;
   const chosen = useRef<HTMLElement>(null);
   const events = useRef<HTMLElement>(null);
-  const [filter, setFilter] = useState(EVERYTHING);
+  const [filter, setFilter] = useState(NO_FILTER);
   const choose = useCallback((event: number) => {
     latest.current.choose(event);
     reveal(chosen.current);
@@ -105,7 +105,7 @@ function reveal(part: HTMLElement | null): void {
   if (seen < height / 2) part.scrollIntoView({ block: 'start' });
 }
 
-/** Steps through the events from anywhere on the page, unless somebody is typing. */
+/** Binds the keys that step through events, except while the user types in a form field. */
 function useKeys(run: Run, view: { current: View }, choose: (event: number) => void): void {
   useEffect(() => {
     const listen = (key: KeyboardEvent) => {

@@ -2,26 +2,26 @@ import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
 import type { Run } from '../run.ts';
 import type { Filter } from './search.ts';
-import { actor, count, deed } from './words.ts';
+import { action, actor, count } from './words.ts';
 
-/** Chooses an event; the panel of the chosen event comes into view when it is out of it. */
+/** Selects an event, and scrolls its panel into view if necessary. */
 export type Choose = (event: number) => void;
 
-/** Shows the events that a filter lets through. */
+/** Shows the events that match a filter. */
 export type Search = (filter: Filter) => void;
 
-/** An event by its number, with its node and what that handled: a click chooses it. */
+/** A link that selects an event, labelled with its number, node and action. */
 export function EventLink({ run, row, choose }: { run: Run; row: number; choose: Choose }) {
   const event = run.steps.event[row];
   return (
     <button type="button" class="event-link" onClick={() => choose(event)}>
       <span class="event-number">{event}</span>
-      <b>{actor(run, row)}</b> <bdi>{deed(run, row)}</bdi>
+      <b>{actor(run, row)}</b> <bdi>{action(run, row)}</bdi>
     </button>
   );
 }
 
-/** A name that shows its events. */
+/** A link that filters the event table by a name. */
 export function Find({ name, filter, search }: { name: string; filter: Filter; search: Search }) {
   return (
     <button type="button" class="event-link" title="Show its events" onClick={() => search(filter)}>
@@ -30,17 +30,17 @@ export function Find({ name, filter, search }: { name: string; filter: Filter; s
   );
 }
 
-/** So many entries of a long list are shown at first. */
-const AT_FIRST = 30;
+/** The number of entries that a long list shows initially. */
+const INITIAL_ENTRIES = 30;
 
-/** A list that shows its beginning, and the rest when asked. */
+/** A list that shows its first entries, and the rest on request. */
 export function LongList({ name, items }: { name: string; items: (() => ComponentChildren)[] }) {
   const [whole, setWhole] = useState(false);
-  const shown = whole ? items : items.slice(0, AT_FIRST);
+  const shown = whole ? items : items.slice(0, INITIAL_ENTRIES);
   return (
     <ul class="long-list" aria-label={name}>
-      {shown.map((item, place) => (
-        <li key={place}>{item()}</li>
+      {shown.map((item, index) => (
+        <li key={index}>{item()}</li>
       ))}
       {shown.length < items.length && (
         <li>

@@ -1,6 +1,6 @@
 import type { ComponentChildren } from 'preact';
 
-/** One thing that is told of an event, under its name. */
+/** One named entry in the details of an event. */
 export function Part({ name, children }: { name: string; children: ComponentChildren }) {
   return (
     <div>

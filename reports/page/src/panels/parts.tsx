@@ -1,6 +1,6 @@
 import type { RunData } from '../data.ts';
 
-/** The way to each part of the page, where its first screen ends. */
+/** Navigation links to the sections below the first screen. */
 export function Parts({ data, charts }: { data: RunData; charts: number }) {
   const parts: [id: string, name: string, shown: boolean][] = [
     ['chosen', 'Chosen event', true],

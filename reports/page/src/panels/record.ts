@@ -1,20 +1,20 @@
-/** A record's text takes a line for each part once it is longer than this. */
+/** A record longer than this is printed with one line per field. */
 const ONE_LINE = 60;
 
-/** Records in records in records: what is deeper than this was not written by a program. */
-const DEEPEST = 30;
+/** Text with deeper nesting than this is not treated as a record. */
+const MAX_DEPTH = 30;
 
 /**
- * Lays out "Append[term=3, entries=[…]]" over several lines. Only blanks change; a text whose
- * brackets do not match stays as it is.
+ * Pretty-prints "Append[term=3, entries=[…]]" over several lines. Only whitespace changes, and a
+ * text with unbalanced brackets is returned unchanged.
  */
 export function layOut(text: string): string {
   return matches(text) ? broken(text, '') : text;
 }
 
 /**
- * The names and values of "Vote[term=3, granted=true]"; empty when a text is no such record. Values
- * are what users and protocols make them, so one with a comma can leave a part without a name.
+ * Parses "Vote[term=3, granted=true]" into names and values. Returns an empty list if the text is
+ * not a record, or if a comma inside a value makes it ambiguous.
  */
 export function fieldsOf(text: string): [name: string, value: string][] {
   const inner = text.match(/^[\w.$]+\[(.*)\]$/s)?.[1];
@@ -28,13 +28,13 @@ export function fieldsOf(text: string): [name: string, value: string][] {
   return parts;
 }
 
-/** Does each bracket have its other one? */
+/** Returns whether the brackets are balanced. */
 function matches(text: string): boolean {
   let depth = 0;
   for (const character of text) {
     if (character === '[') depth++;
     if (character === ']') depth--;
-    if (depth < 0 || depth > DEEPEST) return false;
+    if (depth < 0 || depth > MAX_DEPTH) return false;
   }
   return depth === 0;
 }
@@ -47,7 +47,7 @@ function broken(text: string, indent: string): string {
   return `${text.slice(0, open + 1)}\n${parts.join(',\n')}\n${indent}]`;
 }
 
-/** Splits at commas that stand in no bracket. */
+/** Splits at the commas outside all brackets. */
 function topLevel(text: string): string[] {
   const parts: string[] = [];
   let depth = 0;

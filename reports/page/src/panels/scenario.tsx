@@ -1,6 +1,6 @@
 import { useState } from 'preact/hooks';
 
-/** The scenario with everything that counted: a file with this text runs the same again. */
+/** Shows the effective scenario; a file with this text reproduces the run. */
 export function Scenario({ text }: { text: string }) {
   const [copied, setCopied] = useState(false);
   if (text === '') return null;

@@ -1,31 +1,31 @@
 import { type FaultData, KINDS } from '../data.ts';
 import { faultText } from '../event-text.ts';
 import { after, type Run } from '../run.ts';
-import { deed, kindOf, lostMessage } from './words.ts';
+import { action, kindOf, lostMessage } from './words.ts';
 
-/** Which events a reader wants to see. */
+/** A filter for the event table. */
 export interface Filter {
-  /** In everything that is told of an event; upper and lower case are the same. */
+  /** A case-insensitive search in all texts of an event. */
   text: string;
-  /** A place in `nodes`, or -1. */
+  /** An index into `nodes`, or -1. */
   node: number;
   /** Kind and type of a step as `typeKey` gives them, or -1. */
   type: number;
-  /** The kind of a fact, a place in `names`, or -1. */
+  /** A fact type, as an index into `names`, or -1. */
   fact: number;
 }
 
-export const EVERYTHING: Filter = { text: '', node: -1, type: -1, fact: -1 };
+export const NO_FILTER: Filter = { text: '', node: -1, type: -1, fact: -1 };
 
-/** Where kinds of steps stand, for messages that reached nobody: they are found where they were sent. */
+/** A pseudo-kind for lost messages, which match the events that sent them. */
 export const LOST_KIND = KINDS.length;
 
-/** One number for the kind and the type of a step: a message and a timer may share a name. */
+/** Encodes a step's kind and type as one number, since a message and a timer may share a name. */
 export function typeKey(kind: number, type: number): number {
   return type * (KINDS.length + 1) + kind;
 }
 
-/** The type in such a number: a place in `names`. */
+/** Decodes the type from a `typeKey`, as an index into `names`. */
 export function typeOf(key: number): number {
   return Math.floor(key / (KINDS.length + 1));
 }
@@ -36,26 +36,26 @@ export interface Choice {
   count: number;
 }
 
-/** The types of steps of a kind, the most frequent first. */
+/** Returns the types of the steps of one kind, the most frequent first. */
 export function typesOf(run: Run, kind: (typeof KINDS)[number]): Choice[] {
-  const place = KINDS.indexOf(kind);
+  const index = KINDS.indexOf(kind);
   const types = new Map<number, number>();
   for (let row = 0; row < run.steps.rows; row++) {
-    if (run.steps.kind[row] === place) add(types, run.steps.type[row]);
+    if (run.steps.kind[row] === index) add(types, run.steps.type[row]);
   }
-  return choices(run, types).map((choice) => ({ ...choice, key: typeKey(place, choice.key) }));
+  return choices(run, types).map((choice) => ({ ...choice, key: typeKey(index, choice.key) }));
 }
 
-/** The types of messages that got lost and whose senders can be found, the most frequent first. */
+/** Returns the types of lost messages whose sending event was kept, the most frequent first. */
 export function lostTypesOf(run: Run): Choice[] {
   const types = new Map<number, number>();
-  run.lost.type.forEach((type, place) => {
-    if (run.row(run.lost.event[place]) >= 0) add(types, type);
+  run.lost.type.forEach((type, index) => {
+    if (run.row(run.lost.event[index]) >= 0) add(types, type);
   });
   return choices(run, types).map((choice) => ({ ...choice, key: typeKey(LOST_KIND, choice.key) }));
 }
 
-/** The kinds of facts that can be searched, the most frequent first. */
+/** Returns the searchable fact types, the most frequent first. */
 export function factsOf(run: Run): Choice[] {
   const types = new Map<number, number>();
   for (const type of run.details.facts.type) add(types, type);
@@ -72,18 +72,18 @@ function choices(run: Run, counts: Map<number, number>): Choice[] {
     .sort((one, other) => other.count - one.count || one.label.localeCompare(other.label));
 }
 
-/** The rows that a filter lets through, ascending. */
+/** Returns the rows that match a filter, ascending. */
 export function find(run: Run, filter: Filter): Int32Array {
   const { steps } = run;
   const text = filter.text.trim().toLowerCase();
-  const told = text === '' ? null : rowsThatSay(run, text);
+  const texts = text === '' ? null : rowsContaining(run, text);
   const facts = filter.fact < 0 ? null : rowsWithFact(run, filter.fact);
   const types = filter.type < 0 ? null : rowsOfType(run, filter.type);
   const nodes = filter.node < 0 ? null : rowsOfNode(run, filter.node);
   const found = new Int32Array(steps.rows);
   let hits = 0;
   for (let row = 0; row < steps.rows; row++) {
-    if (told && !told[row]) continue;
+    if (texts && !texts[row]) continue;
     if (facts && !facts[row]) continue;
     if (types && !types[row]) continue;
     if (nodes && !nodes[row]) continue;
@@ -92,57 +92,57 @@ export function find(run: Run, filter: Filter): Int32Array {
   return found.subarray(0, hits);
 }
 
-/** What a found event should say first: the text that was searched, or the lost message. */
-export function sought(run: Run, { text, type }: Filter): string {
+/** Returns the text that a matching row should show first: the query, or the lost message. */
+export function searchText(run: Run, { text, type }: Filter): string {
   const lost = type >= 0 && type % (KINDS.length + 1) === LOST_KIND;
   return (text.trim() || (lost ? run.data.names[typeOf(type)] : '')).toLowerCase();
 }
 
-/** Where a row stands among the found ones, or -1. */
-export function placeOf(found: Int32Array, row: number): number {
-  const place = after(found, row) - 1;
-  return place >= 0 && found[place] === row ? place : -1;
+/** Returns a row's index among the matches, or -1. */
+export function matchIndex(found: Int32Array, row: number): number {
+  const index = after(found, row) - 1;
+  return index >= 0 && found[index] === row ? index : -1;
 }
 
-/** The next found row after one, or the one before it; at the end it starts again. */
+/** Returns the next or previous match, wrapping around at the ends. */
 export function neighbour(found: Int32Array, row: number, step: 1 | -1): number {
   const until = after(found, row);
-  const place = step > 0 ? until : until - (found[until - 1] === row ? 2 : 1);
-  return found[(place + found.length) % found.length];
+  const index = step > 0 ? until : until - (found[until - 1] === row ? 2 : 1);
+  return found[(index + found.length) % found.length];
 }
 
-function rowsThatSay(run: Run, text: string): Uint8Array {
+function rowsContaining(run: Run, text: string): Uint8Array {
   const { details, lost } = run;
-  const says = (each: string) => each.toLowerCase().includes(text);
-  const rows = rowsOfDeeds(run, says);
-  const look = (told: { event: number[] }, words: string[]) =>
-    told.event.forEach((event, place) => {
-      if (says(words[place])) mark(run, rows, event);
+  const matches = (each: string) => each.toLowerCase().includes(text);
+  const rows = rowsByAction(run, matches);
+  const look = (texts: { event: number[] }, words: string[]) =>
+    texts.event.forEach((event, index) => {
+      if (matches(words[index])) mark(run, rows, event);
     });
   look(details.facts, details.facts.words);
   look(details.contents, details.contents.text);
   look(details.held, details.held.why);
-  const facts = run.data.names.map(says);
-  details.facts.event.forEach((event, place) => {
-    if (facts[details.facts.type[place]]) mark(run, rows, event);
+  const facts = run.data.names.map(matches);
+  details.facts.event.forEach((event, index) => {
+    if (facts[details.facts.type[index]]) mark(run, rows, event);
   });
-  details.operations.place.forEach((operation, place) => {
-    if (says(details.operations.text[place])) mark(run, rows, run.operations.ends[operation]);
+  details.operations.place.forEach((operation, index) => {
+    if (matches(details.operations.text[index])) mark(run, rows, run.operations.ends[operation]);
   });
-  for (let place = 0; place < lost.rows; place++) {
-    if (says(lostMessage(run, place))) mark(run, rows, lost.event[place]);
+  for (let index = 0; index < lost.rows; index++) {
+    if (matches(lostMessage(run, index))) mark(run, rows, lost.event[index]);
   }
   for (const fault of run.data.faults) {
-    if (says(faultText(fault))) markFault(run, rows, fault);
+    if (matches(faultText(fault))) markFault(run, rows, fault);
   }
   return rows;
 }
 
-/** Their deeds tell more than a type and a sender; the rest of it is looked at elsewhere. */
-const OF_THEIR_OWN = new Set(['operation', 'fault', 'fault ends']);
+/** The text of these kinds varies per event, so only their type is matched here. */
+const VARIABLE_TEXT_KINDS = new Set(['operation', 'fault', 'fault ends']);
 
-/** Rows whose deeds are as wanted. Few deeds differ, so each is looked at only once. */
-function rowsOfDeeds(run: Run, wanted: (deed: string) => boolean): Uint8Array {
+/** Marks the rows whose action matches. Few actions are distinct, so results are cached. */
+function rowsByAction(run: Run, wanted: (action: string) => boolean): Uint8Array {
   const { steps, data } = run;
   const known = new Map<number, boolean>();
   return Uint8Array.from({ length: steps.rows }, (_, row) => {
@@ -152,7 +152,9 @@ function rowsOfDeeds(run: Run, wanted: (deed: string) => boolean): Uint8Array {
     let hit = known.get(key);
     if (hit === undefined) {
       const name = data.names[steps.type[row]];
-      hit = wanted(OF_THEIR_OWN.has(kindOf(run, row)) ? name : `${name} ${deed(run, row)}`);
+      hit = wanted(
+        VARIABLE_TEXT_KINDS.has(kindOf(run, row)) ? name : `${name} ${action(run, row)}`,
+      );
       known.set(key, hit);
     }
     return Number(hit);
@@ -162,8 +164,8 @@ function rowsOfDeeds(run: Run, wanted: (deed: string) => boolean): Uint8Array {
 function rowsWithFact(run: Run, type: number): Uint8Array {
   const { facts } = run.details;
   const rows = new Uint8Array(run.steps.rows);
-  facts.event.forEach((event, place) => {
-    if (facts.type[place] === type) mark(run, rows, event);
+  facts.event.forEach((event, index) => {
+    if (facts.type[index] === type) mark(run, rows, event);
   });
   return rows;
 }
@@ -180,7 +182,7 @@ function markFault(run: Run, rows: Uint8Array, { event }: FaultData): void {
   }
 }
 
-/** What a node did, and the faults that hit it. */
+/** Marks a node's events, and the faults that affected it. */
 function rowsOfNode(run: Run, node: number): Uint8Array {
   const rows = Uint8Array.from(run.steps.node, (each, row) =>
     Number(each === node && !kindOf(run, row).startsWith('fault')),
@@ -191,14 +193,14 @@ function rowsOfNode(run: Run, node: number): Uint8Array {
   return rows;
 }
 
-/** The steps of a type, or those that sent the lost messages of one. */
+/** Marks the steps of a type, or the steps that sent lost messages of that type. */
 function rowsOfType(run: Run, wanted: number): Uint8Array {
   const { steps, lost } = run;
   const rows = Uint8Array.from(steps.type, (type, row) =>
     Number(typeKey(steps.kind[row], type) === wanted),
   );
-  lost.type.forEach((type, place) => {
-    if (typeKey(LOST_KIND, type) === wanted) mark(run, rows, lost.event[place]);
+  lost.type.forEach((type, index) => {
+    if (typeKey(LOST_KIND, type) === wanted) mark(run, rows, lost.event[index]);
   });
   return rows;
 }

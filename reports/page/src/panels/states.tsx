@@ -3,25 +3,25 @@ import { Part } from './part.tsx';
 import { nodeName } from './words.ts';
 
 /**
- * What a node believes after an event, with what changed set off; of other nodes only what changed.
- * Without a node (-1) that is all.
+ * Shows a node's state after an event with the changes highlighted, and only the changes for other
+ * nodes. With node -1, it shows only changes.
  */
 export function States({ run, event, node }: { run: Run; event: number; node: number }) {
   const before = run.statesAt(event - 1);
   const after = run.statesAt(event);
-  const shown = after.map((state, place) => ({
-    place,
-    fields: fields(before[place], state).filter(
-      (field) => place === node || field.before !== field.after,
+  const shown = after.map((state, index) => ({
+    index,
+    fields: fields(before[index], state).filter(
+      (field) => index === node || field.before !== field.after,
     ),
   }));
   return (
     <>
       {shown
         .filter(({ fields }) => fields.length > 0)
-        .map(({ place, fields }) => (
-          <Part key={place} name={`State of ${nodeName(run, place)}`}>
-            {after[place] === null && <p>It is down; what it knew in memory is gone.</p>}
+        .map(({ index, fields }) => (
+          <Part key={index} name={`State of ${nodeName(run, index)}`}>
+            {after[index] === null && <p>It is down; its in-memory state is lost.</p>}
             <table class="state">
               <tbody>
                 {fields.map(({ name, before, after }) => (

@@ -1,7 +1,7 @@
 import type { Run } from '../run.ts';
 import type { Choose } from './links.tsx';
 
-/** The way to the events around, and to the cause; each button says which key does the same. */
+/** Buttons for the previous, next and causing event, each with its keyboard shortcut. */
 export function Steps({ run, event, choose }: { run: Run; event: number; choose: Choose }) {
   const row = run.rowUntil(event);
   const cause = run.row(event) < 0 ? -1 : run.causeRow(row);

@@ -1,14 +1,14 @@
 import type { RefObject } from 'preact';
 import { useEffect } from 'preact/hooks';
 
-/** Pixels in the units in which browsers tell how far a wheel turned: pixels and lines. */
+/** The pixels per unit for each `WheelEvent.deltaMode`: pixels and lines. */
 const UNITS = [1, 18];
 
 /**
- * Who scrolls the page past a list means the page. The wheel is the list's own once its section has
- * the focus, which a click gives it.
+ * Makes the wheel scroll the page instead of the list, until a click gives the list's section the
+ * focus.
  */
-export function usePassingWheel(list: RefObject<HTMLElement | null>): void {
+export function useWheelPassThrough(list: RefObject<HTMLElement | null>): void {
   useEffect(() => {
     const element = list.current;
     const pass = (wheel: WheelEvent) => {

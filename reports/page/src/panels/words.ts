@@ -1,23 +1,23 @@
 import { KINDS } from '../data.ts';
-import { faultDeed } from '../event-text.ts';
+import { faultAction } from '../event-text.ts';
 import type { Run } from '../run.ts';
 
-/** A moment of the run in seconds, "1.794358": events are often less than a millisecond apart. */
+/** Formats a time in seconds, "1.794358": events are often less than a millisecond apart. */
 export function moment(micros: number): string {
   return (micros / 1e6).toFixed(6);
 }
 
-/** 200000: "200 000". */
+/** Groups the digits: 200000 becomes "200 000". */
 export function count(value: number): string {
   return String(value).replace(/\B(?=(\d{3})+$)/g, '\u202f');
 }
 
-/** "1 event", "2 events". */
+/** Formats a count with its noun: "1 event", "2 events". */
 export function counted(value: number, thing: string): string {
   return `${count(value)} ${thing}${value === 1 ? '' : 's'}`;
 }
 
-/** The kind of a step, as `KINDS` names it. */
+/** Returns the kind of a step, as `KINDS` names it. */
 export function kindOf(run: Run, row: number): (typeof KINDS)[number] {
   return KINDS[run.steps.kind[row]];
 }
@@ -26,13 +26,13 @@ export function nodeName(run: Run, node: number): string {
   return run.data.nodes[node]?.name ?? '';
 }
 
-/** The node that handled an event; a fault says itself whom it hits. */
+/** Returns the node that handled an event; empty for a fault, whose label names its nodes. */
 export function actor(run: Run, row: number): string {
   return kindOf(run, row).startsWith('fault') ? '' : nodeName(run, run.steps.node[row]);
 }
 
-/** What a node handled, to be read after its name: "Vote from n3". */
-export function deed(run: Run, row: number): string {
+/** Describes what a node handled, to follow its name: "Vote from n3". */
+export function action(run: Run, row: number): string {
   const type = run.data.names[run.steps.type[row]];
   const cause = run.causeRow(row);
   switch (kindOf(run, row)) {
@@ -50,12 +50,12 @@ export function deed(run: Run, row: number): string {
       return `asked: ${run.contentOf(run.steps.event[row]).slice(0, 200) || type}`;
     case 'fault':
     case 'fault ends':
-      return faultDeed(run, row);
+      return faultAction(run, row);
   }
 }
 
-/** How operations end, by their number in `operations`. */
-export const ENDINGS = [
+/** The names of the operation statuses, indexed by `state` in `operations`. */
+export const STATUSES = [
   'ok',
   'failed',
   'timed out',
@@ -64,34 +64,34 @@ export const ENDINGS = [
   'cut off',
 ] as const;
 
-/** What came of an event: facts, operations that ended in it, and messages that got lost. */
+/** Describes an event's results: facts, completed operations and lost messages. */
 export function outcomes(run: Run, event: number): string[] {
   const { details, operations } = run;
   return [
-    ...run.factsOf(event).map((place) => details.facts.words[place]),
+    ...run.factsOf(event).map((index) => details.facts.words[index]),
     ...run
       .operationsOf(event)
-      .filter((place) => operations.ends[place] === event)
-      .map((place) => `${operationText(run, place)}: ${ENDINGS[operations.state[place]]}`),
-    ...run.lostOf(event).map((place) => lostMessage(run, place)),
+      .filter((index) => operations.ends[index] === event)
+      .map((index) => `${operationText(run, index)}: ${STATUSES[operations.state[index]]}`),
+    ...run.lostOf(event).map((index) => lostMessage(run, index)),
   ];
 }
 
-/** What a client wanted: "put k1 = a", or only "Put". */
-export function operationText(run: Run, place: number): string {
-  return run.wordsOf(place).text || run.data.names[run.operations.type[place]];
+/** Describes an operation: "put k1 = a", or only "Put" if its text was not kept. */
+export function operationText(run: Run, index: number): string {
+  return run.wordsOf(index).text || run.data.names[run.operations.type[index]];
 }
 
-/** A message that reached nobody: "Vote to n3 got lost". */
-export function lostMessage(run: Run, place: number): string {
-  return `${run.data.names[run.lost.type[place]]} to ${nodeName(run, run.lost.to[place])} got lost`;
+/** Describes a lost message: "Vote to n3 got lost". */
+export function lostMessage(run: Run, index: number): string {
+  return `${run.data.names[run.lost.type[index]]} to ${nodeName(run, run.lost.to[index])} got lost`;
 }
 
-/** News from the operating system, which a run keeps as events of the kind of timers. */
+/** Operating-system signals, which a run records as timer events. */
 const SIGNALS = ['stop signal', 'connection refused', 'connection lost'];
 
 const WHY_LOST: Record<string, string> = {
-  lost: 'by chance',
+  lost: 'random loss',
   dropped: 'a fault dropped it',
   cut: 'the link was cut',
   down: 'the receiver was down',
@@ -100,7 +100,7 @@ const WHY_LOST: Record<string, string> = {
   corrupt: 'damaged on its way',
 };
 
-/** Why a message reached nobody. */
+/** Describes why a message was lost. */
 export function whyLost(why: string): string {
   return WHY_LOST[why] ?? why;
 }

@@ -1,38 +1,38 @@
 import type { Label } from '../../data.ts';
-import type { Sheet } from './sheet.ts';
+import type { PlotArea } from './plot-area.ts';
 
-/** The place of each of the `ENDINGS` in the palette of the page. */
-export const ENDING_COLOURS = [0, 1, 3, 2, 5, 4];
+/** The palette index for each of the `STATUSES`. */
+export const STATUS_COLOURS = [0, 1, 3, 2, 5, 4];
 
-/** A chart over time. All have the same stretch of time, and axes of the same width. */
+/** A chart over time. All charts share the time range and the axis width. */
 export interface Chart {
   title: string;
-  /** How many pixels its ground is high. */
+  /** The height of the plot area, in pixels. */
   height: number;
-  /** Does it paint the same however high it is? */
-  rigid?: boolean;
-  /** Explains the colours: how many operations had each of the `ENDINGS`. */
-  endings?: number[];
-  /** Explains other colours, each as CSS has it. */
+  /** Whether the height is fixed, because the content does not scale. */
+  fixedHeight?: boolean;
+  /** The legend's operation count for each of the `STATUSES`. */
+  statuses?: number[];
+  /** Further legend entries, with CSS colours. */
   key?: { colour: string; text: string }[];
-  /** Where labels stand on an axis of so many pixels, if not at round values. */
+  /** Returns custom tick values for an axis of this height; the default is round values. */
   ticks?(height: number): number[];
-  /** The values from bottom to top, for the shown stretch of time. */
+  /** Returns the value range from bottom to top, for the visible time range. */
   range(from: number, to: number): [number, number];
   logarithmic?: boolean;
-  /** What checks allow, drawn as lines. */
+  /** The limits of the checks, drawn as lines. */
   limits?: Label[];
-  /** A value beside the axis; without it the axis says nothing. */
+  /** Formats a tick value; without it, the axis has no labels. */
   label?(value: number): string;
-  paint(sheet: Sheet): void;
-  /** What there was at a moment; `reach` is a few pixels in time. */
-  tell(time: number, reach: number): string;
-  /** What lies under the pointer, if anything. */
-  find?(sheet: Sheet, x: number, y: number): Found | undefined;
+  paint(area: PlotArea): void;
+  /** Describes the values at a time; `reach` is the tolerance, a few pixels converted to time. */
+  describe(time: number, reach: number): string;
+  /** Returns the item under the pointer, if any. */
+  find?(area: PlotArea, x: number, y: number): Found | undefined;
 }
 
 export interface Found {
   text: string;
-  /** Chosen by a click; 0 for none. */
+  /** The event that a click selects; 0 for none. */
   event: number;
 }

@@ -6,42 +6,42 @@ import type { View } from '../../view.ts';
 import type { Choose } from '../links.tsx';
 import { moment } from '../words.ts';
 import type { Chart } from './chart.ts';
-import { endingsChart } from './endings.ts';
+import { gaugeChart } from './gauges.ts';
 import { lanesChart } from './lanes.ts';
 import { latencyChart } from './latency.ts';
-import { levelChart } from './levels.ts';
 import { outcomesChart } from './outcomes.ts';
 import { Plot } from './plot.tsx';
 import { curveChart, heatChart } from './servers.ts';
+import { statusChart } from './statuses.ts';
 import { Steps } from './steps.ts';
 import { successChart } from './success.ts';
 import { goodputChart, quantilesChart } from './traffic.ts';
 
-/** Width of a sheet of paper between its margins, A4 or Letter. */
+/** The printable width of A4 or Letter paper. */
 const PAPER = 690;
 
-/** The charts of a run, one below the other; empty when there is nothing to chart. */
+/** Returns all charts of a run, from top to bottom; empty if there is nothing to chart. */
 export function chartsOf(run: Run): Chart[] {
   const { success, business, clients, curves, maps, lanes } = chartsByTopic(run);
   const levels = run.data.levels
     .filter(({ changes }) => changes.some(([, value]) => value !== 0))
-    .map((level) => levelChart(level, run.data.end));
+    .map((level) => gaugeChart(level, run.data.end));
   return [...success, ...business, ...clients, ...levels, ...curves, ...maps, ...lanes];
 }
 
-/** The few that tell most about what clients saw. */
+/** Returns the few charts that best show what clients observed. */
 export function overviewOf(run: Run): Chart[] {
   const { success, business, clients, maps, lanes } = chartsByTopic(run);
-  // A share that is 100 % throughout says nothing, unless a check is about it.
+  // A constant success rate of 100 % is omitted, unless a check sets a limit on it.
   const { due, succeeded } = run.data.figures;
   const share = success.filter((chart) => succeeded < due || chart.limits?.length);
-  // Outcomes tell more than the rates of operations, and take their place.
+  // Business outcomes are more informative than operation rates, and replace them.
   const seen = business.length > 0 ? [...business, ...clients.slice(0, 1)] : clients;
-  return [...share, ...seen, ...maps.slice(0, 1).map(lower), ...lanes];
+  return [...share, ...seen, ...maps.slice(0, 1).map(limitHeight), ...lanes];
 }
 
-/** The first screen is about clients: a map takes at most a quarter of it. */
-function lower(map: Chart): Chart {
+/** Limits a heat map to about a quarter of the first screen, which is mainly about clients. */
+function limitHeight(map: Chart): Chart {
   return { ...map, height: Math.min(map.height, 100) };
 }
 
@@ -60,14 +60,14 @@ function chartsByTopic(run: Run) {
       success && outcomes.length > 0
         ? [outcomesChart(outcomes, new Steps(success.window, run.data.measured))]
         : [],
-    clients: run.operations.rows > 0 ? [latencyChart(run), endingsChart(run)] : counted,
+    clients: run.operations.rows > 0 ? [latencyChart(run), statusChart(run)] : counted,
     curves: curves.map((curve) => curveChart(curve, steps)),
     maps: maps.map((map) => heatChart(map, steps)),
     lanes: lanes ? [lanes] : [],
   };
 }
 
-/** Everything over time: all charts show the same stretch of it. */
+/** The charts section; all charts show the same time range. */
 export function Charts({
   run,
   charts,
@@ -79,30 +79,30 @@ export function Charts({
   view: View;
   choose: Choose;
 }) {
-  const around = useRef<HTMLElement>(null);
-  const [room] = useSize(around);
+  const container = useRef<HTMLElement>(null);
+  const [room] = useSize(container);
   const { printing } = useAppearance();
   const width = printing ? PAPER : room;
-  // While something else moves through time, nobody waits for charts out of sight.
+  // Off-screen charts are not redrawn while the user pans or zooms elsewhere.
   const shown = useRef(view);
-  if (useSeen(around) || printing) shown.current = view;
+  if (useInView(container) || printing) shown.current = view;
   const drawn = shown.current;
   return useMemo(
     () =>
       charts.length === 0 ? null : (
-        <section ref={around} class="charts" aria-labelledby="charts">
+        <section ref={container} class="charts" aria-labelledby="charts">
           <h2 id="charts">Charts</h2>
           <Zoom end={run.data.end} view={drawn} />
           {width > 0 &&
-            charts.map((chart, place) => (
+            charts.map((chart, index) => (
               <Plot
-                key={place}
+                key={index}
                 run={run}
                 chart={chart}
                 view={drawn}
                 choose={choose}
                 width={width}
-                last={place === charts.length - 1}
+                last={index === charts.length - 1}
               />
             ))}
         </section>
@@ -111,8 +111,8 @@ export function Charts({
   );
 }
 
-/** Is a part of an element on the screen, or almost? */
-function useSeen(element: { current: HTMLElement | null }): boolean {
+/** Returns whether an element is on or near the screen. */
+function useInView(element: { current: HTMLElement | null }): boolean {
   const [seen, see] = useState(false);
   useEffect(() => {
     if (!element.current) return;
@@ -126,7 +126,7 @@ function useSeen(element: { current: HTMLElement | null }): boolean {
   return seen;
 }
 
-/** For those who have no mouse to drag with. */
+/** Zoom buttons, for users who cannot drag with a mouse. */
 function Zoom({ end, view }: { end: number; view: View }) {
   const { from, to } = view;
   const whole = from <= 0 && to >= end;

@@ -3,25 +3,25 @@ import type { Run } from '../../run.ts';
 import { tracksOf } from '../../tracks.ts';
 import { nodeName } from '../words.ts';
 import type { Chart } from './chart.ts';
-import type { Sheet } from './sheet.ts';
+import type { PlotArea } from './plot-area.ts';
 
-/** Something that lasted, on a lane of its own or behind others. */
+/** A time interval, drawn as a bar on a lane. */
 interface Span {
   from: number;
   to: number;
   text: string;
-  /** For little room. */
+  /** The label to use if `text` does not fit. */
   short: string;
   event: number;
   light: boolean;
 }
 
-/** Rows with room for words; when there are more, all get thinner and say nothing. */
-const MOST_WITH_WORDS = 9;
+/** With more lanes than this, all become thin and lose their labels. */
+const MAX_LABELLED_LANES = 9;
 const HIGH = 19;
 const LOW = 7;
 
-/** Who led, and which faults were on. */
+/** Charts the leaders and the active faults as lanes. */
 export function lanesChart(run: Run): Chart | null {
   const leaders = run.data.leaders.map(({ node, term, from, to }): Span => {
     const short = nodeName(run, node);
@@ -38,7 +38,7 @@ export function lanesChart(run: Run): Chart | null {
   const lanes = [...tracksOf(leaders), ...tracksOf([...warmUpOf(run), ...faults])];
   if (lanes.length === 0) return null;
   const withoutLeaders = faults.length === 0 ? 'Warm-up' : 'Faults';
-  const high = lanes.length > MOST_WITH_WORDS ? LOW : HIGH;
+  const high = lanes.length > MAX_LABELLED_LANES ? LOW : HIGH;
   return {
     title:
       leaders.length === 0
@@ -47,22 +47,22 @@ export function lanesChart(run: Run): Chart | null {
           ? 'Leaders'
           : 'Leaders and faults',
     height: lanes.length * high + 2,
-    rigid: true,
+    fixedHeight: true,
     range: () => [0, 1],
-    paint(sheet) {
-      lanes.forEach((lane, place) => {
-        for (const span of lane) paint(sheet, span, sheet.top + 2 + place * high, high - 2);
+    paint(area) {
+      lanes.forEach((lane, index) => {
+        for (const span of lane) paint(area, span, area.top + 2 + index * high, high - 2);
       });
     },
-    tell: (time) =>
+    describe: (time) =>
       lanes
         .flat()
         .filter((span) => span.from <= time && time <= span.to)
         .map((span) => span.text)
         .join(' · '),
-    find(sheet, x, y) {
-      const lane = lanes[Math.floor((y - sheet.top) / high)] ?? [];
-      return lane.find((span) => sheet.x(span.from) - 3 <= x && x <= sheet.x(span.to) + 3);
+    find(area, x, y) {
+      const lane = lanes[Math.floor((y - area.top) / high)] ?? [];
+      return lane.find((span) => area.x(span.from) - 3 <= x && x <= area.x(span.to) + 3);
     },
   };
 }
@@ -72,11 +72,11 @@ function warmUpOf({ data }: Run): Span[] {
   return to ? [{ from: 0, to, text: 'warm-up', short: '', event: 0, light: true }] : [];
 }
 
-function paint(sheet: Sheet, span: Span, top: number, height: number): void {
-  const { pen, colours } = sheet;
-  if (span.to < sheet.from || span.from > sheet.to) return;
-  const ground = span.light ? colours.leader : colours.faint;
-  const [left, width] = sheet.box(span.from, span.to, top, height, ground);
+function paint(area: PlotArea, span: Span, top: number, height: number): void {
+  const { pen, colours } = area;
+  if (span.to < area.from || span.from > area.to) return;
+  const fill = span.light ? colours.leader : colours.faint;
+  const [left, width] = area.box(span.from, span.to, top, height, fill);
   if (height < LOW * 2) return;
   pen.fillStyle = span.light ? colours.text : colours.back;
   pen.font = '11px system-ui, sans-serif';

@@ -2,21 +2,21 @@ import type { Label } from '../../data.ts';
 import { colourOf } from '../../diagram/colours.ts';
 import type { Run } from '../../run.ts';
 import { duration } from '../../time.ts';
-import { ENDINGS, nodeName, operationText } from '../words.ts';
-import { type Chart, ENDING_COLOURS } from './chart.ts';
+import { nodeName, operationText, STATUSES } from '../words.ts';
+import { type Chart, STATUS_COLOURS } from './chart.ts';
 
-/** Half the size of a mark. */
+/** Half the size of a marker, in pixels. */
 const HALF = 3;
-/** The pointer finds marks that are so near. */
+/** The hit radius of the pointer, in pixels. */
 const NEAR = 14;
 
-/** How long operations took, a mark for each at the moment it was due. */
+/** Plots the latency of each operation at its scheduled time. */
 export function latencyChart(run: Run): Chart {
   const { operations } = run;
   const { rows, state } = operations;
   const { measured, end } = run.data;
   const due = operations.from.map((from, row) => from - operations.waited[row]);
-  // What took no time at all stands at the bottom of the axis.
+  // A latency of zero is drawn at the bottom of the logarithmic axis.
   const took = operations.took.map((took, row) => Math.max(1, took + operations.waited[row]));
   const least = took.reduce((one, other) => Math.min(one, other), Infinity);
   const most = took.reduce((one, other) => Math.max(one, other), 1);
@@ -25,10 +25,10 @@ export function latencyChart(run: Run): Chart {
   return {
     title: 'Latency',
     height: 170,
-    // As in the summary: without the operations of the recovery.
-    endings: ENDINGS.map((_, ending) =>
+    // The counts exclude the recovery phase, as the summary does.
+    statuses: STATUSES.map((_, status) =>
       state.reduce(
-        (sum, each, row) => sum + +(each === ending && (due[row] < measured || measured === end)),
+        (sum, each, row) => sum + +(each === status && (due[row] < measured || measured === end)),
         0,
       ),
     ),
@@ -36,39 +36,39 @@ export function latencyChart(run: Run): Chart {
     limits,
     range: () => range,
     label: duration,
-    paint(sheet) {
-      // Many marks fall on the same pixel: one is enough.
-      const width = Math.ceil(sheet.width) + 1;
-      const seen = new Uint8Array(width * (Math.ceil(sheet.height) + 1) * ENDINGS.length);
-      for (const ending of ENDINGS.keys()) {
-        const { pen } = sheet;
-        pen.fillStyle = colourOf(sheet.colours, ENDING_COLOURS[ending]);
+    paint(area) {
+      // Draw only one of the markers that fall on the same pixel.
+      const width = Math.ceil(area.width) + 1;
+      const seen = new Uint8Array(width * (Math.ceil(area.height) + 1) * STATUSES.length);
+      for (const status of STATUSES.keys()) {
+        const { pen } = area;
+        pen.fillStyle = colourOf(area.colours, STATUS_COLOURS[status]);
         pen.strokeStyle = pen.fillStyle;
         pen.lineWidth = 1.5;
         pen.beginPath();
         for (let row = 0; row < rows; row++) {
-          if (state[row] !== ending || due[row] < sheet.from || due[row] > sheet.to) continue;
-          const x = sheet.x(due[row]);
-          const y = sheet.y(took[row]);
-          const place = Math.round(y - sheet.top) * width + Math.round(x - sheet.left);
-          if (seen[place * ENDINGS.length + ending]++ === 0) MARKS[ending](pen, x, y);
+          if (state[row] !== status || due[row] < area.from || due[row] > area.to) continue;
+          const x = area.x(due[row]);
+          const y = area.y(took[row]);
+          const index = Math.round(y - area.top) * width + Math.round(x - area.left);
+          if (seen[index * STATUSES.length + status]++ === 0) MARKS[status](pen, x, y);
         }
         pen.stroke();
       }
     },
-    tell(time, reach) {
+    describe(time, reach) {
       const near = took.filter((_, row) => state[row] === 0 && Math.abs(due[row] - time) < reach);
       if (near.length === 0) return '';
       near.sort();
       return `median ${duration(near[near.length >> 1])} · slowest ${duration(near[near.length - 1])}`;
     },
-    find(sheet, x, y) {
+    find(area, x, y) {
       let nearest = NEAR;
       let found = -1;
       for (let row = 0; row < rows; row++) {
-        const aside = Math.abs(sheet.x(due[row]) - x);
+        const aside = Math.abs(area.x(due[row]) - x);
         if (aside >= nearest) continue;
-        const distance = Math.hypot(aside, sheet.y(took[row]) - y);
+        const distance = Math.hypot(aside, area.y(took[row]) - y);
         if (distance < nearest) {
           nearest = distance;
           found = row;
@@ -77,14 +77,14 @@ export function latencyChart(run: Run): Chart {
       if (found < 0) return undefined;
       const text = operationText(run, found);
       return {
-        text: `${nodeName(run, operations.client[found])} ${text.slice(0, 80)}: ${ENDINGS[state[found]]} after ${duration(took[found])}`,
+        text: `${nodeName(run, operations.client[found])} ${text.slice(0, 80)}: ${STATUSES[state[found]]} after ${duration(took[found])}`,
         event: operations.ends[found] || operations.begins[found],
       };
     },
   };
 }
 
-/** The powers of ten around some latencies and their limits. */
+/** Returns the powers of ten that enclose the latencies and the limits. */
 export function decades(fastest: number, slowest: number, limits: Label[] = []): [number, number] {
   const values = limits.map(({ at }) => Math.max(1, at));
   const [least, most] = [Math.min(fastest, ...values), Math.max(slowest, ...values)];
@@ -117,5 +117,5 @@ const dash: Marker = (pen, x, y) => {
   pen.lineTo(x + HALF, y);
 };
 
-/** One for each of the `ENDINGS`, so that success is told from the rest without colours. */
+/** A marker for each of the `STATUSES`, so that failures stand out without colour. */
 const MARKS = [dot, cross, triangle, dash, dash, triangle];

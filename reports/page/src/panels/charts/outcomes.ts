@@ -5,7 +5,7 @@ import { count } from '../words.ts';
 import type { Chart } from './chart.ts';
 import type { Steps } from './steps.ts';
 
-/** The place of each in the palette of the page. */
+/** The palette index of each outcome. */
 const COLOURS: Record<OutcomeData['key'], number> = {
   completed: 0,
   refused: 2,
@@ -14,15 +14,15 @@ const COLOURS: Record<OutcomeData['key'], number> = {
   unanswered: 3,
 };
 
-/** How business transactions ended, stacked at the time when they were due. */
+/** Charts the outcomes of business transactions, stacked at their scheduled time. */
 export function outcomesChart(outcomes: OutcomeData[], steps: Steps): Chart {
   const tops = outcomes.map(({ counts }, layer) =>
-    counts.map((_, place) =>
-      steps.perSecond(sum(outcomes.slice(0, layer + 1).map((each) => each.counts[place])), place),
+    counts.map((_, index) =>
+      steps.perSecond(sum(outcomes.slice(0, layer + 1).map((each) => each.counts[index])), index),
     ),
   );
   return {
-    title: 'Outcomes a second',
+    title: 'Outcomes per second',
     height: 110,
     key: outcomes.map(({ key, label, counts }) => ({
       text: `${count(sum(counts))} ${label}`,
@@ -30,16 +30,16 @@ export function outcomesChart(outcomes: OutcomeData[], steps: Steps): Chart {
     })),
     range: () => [0, Math.max(1, ...tops[tops.length - 1]) * 1.08],
     label: short,
-    paint(sheet) {
+    paint(area) {
       for (let layer = outcomes.length - 1; layer >= 0; layer--) {
         const { key } = outcomes[layer];
-        steps.area(sheet, tops[layer], sheet.colours.back);
-        sheet.pen.globalAlpha = strength(key);
-        steps.area(sheet, tops[layer], colourOf(sheet.colours, COLOURS[key]));
-        sheet.pen.globalAlpha = 1;
+        steps.area(area, tops[layer], area.colours.back);
+        area.pen.globalAlpha = strength(key);
+        steps.area(area, tops[layer], colourOf(area.colours, COLOURS[key]));
+        area.pen.globalAlpha = 1;
       }
     },
-    tell: (time) =>
+    describe: (time) =>
       outcomes
         .map(({ label, counts }) => [steps.at(counts, time) ?? 0, label] as const)
         .filter(([times]) => times > 0)
@@ -48,7 +48,7 @@ export function outcomesChart(outcomes: OutcomeData[], steps: Steps): Chart {
   };
 }
 
-/** Refusals are pale, for they lie beside completions, whose colour is as dark. */
+/** Refusals are paler, to set them apart from the equally dark completions beside them. */
 function strength(key: OutcomeData['key']): number {
   return key === 'refused' ? 0.4 : 1;
 }

@@ -7,25 +7,25 @@ import { readColours } from '../../diagram/colours.ts';
 import type { Run } from '../../run.ts';
 import type { View } from '../../view.ts';
 import type { Choose } from '../links.tsx';
-import { count, ENDINGS, moment } from '../words.ts';
-import { type Chart, ENDING_COLOURS, type Found } from './chart.ts';
-import { Sheet } from './sheet.ts';
+import { count, moment, STATUSES } from '../words.ts';
+import { type Chart, type Found, STATUS_COLOURS } from './chart.ts';
+import { PlotArea } from './plot-area.ts';
 
-/** Room for the values beside the axis, and for the times below. */
-export const BESIDE = 58;
-const BELOW = 24;
-/** Room for half of the last time. */
-export const AFTER = 18;
-/** Half a line of text above and below the ground. */
+/** The margins for the value labels and the time labels. */
+export const LEFT_MARGIN = 58;
+const BOTTOM_MARGIN = 24;
+/** The right margin, which holds half of the last time label. */
+export const RIGHT_MARGIN = 18;
+/** Half a line of text, as a margin above and below the plot area. */
 const EDGE = 7;
-/** From one time on the axis to the next: 1, 2 or 5 with zeros, in microseconds. */
+/** The possible tick intervals: 1, 2 or 5 times a power of ten, in microseconds. */
 const STEPS = Array.from(
   { length: 36 },
-  (_, place) => [1, 2, 5][place % 3] * 10 ** Math.floor(place / 3),
+  (_, index) => [1, 2, 5][index % 3] * 10 ** Math.floor(index / 3),
 );
-/** A cursor tells about so many pixels to both sides. */
+/** The cursor's readout covers this many pixels on each side. */
 const REACH = 10;
-/** Milliseconds in which a second click may follow: choosing an event can move the page away. */
+/** A click waits this many milliseconds for a second one, because selecting may scroll the page. */
 const DOUBLE_CLICK = 250;
 
 interface Props {
@@ -34,22 +34,22 @@ interface Props {
   view: View;
   choose: Choose;
   width: number;
-  /** Are there times below? */
+  /** Whether this is the last chart, which has the time labels. */
   last: boolean;
 }
 
-/** One chart with its title and what it shows under the pointer. */
+/** One chart with its title and a readout of the values under the pointer. */
 export function Plot(props: Props) {
   const { run, chart, view, width, last } = props;
-  const ground = useRef<HTMLDivElement>(null);
+  const container = useRef<HTMLDivElement>(null);
   const plot = useRef<uPlot>(null);
   const latest = useRef(props);
   latest.current = props;
-  const [told, tell] = useState('');
+  const [readout, describe] = useState('');
   const appearance = useAppearance();
   useLayoutEffect(() => {
-    if (!ground.current) return;
-    const made = make(ground.current, latest, tell);
+    if (!container.current) return;
+    const made = make(container.current, latest, describe);
     plot.current = made;
     return () => made.destroy();
   }, [run, chart, width, last, appearance]);
@@ -63,10 +63,10 @@ export function Plot(props: Props) {
     <figure class="chart">
       <figcaption>
         <b>{chart.title}</b>
-        {chart.endings?.map((times, ending) =>
+        {chart.statuses?.map((times, status) =>
           times === 0 ? null : (
-            <span key={ending} style={{ color: `var(--value-${ENDING_COLOURS[ending]})` }}>
-              {`${'●✕▲––▲'[ending]} ${count(times)} ${ENDINGS[ending]}`}
+            <span key={status} style={{ color: `var(--value-${STATUS_COLOURS[status]})` }}>
+              {`${'●✕▲––▲'[status]} ${count(times)} ${STATUSES[status]}`}
             </span>
           ),
         )}
@@ -81,21 +81,21 @@ export function Plot(props: Props) {
           </span>
         ))}
         <output>
-          <bdi>{told}</bdi>
+          <bdi>{readout}</bdi>
         </output>
       </figcaption>
-      <div ref={ground} />
+      <div ref={container} />
     </figure>
   );
 }
 
 function make(
-  ground: HTMLElement,
+  container: HTMLElement,
   latest: { current: Props },
-  tell: (told: string) => void,
+  describe: (readout: string) => void,
 ): uPlot {
   const { run, chart, view, width, last } = latest.current;
-  const colours = readColours(ground);
+  const colours = readColours(container);
   const axis: uPlot.Axis = {
     stroke: colours.faint,
     font: '11px system-ui, sans-serif',
@@ -107,8 +107,8 @@ function make(
   return new uPlot(
     {
       width,
-      height: chart.height + EDGE + (last ? BELOW : EDGE),
-      padding: [EDGE, AFTER, last ? 0 : EDGE, 0],
+      height: chart.height + EDGE + (last ? BOTTOM_MARGIN : EDGE),
+      padding: [EDGE, RIGHT_MARGIN, last ? 0 : EDGE, 0],
       legend: { show: false },
       scales: {
         x: { time: false },
@@ -122,13 +122,13 @@ function make(
         {
           ...axis,
           incrs: STEPS,
-          size: last ? BELOW : 0,
+          size: last ? BOTTOM_MARGIN : 0,
           gap: 4,
           values: last ? seconds : () => [],
         },
         {
           ...axis,
-          size: BESIDE,
+          size: LEFT_MARGIN,
           splits: chart.logarithmic ? powers : chart.ticks?.(chart.height),
           space: chart.height < 100 ? 24 : 30,
           grid: { ...axis.grid, show: chart.label !== undefined },
@@ -161,13 +161,13 @@ function make(
               if (event > 0) clicked = setTimeout(() => latest.current.choose(event), DOUBLE_CLICK);
             }),
         ],
-        drawClear: [(plot) => new Sheet(plot).paint((sheet) => backdrop(run, sheet))],
+        drawClear: [(plot) => new PlotArea(plot).paint((area) => paintBackground(run, area))],
         draw: [
           (plot) =>
-            new Sheet(plot).paint((sheet) => {
-              chart.paint(sheet);
-              paintLimits(chart.limits ?? [], sheet);
-              chosen(run, latest.current.view.event, sheet);
+            new PlotArea(plot).paint((area) => {
+              chart.paint(area);
+              paintLimits(chart.limits ?? [], area);
+              chosen(run, latest.current.view.event, area);
             }),
         ],
         setCursor: [
@@ -175,18 +175,19 @@ function make(
             const { left = -1, top = -1 } = plot.cursor;
             found = undefined;
             if (left < 0) {
-              tell('');
+              describe('');
               return;
             }
-            const sheet = new Sheet(plot);
+            const area = new PlotArea(plot);
             if (plot.over.matches(':hover')) {
-              found = chart.find?.(sheet, left + sheet.left, top + sheet.top);
+              found = chart.find?.(area, left + area.left, top + area.top);
             }
             plot.over.style.cursor = found && found.event > 0 ? 'pointer' : 'crosshair';
             const time = plot.posToVal(left, 'x');
-            const reach = (REACH * (sheet.to - sheet.from)) / sheet.width;
-            tell(
-              found?.text ?? `${moment(time).slice(0, -3)} s: ${chart.tell(time, reach) || '–'}`,
+            const reach = (REACH * (area.to - area.from)) / area.width;
+            describe(
+              found?.text ??
+                `${moment(time).slice(0, -3)} s: ${chart.describe(time, reach) || '–'}`,
             );
           },
         ],
@@ -204,51 +205,51 @@ function make(
       [view.from, view.to],
       [null, null],
     ],
-    ground,
+    container,
   );
 }
 
-/** Faults stand behind everything, and lines end the warm-up and begin the recovery. */
-function backdrop({ data }: Run, sheet: Sheet): void {
+/** Draws the faults as bands, and lines where the warm-up ends and the recovery begins. */
+function paintBackground({ data }: Run, area: PlotArea): void {
   for (const fault of data.faults) {
-    if (fault.skipped === '') sheet.band(fault.from, fault.to, sheet.colours.cut);
+    if (fault.skipped === '') area.band(fault.from, fault.to, area.colours.cut);
   }
   const { warmUp } = data.figures;
-  if (warmUp) sheet.band(warmUp, warmUp, sheet.colours.faint);
-  if (data.measured < data.end) sheet.band(data.measured, data.measured, sheet.colours.faint);
+  if (warmUp) area.band(warmUp, warmUp, area.colours.faint);
+  if (data.measured < data.end) area.band(data.measured, data.measured, area.colours.faint);
 }
 
-/** Dashed lines; the caption names them, where no label covers the data. */
-function paintLimits(limits: Label[], sheet: Sheet): void {
-  const { pen, colours } = sheet;
-  const heights = limits.map(({ at }) => sheet.y(at));
+/** Draws limits as dashed lines. The caption names them, so that no label covers the data. */
+function paintLimits(limits: Label[], area: PlotArea): void {
+  const { pen, colours } = area;
+  const heights = limits.map(({ at }) => area.y(at));
   pen.strokeStyle = colours.alarm;
   pen.lineWidth = 1.25;
   pen.setLineDash([7, 4]);
   pen.beginPath();
   for (const y of heights) {
-    pen.moveTo(sheet.left, y);
-    pen.lineTo(sheet.left + sheet.width, y);
+    pen.moveTo(area.left, y);
+    pen.lineTo(area.left + area.width, y);
   }
   pen.stroke();
   pen.setLineDash([]);
 }
 
-function chosen(run: Run, event: number, sheet: Sheet): void {
+function chosen(run: Run, event: number, area: PlotArea): void {
   const row = run.row(event);
   if (row < 0) return;
   const time = run.steps.time[row];
-  sheet.band(time, time, sheet.colours.text);
+  area.band(time, time, area.colours.text);
 }
 
-/** Each power of ten between two others. */
+/** Returns the powers of ten in a range. */
 function powers(_: uPlot, __: number, from: number, to: number): number[] {
   const first = Math.ceil(Math.log10(from) - 1e-9);
   const last = Math.floor(Math.log10(to) + 1e-9);
-  return Array.from({ length: last - first + 1 }, (_, place) => 10 ** (first + place));
+  return Array.from({ length: last - first + 1 }, (_, index) => 10 ** (first + index));
 }
 
-/** Times with as many digits as tell them apart. */
+/** Formats times with enough decimals to distinguish them. */
 function seconds(_: uPlot, splits: number[], __: number, ___: number, step: number): string[] {
   const digits = Math.max(0, 6 - Math.floor(Math.log10(step) + 1e-9));
   return splits.map((time) => `${(time / 1e6).toFixed(digits)} s`);

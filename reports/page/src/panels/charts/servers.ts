@@ -4,14 +4,14 @@ import { short } from '../../time.ts';
 import type { Chart } from './chart.ts';
 import type { Steps } from './steps.ts';
 
-/** The place of each in the palette of the page. */
+/** The palette index of each measure. */
 const COLOURS: Record<LoadMeasure, number> = { 'queue length': 1, utilisation: 0, 'requests/s': 2 };
-/** Pixels that the name of a row needs. */
+/** The height that a row's name needs, in pixels. */
 const NAME = 14;
-/** Of a server that is down; it stands out on a light and on a dark page. */
+/** The colour of a server that is down; it is visible in both colour schemes. */
 const DOWN = '#9a9a9a';
 
-/** The load of a group, and that of the server which its mean hides. */
+/** Charts the load of a group, and that of an outlier which the mean would hide. */
 export function curveChart({ measure, whose, values, worst }: CurveData, steps: Steps): Chart {
   const most = Math.max(1, ...values, ...worst.flatMap((server) => server.values));
   return {
@@ -23,26 +23,26 @@ export function curveChart({ measure, whose, values, worst }: CurveData, steps: 
     ],
     range: () => [0, most * 1.08],
     label: (value) => print(measure, value),
-    paint(sheet) {
-      steps.area(sheet, values, sheet.colours.leader);
+    paint(area) {
+      steps.area(area, values, area.colours.leader);
       for (const server of worst)
-        steps.line(sheet, server.values, colourOf(sheet.colours, COLOURS[measure]));
+        steps.line(area, server.values, colourOf(area.colours, COLOURS[measure]));
     },
-    tell: (time) =>
+    describe: (time) =>
       [{ name: whose, values }, ...worst]
         .map((each) => `${each.name} ${print(measure, steps.at(each.values, time))}`)
         .join(' · '),
   };
 }
 
-/** Servers over time, the first at the top: the more load, the stronger the colour. */
+/** Draws a heat map of servers over time, the first at the top; stronger colour is more load. */
 export function heatChart({ measure, caption, bounds, rows }: HeatData, steps: Steps): Chart {
   const uppers = bounds.slice(1);
   const strength = (shade: number) => 0.04 + 0.96 * (shade / (uppers.length - 1)) ** 1.5;
   const strengths = rows.map((row) =>
     row.values.map((value) => strength(uppers.filter((upper) => upper < value).length)),
   );
-  const down = rows.map((row) => row.values.map((_, place) => row.down?.includes(place) ?? false));
+  const down = rows.map((row) => row.values.map((_, index) => row.down?.includes(index) ?? false));
   const words = (row: number, time: number) =>
     `${rows[row].name} ${steps.at(down[row], time) ? 'down' : print(measure, steps.at(rows[row].values, time))}`;
   return {
@@ -63,30 +63,30 @@ export function heatChart({ measure, caption, bounds, rows }: HeatData, steps: S
         .map((row) => rows.length - row - 0.5);
     },
     label: (value) => rows[Math.floor(rows.length - value)]?.name ?? '',
-    paint(sheet) {
-      // Faults and grid lines would shine through and change the shades.
-      sheet.band(sheet.from, sheet.to, sheet.colours.back);
-      const colour = colourOf(sheet.colours, COLOURS[measure]);
-      const high = sheet.height / rows.length;
+    paint(area) {
+      // Cover the faults and grid lines, which would show through and change the shades.
+      area.band(area.from, area.to, area.colours.back);
+      const colour = colourOf(area.colours, COLOURS[measure]);
+      const high = area.height / rows.length;
       strengths.forEach((cells, row) => {
-        // The same sum for both sides of an edge, or rounding leaves a seam between rows.
-        const [top, bottom] = [row, row + 1].map((edge) => sheet.top + edge * high);
-        cells.forEach((alpha, place) => {
-          sheet.pen.fillStyle = down[row][place] ? DOWN : colour;
-          sheet.pen.globalAlpha = down[row][place] ? 1 : alpha;
-          steps.cell(sheet, place, top, bottom);
+        // Adjacent rows compute their shared edge identically, or rounding would leave a seam.
+        const [top, bottom] = [row, row + 1].map((edge) => area.top + edge * high);
+        cells.forEach((alpha, index) => {
+          area.pen.fillStyle = down[row][index] ? DOWN : colour;
+          area.pen.globalAlpha = down[row][index] ? 1 : alpha;
+          steps.cell(area, index, top, bottom);
         });
       });
-      sheet.pen.globalAlpha = 1;
+      area.pen.globalAlpha = 1;
     },
-    tell(time) {
+    describe(time) {
       const column = rows.map((row) => steps.at(row.values, time) ?? 0);
       const most = Math.max(...column);
       return most > 0 ? words(column.indexOf(most), time) : '';
     },
-    find(sheet, x, y) {
-      const row = Math.floor(((y - sheet.top) / sheet.height) * rows.length);
-      const time = sheet.from + ((x - sheet.left) / sheet.width) * (sheet.to - sheet.from);
+    find(area, x, y) {
+      const row = Math.floor(((y - area.top) / area.height) * rows.length);
+      const time = area.from + ((x - area.left) / area.width) * (area.to - area.from);
       return row in rows ? { text: words(row, time), event: 0 } : undefined;
     },
   };

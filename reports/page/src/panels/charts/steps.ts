@@ -1,48 +1,47 @@
-import type { Sheet } from './sheet.ts';
+import type { PlotArea } from './plot-area.ts';
 
-/** Draws and finds values of which each window of the phase with faults has one. */
+/** Draws and looks up series that have one value per window of the fault phase. */
 export class Steps {
   constructor(
     private readonly window: number,
     private readonly until: number,
   ) {}
 
-  /** The value at a moment. */
+  /** Returns the value at a time. */
   at<T>(values: T[], time: number): T | undefined {
     return time < this.until ? values[Math.floor(time / this.window)] : undefined;
   }
 
-  /** When a window begins; the last one ends with the phase. */
-  start(place: number): number {
-    return Math.min(place * this.window, this.until);
+  /** Returns the start of a window; the last window ends with the fault phase. */
+  start(index: number): number {
+    return Math.min(index * this.window, this.until);
   }
 
-  perSecond(count: number, place: number): number {
-    return (count * 1e6) / Math.max(1, this.start(place + 1) - this.start(place));
+  perSecond(count: number, index: number): number {
+    return (count * 1e6) / Math.max(1, this.start(index + 1) - this.start(index));
   }
 
-  /** On whole pixels, so that neighbours leave no seam. */
-  cell(sheet: Sheet, place: number, top: number, bottom: number): void {
-    const [left, right] = [place, place + 1].map((each) => Math.round(sheet.x(this.start(each))));
-    sheet.pen.fillRect(left, Math.round(top), right - left, Math.round(bottom) - Math.round(top));
+  /** Fills one window, aligned to whole pixels so that neighbours leave no seam. */
+  cell(area: PlotArea, index: number, top: number, bottom: number): void {
+    const [left, right] = [index, index + 1].map((each) => Math.round(area.x(this.start(each))));
+    area.pen.fillRect(left, Math.round(top), right - left, Math.round(bottom) - Math.round(top));
   }
 
-  area(sheet: Sheet, values: number[], colour: string): void {
-    sheet.pen.fillStyle = colour;
-    for (const [place, value] of values.entries())
-      this.cell(sheet, place, sheet.y(value), sheet.y(0));
+  area(area: PlotArea, values: number[], colour: string): void {
+    area.pen.fillStyle = colour;
+    for (const [index, value] of values.entries()) this.cell(area, index, area.y(value), area.y(0));
   }
 
-  /** With a gap where a value is not a number. */
-  line(sheet: Sheet, values: number[], colour: string): void {
-    const { pen } = sheet;
+  /** Draws a step line, with a gap where a value is NaN. */
+  line(area: PlotArea, values: number[], colour: string): void {
+    const { pen } = area;
     pen.beginPath();
-    values.forEach((value, place) => {
+    values.forEach((value, index) => {
       if (Number.isNaN(value)) return;
-      const [x, y] = [sheet.x(this.start(place)), sheet.y(value)];
-      if (Number.isNaN(values[place - 1])) pen.moveTo(x, y);
+      const [x, y] = [area.x(this.start(index)), area.y(value)];
+      if (Number.isNaN(values[index - 1])) pen.moveTo(x, y);
       pen.lineTo(x, y);
-      pen.lineTo(sheet.x(this.start(place + 1)), y);
+      pen.lineTo(area.x(this.start(index + 1)), y);
     });
     pen.strokeStyle = colour;
     pen.lineWidth = 1.5;

@@ -2,13 +2,13 @@ import type { SuccessData } from '../../data.ts';
 import { colourOf } from '../../diagram/colours.ts';
 import { percent } from '../../impact.ts';
 import { count } from '../words.ts';
-import { type Chart, ENDING_COLOURS } from './chart.ts';
+import { type Chart, STATUS_COLOURS } from './chart.ts';
 import { Steps } from './steps.ts';
 
-/** Pixels that the label of a tick needs. */
+/** The height that a tick label needs, in pixels. */
 const TICK = 12;
 
-/** What share of the operations succeeded, on the scale of the availability chart. */
+/** Charts the success rate, on the same scale as the availability chart. */
 export function successChart(success: SuccessData, until: number): Chart {
   const { window, due, succeeded, nines, ticks, limits } = success;
   const steps = new Steps(window, until);
@@ -31,14 +31,14 @@ export function successChart(success: SuccessData, until: number): Chart {
         .reverse();
     },
     label: (value) => ticks.find(({ at }) => at === value)?.text ?? '',
-    paint(sheet) {
-      const colour = colourOf(sheet.colours, ENDING_COLOURS[0]);
-      sheet.pen.globalAlpha = 0.18;
-      steps.area(sheet, heights, colour);
-      sheet.pen.globalAlpha = 1;
-      steps.line(sheet, heights, colour);
+    paint(area) {
+      const colour = colourOf(area.colours, STATUS_COLOURS[0]);
+      area.pen.globalAlpha = 0.18;
+      steps.area(area, heights, colour);
+      area.pen.globalAlpha = 1;
+      steps.line(area, heights, colour);
     },
-    tell(time) {
+    describe(time) {
       const [all = 0, good = 0] = [steps.at(due, time), steps.at(succeeded, time)];
       return all === 0 ? '' : `${percent(good, all)}, ${count(good)} of ${count(all)}`;
     },

@@ -2,18 +2,18 @@ import type { AttemptsData, Label, TrafficData } from '../../data.ts';
 import { colourOf } from '../../diagram/colours.ts';
 import { duration, short } from '../../time.ts';
 import { count } from '../words.ts';
-import { type Chart, ENDING_COLOURS } from './chart.ts';
+import { type Chart, STATUS_COLOURS } from './chart.ts';
 import { decades } from './latency.ts';
 import type { Steps } from './steps.ts';
 
-/** With their places in the palette; the slowest is grey. */
+/** The quantiles with their palette indexes; -1 is grey. */
 const QUANTILES = [
   ['slowest', -1],
   ['p99', 5],
   ['median', 0],
 ] as const;
 
-/** How long operations took that were only counted. */
+/** Charts latency quantiles per window, for runs without a history. */
 export function quantilesChart(traffic: TrafficData[], steps: Steps, limits: Label[] = []): Chart {
   const lines = QUANTILES.map(([name]) =>
     traffic.map((window) => (window.succeeded > 0 ? Math.max(1, window[name]) : Number.NaN)),
@@ -23,18 +23,18 @@ export function quantilesChart(traffic: TrafficData[], steps: Steps, limits: Lab
     title: 'Latency',
     height: 130,
     logarithmic: true,
-    key: QUANTILES.map(([text, place]) => ({
+    key: QUANTILES.map(([text, index]) => ({
       text,
-      colour: `var(--value-${place}, var(--faint))`,
+      colour: `var(--value-${index}, var(--faint))`,
     })),
     range: () => decades(Math.min(...all), Math.max(1, ...all), limits),
     limits,
     label: duration,
-    paint(sheet) {
-      for (const [place, line] of lines.entries())
-        steps.line(sheet, line, colourOf(sheet.colours, QUANTILES[place][1]));
+    paint(area) {
+      for (const [index, line] of lines.entries())
+        steps.line(area, line, colourOf(area.colours, QUANTILES[index][1]));
     },
-    tell(time) {
+    describe(time) {
       const window = steps.at(traffic, time);
       return window?.succeeded
         ? QUANTILES.map(([name]) => `${name} ${duration(window[name])}`).join(' · ')
@@ -43,21 +43,21 @@ export function quantilesChart(traffic: TrafficData[], steps: Steps, limits: Lab
   };
 }
 
-/** How many of them were due, how many of these succeeded, and how many attempts they became. */
+/** Charts the scheduled and successful operations, and the attempts that reached servers. */
 export function goodputChart(
   traffic: TrafficData[],
   steps: Steps,
   attempts: AttemptsData = { values: [], height: 0 },
 ): Chart {
-  const due = traffic.map((window, place) => steps.perSecond(window.due, place));
-  const succeeded = traffic.map((window, place) => steps.perSecond(window.succeeded, place));
+  const due = traffic.map((window, index) => steps.perSecond(window.due, index));
+  const succeeded = traffic.map((window, index) => steps.perSecond(window.succeeded, index));
   return {
-    title: 'Operations due a second',
+    title: 'Scheduled operations per second',
     height: attempts.values.length > 0 ? 100 : 70,
     key: [
-      ...['succeeded', 'did not'].map((text, place) => ({
+      ...['succeeded', 'did not'].map((text, index) => ({
         text,
-        colour: `var(--value-${ENDING_COLOURS[place]})`,
+        colour: `var(--value-${STATUS_COLOURS[index]})`,
       })),
       ...(attempts.values.length > 0
         ? [{ text: 'attempts at servers', colour: 'var(--faint)' }]
@@ -65,12 +65,12 @@ export function goodputChart(
     ],
     range: () => [0, Math.max(1, attempts.height, ...due) * 1.08],
     label: short,
-    paint(sheet) {
-      steps.area(sheet, due, colourOf(sheet.colours, ENDING_COLOURS[1]));
-      steps.area(sheet, succeeded, colourOf(sheet.colours, ENDING_COLOURS[0]));
-      steps.line(sheet, attempts.values, colourOf(sheet.colours, -1));
+    paint(area) {
+      steps.area(area, due, colourOf(area.colours, STATUS_COLOURS[1]));
+      steps.area(area, succeeded, colourOf(area.colours, STATUS_COLOURS[0]));
+      steps.line(area, attempts.values, colourOf(area.colours, -1));
     },
-    tell(time) {
+    describe(time) {
       const window = steps.at(traffic, time);
       const rate = steps.at(attempts.values, time);
       const arrived = rate === undefined ? '' : ` · ${count(Math.round(rate))} attempts/s`;

@@ -1,25 +1,25 @@
 import type { Run } from '../../run.ts';
-import { ENDINGS } from '../words.ts';
+import { STATUSES } from '../words.ts';
 
-/** So many windows at most stand side by side. */
-const MOST = 100;
+/** The maximum number of windows in the visible range. */
+const MAX_WINDOWS = 100;
 
-/** Operations that ended, by window and ending. */
+/** The completed operations, counted by window and status. */
 export interface Windows {
-  /** The length of a window: 1, 2 or 5 with zeros. */
+  /** The window length: 1, 2 or 5 times a power of ten. */
   length: number;
-  /** The first one begins here, at a whole number of windows. */
+  /** The start of the first window, which is a multiple of the length. */
   from: number;
-  /** For each ending a number for each window. */
+  /** For each status, the count per window. */
   counts: Int32Array[];
 }
 
-/** Counts what ended in a stretch of time; windows get shorter with it. */
+/** Counts the operations that ended in a time range; a shorter range has shorter windows. */
 export function windowsOf(run: Run, from: number, to: number): Windows {
-  const length = round((to - from) / MOST);
+  const length = round((to - from) / MAX_WINDOWS);
   const first = Math.floor(from / length);
   const count = Math.max(1, Math.ceil(to / length) - first);
-  const counts = ENDINGS.map(() => new Int32Array(count));
+  const counts = STATUSES.map(() => new Int32Array(count));
   const { rows, from: began, took, state } = run.operations;
   for (let row = 0; row < rows; row++) {
     const window = Math.floor((began[row] + took[row]) / length) - first;
@@ -28,7 +28,7 @@ export function windowsOf(run: Run, from: number, to: number): Windows {
   return { length, from: first * length, counts };
 }
 
-/** The next larger 1, 2 or 5 with zeros. */
+/** Rounds up to 1, 2 or 5 times a power of ten. */
 function round(value: number): number {
   const power = 10 ** Math.floor(Math.log10(Math.max(1, value)));
   return [1, 2, 5, 10].map((step) => step * power).find((step) => step >= value) ?? 1;

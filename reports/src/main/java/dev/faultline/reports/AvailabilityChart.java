@@ -19,19 +19,19 @@ import org.jfree.chart.plot.XYPlot;
 import org.jfree.chart.ui.RectangleEdge;
 
 /**
- * What share of the operations due in each window succeeded, with the outages, and below it how
- * many operations succeeded in a second; under load, beside those offered and the attempts that
- * they became.
+ * Charts the success rate and the outages per window, and the throughput below. Under load it adds
+ * the offered load and the attempts that reached servers.
  */
 final class AvailabilityChart {
   private static final double NANOS_PER_SECOND = 1e9;
-  private static final StepRenderer.Look SHARE = new StepRenderer.Look(Style.BLUE, 1.6f, true);
-  private static final StepRenderer.Look THROUGHPUT =
-      new StepRenderer.Look(Style.GREEN, 1.6f, true);
+  private static final StepRenderer.SeriesStyle SHARE =
+      new StepRenderer.SeriesStyle(Style.BLUE, 1.6f, true);
+  private static final StepRenderer.SeriesStyle THROUGHPUT =
+      new StepRenderer.SeriesStyle(Style.GREEN, 1.6f, true);
 
   private final RunResult result;
   private final TimeScale scale;
-  private final Timeline timeline;
+  private final TimeWindows timeline;
   private final List<Counts> counts;
   private final List<Outage> outages;
   private final List<OutcomeCurves.Curve> outcomes;
@@ -39,7 +39,7 @@ final class AvailabilityChart {
   private AvailabilityChart(RunResult result) {
     this.result = result;
     this.scale = TimeScale.of(result);
-    this.timeline = Timeline.of(List.of(result), scale);
+    this.timeline = TimeWindows.of(List.of(result), scale);
     this.counts = timeline.counts(result);
     this.outages = result.availability().outages();
     this.outcomes = OutcomeCurves.of(result.traffic());
@@ -47,47 +47,48 @@ final class AvailabilityChart {
 
   static SizedChart of(RunResult result, String scenario, Thresholds limits, NodeNames names) {
     AvailabilityChart chart = new AvailabilityChart(result);
-    Backdrop backdrop = new Backdrop(result, chart.scale, chart.outages, names);
-    return new Frame(result, scenario, chart.answer(limits), backdrop)
+    RunAnnotations annotations = new RunAnnotations(result, chart.scale, chart.outages, names);
+    return new ChartLayout(result, scenario, chart.finding(limits), annotations)
         .chart(
             chart.numbers(),
-            Timeline.hasOperations(result)
+            TimeWindows.hasOperations(result)
                 ? List.of(chart.share(limits.availability()), chart.rates())
                 : List.of(),
             chart.legend(limits.availability()));
   }
 
   private XYPlot share(List<Thresholds.Line> limits) {
-    ShareAxis axis = ShareAxis.of(counts, limits);
+    SuccessRateAxis axis = SuccessRateAxis.of(counts, limits);
     XYPlot plot =
         plot(
             axis.axis(),
-            new Steps(timeline, scale).add("success share", window -> axis.at(counts.get(window))),
+            new StepSeries(timeline, scale)
+                .add("success share", window -> axis.at(counts.get(window))),
             SHARE);
     LimitLines.add(plot, limits, axis::at);
-    judged(limits).ifPresent(figure -> WorstMark.add(plot, figure, scale, axis::at));
+    judged(limits).ifPresent(figure -> WorstSpanMarker.add(plot, figure, scale, axis::at));
     return plot;
   }
 
   private Optional<JudgedFigure> judged(List<Thresholds.Line> limits) {
-    return Thresholds.worst(limits, result).flatMap(Thresholds.Judged::figure);
+    return Thresholds.worst(limits, result).flatMap(Thresholds.CheckedLimit::figure);
   }
 
-  private String answer(Thresholds limits) {
+  private String finding(Thresholds limits) {
     if (result.endedInWarmUp()) {
       return numbers();
     }
-    if (!Timeline.hasOperations(result)) {
-      return Frame.withoutOperations(result);
+    if (!TimeWindows.hasOperations(result)) {
+      return ChartLayout.withoutOperations(result);
     }
-    Optional<Thresholds.Judged> worst = Thresholds.worst(limits.availability(), result);
+    Optional<Thresholds.CheckedLimit> worst = Thresholds.worst(limits.availability(), result);
     return worst
-        .flatMap(Thresholds.Judged::ofWorstSpan)
+        .flatMap(Thresholds.CheckedLimit::ofWorstSpan)
         .orElseGet(() ->
             "availability "
                 + Units.percent(result.availability().share())
                 + ", "
-                + worst.map(Thresholds.Judged::inWords).orElseGet(this::outagesInWords));
+                + worst.map(Thresholds.CheckedLimit::inWords).orElseGet(this::outagesInWords));
   }
 
   private XYPlot rates() {
@@ -97,9 +98,9 @@ final class AvailabilityChart {
     return isUnderLoad() ? flow() : throughput();
   }
 
-  /** The outcomes stacked, so that together they are the offered load. */
+  /** Stacks the business outcomes, which add up to the offered load. */
   private XYPlot business() {
-    Timeline due = new Timeline(result.availability().windows(), result.measured());
+    TimeWindows due = new TimeWindows(result.availability().windows(), result.measured());
     int windows = due.windows().count();
     // tops[c + 1] is the upper edge of curve c, tops[c] its lower one.
     double[][] tops = new double[outcomes.size() + 1][windows];
@@ -113,7 +114,7 @@ final class AvailabilityChart {
     NumberAxis axis =
         rateAxis("outcomes/s, when due", Arrays.stream(tops[outcomes.size()]).max().orElse(0));
     XYPlot plot = new XYPlot(null, null, axis, new StepRenderer(List.of()));
-    Frame.clear(plot);
+    ChartLayout.clear(plot);
     plot.addAnnotation(
         new Overlay((g2, area) -> {
           for (int c = 0; c < outcomes.size(); c++) {
@@ -146,7 +147,7 @@ final class AvailabilityChart {
   }
 
   private XYPlot throughput() {
-    Steps steps = new Steps(timeline, scale);
+    StepSeries steps = new StepSeries(timeline, scale);
     double most = 0;
     for (int window = 0; window < timeline.windows().count(); window++) {
       double rate = rate(window);
@@ -161,14 +162,16 @@ final class AvailabilityChart {
 
   private XYPlot flow() {
     Flow flow = Flow.of(result);
-    Steps steps = new Steps(flow.timeline(), scale);
+    StepSeries steps = new StepSeries(flow.timeline(), scale);
     for (Flow.Line line : Flow.Line.values()) {
       steps.add(line.label(), flow.values(line)::get);
     }
     return plot(
         rateAxis("requests/s", flow.height()),
         steps,
-        Stream.of(Flow.Line.values()).map(Flow.Line::look).toArray(StepRenderer.Look[]::new));
+        Stream.of(Flow.Line.values())
+            .map(Flow.Line::style)
+            .toArray(StepRenderer.SeriesStyle[]::new));
   }
 
   private static NumberAxis rateAxis(String name, double most) {
@@ -181,7 +184,7 @@ final class AvailabilityChart {
     return Ticks.linear(name, 0, top, ticks);
   }
 
-  /** Successes in a second. A window of which the run had less than half would show mere chance. */
+  /** Returns successes per second, or NaN for a window under half its length: that is noise. */
   private double rate(int window) {
     long length = timeline.end(window) - timeline.windows().start(window);
     return length < timeline.windows().length() / 2.0
@@ -189,18 +192,19 @@ final class AvailabilityChart {
         : counts.get(window).completed() * NANOS_PER_SECOND / length;
   }
 
-  private static XYPlot plot(NumberAxis axis, Steps steps, StepRenderer.Look... looks) {
-    XYPlot plot = new XYPlot(steps.dataset(), null, axis, new StepRenderer(List.of(looks)));
+  private static XYPlot plot(
+      NumberAxis axis, StepSeries steps, StepRenderer.SeriesStyle... styles) {
+    XYPlot plot = new XYPlot(steps.dataset(), null, axis, new StepRenderer(List.of(styles)));
     plot.setSeriesRenderingOrder(SeriesRenderingOrder.FORWARD);
-    Frame.clear(plot);
+    ChartLayout.clear(plot);
     return plot;
   }
 
   private String numbers() {
     if (result.endedInWarmUp()) {
-      return Frame.UNMEASURED;
+      return ChartLayout.UNMEASURED;
     }
-    if (!Timeline.hasOperations(result)) {
+    if (!TimeWindows.hasOperations(result)) {
       return "no operations";
     }
     return "availability "
@@ -219,24 +223,24 @@ final class AvailabilityChart {
   }
 
   private List<LegendItem> legend(List<Thresholds.Line> limits) {
-    if (!Timeline.hasOperations(result)) {
+    if (!TimeWindows.hasOperations(result)) {
       return List.of();
     }
     List<LegendItem> legend = new ArrayList<>();
     String windows = Units.windows(timeline.windows());
-    legend.add(Frame.line("success share" + windows, SHARE.color(), 2.5));
+    legend.add(ChartLayout.line("success share" + windows, SHARE.color(), 2.5));
     if (!outcomes.isEmpty()) {
-      outcomes.forEach(outcome -> legend.add(Frame.area(outcome.label(), color(outcome))));
+      outcomes.forEach(outcome -> legend.add(ChartLayout.area(outcome.label(), color(outcome))));
     } else if (isUnderLoad()) {
       for (Flow.Line line : Flow.Line.values()) {
-        legend.add(Frame.line(line.label(), line.look().color(), 2.5));
+        legend.add(ChartLayout.line(line.label(), line.style().color(), 2.5));
       }
     } else {
-      legend.add(Frame.line("throughput" + windows, THROUGHPUT.color(), 2.5));
+      legend.add(ChartLayout.line("throughput" + windows, THROUGHPUT.color(), 2.5));
     }
-    judged(limits).ifPresent(figure -> legend.add(WorstMark.legend()));
+    judged(limits).ifPresent(figure -> legend.add(WorstSpanMarker.legend()));
     if (!outages.isEmpty()) {
-      legend.add(Frame.area("outage", Style.OUTAGE_BAR));
+      legend.add(ChartLayout.area("outage", Style.OUTAGE_BAR));
     }
     return legend;
   }

@@ -12,33 +12,31 @@ import java.util.List;
 import java.util.Map;
 import org.jfree.chart.JFreeChart;
 
-/** Draws the charts of a run, and of several runs side by side. Needs no screen. */
+/** Draws the charts of a single run or of a comparison of runs. Works without a display. */
 public final class Charts {
-  /** So many runs have colours that everybody can tell apart. */
-  public static final int MOST_COMPARED = ComparisonChart.MOST;
+  /** The most runs in one comparison, limited by the colour-blind-safe palette. */
+  public static final int MOST_COMPARED = ComparisonChart.MAX_RUNS;
 
   private Charts() {}
 
   /**
    * Writes {@code latency.png}, {@code latency.svg}, {@code availability.png} and {@code
-   * availability.svg}, and {@code servers.png} and {@code servers.svg} where servers have workers,
-   * replacing what was there. A run without operations has only the lanes of its faults, leaders
-   * and levels in the first two, and neither of them if it has no lanes. The same result gives the
-   * same bytes on the same machine.
+   * availability.svg}, and {@code servers.png} and {@code servers.svg} if servers have workers.
+   * Existing files are replaced. For a run without operations, the first two charts show only the
+   * lanes of faults, leaders and gauges, and are omitted if there are none. The same result gives
+   * the same bytes on the same machine.
    *
    * @param scenario the scenario's name, for the title
-   * @param directory made when it does not exist
+   * @param directory created if it does not exist
    * @return the files, in the order above
-   * @throws ReportException when a chart cannot be drawn or written; then no file was touched,
-   *     unless writing itself failed
+   * @throws ReportException if a chart cannot be drawn or written; no file was touched unless
+   *     writing itself failed
    */
   public static List<Path> write(RunResult result, String scenario, Path directory) {
     return write(result, scenario, Thresholds.NONE, NodeNames.NONE, directory);
   }
 
-  /**
-   * As {@link #write(RunResult, String, Path)}, with limits as lines and nodes under their names.
-   */
+  /** Like {@link #write(RunResult, String, Path)}, with threshold lines and node display names. */
   public static List<Path> write(
       RunResult result, String scenario, Thresholds limits, NodeNames names, Path directory) {
     return write(
@@ -57,12 +55,12 @@ public final class Charts {
   }
 
   /**
-   * Writes {@code comparison.png} and {@code comparison.svg}: latency and availability over time of
-   * several runs that saw the same faults. Writes nothing where there is nothing to draw.
+   * Writes {@code comparison.png} and {@code comparison.svg}: latency and availability over time
+   * for several runs with the same faults. Writes nothing if there is nothing to draw.
    *
    * @param title what is compared
-   * @param subjects 1 to {@link #MOST_COMPARED}, in order
-   * @param directory made when it does not exist
+   * @param subjects 1 to {@link #MOST_COMPARED} runs, in order
+   * @param directory created if it does not exist
    * @return the files, in the order above
    * @throws ReportException as for {@link #write(RunResult, String, Path)}
    */
@@ -70,7 +68,7 @@ public final class Charts {
     return compare(title, subjects, Thresholds.NONE, NodeNames.NONE, directory);
   }
 
-  /** As {@link #compare(String, List, Path)}, with limits as lines and nodes under their names. */
+  /** Like {@link #compare(String, List, Path)}, with threshold lines and node display names. */
   public static List<Path> compare(
       String title, List<Subject> subjects, Thresholds limits, NodeNames names, Path directory) {
     return write(
@@ -79,13 +77,9 @@ public final class Charts {
         directory);
   }
 
-  /** Draws some charts. */
+  /** Renders one or more charts. */
   interface Drawing {
-    /**
-     * Draws.
-     *
-     * @param files the contents of each file by its name
-     */
+    /** Puts the content of each file into the map, keyed by file name. */
     void into(Map<String, byte[]> files) throws IOException;
   }
 
@@ -105,8 +99,8 @@ public final class Charts {
   }
 
   /**
-   * Fails clearly on a machine without fonts. Any error may tell of them: what is missing can be
-   * the fonts, the library that finds them, or the one that reads them.
+   * Fails with a clear message on a machine without fonts. Many errors can mean this, because the
+   * fonts, the library that finds them or the one that reads them may be missing.
    */
   static void requireFonts(Runnable probe) {
     try {
@@ -123,13 +117,13 @@ public final class Charts {
     Labels.width("text", Style.LABEL_FONT);
   }
 
-  /** The contents of all files by their names, in the order of drawing. */
+  /** Returns the content of each file by its name, in drawing order. */
   private static Map<String, byte[]> contents(Drawing drawing) {
     Map<String, byte[]> files = new LinkedHashMap<>();
     try {
       drawing.into(files);
     } catch (IOException | RuntimeException | LinkageError | InternalError | AWTError e) {
-      // Also on a machine whose AWT is there only in part: no chart is worth a verdict.
+      // Errors are caught too: an incomplete AWT must not cost the user the verdict.
       throw new ReportException("no charts: drawing them failed with " + e, e);
     }
     return files;
@@ -146,7 +140,7 @@ public final class Charts {
   static void draw(
       String name, JFreeChart chart, int height, String scenario, Map<String, byte[]> files)
       throws IOException {
-    files.put(name + ".png", Picture.png(chart, height));
-    files.put(name + ".svg", Picture.svg(chart, scenario + ": " + name, height));
+    files.put(name + ".png", ChartImage.png(chart, height));
+    files.put(name + ".svg", ChartImage.svg(chart, scenario + ": " + name, height));
   }
 }

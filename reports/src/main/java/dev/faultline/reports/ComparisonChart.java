@@ -17,49 +17,49 @@ import org.jfree.chart.plot.SeriesRenderingOrder;
 import org.jfree.chart.plot.XYPlot;
 
 /**
- * Latency, availability and the levels that systems are compared by, over time, of several runs
- * that saw the same faults, a colour for each. Where runs are alike, a narrower line lies on a
- * wider one, so that both are seen.
+ * Charts latency, availability and comparable gauges over time for several runs with the same
+ * faults. Each run has its own colour and line width, so overlapping lines stay visible.
  */
 final class ComparisonChart {
-  /** As many as have colours that everybody can tell apart. */
-  static final int MOST = 6;
+  /** The size of the colour-blind-safe palette. */
+  static final int MAX_RUNS = 6;
 
   private static final List<Color> COLORS =
       List.of(Style.BLUE, Style.ORANGE, Style.GREEN, Style.PURPLE, Style.BLACK, Style.SKY_BLUE);
 
   private static final float NARROWEST = 1.8f;
   private static final float WIDER = 1.4f;
-  private static final int LONGEST_NAME = 60;
+  private static final int MAX_NAME_LENGTH = 60;
 
   private final List<Subject> subjects;
   private final TimeScale scale;
-  private final Timeline timeline;
+  private final TimeWindows timeline;
 
   private ComparisonChart(List<Subject> subjects) {
     this.subjects = subjects;
     this.scale =
         TimeScale.until(
             subjects.stream()
-                .mapToLong(subject -> TimeScale.lastToSee(subject.result()))
+                .mapToLong(subject -> TimeScale.lastActivity(subject.result()))
                 .max()
                 .orElse(0));
-    this.timeline = Timeline.of(subjects.stream().map(Subject::result).toList(), scale);
+    this.timeline = TimeWindows.of(subjects.stream().map(Subject::result).toList(), scale);
   }
 
   /**
-   * Draws.
+   * Builds the chart.
    *
-   * @throws IllegalArgumentException when there are no subjects, or more than {@link #MOST}
+   * @throws IllegalArgumentException if there are no subjects, or more than {@link #MAX_RUNS}
    */
   static SizedChart of(String title, List<Subject> subjects, Thresholds limits, NodeNames names) {
-    if (subjects.isEmpty() || subjects.size() > MOST) {
+    if (subjects.isEmpty() || subjects.size() > MAX_RUNS) {
       throw new IllegalArgumentException(subjects.size() + " runs in one chart");
     }
     ComparisonChart chart = new ComparisonChart(subjects);
-    Backdrop backdrop = Backdrop.common(subjects.getFirst().result(), chart.scale, names);
-    String beginning =
-        Labels.shorten(Labels.printable(title), 2 * LONGEST_NAME, String::length)
+    RunAnnotations annotations =
+        RunAnnotations.common(subjects.getFirst().result(), chart.scale, names);
+    String subtitlePrefix =
+        Labels.shorten(Labels.printable(title), 2 * MAX_NAME_LENGTH, String::length)
             + Units.DOT
             + "seed "
             + subjects.getFirst().result().seed();
@@ -68,13 +68,13 @@ final class ComparisonChart {
       plots.add(chart.latency("p99", Latency::p99, limits));
       plots.add(chart.latency("p50", Latency::p50, limits));
     }
-    if (subjects.stream().anyMatch(subject -> Timeline.hasOperations(subject.result()))) {
+    if (subjects.stream().anyMatch(subject -> TimeWindows.hasOperations(subject.result()))) {
       plots.add(chart.availability(limits.availability()));
     }
-    for (ComparedLevel level : ComparedLevel.of(subjects, chart.timeline.windows())) {
+    for (ComparedGauge level : ComparedGauge.of(subjects, chart.timeline.windows())) {
       plots.add(chart.plot(level.axis(subjects), level::averages));
     }
-    return new Frame(ComparisonHeadline.of(subjects), beginning, backdrop)
+    return new ChartLayout(ComparisonHeadline.of(subjects), subtitlePrefix, annotations)
         .chart(
             "values of " + Units.duration(chart.timeline.windows().length()) + " windows",
             plots,
@@ -99,7 +99,7 @@ final class ComparisonChart {
   }
 
   private static double shown(Latency latency, ToLongFunction<Latency> nanos) {
-    return Math.max(LatencyScale.LEAST_NANOS, nanos.applyAsLong(latency));
+    return Math.max(LatencyScale.MIN_NANOS, nanos.applyAsLong(latency));
   }
 
   private LatencyScale range(ToLongFunction<Latency> nanos) {
@@ -117,8 +117,8 @@ final class ComparisonChart {
   }
 
   private XYPlot availability(List<Thresholds.Line> limits) {
-    ShareAxis axis =
-        ShareAxis.of(
+    SuccessRateAxis axis =
+        SuccessRateAxis.of(
             subjects.stream()
                 .flatMap(subject -> timeline.counts(subject.result()).stream())
                 .toList(),
@@ -134,18 +134,18 @@ final class ComparisonChart {
     return plot;
   }
 
-  /** The first run at the back, with the widest line. */
+  /** Draws the first run at the back, with the widest line. */
   private XYPlot plot(ValueAxis axis, Function<Subject, IntToDoubleFunction> values) {
-    Steps steps = new Steps(timeline, scale);
-    List<StepRenderer.Look> looks = new ArrayList<>();
+    StepSeries steps = new StepSeries(timeline, scale);
+    List<StepRenderer.SeriesStyle> styles = new ArrayList<>();
     for (int i = 0; i < subjects.size(); i++) {
-      // The number keeps apart what has one name.
+      // The index distinguishes runs that have the same name.
       steps.add(i + " " + subjects.get(i).name(), values.apply(subjects.get(i)));
       float width = NARROWEST + WIDER * (subjects.size() - 1 - i);
-      looks.add(new StepRenderer.Look(COLORS.get(i), width, false));
+      styles.add(new StepRenderer.SeriesStyle(COLORS.get(i), width, false));
     }
-    XYPlot plot = new XYPlot(steps.dataset(), null, axis, new StepRenderer(looks));
-    Frame.clear(plot);
+    XYPlot plot = new XYPlot(steps.dataset(), null, axis, new StepRenderer(styles));
+    ChartLayout.clear(plot);
     plot.setSeriesRenderingOrder(SeriesRenderingOrder.FORWARD);
     return plot;
   }
@@ -155,8 +155,9 @@ final class ComparisonChart {
     for (int i = 0; i < subjects.size(); i++) {
       Subject subject = subjects.get(i);
       String verdict = subject.result().verdict().name().toLowerCase(Locale.ROOT);
-      String name = Labels.shorten(Labels.printable(subject.name()), LONGEST_NAME, String::length);
-      legend.add(Frame.line(name + ": " + verdict, COLORS.get(i), 4));
+      String name =
+          Labels.shorten(Labels.printable(subject.name()), MAX_NAME_LENGTH, String::length);
+      legend.add(ChartLayout.line(name + ": " + verdict, COLORS.get(i), 4));
     }
     return legend;
   }

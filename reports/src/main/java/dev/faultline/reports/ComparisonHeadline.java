@@ -10,8 +10,8 @@ import java.util.function.ToDoubleFunction;
 import java.util.function.ToLongFunction;
 
 /**
- * The answer of a comparison in one sentence. Each side ran on one seed, so only a difference that
- * another seed is unlikely to reverse names a winner: in availability, else in p99, else in p50.
+ * Summarizes a comparison in one sentence. Each side ran one seed, so a winner is named only if
+ * another seed is unlikely to reverse the result: by availability, then p99, then p50.
  */
 final class ComparisonHeadline {
   private static final double STANDARD_ERRORS = 3;
@@ -20,17 +20,17 @@ final class ComparisonHeadline {
    * Failures come in bursts and slow operations in groups, so sampling error understates the noise.
    * The worse value must also be this many times the better one.
    */
-  private static final double CLEAR_FACTOR = 1.25;
+  private static final double MIN_RATIO = 1.25;
 
-  /** For a quantile that fewer than {@link #ENOUGH_BEYOND} operations exceed. */
-  private static final double CLEAR_FACTOR_OF_FEW = 2;
+  /** The factor for a quantile that fewer than {@link #MIN_TAIL_SAMPLES} operations exceed. */
+  private static final double MIN_RATIO_FEW_SAMPLES = 2;
 
-  private static final int ENOUGH_BEYOND = 10;
+  private static final int MIN_TAIL_SAMPLES = 10;
 
   private ComparisonHeadline() {}
 
   static String of(List<Subject> subjects) {
-    if (subjects.stream().noneMatch(subject -> Timeline.hasOperations(subject.result()))) {
+    if (subjects.stream().noneMatch(subject -> TimeWindows.hasOperations(subject.result()))) {
       return "No operations";
     }
     List<Subject> served =
@@ -63,24 +63,24 @@ final class ComparisonHeadline {
                 + times(served, Latency::p99));
   }
 
-  /** A two-proportion z-test with pooled variance, and a margin on the share that failed. */
+  /** Applies a pooled two-proportion z-test, and requires a margin on the failure rate. */
   private static boolean isClearlyBelow(Availability worse, Availability better) {
     double pooled =
         (double) (worse.succeeded() + better.succeeded()) / (double) (worse.due() + better.due());
     double variance =
         pooled * (1 - pooled) * (1 / (double) worse.due() + 1 / (double) better.due());
     return better.share() - worse.share() > STANDARD_ERRORS * Math.sqrt(variance)
-        && 1 - worse.share() > CLEAR_FACTOR * (1 - better.share());
+        && 1 - worse.share() > MIN_RATIO * (1 - better.share());
   }
 
-  /** Empty where no run is clearly slower than the fastest. */
+  /** Names the fastest runs; empty if no run is clearly slower than the fastest. */
   private static Optional<String> fastest(
       List<Subject> subjects, int percent, ToLongFunction<Latency> quantile) {
     List<Latency> all = subjects.stream().map(ComparisonHeadline::latency).toList();
     boolean hasEnough =
-        all.stream().allMatch(each -> each.count() * (100 - percent) >= 100L * ENOUGH_BEYOND);
+        all.stream().allMatch(each -> each.count() * (100 - percent) >= 100L * MIN_TAIL_SAMPLES);
     long least = all.stream().mapToLong(quantile).min().orElseThrow();
-    double limit = (hasEnough ? CLEAR_FACTOR : CLEAR_FACTOR_OF_FEW) * (double) least;
+    double limit = (hasEnough ? MIN_RATIO : MIN_RATIO_FEW_SAMPLES) * (double) least;
     List<Subject> best =
         subjects.stream()
             .filter(subject -> (double) quantile.applyAsLong(latency(subject)) <= limit)
@@ -110,7 +110,7 @@ final class ComparisonHeadline {
     return least.equals(most) ? least : least + " to " + most;
   }
 
-  /** Variants of one setting name it once, so that the title has room for all of them. */
+  /** If all names are variants of one setting, the setting is printed once to save room. */
   private static String names(List<Subject> subjects) {
     List<String> names = subjects.stream().map(Subject::name).toList();
     String setting = names.getFirst().substring(0, names.getFirst().lastIndexOf('=') + 1);

@@ -19,8 +19,8 @@ import org.jfree.data.xy.DefaultXYDataset;
 import org.jfree.data.xy.XYDataset;
 
 /**
- * Distributions of durations, as the share of trials that were over by a time, and over them the
- * quantiles that others published: a line for what was measured, a ring for each published value.
+ * Plots cumulative distributions (CDFs) of durations: a line for the measured values, and a ring
+ * for each published quantile to compare with.
  */
 public final class DistributionChart {
   private static final List<Color> COLORS =
@@ -32,8 +32,8 @@ public final class DistributionChart {
   /**
    * One distribution.
    *
-   * @param nanos what each trial took, sorted, the least first; infinite where it did not end
-   * @param published values of others to compare with
+   * @param nanos the duration of each trial, ascending; infinite if the trial did not finish
+   * @param published reference values to compare with
    */
   public record Curve(String label, List<Double> nanos, List<Quantile> published) {
     public Curve {
@@ -42,22 +42,22 @@ public final class DistributionChart {
     }
   }
 
-  /** A share of the trials was over so soon. */
+  /** A point of a CDF: this share of the trials finished within this time. */
   public record Quantile(double share, double nanos) {}
 
   /**
-   * Writes the chart as SVG or, when the file's name ends so, as PNG.
+   * Writes the chart as PNG if the file name ends in {@code .png}, and otherwise as SVG.
    *
-   * @param subtitle what was measured and who published what
+   * @param subtitle describes the measurement and credits the published values
    * @param curves at most five
-   * @throws ReportException when it cannot be drawn or written
+   * @throws ReportException if it cannot be drawn or written
    */
   public static void write(
       String title, String subtitle, String axis, List<Curve> curves, Path file) {
     try {
       JFreeChart chart = chart(title, subtitle, axis, curves);
       boolean png = file.toString().endsWith(".png");
-      Files.write(file, png ? Picture.png(chart) : Picture.svg(chart, title));
+      Files.write(file, png ? ChartImage.png(chart) : ChartImage.svg(chart, title));
     } catch (IOException | LinkageError | InternalError | AWTError e) {
       throw new ReportException("no chart in " + file + ": " + e, e);
     }
@@ -69,7 +69,7 @@ public final class DistributionChart {
     plot.setDomainAxis(Ticks.logarithmic(axis, scale.from(), scale.to(), scale.ticks()));
     plot.setRangeAxis(Ticks.linear("share of trials", 0, 1, shares()));
     plot.getRangeAxis().setFixedDimension(Style.LEFT);
-    Frame.clear(plot);
+    ChartLayout.clear(plot);
     plot.setDomainGridlinesVisible(true);
     plot.setDomainGridlinePaint(Style.GRID);
     plot.setInsets(new RectangleInsets(8, 0, 0, Style.RIGHT));
@@ -80,11 +80,11 @@ public final class DistributionChart {
     plot.setRenderer(1, rings(curves.size()));
     plot.setFixedLegendItems(legend(curves));
     JFreeChart chart = new JFreeChart(null, null, plot, false);
-    chart.setBackgroundPaint(Style.PAPER);
+    chart.setBackgroundPaint(Style.BACKGROUND);
     chart.setPadding(new RectangleInsets(8, 0, 6, 0));
-    chart.addSubtitle(Frame.text(title, Style.TITLE_FONT, Style.BLACK));
-    chart.addSubtitle(Frame.text(subtitle, Style.SUBTITLE_FONT, Style.QUIET_TEXT));
-    chart.addSubtitle(Frame.legend(plot));
+    chart.addSubtitle(ChartLayout.text(title, Style.TITLE_FONT, Style.BLACK));
+    chart.addSubtitle(ChartLayout.text(subtitle, Style.SUBTITLE_FONT, Style.MUTED_TEXT));
+    chart.addSubtitle(ChartLayout.legend(plot));
     return chart;
   }
 
@@ -151,7 +151,7 @@ public final class DistributionChart {
     renderer.setUseOutlinePaint(true);
     for (int series = 0; series < count; series++) {
       renderer.setSeriesShape(series, new Ellipse2D.Double(-RING / 2, -RING / 2, RING, RING));
-      renderer.setSeriesFillPaint(series, Style.PAPER);
+      renderer.setSeriesFillPaint(series, Style.BACKGROUND);
       renderer.setSeriesOutlinePaint(series, COLORS.get(series));
       renderer.setSeriesOutlineStroke(series, new BasicStroke(2.2f));
     }
@@ -161,7 +161,7 @@ public final class DistributionChart {
   private static LegendItemCollection legend(List<Curve> curves) {
     LegendItemCollection items = new LegendItemCollection();
     for (int i = 0; i < curves.size(); i++) {
-      items.add(Frame.line(curves.get(i).label(), COLORS.get(i), 2.5));
+      items.add(ChartLayout.line(curves.get(i).label(), COLORS.get(i), 2.5));
     }
     return items;
   }

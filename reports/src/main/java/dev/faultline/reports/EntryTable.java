@@ -8,19 +8,19 @@ import java.util.function.DoubleUnaryOperator;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
-/** The compared points of a sweep, a row each, drawn column by column. */
+/** A table with one row per compared sweep point, drawn column by column. */
 record EntryTable(Pen pen, List<Entry> entries) {
 
   private static final int HEAD = 28;
-  private static final int BODY = SweepSheet.TOP + HEAD;
+  private static final int BODY = SweepLayout.TOP + HEAD;
   private static final int ROW = 34;
 
-  /** Where it ends; it begins at the top of its sheet. */
+  /** Returns the y coordinate of the table's bottom edge. */
   static int bottom(List<Entry> entries) {
     return BODY + ROW * entries.size();
   }
 
-  /** How much room a column of texts takes, up to a limit. */
+  /** Returns the width that a text column needs, up to a maximum. */
   double width(Function<Entry, String> text, double most) {
     return Math.min(most, entries.stream().map(text).mapToDouble(pen::width).max().orElse(0) + 2);
   }
@@ -28,7 +28,7 @@ record EntryTable(Pen pen, List<Entry> entries) {
   void rules(double left) {
     for (int row = 0; row <= entries.size(); row++) {
       double y = BODY + row * ROW;
-      pen.in(row == 0 ? Style.AXIS : Style.GRID).rule(left, y, SweepSheet.RIGHT, y);
+      pen.in(row == 0 ? Style.AXIS : Style.GRID).rule(left, y, SweepLayout.RIGHT, y);
     }
   }
 
@@ -36,14 +36,14 @@ record EntryTable(Pen pen, List<Entry> entries) {
     each((entry, y) -> pen.text(entry.name(), left, y, room));
   }
 
-  /** Their places, from 1. */
+  /** Draws each entry's rank, starting at 1. */
   void ranks(double right) {
     each((entry, y) -> pen.bold().before(Integer.toString(entries.indexOf(entry) + 1), right, y));
   }
 
-  /** The names with the looks of their lines. */
+  /** Draws each name with a sample of its line style. */
   void legend(double left, double room) {
-    each((entry, y) -> new LineLook(entry.number()).label(pen, entry.name(), left, y, room));
+    each((entry, y) -> new LineStyle(entry.number()).label(pen, entry.name(), left, y, room));
   }
 
   void percentile(double percent, double right) {
@@ -58,30 +58,30 @@ record EntryTable(Pen pen, List<Entry> entries) {
     numbers("available", right, pen, point -> Units.percent(point.availability().middle()));
   }
 
-  void numbers(String heading, double right, Pen ink, Function<Measured, String> cell) {
-    pen.quiet().before(heading, right, headY());
-    each((entry, y) -> ink.before(cell.apply(entry.point()), right, y));
+  void numbers(String heading, double right, Pen textPen, Function<Measured, String> cell) {
+    pen.muted().before(heading, right, headY());
+    each((entry, y) -> textPen.before(cell.apply(entry.point()), right, y));
   }
 
-  /** The last column; what is too long for a line gets two. */
+  /** Draws the last column, wrapping long texts onto a second line. */
   void checks(String heading, double left) {
-    double room = SweepSheet.RIGHT - left;
-    pen.quiet().text(heading, left, headY());
+    double room = SweepLayout.RIGHT - left;
+    pen.muted().text(heading, left, headY());
     each((entry, y) -> {
-      Pen ink = entry.point().holds() ? pen : pen.in(Style.VERMILION_TEXT);
+      Pen textPen = entry.point().holds() ? pen : pen.in(Style.VERMILION_TEXT);
       String text = entry.checks();
       int cut =
           text.contains(" (") ? text.indexOf(" (") : text.lastIndexOf(' ', text.length() / 2 + 4);
-      if (ink.width(text) <= room || cut < 0) {
-        ink.text(text, left, y, room);
+      if (textPen.width(text) <= room || cut < 0) {
+        textPen.text(text, left, y, room);
       } else {
-        ink.text(text.substring(0, cut), left, y - 7, room);
-        ink.in(Style.LANE_FONT).text(text.substring(cut + 1), left, y + 8, room);
+        textPen.text(text.substring(0, cut), left, y - 7, room);
+        textPen.in(Style.LANE_FONT).text(text.substring(cut + 1), left, y + 8, room);
       }
     });
   }
 
-  /** A bar in each row, with a whisker over the seeds, and the scale below. */
+  /** Draws a bar per row with a whisker for the range over seeds, and the scale below. */
   void bars(
       String heading,
       double left,
@@ -94,7 +94,7 @@ record EntryTable(Pen pen, List<Entry> entries) {
     for (Ticks.Tick tick : scale.ticks()) {
       double at = x.applyAsDouble(tick.value());
       pen.in(Style.GRID).rule(at, BODY + 1, at, end());
-      pen.quiet().centred(tick.label(), at, end() + 11);
+      pen.muted().centred(tick.label(), at, end() + 11);
     }
     each((entry, y) -> {
       SeedSpread value = measure.apply(entry.point());
@@ -120,7 +120,7 @@ record EntryTable(Pen pen, List<Entry> entries) {
     }
   }
 
-  /** A line through all rows, named below the scale. */
+  /** Draws a vertical line across all rows, labelled below the scale. */
   void mark(String name, double x) {
     pen.dashes(x, BODY, x, end() + 3);
     pen.in(Style.LABEL_FONT).centred(name, x, end() + 26);

@@ -14,15 +14,15 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * What was asked of a run and what it delivered, per second, in each window of its fault phase. It
- * holds nothing else of the run.
+ * Request rates: offered load, attempts and goodput per second, for each window of a run's fault
+ * phase. It holds no reference to the run.
  *
- * @param window the length of one, virtual nanoseconds
- * @param until where the last one ends
- * @param offered operations that fell due
- * @param attempts requests that reached servers, retries and hedges too; none where no server has
- *     workers
- * @param goodput operations that succeeded, whenever they were due
+ * @param window the window length, in virtual nanoseconds
+ * @param until the end of the last window
+ * @param offered operations, by their scheduled time
+ * @param attempts requests that reached servers, including retries and hedges; empty if no server
+ *     has workers
+ * @param goodput successful operations, by their completion time
  */
 public record Flow(
     long window,
@@ -31,8 +31,8 @@ public record Flow(
     List<Double> attempts,
     List<Double> goodput,
     List<Tally.Span> faults) {
-  /** Of so many windows with attempts, one may be too high for a chart. */
-  private static final int PEAKS = 30;
+  /** One in this many windows may have more attempts than the chart can show. */
+  private static final int WINDOWS_PER_CLIPPED_PEAK = 30;
 
   /** The three lines, from back to front. */
   enum Line {
@@ -44,19 +44,19 @@ public record Flow(
       return this == ATTEMPTS ? "attempts at servers" : name().toLowerCase(Locale.ROOT);
     }
 
-    StepRenderer.Look look() {
+    StepRenderer.SeriesStyle style() {
       return switch (this) {
-        case ATTEMPTS -> new StepRenderer.Look(Style.LEVEL_LINE, 1.6f, false);
-        case OFFERED -> new StepRenderer.Look(Style.BLACK, 1.1f, false);
-        case GOODPUT -> new StepRenderer.Look(Style.GREEN, 1.6f, true);
+        case ATTEMPTS -> new StepRenderer.SeriesStyle(Style.GAUGE_LINE, 1.6f, false);
+        case OFFERED -> new StepRenderer.SeriesStyle(Style.BLACK, 1.1f, false);
+        case GOODPUT -> new StepRenderer.SeriesStyle(Style.GREEN, 1.6f, true);
       };
     }
   }
 
-  /** That of a run, in the windows that it was planned with. */
+  /** Returns the rates of a run, in its configured windows. */
   public static Flow of(RunResult result) {
     Period period = result.readings().period();
-    Timeline timeline = timeline(period.window(), result.measured());
+    TimeWindows timeline = timeline(period.window(), result.measured());
     List<Availability.Counts> counts = timeline.counts(result);
     List<ServerLoad> servers = result.readings().servers();
     return new Flow(
@@ -76,15 +76,15 @@ public record Flow(
             .toList());
   }
 
-  private static Timeline timeline(long window, long until) {
-    return new Timeline(new Windows(window, (int) Math.ceilDiv(until, window)), until);
+  private static TimeWindows timeline(long window, long until) {
+    return new TimeWindows(new Windows(window, (int) Math.ceilDiv(until, window)), until);
   }
 
-  Timeline timeline() {
+  TimeWindows timeline() {
     return timeline(window, until);
   }
 
-  private static List<Double> rates(Timeline timeline, IntToLongFunction count) {
+  private static List<Double> rates(TimeWindows timeline, IntToLongFunction count) {
     return IntStream.range(0, timeline.windows().count())
         .mapToObj(i -> LoadMeasure.rate(count, i, timeline.windows().length(), timeline.until()))
         .toList();
@@ -99,14 +99,14 @@ public record Flow(
   }
 
   /**
-   * How high a chart has to be. A server that wakes gets at once all that was sent meanwhile, and
-   * that peak would flatten the rest.
+   * Returns the axis maximum. It ignores brief peaks of attempts, such as the burst that a server
+   * receives after a pause, because they would flatten the rest.
    */
   public double height() {
     double lasting =
         attempts.stream()
             .sorted(Comparator.reverseOrder())
-            .skip(attempts.size() / PEAKS)
+            .skip(attempts.size() / WINDOWS_PER_CLIPPED_PEAK)
             .findFirst()
             .orElse(0.0);
     return Stream.concat(offered.stream(), goodput.stream()).reduce(lasting, Math::max);

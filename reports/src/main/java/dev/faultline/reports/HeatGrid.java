@@ -9,31 +9,31 @@ import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 
 /**
- * The values of a heat map: a row for each server, a column for each window. It holds nothing else
- * of its run.
+ * The values of a heat map: a row per server and a column per window. It holds no reference to the
+ * run.
  *
- * @param serversPerRow more than one where there are too many to tell apart
- * @param window the length of one, virtual nanoseconds
- * @param until where the last one ends
+ * @param serversPerRow more than one if there are too many servers for a row each
+ * @param window the window length, in virtual nanoseconds
+ * @param until the end of the last window
  */
 public record HeatGrid(
     LoadMeasure measure, List<Row> rows, int serversPerRow, long window, long until) {
   /**
-   * @param name of its first server
-   * @param values one for each window
-   * @param down the windows for most of which all its servers were down
+   * @param name the name of the row's first server
+   * @param values one per window
+   * @param down the windows during most of which all of the row's servers were down
    */
   public record Row(String name, List<Double> values, List<Integer> down) {
-    /** Without a crash. */
+    /** Creates a row whose servers were never down. */
     public Row(String name, List<Double> values) {
       this(name, values, List.of());
     }
   }
 
-  /** Of a run that has servers with workers; neighbours share a row where there are too many. */
-  public static HeatGrid of(RunResult result, LoadMeasure measure, int mostRows) {
+  /** Builds the grid for a run with workers; adjacent servers share a row if necessary. */
+  public static HeatGrid of(RunResult result, LoadMeasure measure, int maxRows) {
     List<ServerLoad> servers = result.readings().servers();
-    int each = Math.ceilDiv(servers.size(), mostRows);
+    int each = Math.ceilDiv(servers.size(), maxRows);
     List<Row> rows = new ArrayList<>();
     for (int first = 0; first < servers.size(); first += each) {
       rows.add(
@@ -43,7 +43,7 @@ public record HeatGrid(
         measure, List.copyOf(rows), each, result.readings().period().window(), result.measured());
   }
 
-  /** A mean would hide the one long queue; the highest utilisation of many is always 100 %. */
+  /** Takes the maximum queue, which a mean would hide, but the mean of the other measures. */
   private static Row row(List<ServerLoad> servers, LoadMeasure measure, RunResult result) {
     double[] row = new double[servers.getFirst().overTime().size()];
     for (ServerLoad server : servers) {
@@ -63,10 +63,10 @@ public record HeatGrid(
     return new Row(servers.getFirst().name(), Arrays.stream(row).boxed().toList(), down);
   }
 
-  /** The maps of a run, without that of queues if it would have one shade only. */
-  public static List<HeatGrid> worthShowing(RunResult result, int mostRows) {
+  /** Returns a run's heat maps, omitting the queue map if it would have only one shade. */
+  public static List<HeatGrid> worthShowing(RunResult result, int maxRows) {
     return Arrays.stream(LoadMeasure.values())
-        .map(measure -> of(result, measure, mostRows))
+        .map(measure -> of(result, measure, maxRows))
         .filter(grid -> !grid.isBlank())
         .toList();
   }
@@ -76,7 +76,7 @@ public record HeatGrid(
     return measure == LoadMeasure.QUEUE && values().allMatch(value -> scale.shade(value) == 0);
   }
 
-  /** What a row shows. */
+  /** Describes what a row shows. */
   public String caption() {
     if (serversPerRow == 1) {
       return measure.label() + " of each server";

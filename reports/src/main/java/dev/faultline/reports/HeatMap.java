@@ -10,9 +10,9 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.jfree.chart.plot.XYPlot;
 
-/** Draws servers over time, the first at the top, into an area of any size. */
+/** Draws a heat map of servers over time, with the first server at the top. */
 record HeatMap(HeatGrid grid, HeatScale scale) {
-  /** The size of the key, pixels. */
+  /** The size of the colour key, in pixels. */
   static final int KEY_WIDTH = 500;
 
   static final int KEY_HEIGHT = 22;
@@ -22,16 +22,16 @@ record HeatMap(HeatGrid grid, HeatScale scale) {
   private static final int NAME_HEIGHT = 13;
   private static final Color DOWN = new Color(0x9A9A9A);
 
-  /** What a row shows, and what the key does not explain. */
+  /** Describes the rows, and the grey cells that the colour key does not cover. */
   String caption() {
     boolean allUp = grid.rows().stream().allMatch(row -> row.down().isEmpty());
     return grid.caption() + (allUp ? "" : Units.DOT + "grey: down");
   }
 
   /**
-   * As a plot without a time axis, with as many names as fit its height in pixels.
+   * Returns the map as a plot without a time axis, with as many row names as fit its height.
    *
-   * @param end the moment at its right edge, virtual nanoseconds
+   * @param end the time at the right edge, in virtual nanoseconds
    */
   XYPlot plot(int height, long end) {
     int rows = grid.rows().size();
@@ -44,10 +44,10 @@ record HeatMap(HeatGrid grid, HeatScale scale) {
   }
 
   /**
-   * Draws the cells. Those of one shade are one shape on whole pixels, which keeps an SVG small and
-   * free of seams.
+   * Draws the cells. All cells of one shade form a single pixel-aligned shape, which keeps an SVG
+   * small and free of seams.
    *
-   * @param end the moment at the right edge, virtual nanoseconds
+   * @param end the time at the right edge, in virtual nanoseconds
    */
   void draw(Graphics2D g2, Rectangle2D area, long end) {
     int down = scale.shades();
@@ -89,7 +89,7 @@ record HeatMap(HeatGrid grid, HeatScale scale) {
     shape.lineTo(left, bottom);
   }
 
-  /** Draws which shade stands for which values, from its upper left corner. */
+  /** Draws the colour key, with its upper left corner at the given position. */
   void drawKey(Graphics2D g2, double left, double top) {
     int width = (KEY_WIDTH - 2 * KEY_MARGIN) / scale.shades();
     List<String> labels = scale.labels();
@@ -97,7 +97,7 @@ record HeatMap(HeatGrid grid, HeatScale scale) {
     for (int i = 0; i < labels.size(); i++) {
       int x = (int) left + KEY_MARGIN + i * width;
       int y = (int) top + KEY_HEIGHT - SWATCH_HEIGHT;
-      g2.setPaint(Style.QUIET_TEXT);
+      g2.setPaint(Style.MUTED_TEXT);
       g2.drawString(
           labels.get(i), (float) (x - Labels.width(labels.get(i), Style.LANE_FONT) / 2), y - 3f);
       if (i < scale.shades()) {

@@ -6,16 +6,16 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * The colours of one heat map, or of several that are compared: a few shades between round values,
- * darker for more, so that they are told apart without seeing colour too.
+ * The colour scale of one or more heat maps: a few shades between round values. Higher values are
+ * darker, so the scale also works without colour vision.
  *
- * @param bounds ascending from 0; a shade lies between two of them, and has the upper one
+ * @param bounds ascending from 0; a shade covers the range between two, including the upper one
  */
 public record HeatScale(LoadMeasure measure, List<Double> bounds) {
-  private static final int MOST_SHADES = 10;
+  private static final int MAX_SHADES = 10;
   private static final Color LIGHTEST = new Color(0xF7F5EE);
 
-  /** One scale for at least one grid, all of the same measure. */
+  /** Returns a common scale for one or more grids of the same measure. */
   public static HeatScale of(List<HeatGrid> grids) {
     LoadMeasure measure = grids.getFirst().measure();
     double greatest = grids.stream().flatMapToDouble(HeatGrid::values).max().orElse(0);
@@ -28,19 +28,19 @@ public record HeatScale(LoadMeasure measure, List<Double> bounds) {
         });
   }
 
-  /** A fair share of requests gets a middle shade, so that more is seen as well as less. */
+  /** The mean request rate gets a middle shade, so that both higher and lower rates show. */
   private static double mean(List<HeatGrid> grids) {
     return grids.stream().flatMapToDouble(HeatGrid::values).average().orElse(0);
   }
 
   private static List<Double> linear(double greatest) {
-    double step = Ticks.step(greatest, MOST_SHADES);
+    double step = Ticks.step(greatest, MAX_SHADES);
     return IntStream.rangeClosed(0, (int) Math.ceil(greatest / step))
         .mapToObj(i -> i * step)
         .toList();
   }
 
-  /** Queues differ by powers of ten. The scale reaches 20 at least: a short one is never dark. */
+  /** Queue lengths span decades. The scale reaches at least 20, so short queues stay light. */
   private static List<Double> logarithmic(double greatest) {
     List<Integer> factors =
         greatest <= 500 ? List.of(1, 2, 5) : greatest <= 10_000 ? List.of(1, 3) : List.of(1);
@@ -52,12 +52,12 @@ public record HeatScale(LoadMeasure measure, List<Double> bounds) {
     return List.copyOf(bounds);
   }
 
-  /** How many there are. */
+  /** Returns the number of shades. */
   public int shades() {
     return bounds.size() - 1;
   }
 
-  /** The shade of a value, from 0 for the lightest. */
+  /** Returns the shade of a value; 0 is the lightest. */
   public int shade(double value) {
     int shade = 0;
     while (shade < shades() - 1 && value > bounds.get(shade + 1)) {
@@ -66,7 +66,7 @@ public record HeatScale(LoadMeasure measure, List<Double> bounds) {
     return shade;
   }
 
-  /** The bounds as people read them. */
+  /** Returns the bounds, formatted for display. */
   public List<String> labels() {
     return bounds.stream().map(measure::print).toList();
   }

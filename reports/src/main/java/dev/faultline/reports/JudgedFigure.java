@@ -9,12 +9,12 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The figure that a gate with {@code window} or {@code during} judged in a run.
+ * The worst value that a gate with {@code window} or {@code during} measured in a run.
  *
- * @param key the name of its check, numbered from the second check of that name on
+ * @param key the name of the check, with a number appended if an earlier check has the same name
  */
 public record JudgedFigure(String key, WorstSpan span) {
-  /** Those of a run, in the order of its checks. */
+  /** Returns the figures of a run, in the order of its checks. */
   public static List<JudgedFigure> of(RunResult result) {
     List<String> keys = keys(result.checks().stream().map(CheckResult::name).toList());
     List<JudgedFigure> figures = new ArrayList<>();
@@ -25,7 +25,7 @@ public record JudgedFigure(String key, WorstSpan span) {
     return figures;
   }
 
-  /** Tells apart checks of one name, such as two windows of different lengths. */
+  /** Makes check names unique, for example for two gates with different window lengths. */
   public static List<String> keys(List<String> checks) {
     Map<String, Integer> seen = new HashMap<>();
     List<String> keys = new ArrayList<>();
@@ -36,7 +36,7 @@ public record JudgedFigure(String key, WorstSpan span) {
     return keys;
   }
 
-  /** {@code 99.5 %}, {@code 526 ms}, {@code at least 1 s}. */
+  /** Formats the value: {@code 99.5 %}, {@code 526 ms}, {@code at least 1 s}. */
   public String value() {
     return switch (span.measure()) {
       case AVAILABILITY -> Units.percent(span.value());
@@ -45,7 +45,7 @@ public record JudgedFigure(String key, WorstSpan span) {
     };
   }
 
-  /** {@code p99 526 ms in the worst 10 s}. */
+  /** Describes the figure: {@code p99 526 ms in the worst 10 s}. */
   String inWords() {
     return (span.measure() == WorstSpan.Measure.LATENCY ? key.split("\\.", -1)[1] : "availability")
         + " "

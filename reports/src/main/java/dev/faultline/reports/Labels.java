@@ -4,24 +4,24 @@ import java.awt.Font;
 import java.awt.font.FontRenderContext;
 import java.util.function.ToDoubleFunction;
 
-/** Measures and cuts texts. */
+/** Measures and truncates label texts. */
 final class Labels {
   private static final FontRenderContext CONTEXT = new FontRenderContext(null, true, true);
-  private static final int LEAST_LENGTH = 3;
+  private static final int MIN_LENGTH = 3;
 
   private Labels() {}
 
-  /** The width of a text, pixels. */
+  /** Returns the width of a text, in pixels. */
   static double width(String text, Font font) {
     return text.isEmpty() ? 0 : font.getStringBounds(text, CONTEXT).getWidth();
   }
 
-  /** Cuts a text to a width, with an ellipsis; empty when hardly anything would be left. */
+  /** Truncates a text to a width with an ellipsis; returns "" if almost nothing would remain. */
   static String shorten(String text, double width, ToDoubleFunction<String> widthOf) {
     if (widthOf.applyAsDouble(text) <= width) {
       return text;
     }
-    for (int length = text.length() - 1; length >= LEAST_LENGTH; length--) {
+    for (int length = text.length() - 1; length >= MIN_LENGTH; length--) {
       String shorter = text.substring(0, length).stripTrailing() + "…";
       if (widthOf.applyAsDouble(shorter) <= width) {
         return shorter;
@@ -30,7 +30,7 @@ final class Labels {
     return "";
   }
 
-  /** Puts spaces for control characters, which XML does not allow and no font can show. */
+  /** Replaces control characters, which XML forbids and fonts cannot show, with spaces. */
   static String printable(String text) {
     StringBuilder printable = new StringBuilder(text);
     for (int i = 0; i < printable.length(); i++) {

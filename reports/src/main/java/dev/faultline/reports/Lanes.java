@@ -12,92 +12,91 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Where faults, the recovery, leaders, outages and violations are named: in lanes above the plots,
- * so that no label covers the data or another label.
+ * Lays out the lanes above the plots, which label faults, the recovery phase, leaders, outages and
+ * violations without covering the data or each other.
  *
- * <p>Each fault has its own label while that fits into a few lanes. Otherwise there is a lane for
- * each kind of fault, with the kind and the number of faults beside it. All positions are pixels
- * from the left edge of the plots.
+ * <p>Each fault has its own label if all fit into a few lanes. Otherwise each kind of fault gets
+ * one lane, named with the kind and a count. Positions are in pixels from the left edge of the
+ * plots.
  *
- * @param names what stands beside each lane, from the top
- * @param bars what stands in them
- * @param levels how numbers changed
- * @param captions texts about the levels below them
+ * @param names the name beside each lane, from the top
+ * @param bars the bars in the lanes
+ * @param levels the gauge curves
+ * @param captions texts that describe the gauges below them
  */
-record Lanes(List<String> names, List<Bar> bars, List<Level> levels, List<Caption> captions) {
-  /** Room on both sides of a label. */
+record Lanes(List<String> names, List<Bar> bars, List<Gauge> levels, List<Caption> captions) {
+  /** The padding on each side of a label. */
   static final double GAP = 4;
 
-  /** Nothing is drawn narrower than this. */
-  static final double LEAST_WIDTH = 3;
+  /** The minimum width of a bar. */
+  static final double MIN_WIDTH = 3;
 
-  /** A curve needs some height, and its name and greatest value a line each. */
-  static final int LEVEL_LANES = 2;
+  /** The lanes per gauge: one text line for its name and one for its maximum. */
+  static final int LANES_PER_GAUGE = 2;
 
-  /** So many leave room for the plots in a chart of the usual height. */
-  static final int MOST_LEVELS = 5;
+  /** The most gauges that leave room for the plots at the default chart height. */
+  static final int MAX_GAUGES = 5;
 
-  /** So many lanes take a quarter of a chart of the usual height. */
-  static final int QUARTER = 6;
+  /** This many lanes take a quarter of the default chart height. */
+  static final int MAX_ROOMY_LANES = 6;
 
-  /** Within the label of a level, in lanes. */
+  /** The distance between the two lines of a gauge's label, in lanes. */
   private static final double LINE_SPACING = 0.72;
 
-  private static final int MOST_FAULT_LANES = 5;
-  private static final int MOST_VIOLATION_LANES = 3;
-  private static final int MOST_LABELS = 60;
-  private static final double MOST_NAME_WIDTH = Style.LEFT - 12;
-  private static final double MOST_CAPTION_WIDTH = Style.PLOT_WIDTH - 2 * GAP;
-  private static final double MOST_LABEL_WIDTH = 230;
-  private static final double LEAST_LABEL_WIDTH = 40;
+  private static final int MAX_FAULT_LANES = 5;
+  private static final int MAX_VIOLATION_LANES = 3;
+  private static final int MAX_LABELS = 60;
+  private static final double MAX_NAME_WIDTH = Style.LEFT - 12;
+  private static final double MAX_CAPTION_WIDTH = Style.PLOT_WIDTH - 2 * GAP;
+  private static final double MAX_LABEL_WIDTH = 230;
+  private static final double MIN_LABEL_WIDTH = 40;
   private static final Pattern PER = Pattern.compile("Per([A-Z])");
 
-  /** What a bar stands for. */
-  enum Meaning {
+  enum SpanType {
     FAULT,
     SKIPPED_FAULT,
     WARM_UP,
     RECOVERY,
     LEADER,
-    /** Leads in a term in which another has led. */
+    /** A node that leads in a term that already had another leader. */
     SECOND_LEADER,
     OUTAGE,
     VIOLATION
   }
 
   /**
-   * Something that happened during a stretch of time.
+   * A time interval to draw.
    *
-   * @param kind faults of one kind share a lane when there are many; of a leader, its name
+   * @param kind the fault kind, by which many faults are grouped into lanes; or a leader's name
    * @param label empty for none
    */
-  record Span(Meaning meaning, String kind, String label, double from, double to) {
+  record Span(SpanType type, String kind, String label, double from, double to) {
     Span {
-      to = Math.max(to, from + LEAST_WIDTH);
+      to = Math.max(to, from + MIN_WIDTH);
     }
   }
 
   /**
-   * A span in its lane.
+   * A span that is placed in a lane.
    *
-   * @param text the label as far as there is room, possibly nothing
-   * @param textX where the text begins
+   * @param text as much of the label as fits; may be empty
+   * @param textX the left edge of the text
    */
   record Bar(int lane, Span span, String text, double textX) {}
 
   /**
-   * A level, from this lane on.
+   * A gauge curve that starts at the given lane.
    *
-   * @param isCompact has it one lane, with its greatest value in a caption, rather than {@link
-   *     #LEVEL_LANES}?
+   * @param isCompact whether it takes one lane, with its maximum in a caption, instead of {@link
+   *     #LANES_PER_GAUGE}
    */
-  record Level(int lane, LevelLane curve, boolean isCompact) {}
+  record Gauge(int lane, GaugeLane curve, boolean isCompact) {}
 
   /** A text that has a lane to itself, so that it covers no curve. */
   record Caption(int lane, String text) {}
 
   /**
-   * Finds a place for everything: faults at the top, violations next to the plots.
+   * Places the spans, with faults at the top and violations next to the plots.
    *
    * @param spans in order of time
    * @param widthOf the width of a label in pixels
@@ -107,53 +106,53 @@ record Lanes(List<String> names, List<Bar> bars, List<Level> levels, List<Captio
   }
 
   /**
-   * Finds a place for levels too: between who led and what came of it. They are compact where the
-   * lanes would otherwise be more than a {@link #QUARTER}.
+   * Also places gauges, between the leaders and the outages. They are compact if there would
+   * otherwise be more than {@link #MAX_ROOMY_LANES} lanes.
    */
   static Lanes of(
-      List<Span> spans, List<LevelLane> curves, int mostLevels, ToDoubleFunction<String> widthOf) {
-    Lanes roomy = of(spans, curves, mostLevels, false, widthOf);
-    return roomy.count() <= QUARTER ? roomy : of(spans, curves, mostLevels, true, widthOf);
+      List<Span> spans, List<GaugeLane> curves, int maxGauges, ToDoubleFunction<String> widthOf) {
+    Lanes roomy = of(spans, curves, maxGauges, false, widthOf);
+    return roomy.count() <= MAX_ROOMY_LANES ? roomy : of(spans, curves, maxGauges, true, widthOf);
   }
 
   private static Lanes of(
       List<Span> spans,
-      List<LevelLane> curves,
-      int mostLevels,
+      List<GaugeLane> curves,
+      int maxGauges,
       boolean compact,
       ToDoubleFunction<String> widthOf) {
-    List<Span> faults = only(spans, Meaning.FAULT, Meaning.SKIPPED_FAULT);
-    List<Span> phases = only(spans, Meaning.WARM_UP, Meaning.RECOVERY);
+    List<Span> faults = only(spans, SpanType.FAULT, SpanType.SKIPPED_FAULT);
+    List<Span> phases = only(spans, SpanType.WARM_UP, SpanType.RECOVERY);
     List<String> names = new ArrayList<>();
     List<Bar> bars = new ArrayList<>();
-    // The recovery comes after all faults, so it costs no lane where these are labelled.
+    // The recovery phase follows all faults, so it can share their lanes if they are labelled.
     List<Span> both = Stream.concat(faults.stream(), phases.stream()).toList();
-    Optional<Placement> labelled = Placement.labelled(both, MOST_FAULT_LANES, widthOf);
+    Optional<Placement> labelled = Placement.labelled(both, MAX_FAULT_LANES, widthOf);
     if (labelled.isPresent()) {
       addAll(labelled.get(), faults.isEmpty() ? "" : "faults", names, bars);
     } else {
       addKinds(faults, names, bars, widthOf);
       addAll(Placement.crowded(phases, 1, names.size(), widthOf), "", names, bars);
     }
-    addLeaders(only(spans, Meaning.LEADER), "leader (term)", names, bars, widthOf);
-    addLeaders(only(spans, Meaning.SECOND_LEADER), "second leader", names, bars, widthOf);
-    List<LevelLane> shown = curves.subList(0, Math.min(curves.size(), mostLevels));
+    addLeaders(only(spans, SpanType.LEADER), "leader (term)", names, bars, widthOf);
+    addLeaders(only(spans, SpanType.SECOND_LEADER), "second leader", names, bars, widthOf);
+    List<GaugeLane> shown = curves.subList(0, Math.min(curves.size(), maxGauges));
     List<Caption> captions = new ArrayList<>();
-    List<Level> levels =
+    List<Gauge> levels =
         compact
-            ? addCompactLevels(shown, names, captions, widthOf)
-            : addLevels(shown, names, captions, widthOf);
-    if (curves.size() > mostLevels) {
-      names.add("+ " + Units.count(curves.size() - mostLevels, "level"));
+            ? addCompactGauges(shown, names, captions, widthOf)
+            : addGauges(shown, names, captions, widthOf);
+    if (curves.size() > maxGauges) {
+      names.add("+ " + Units.count(curves.size() - maxGauges, "gauge"));
     }
     addAll(
-        Placement.crowded(only(spans, Meaning.OUTAGE), 1, names.size(), widthOf),
+        Placement.crowded(only(spans, SpanType.OUTAGE), 1, names.size(), widthOf),
         "outages",
         names,
         bars);
     addAll(
         Placement.crowded(
-            only(spans, Meaning.VIOLATION), MOST_VIOLATION_LANES, names.size(), widthOf),
+            only(spans, SpanType.VIOLATION), MAX_VIOLATION_LANES, names.size(), widthOf),
         "violations",
         names,
         bars);
@@ -161,16 +160,16 @@ record Lanes(List<String> names, List<Bar> bars, List<Level> levels, List<Captio
         List.copyOf(names), List.copyOf(bars), List.copyOf(levels), List.copyOf(captions));
   }
 
-  private static List<Span> only(List<Span> spans, Meaning... meanings) {
-    return spans.stream().filter(span -> List.of(meanings).contains(span.meaning())).toList();
+  private static List<Span> only(List<Span> spans, SpanType... types) {
+    return spans.stream().filter(span -> List.of(types).contains(span.type())).toList();
   }
 
   /**
-   * The middle of a lane's name, in lanes from the top. The two lines of a level move together, to
-   * read as one label.
+   * Returns the vertical centre of a lane's name, in lanes from the top. The two lines of a gauge's
+   * name are drawn closer together, so that they read as one label.
    */
-  double namePlace(int lane) {
-    for (Level level : levels) {
+  double nameCentre(int lane) {
+    for (Gauge level : levels) {
       if (!level.isCompact() && (lane == level.lane() || lane == level.lane() + 1)) {
         return level.lane() + 1 + (lane - level.lane() - 0.5) * LINE_SPACING;
       }
@@ -201,31 +200,31 @@ record Lanes(List<String> names, List<Bar> bars, List<Level> levels, List<Captio
     }
   }
 
-  /** The greatest value stands below the name, where it covers nothing. */
-  private static List<Level> addLevels(
-      List<LevelLane> curves,
+  /** Prints the maximum below the name, where it covers nothing. */
+  private static List<Gauge> addGauges(
+      List<GaugeLane> curves,
       List<String> names,
       List<Caption> captions,
       ToDoubleFunction<String> widthOf) {
-    List<Level> levels = new ArrayList<>();
-    for (LevelLane curve : curves) {
+    List<Gauge> levels = new ArrayList<>();
+    for (GaugeLane curve : curves) {
       if (!curve.note().isEmpty()) {
         addCaption(curve.note(), names, captions, widthOf);
       }
-      levels.add(new Level(names.size(), curve, false));
+      levels.add(new Gauge(names.size(), curve, false));
       names.add(name(curve, widthOf));
       names.add("(max " + curve.greatest() + ")");
     }
     return levels;
   }
 
-  /** One caption serves as many levels as it has room for and can tell apart by their names. */
-  private static List<Level> addCompactLevels(
-      List<LevelLane> curves,
+  /** Gauges share a caption as long as it fits and their names are distinct. */
+  private static List<Gauge> addCompactGauges(
+      List<GaugeLane> curves,
       List<String> names,
       List<Caption> captions,
       ToDoubleFunction<String> widthOf) {
-    List<Level> levels = new ArrayList<>();
+    List<Gauge> levels = new ArrayList<>();
     int from = 0;
     while (from < curves.size()) {
       int to = from + 1;
@@ -233,8 +232,8 @@ record Lanes(List<String> names, List<Bar> bars, List<Level> levels, List<Captio
         to++;
       }
       addCaption(caption(curves.subList(from, to)), names, captions, widthOf);
-      for (LevelLane curve : curves.subList(from, to)) {
-        levels.add(new Level(names.size(), curve, true));
+      for (GaugeLane curve : curves.subList(from, to)) {
+        levels.add(new Gauge(names.size(), curve, true));
         names.add(name(curve, widthOf));
       }
       from = to;
@@ -242,31 +241,31 @@ record Lanes(List<String> names, List<Bar> bars, List<Level> levels, List<Captio
     return levels;
   }
 
-  /** Where {@code sessionsPerClient} is too wide, {@code sessions/client} loses nothing. */
-  private static String name(LevelLane curve, ToDoubleFunction<String> widthOf) {
+  /** Shortens a name that is too wide: {@code sessionsPerClient} to {@code sessions/client}. */
+  private static String name(GaugeLane curve, ToDoubleFunction<String> widthOf) {
     String name = curve.name();
-    if (widthOf.applyAsDouble(name) > MOST_NAME_WIDTH) {
+    if (widthOf.applyAsDouble(name) > MAX_NAME_WIDTH) {
       name = PER.matcher(name).replaceAll(per -> "/" + per.group(1).toLowerCase(Locale.ROOT));
     }
-    return Labels.shorten(name, MOST_NAME_WIDTH, widthOf);
+    return Labels.shorten(name, MAX_NAME_WIDTH, widthOf);
   }
 
-  private static boolean canShareCaption(List<LevelLane> curves, ToDoubleFunction<String> widthOf) {
-    return curves.stream().map(LevelLane::name).distinct().count() == curves.size()
-        && widthOf.applyAsDouble(caption(curves)) <= MOST_CAPTION_WIDTH;
+  private static boolean canShareCaption(List<GaugeLane> curves, ToDoubleFunction<String> widthOf) {
+    return curves.stream().map(GaugeLane::name).distinct().count() == curves.size()
+        && widthOf.applyAsDouble(caption(curves)) <= MAX_CAPTION_WIDTH;
   }
 
-  private static String caption(List<LevelLane> curves) {
-    return String.join(Units.DOT, curves.stream().map(LevelLane::inWords).toList());
+  private static String caption(List<GaugeLane> curves) {
+    return String.join(Units.DOT, curves.stream().map(GaugeLane::inWords).toList());
   }
 
   private static void addCaption(
       String text, List<String> names, List<Caption> captions, ToDoubleFunction<String> widthOf) {
-    captions.add(new Caption(names.size(), Labels.shorten(text, MOST_CAPTION_WIDTH, widthOf)));
+    captions.add(new Caption(names.size(), Labels.shorten(text, MAX_CAPTION_WIDTH, widthOf)));
     names.add("");
   }
 
-  /** A lane for each kind, the most frequent first; too many kinds share the last lane. */
+  /** Adds a lane per fault kind, the most frequent first; surplus kinds share the last lane. */
   private static void addKinds(
       List<Span> faults, List<String> names, List<Bar> bars, ToDoubleFunction<String> widthOf) {
     Map<String, List<Span>> kinds = new LinkedHashMap<>();
@@ -275,7 +274,7 @@ record Lanes(List<String> names, List<Bar> bars, List<Level> levels, List<Captio
     }
     List<List<Span>> byCount = new ArrayList<>(kinds.values());
     byCount.sort(Comparator.comparingInt((List<Span> spans) -> spans.size()).reversed());
-    int own = byCount.size() <= MOST_FAULT_LANES ? byCount.size() : MOST_FAULT_LANES - 1;
+    int own = byCount.size() <= MAX_FAULT_LANES ? byCount.size() : MAX_FAULT_LANES - 1;
     for (List<Span> spans : byCount.subList(0, own)) {
       addKind(spans.getFirst().kind(), spans, names, bars, widthOf);
     }
@@ -287,7 +286,7 @@ record Lanes(List<String> names, List<Bar> bars, List<Level> levels, List<Captio
     }
   }
 
-  /** Bars that touch become one: in a lane without labels nobody can tell them apart. */
+  /** Merges bars that touch, because without labels they are indistinguishable. */
   private static void addKind(
       String kind,
       List<Span> faults,
@@ -296,9 +295,9 @@ record Lanes(List<String> names, List<Bar> bars, List<Level> levels, List<Captio
       ToDoubleFunction<String> widthOf) {
     Span last = faults.getFirst();
     for (Span fault : faults) {
-      if (fault.from() < last.to() + 1 && fault.meaning() == last.meaning()) {
+      if (fault.from() < last.to() + 1 && fault.type() == last.type()) {
         double to = Math.max(last.to(), fault.to());
-        last = new Span(last.meaning(), kind, "", last.from(), to);
+        last = new Span(last.type(), kind, "", last.from(), to);
       } else {
         bars.add(new Bar(names.size(), last, "", 0));
         last = fault;
@@ -306,35 +305,35 @@ record Lanes(List<String> names, List<Bar> bars, List<Level> levels, List<Captio
     }
     bars.add(new Bar(names.size(), last, "", 0));
     String count = " ×" + faults.size();
-    double room = MOST_NAME_WIDTH - widthOf.applyAsDouble(count);
+    double room = MAX_NAME_WIDTH - widthOf.applyAsDouble(count);
     names.add(Labels.shorten(kind, room, widthOf) + count);
   }
 
-  /** Puts spans into lanes, first come, first served. */
+  /** Assigns each span to the first lane that has room for it. */
   private static final class Placement {
-    private final int mostLanes;
+    private final int maxLanes;
     private final int firstLane;
     private final ToDoubleFunction<String> widthOf;
     private final List<List<double[]>> taken = new ArrayList<>();
     private final List<Bar> bars = new ArrayList<>();
 
-    private Placement(int mostLanes, int firstLane, ToDoubleFunction<String> widthOf) {
-      this.mostLanes = mostLanes;
+    private Placement(int maxLanes, int firstLane, ToDoubleFunction<String> widthOf) {
+      this.maxLanes = maxLanes;
       this.firstLane = firstLane;
       this.widthOf = widthOf;
     }
 
-    /** Every span with a label, or nothing. */
+    /** Places every span with its label, or returns empty if they do not fit. */
     static Optional<Placement> labelled(
-        List<Span> spans, int mostLanes, ToDoubleFunction<String> widthOf) {
-      Placement placement = new Placement(mostLanes, 0, widthOf);
+        List<Span> spans, int maxLanes, ToDoubleFunction<String> widthOf) {
+      Placement placement = new Placement(maxLanes, 0, widthOf);
       return placement.placeAll(spans) ? Optional.of(placement) : Optional.empty();
     }
 
-    /** Every span with a label, or all in one lane and labels only where there is room. */
+    /** Labels every span if possible; otherwise uses one lane and only the labels that fit. */
     static Placement crowded(
-        List<Span> spans, int mostLanes, int firstLane, ToDoubleFunction<String> widthOf) {
-      Placement placement = new Placement(mostLanes, firstLane, widthOf);
+        List<Span> spans, int maxLanes, int firstLane, ToDoubleFunction<String> widthOf) {
+      Placement placement = new Placement(maxLanes, firstLane, widthOf);
       if (!placement.placeAll(spans)) {
         placement.taken.clear();
         placement.bars.clear();
@@ -352,19 +351,19 @@ record Lanes(List<String> names, List<Bar> bars, List<Level> levels, List<Captio
     }
 
     private boolean placeAll(List<Span> spans) {
-      return spans.size() <= MOST_LABELS && spans.stream().allMatch(this::place);
+      return spans.size() <= MAX_LABELS && spans.stream().allMatch(this::place);
     }
 
     private boolean place(Span span) {
-      String label = Labels.shorten(span.label(), MOST_LABEL_WIDTH, widthOf);
-      for (int lane = 0; lane < mostLanes; lane++) {
+      String label = Labels.shorten(span.label(), MAX_LABEL_WIDTH, widthOf);
+      for (int lane = 0; lane < maxLanes; lane++) {
         if (inside(span, label, lane) || after(span, label, lane) || before(span, label, lane)) {
           return true;
         }
       }
       double room = span.to() - span.from() - 2 * GAP;
-      String shorter = room < LEAST_LABEL_WIDTH ? "" : Labels.shorten(label, room, widthOf);
-      for (int lane = 0; lane < mostLanes && !shorter.isEmpty(); lane++) {
+      String shorter = room < MIN_LABEL_WIDTH ? "" : Labels.shorten(label, room, widthOf);
+      for (int lane = 0; lane < maxLanes && !shorter.isEmpty(); lane++) {
         if (inside(span, shorter, lane)) {
           return true;
         }
@@ -379,7 +378,7 @@ record Lanes(List<String> names, List<Bar> bars, List<Level> levels, List<Captio
         double begin = span.to() + GAP;
         double end = begin + widthOf.applyAsDouble(span.label()) + GAP;
         boolean fits =
-            spans.size() <= MOST_LABELS && end <= Style.PLOT_WIDTH && isFree(0, span.to(), end);
+            spans.size() <= MAX_LABELS && end <= Style.PLOT_WIDTH && isFree(0, span.to(), end);
         if (fits) {
           take(0, span.to(), end);
         }

@@ -9,15 +9,15 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jfree.chart.plot.XYPlot;
 
-/** Draws {@link Lanes} as a plot of its own, above the plots of the data. */
+/** Draws {@link Lanes} as a separate plot above the data plots. */
 final class LanesPlot {
   /** Height of one lane, pixels. */
   static final int LANE_HEIGHT = 17;
 
   private static final double BAR_HEIGHT = 13;
 
-  /** A level above zero is seen, however low it is. */
-  private static final double LEAST_HEIGHT = 2;
+  /** The minimum height of a non-zero gauge value, so that it stays visible. */
+  private static final double MIN_HEIGHT = 2;
 
   private static final BasicStroke DASHED =
       new BasicStroke(1f, BasicStroke.CAP_BUTT, BasicStroke.JOIN_MITER, 10f, new float[] {3, 2}, 0);
@@ -27,7 +27,7 @@ final class LanesPlot {
   static XYPlot of(Lanes lanes) {
     List<Ticks.Tick> names = new ArrayList<>();
     for (int lane = 0; lane < lanes.count(); lane++) {
-      names.add(new Ticks.Tick(lanes.count() - lanes.namePlace(lane), lanes.names().get(lane)));
+      names.add(new Ticks.Tick(lanes.count() - lanes.nameCentre(lane), lanes.names().get(lane)));
     }
     return Overlay.plot(lanes.count(), names, (g2, area) -> draw(g2, lanes, area));
   }
@@ -39,29 +39,29 @@ final class LanesPlot {
     for (Lanes.Bar bar : lanes.bars()) {
       draw(g2, bar, area.getX(), top + bar.lane() * height);
     }
-    for (Lanes.Level level : lanes.levels()) {
-      double rest = level.isCompact() ? 0 : (Lanes.LEVEL_LANES - 1) * height;
+    for (Lanes.Gauge level : lanes.levels()) {
+      double rest = level.isCompact() ? 0 : (Lanes.LANES_PER_GAUGE - 1) * height;
       double y = top + level.lane() * height;
       draw(g2, level.curve(), area.getX(), y, BAR_HEIGHT + rest);
     }
-    Pen pen = new Pen(g2, Style.LANE_FONT, Style.QUIET_TEXT);
+    Pen pen = new Pen(g2, Style.LANE_FONT, Style.MUTED_TEXT);
     for (Lanes.Caption caption : lanes.captions()) {
       pen.text(
           caption.text(), area.getX() + Lanes.GAP, top + caption.lane() * height + BAR_HEIGHT / 2);
     }
   }
 
-  /** One shape for all of it: a curve may have as many steps as there are pixels. */
-  private static void draw(Graphics2D g2, LevelLane curve, double left, double top, double height) {
+  /** Draws the curve as a single shape, because it may have a step for every pixel. */
+  private static void draw(Graphics2D g2, GaugeLane curve, double left, double top, double height) {
     Path2D area = new Path2D.Double();
-    for (LevelLane.Step step : curve.steps()) {
-      double high = Math.max(LEAST_HEIGHT, step.height() * height);
+    for (GaugeLane.Step step : curve.steps()) {
+      double high = Math.max(MIN_HEIGHT, step.height() * height);
       area.append(
           new Rectangle2D.Double(
               left + step.from(), top + height - high, step.to() - step.from(), high),
           false);
     }
-    g2.setPaint(Style.LEVEL_AREA);
+    g2.setPaint(Style.GAUGE_AREA);
     g2.fill(area);
     g2.setPaint(Style.GRID);
     g2.fill(new Rectangle2D.Double(left, top + height, Style.PLOT_WIDTH, 1));
@@ -71,25 +71,25 @@ final class LanesPlot {
   }
 
   private static void drawLine(
-      Graphics2D g2, List<LevelLane.Step> steps, double left, double bottom, double height) {
+      Graphics2D g2, List<GaugeLane.Step> steps, double left, double bottom, double height) {
     Path2D line = new Path2D.Double();
     line.moveTo(left, bottom);
-    for (LevelLane.Step step : steps) {
+    for (GaugeLane.Step step : steps) {
       line.lineTo(left + step.from(), bottom - step.height() * height);
       line.lineTo(left + step.to(), bottom - step.height() * height);
     }
-    g2.setPaint(Style.LEVEL_LINE);
+    g2.setPaint(Style.GAUGE_LINE);
     g2.setStroke(Style.HAIRLINE);
     g2.draw(line);
   }
 
   private static void draw(Graphics2D g2, Lanes.Bar bar, double left, double top) {
     Lanes.Span span = bar.span();
-    // A pixel less keeps bars apart that follow each other.
+    // One pixel less separates consecutive bars.
     Rectangle2D box =
         new Rectangle2D.Double(left + span.from(), top, span.to() - span.from() - 1, BAR_HEIGHT);
     g2.setStroke(Style.HAIRLINE);
-    switch (span.meaning()) {
+    switch (span.type()) {
       case FAULT -> fill(g2, box, Style.FAULT_BAR);
       case WARM_UP -> fill(g2, box, Style.WARM_UP_BAR);
       case RECOVERY -> fill(g2, box, Style.RECOVERY_BAR);
@@ -103,7 +103,7 @@ final class LanesPlot {
       }
     }
     if (!bar.text().isEmpty()) {
-      g2.setPaint(span.meaning() == Lanes.Meaning.VIOLATION ? Style.VERMILION_TEXT : Style.TEXT);
+      g2.setPaint(span.type() == Lanes.SpanType.VIOLATION ? Style.VERMILION_TEXT : Style.TEXT);
       g2.drawString(bar.text(), (float) (left + bar.textX()), (float) (top + BAR_HEIGHT - 3));
     }
   }

@@ -24,12 +24,12 @@ import org.jfree.data.xy.DefaultXYDataset;
 import org.jfree.data.xy.XYDataset;
 
 /**
- * How long operations took: a mark for each at the moment it was due, shaped and coloured by its
- * outcome, and over them the quantiles of the successful ones in each window. Of a summary, the
- * marks are the slowest of each window, and crosses at the top where some did not succeed.
+ * Plots the latency of each operation at its scheduled time, with a marker for its outcome, and the
+ * quantiles of the successes per window. Without a history, it marks the slowest operation of each
+ * window, and puts a cross at the top if some did not succeed.
  */
 final class LatencyChart {
-  /** Data sets of the plot, in drawing order: nothing hides what went wrong. */
+  /** The plot's data sets in drawing order, so that failures end up on top. */
   static final int SUCCESSES = 0;
 
   static final int QUANTILES = 1;
@@ -37,21 +37,21 @@ final class LatencyChart {
 
   private static final List<Quantile> SHOWN =
       List.of(
-          new Quantile("p50", Latency::p50, new StepRenderer.Look(Style.BLACK, 1.8f, false)),
-          new Quantile("p95", Latency::p95, new StepRenderer.Look(Style.BLUE, 1.6f, false)),
-          new Quantile("p99", Latency::p99, new StepRenderer.Look(Style.PURPLE, 3f, false)));
+          new Quantile("p50", Latency::p50, new StepRenderer.SeriesStyle(Style.BLACK, 1.8f, false)),
+          new Quantile("p95", Latency::p95, new StepRenderer.SeriesStyle(Style.BLUE, 1.6f, false)),
+          new Quantile("p99", Latency::p99, new StepRenderer.SeriesStyle(Style.PURPLE, 3f, false)));
 
-  /** How operations ended: their class, but for those that are neither lost nor answered. */
-  private enum Ending {
+  /** The operation classes as they are plotted; two of them are merged into {@code CUT_OFF}. */
+  private enum PlottedOutcome {
     OK,
     REFUSED,
     NEVER_STARTED,
     FAILED,
     TIMED_OUT,
-    /** The end of the run or the crash of its client ended it. */
+    /** The run ended or the client crashed while the operation was open. */
     CUT_OFF;
 
-    static Ending of(OperationClass type) {
+    static PlottedOutcome of(OperationClass type) {
       return switch (type) {
         case SUCCEEDED -> OK;
         case REFUSED -> REFUSED;
@@ -70,27 +70,32 @@ final class LatencyChart {
       return this == OK ? "slowest" : "some did not succeed";
     }
 
-    MarkRenderer.Look look() {
+    ScatterRenderer.SeriesStyle style() {
       return switch (this) {
-        case OK -> new MarkRenderer.Look(Mark.DOT, Style.SKY_BLUE);
-        case REFUSED -> new MarkRenderer.Look(Mark.DASH, Style.GREEN);
-        case CUT_OFF -> new MarkRenderer.Look(Mark.TRIANGLE, Style.QUIET_TEXT);
-        case NEVER_STARTED -> new MarkRenderer.Look(Mark.DASH, Style.QUIET_TEXT);
-        case FAILED -> new MarkRenderer.Look(Mark.CROSS, Style.VERMILION);
-        case TIMED_OUT -> new MarkRenderer.Look(Mark.TRIANGLE, Style.ORANGE);
+        case OK -> new ScatterRenderer.SeriesStyle(MarkerShape.DOT, Style.SKY_BLUE);
+        case REFUSED -> new ScatterRenderer.SeriesStyle(MarkerShape.DASH, Style.GREEN);
+        case CUT_OFF -> new ScatterRenderer.SeriesStyle(MarkerShape.TRIANGLE, Style.MUTED_TEXT);
+        case NEVER_STARTED -> new ScatterRenderer.SeriesStyle(MarkerShape.DASH, Style.MUTED_TEXT);
+        case FAILED -> new ScatterRenderer.SeriesStyle(MarkerShape.CROSS, Style.VERMILION);
+        case TIMED_OUT -> new ScatterRenderer.SeriesStyle(MarkerShape.TRIANGLE, Style.ORANGE);
       };
     }
   }
 
-  private static final List<Ending> UNSUCCESSFUL =
+  private static final List<PlottedOutcome> UNSUCCESSFUL =
       List.of(
-          Ending.NEVER_STARTED, Ending.FAILED, Ending.TIMED_OUT, Ending.REFUSED, Ending.CUT_OFF);
+          PlottedOutcome.NEVER_STARTED,
+          PlottedOutcome.FAILED,
+          PlottedOutcome.TIMED_OUT,
+          PlottedOutcome.REFUSED,
+          PlottedOutcome.CUT_OFF);
 
   /** A quantile of a window. */
-  private record Quantile(String label, ToLongFunction<Latency> value, StepRenderer.Look look) {
-    /** In nanoseconds, but never less than the axis can show. */
+  private record Quantile(
+      String label, ToLongFunction<Latency> value, StepRenderer.SeriesStyle style) {
+    /** Returns the value in nanoseconds, but at least the axis minimum. */
     double of(Latency latency) {
-      return (double) Math.max(LatencyScale.LEAST_NANOS, value.applyAsLong(latency));
+      return (double) Math.max(LatencyScale.MIN_NANOS, value.applyAsLong(latency));
     }
 
     String print(Latency latency) {
@@ -98,14 +103,14 @@ final class LatencyChart {
     }
   }
 
-  /** Where a mark is; both in nanoseconds. */
-  private record Point(Ending ending, long time, double latency) {}
+  /** The position of a marker; time and latency are in nanoseconds. */
+  private record Point(PlottedOutcome ending, long time, double latency) {}
 
   private LatencyChart() {}
 
   static SizedChart of(RunResult result, String scenario, Thresholds limits, NodeNames names) {
     TimeScale scale = TimeScale.of(result);
-    Timeline timeline = Timeline.of(List.of(result), scale);
+    TimeWindows timeline = TimeWindows.of(List.of(result), scale);
     List<Optional<Latency>> perWindow = timeline.latencies(result);
     LatencyScale latencies =
         (result.hasHistory() ? range(result.history()) : rangeOfWindows(perWindow))
@@ -115,37 +120,38 @@ final class LatencyChart {
     XYPlot plot = new XYPlot();
     plot.setRangeAxis(
         Ticks.logarithmic("latency", latencies.from(), latencies.to(), latencies.ticks()));
-    Frame.clear(plot);
+    ChartLayout.clear(plot);
     plot.setDatasetRenderingOrder(DatasetRenderingOrder.FORWARD);
-    plot.setDataset(SUCCESSES, marks(points, scale, List.of(Ending.OK)));
-    plot.setRenderer(SUCCESSES, new MarkRenderer(List.of(Ending.OK.look())));
+    plot.setDataset(SUCCESSES, marks(points, scale, List.of(PlottedOutcome.OK)));
+    plot.setRenderer(SUCCESSES, new ScatterRenderer(List.of(PlottedOutcome.OK.style())));
     plot.setDataset(QUANTILES, quantiles(perWindow, timeline, scale));
-    plot.setRenderer(QUANTILES, new StepRenderer(SHOWN.stream().map(Quantile::look).toList()));
+    plot.setRenderer(QUANTILES, new StepRenderer(SHOWN.stream().map(Quantile::style).toList()));
     plot.setDataset(FAILURES, marks(points, scale, UNSUCCESSFUL));
-    plot.setRenderer(FAILURES, new MarkRenderer(UNSUCCESSFUL.stream().map(Ending::look).toList()));
+    plot.setRenderer(
+        FAILURES, new ScatterRenderer(UNSUCCESSFUL.stream().map(PlottedOutcome::style).toList()));
     LimitLines.add(plot, limits.latency(), nanos -> Math.max(latencies.from(), nanos));
 
     Optional<JudgedFigure> judged =
-        Thresholds.worst(limits.latency(), result).flatMap(Thresholds.Judged::figure);
+        Thresholds.worst(limits.latency(), result).flatMap(Thresholds.CheckedLimit::figure);
     judged.ifPresent(figure ->
-        WorstMark.add(
+        WorstSpanMarker.add(
             plot, figure, scale, nanos -> Math.clamp(nanos, latencies.from(), latencies.to())));
     List<LegendItem> legend = legend(points, result.hasHistory(), timeline.windows());
-    judged.ifPresent(figure -> legend.add(WorstMark.legend()));
-    Backdrop backdrop = new Backdrop(result, scale, List.of(), names);
-    return new Frame(result, scenario, answer(result, limits), backdrop)
+    judged.ifPresent(figure -> legend.add(WorstSpanMarker.legend()));
+    RunAnnotations annotations = new RunAnnotations(result, scale, List.of(), names);
+    return new ChartLayout(result, scenario, finding(result, limits), annotations)
         .chart(
             numbers(result),
-            Timeline.hasOperations(result) ? List.of(plot) : List.of(),
-            Timeline.hasOperations(result) ? legend : List.of());
+            TimeWindows.hasOperations(result) ? List.of(plot) : List.of(),
+            TimeWindows.hasOperations(result) ? legend : List.of());
   }
 
-  /** Time from when the operation was due; 0 is drawn as the least that the axis can show. */
+  /** Returns the latency from the scheduled time, but at least the axis minimum. */
   private static long latency(Operation operation) {
-    return Math.max(LatencyScale.LEAST_NANOS, operation.completed() - operation.intended());
+    return Math.max(LatencyScale.MIN_NANOS, operation.completed() - operation.intended());
   }
 
-  /** The axis for all operations. */
+  /** Returns an axis that covers all operations. */
   static LatencyScale range(List<Operation> history) {
     long least = Long.MAX_VALUE;
     long most = 0;
@@ -162,7 +168,7 @@ final class LatencyChart {
             .flatMap(Optional::stream)
             .flatMapToLong(latency -> LongStream.of(latency.p50(), latency.max()))
             .summaryStatistics();
-    // Room for the crosses above the slowest.
+    // Leaves room for the crosses above the slowest operation.
     return all.getCount() == 0
         ? LatencyScale.empty()
         : LatencyScale.of(all.getMin(), all.getMax() + all.getMax() / 3);
@@ -173,13 +179,13 @@ final class LatencyChart {
         .filter(operation -> operation.intended() <= scale.end())
         .map(operation ->
             new Point(
-                Ending.of(result.readings().ledger().entryOf(operation).type()),
+                PlottedOutcome.of(result.readings().ledger().entryOf(operation).type()),
                 operation.intended(),
                 (double) latency(operation)))
         .toList();
   }
 
-  private static List<Point> windows(RunResult result, Timeline timeline, LatencyScale axis) {
+  private static List<Point> windows(RunResult result, TimeWindows timeline, LatencyScale axis) {
     List<Optional<Latency>> latencies = timeline.latencies(result);
     List<Availability.Counts> counts = timeline.counts(result);
     double nearTop = axis.to() * StrictMath.pow(axis.from() / axis.to(), 0.02);
@@ -190,17 +196,19 @@ final class LatencyChart {
           .get(i)
           .ifPresent(latency ->
               points.add(
-                  new Point(Ending.OK, middle, Math.max(axis.from(), (double) latency.max()))));
+                  new Point(
+                      PlottedOutcome.OK, middle, Math.max(axis.from(), (double) latency.max()))));
       if (counts.get(i).succeeded() < counts.get(i).due()) {
-        points.add(new Point(Ending.FAILED, middle, nearTop));
+        points.add(new Point(PlottedOutcome.FAILED, middle, nearTop));
       }
     }
     return points;
   }
 
-  private static XYDataset marks(List<Point> points, TimeScale scale, List<Ending> endings) {
+  private static XYDataset marks(
+      List<Point> points, TimeScale scale, List<PlottedOutcome> endings) {
     DefaultXYDataset dataset = new DefaultXYDataset();
-    for (Ending ending : endings) {
+    for (PlottedOutcome ending : endings) {
       List<Point> ended = points.stream().filter(point -> point.ending() == ending).toList();
       dataset.addSeries(
           ending.label(),
@@ -213,8 +221,8 @@ final class LatencyChart {
   }
 
   private static XYDataset quantiles(
-      List<Optional<Latency>> latencies, Timeline timeline, TimeScale scale) {
-    Steps steps = new Steps(timeline, scale);
+      List<Optional<Latency>> latencies, TimeWindows timeline, TimeScale scale) {
+    StepSeries steps = new StepSeries(timeline, scale);
     for (Quantile quantile : SHOWN) {
       steps.add(
           quantile.label(), window -> latencies.get(window).map(quantile::of).orElse(Double.NaN));
@@ -222,13 +230,13 @@ final class LatencyChart {
     return steps.dataset();
   }
 
-  private static String answer(RunResult result, Thresholds limits) {
+  private static String finding(RunResult result, Thresholds limits) {
     Optional<Latency> latency = result.latency();
-    if (!result.endedInWarmUp() && !Timeline.hasOperations(result)) {
-      return Frame.withoutOperations(result);
+    if (!result.endedInWarmUp() && !TimeWindows.hasOperations(result)) {
+      return ChartLayout.withoutOperations(result);
     }
-    Optional<Thresholds.Judged> worst = Thresholds.worst(limits.latency(), result);
-    Optional<String> scoped = worst.flatMap(Thresholds.Judged::ofWorstSpan);
+    Optional<Thresholds.CheckedLimit> worst = Thresholds.worst(limits.latency(), result);
+    Optional<String> scoped = worst.flatMap(Thresholds.CheckedLimit::ofWorstSpan);
     if (scoped.isPresent()) {
       return scoped.get();
     }
@@ -236,14 +244,14 @@ final class LatencyChart {
       return numbers(result);
     }
     String p99 = Units.duration(latency.get().p99());
-    // A check counts the unanswered too. Unless the title says so, it contradicts itself.
+    // A check also counts unanswered operations; the title must say so, or it seems wrong.
     if (worst.isPresent()
         && worst.get().verdict() == Verdict.VIOLATION
         && (double) latency.get().p99() < worst.get().line().value()
         && result.traffic().measured().unanswered().count() > 0) {
       return worst.get().inWords() + ", counting unanswered operations; p99 of successes " + p99;
     }
-    // Latency is that of the successes, so it says little without their share.
+    // Latency covers only the successes, so the title also gives the success rate.
     double share = result.availability().share();
     return "p99 latency "
         + p99
@@ -253,7 +261,7 @@ final class LatencyChart {
 
   private static String numbers(RunResult result) {
     if (result.endedInWarmUp()) {
-      return Frame.UNMEASURED;
+      return ChartLayout.UNMEASURED;
     }
     return result
         .latency()
@@ -265,7 +273,7 @@ final class LatencyChart {
                 + Units.duration(latency.max())
                 + Units.DOT
                 + Units.count(result.availability().due(), "operation"))
-        .orElse(Timeline.hasOperations(result) ? "no operation succeeded" : "no operations");
+        .orElse(TimeWindows.hasOperations(result) ? "no operation succeeded" : "no operations");
   }
 
   private static String mean(RunResult result) {
@@ -274,20 +282,21 @@ final class LatencyChart {
         : "";
   }
 
-  /** Of what there is to see. */
+  /** Returns legend items for the markers and lines that are present. */
   private static List<LegendItem> legend(
       List<Point> points, boolean areOperations, Windows windows) {
-    Set<Ending> seen = EnumSet.noneOf(Ending.class);
+    Set<PlottedOutcome> seen = EnumSet.noneOf(PlottedOutcome.class);
     points.forEach(point -> seen.add(point.ending()));
     List<LegendItem> legend = new ArrayList<>();
-    for (Ending ending : seen) {
+    for (PlottedOutcome ending : seen) {
       legend.add(
-          Frame.mark(areOperations ? ending.label() : ending.labelOfWindow(), ending.look()));
+          ChartLayout.mark(
+              areOperations ? ending.label() : ending.labelOfWindow(), ending.style()));
     }
-    if (seen.contains(Ending.OK)) {
+    if (seen.contains(PlottedOutcome.OK)) {
       for (Quantile quantile : SHOWN) {
         String label = quantile.label() + Units.windows(windows);
-        legend.add(Frame.line(label, quantile.look().color(), 2.5));
+        legend.add(ChartLayout.line(label, quantile.style().color(), 2.5));
       }
     }
     return legend;

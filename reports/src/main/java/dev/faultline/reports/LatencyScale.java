@@ -4,41 +4,40 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The latency axis: logarithmic, from a round value below the least latency to one above the
- * greatest, at least a decade.
+ * A logarithmic latency axis with round bounds that covers all values and at least one decade.
  *
  * @param from nanoseconds
  * @param to nanoseconds
  */
 record LatencyScale(double from, double to) {
-  /** Shorter latencies (a client that gives up at once) are drawn here: 0 has no logarithm. */
-  static final long LEAST_NANOS = 1_000;
+  /** Shorter latencies, such as immediate failures, are drawn here: 0 has no logarithm. */
+  static final long MIN_NANOS = 1_000;
 
   private static final LatencyScale EMPTY = new LatencyScale(1e6, 1e9);
 
-  /** The axis for latencies from {@code least} to {@code most} nanoseconds. */
+  /** Returns the axis for latencies from {@code least} to {@code most} nanoseconds. */
   static LatencyScale of(long least, long most) {
-    double from = roundDown(Math.max(LEAST_NANOS, least * 0.9));
-    return new LatencyScale(from, Math.max(10 * from, roundUp(Math.max(LEAST_NANOS, most) * 1.1)));
+    double from = roundDown(Math.max(MIN_NANOS, least * 0.9));
+    return new LatencyScale(from, Math.max(10 * from, roundUp(Math.max(MIN_NANOS, most) * 1.1)));
   }
 
-  /** The axis of a run without operations: 1 ms to 1 s. */
+  /** Returns the axis for a run without operations: 1 ms to 1 s. */
   static LatencyScale empty() {
     return EMPTY;
   }
 
-  /** Widened until these limits are on it. */
+  /** Returns a copy that is wide enough to show the given limits. */
   LatencyScale including(List<Thresholds.Line> limits) {
     double least = from;
     double most = to;
     for (Thresholds.Line limit : limits) {
-      least = Math.min(least, roundDown(Math.max(LEAST_NANOS, limit.value() * 0.9)));
+      least = Math.min(least, roundDown(Math.max(MIN_NANOS, limit.value() * 0.9)));
       most = Math.max(most, roundUp(limit.value() * 1.1));
     }
     return new LatencyScale(least, most);
   }
 
-  /** Labels at powers of ten; on a short axis also at 2 and 5 times these. */
+  /** Labels the powers of ten, and on a short axis also 2 and 5 times each. */
   List<Ticks.Tick> ticks() {
     boolean fine = to <= 100 * from;
     List<Ticks.Tick> ticks = new ArrayList<>();

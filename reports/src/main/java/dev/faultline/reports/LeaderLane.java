@@ -5,11 +5,11 @@ import java.util.List;
 import java.util.function.ToDoubleFunction;
 
 /**
- * Those who led, one after the other in one lane: who and in which term, where there is room.
+ * Lays out successive leaders in one lane, labelled with node and term where there is room.
  *
- * <p>Leaders follow each other without a gap, sometimes many in a moment. So every bar keeps its
- * place, what is hidden behind its neighbour is left out, and labels stand inside: between two bars
- * nobody could tell whose they are. Only beside the last one there is no doubt.
+ * <p>Leaders follow each other without a gap, sometimes many at once. Bars therefore keep their
+ * positions, hidden ones are dropped, and labels go inside, because a label between two bars would
+ * be ambiguous. Only the last bar may have its label beside it.
  */
 final class LeaderLane {
   private final ToDoubleFunction<String> widthOf;
@@ -22,9 +22,9 @@ final class LeaderLane {
   }
 
   /**
-   * Finds a place for each.
+   * Places the bars.
    *
-   * @param spans in order of time; their kind is the node alone, their label tells the term too
+   * @param spans in time order; the kind is the node's name, and the label includes the term
    */
   static List<Lanes.Bar> of(List<Lanes.Span> spans, int lane, ToDoubleFunction<String> widthOf) {
     LeaderLane leaders = new LeaderLane(lane, widthOf);
@@ -42,8 +42,7 @@ final class LeaderLane {
     for (Lanes.Span span : spans) {
       double from = Math.max(taken, span.from());
       if (span.to() > from) {
-        Lanes.Span shown =
-            new Lanes.Span(span.meaning(), span.kind(), span.label(), from, span.to());
+        Lanes.Span shown = new Lanes.Span(span.type(), span.kind(), span.label(), from, span.to());
         visible.add(shown);
         taken = shown.to();
       }

@@ -19,9 +19,9 @@ final class LimitLines {
   private LimitLines() {}
 
   /**
-   * Adds them above the data.
+   * Adds the lines on top of the data.
    *
-   * @param onAxis the value on the plot's axis for that of a limit
+   * @param onAxis converts a limit to a value on the plot's axis
    */
   static void add(XYPlot plot, List<Thresholds.Line> lines, DoubleUnaryOperator onAxis) {
     if (!lines.isEmpty()) {
@@ -44,14 +44,14 @@ final class LimitLines {
     for (double y : heights) {
       pen.draw(new Line2D.Double(area.getX(), y, area.getMaxX(), y), DASHED);
     }
-    // Side by side, so that the labels of close limits do not cover each other.
+    // Labels go side by side, so that those of close limits do not overlap.
     double left = area.getX() + PADDING;
     for (int i = 0; i < heights.length; i++) {
       String label = lines.get(i).label();
       double above = heights[i] - LABEL_HEIGHT - 1;
       double top = above >= area.getY() ? above : heights[i] + 2;
       double width = pen.width(label) + 2 * PADDING;
-      pen.in(Style.translucent(Style.PAPER, 220)).box(left, top, width, LABEL_HEIGHT);
+      pen.in(Style.translucent(Style.BACKGROUND, 220)).box(left, top, width, LABEL_HEIGHT);
       pen.text(label, left + PADDING, top + LABEL_HEIGHT / 2.0);
       left += width + PADDING;
     }

@@ -11,19 +11,19 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 
-/** One plot of lines with their bands over seeds. */
+/** A line plot with a band for the range over seeds. */
 final class LinePanel {
-  /** Room for the axes and the heading, pixels. */
+  /** The margins for the axes and the heading, in pixels. */
   private static final int LEFT = 56;
 
   private static final int ABOVE = 28;
   private static final int BELOW = 52;
   private static final int INSET = 24;
 
-  /** Symbols that would cover each other stand this far apart, so that equal lines are all seen. */
+  /** Overlapping symbols are offset by this much, so that identical lines all stay visible. */
   private static final double STAGGER = 6;
 
-  private static final int LEAST_SYMBOL_GAP = 14;
+  private static final int MIN_SYMBOL_GAP = 14;
   private static final int NUMBER_HEIGHT = 13;
 
   private final Pen pen;
@@ -32,23 +32,23 @@ final class LinePanel {
   private final MeasureScale scale;
   private final boolean isToScale;
 
-  /** A value at the stop with an index. */
+  /** A data point; {@code place} is the index of its stop on the x axis. */
   record Dot(int place, SeedSpread value, boolean isFilled) {}
 
-  record Curve(LineLook look, List<Dot> dots) {
-    /** One measure of each line. */
+  record Curve(LineStyle style, List<Dot> dots) {
+    /** Returns the curve of one measure for each line of the sweep. */
     static List<Curve> of(SweepView view, Function<Measured, SeedSpread> measure) {
       Function<Measured, Dot> dot =
           point -> new Dot(point.place(), measure.apply(point), point.holds());
       return view.lines().stream()
           .map(line ->
-              new Curve(new LineLook(line.number()), line.points().stream().map(dot).toList()))
+              new Curve(new LineStyle(line.number()), line.points().stream().map(dot).toList()))
           .toList();
     }
   }
 
   /**
-   * @param room for the plot with its axes and heading
+   * @param room the area for the plot, including its axes and heading
    */
   LinePanel(Pen pen, Rectangle2D room, Along along, MeasureScale scale) {
     this.pen = pen;
@@ -63,13 +63,13 @@ final class LinePanel {
     this.isToScale = isToScale(along.stops());
   }
 
-  /** Values such as 1, 10, 100, 1000 would crowd at one end; they get equal steps. */
+  /** Values such as 1, 10, 100, 1000 would bunch up at one end, so they are spaced evenly. */
   private static boolean isToScale(List<Stop> stops) {
     double span = stops.getLast().position() - stops.getFirst().position();
     return stops.get(stops.size() / 2).position() - stops.getFirst().position() > span / 6;
   }
 
-  /** The first curve lies on top. */
+  /** Draws the curves, with the first one on top. */
   void draw(String heading, List<Curve> curves, Optional<Ticks.Tick> limit) {
     pen.bold().text(heading, area.getX(), headingY(), area.getWidth());
     drawScale();
@@ -80,11 +80,11 @@ final class LinePanel {
     double gap = (area.getWidth() - 2 * INSET) / (along.stops().size() - 1);
     double stagger = Math.min(STAGGER, Math.min(gap / 2, 2.0 * INSET) / curves.size());
     for (int i = curves.size() - 1; i >= 0; i--) {
-      drawSymbols(curves.get(i), curves, (int) Math.ceil(LEAST_SYMBOL_GAP / gap), stagger);
+      drawSymbols(curves.get(i), curves, (int) Math.ceil(MIN_SYMBOL_GAP / gap), stagger);
     }
   }
 
-  /** Numbers the curves from 1 at their right ends, moved apart where they end together. */
+  /** Numbers the curves from 1 at their right ends, and separates numbers that would overlap. */
   void number(List<Curve> curves) {
     ToDoubleFunction<Curve> end = curve -> y(curve.dots().getLast().value().middle());
     List<Curve> upwards =
@@ -95,12 +95,12 @@ final class LinePanel {
       double highest = area.getY() + (upwards.size() - i) * NUMBER_HEIGHT;
       y = Math.max(highest, Math.min(end.applyAsDouble(curve), y - NUMBER_HEIGHT));
       pen.bold()
-          .in(curve.look().color())
+          .in(curve.style().color())
           .text(Integer.toString(curves.indexOf(curve) + 1), area.getMaxX() + 2, y);
     }
   }
 
-  /** Shades a stop; before anything is drawn. */
+  /** Shades one stop of the x axis. Call it before drawing anything else. */
   void highlight(int place) {
     pen.in(Style.band(0)).box(x(place) - 16, area.getY(), 32, area.getHeight());
   }
@@ -121,7 +121,7 @@ final class LinePanel {
     }
   }
 
-  /** From the right, leaving out labels that have no room. */
+  /** Labels the x axis from right to left, skipping labels that do not fit. */
   private void drawStops() {
     double bottom = area.getMaxY();
     Pen small = pen.in(Style.LABEL_FONT);
@@ -133,12 +133,12 @@ final class LinePanel {
       if (!stop.label().isEmpty() && x(i) + half <= free) {
         pen.in(Style.AXIS).rule(x(i), bottom, x(i), bottom + 4);
         small.centred(stop.label(), x(i), bottom + 13);
-        pen.quiet().centred(stop.remark(), x(i), bottom + 27);
+        pen.muted().centred(stop.remark(), x(i), bottom + 27);
         free = x(i) - half;
       }
     }
     boolean hasRemarks = along.stops().stream().anyMatch(stop -> !stop.remark().isEmpty());
-    pen.quiet()
+    pen.muted()
         .centred(
             along.name() + (isToScale ? "" : " (not to scale)"),
             area.getCenterX(),
@@ -147,7 +147,7 @@ final class LinePanel {
 
   private void drawLimit(Ticks.Tick limit, String heading) {
     pen.dashes(area.getX(), y(limit.value()), area.getMaxX(), y(limit.value()));
-    // Its name stands above the plot, where no line crosses it, unless the heading needs the room.
+    // The label goes above the plot, where no line crosses it, unless the heading is in the way.
     Pen small = pen.in(Style.LABEL_FONT);
     String name = "limit " + limit.label();
     double left = area.getMaxX() - small.width(name);
@@ -166,20 +166,20 @@ final class LinePanel {
   private void drawBand(Curve curve) {
     Path2D band = path(curve.dots(), SeedSpread::high);
     band.append(path(curve.dots().reversed(), SeedSpread::low), true);
-    pen.in(Style.translucent(curve.look().color(), 36)).fill(band);
+    pen.in(Style.translucent(curve.style().color(), 36)).fill(band);
   }
 
   private void drawLine(Curve curve) {
-    pen.in(curve.look().color())
-        .draw(path(curve.dots(), SeedSpread::middle), curve.look().stroke());
+    pen.in(curve.style().color())
+        .draw(path(curve.dots(), SeedSpread::middle), curve.style().stroke());
   }
 
   private void drawSymbols(Curve curve, List<Curve> all, int every, double stagger) {
     for (int i = curve.dots().size() - 1; i >= 0; i -= every) {
       Dot dot = curve.dots().get(i);
-      List<Curve> crowd = all.stream().filter(other -> covers(other, dot)).toList();
-      double aside = stagger * (crowd.indexOf(curve) - (crowd.size() - 1) / 2.0);
-      curve.look().symbol(pen, x(dot.place()) + aside, y(dot.value().middle()), dot.isFilled());
+      List<Curve> overlapping = all.stream().filter(other -> covers(other, dot)).toList();
+      double offset = stagger * (overlapping.indexOf(curve) - (overlapping.size() - 1) / 2.0);
+      curve.style().symbol(pen, x(dot.place()) + offset, y(dot.value().middle()), dot.isFilled());
     }
   }
 

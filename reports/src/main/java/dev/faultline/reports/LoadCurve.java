@@ -9,22 +9,22 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * One measure of a group of servers over time: the requests of all, or what an average one had.
+ * One load measure of a server group over time: the total request rate, or the mean per server.
  *
- * @param values one for each window
- * @param worst the curve of a server that had far more than the average one
+ * @param values one per window
+ * @param worst the curve of a server whose load was far above the mean, if there is one
  */
 public record LoadCurve(
     String name, LoadMeasure measure, List<Double> values, Optional<LoadCurve> worst) {
-  private static final int MOST_GROUPS = 4;
+  private static final int MAX_GROUPS = 4;
 
-  /** A server stands out that has so many times the average. */
-  private static final double FAR_MORE = 1.5;
+  /** A server is an outlier if its load exceeds the mean by this factor. */
+  private static final double OUTLIER_FACTOR = 1.5;
 
-  /** Half a request waiting, or workers busy half of their time: less than that troubles nobody. */
-  private static final double NOTABLE = 0.5;
+  /** A mean queue length or a utilisation below this value is not worth showing. */
+  private static final double MIN_NOTABLE = 0.5;
 
-  /** The curves of all servers as one group; none without workers. */
+  /** Returns the curves of all servers as one group; empty if no server has workers. */
   public static List<LoadCurve> ofAll(RunResult result) {
     List<ServerLoad> servers = result.readings().servers();
     return servers.isEmpty()
@@ -32,12 +32,12 @@ public record LoadCurve(
         : of(ServerLoad.together("servers", servers), servers, result);
   }
 
-  /** Those of all servers, and then those of the first few groups that are a part of them. */
+  /** Returns the curves of all servers, followed by those of the first few subgroups. */
   public static List<LoadCurve> ofGroups(RunResult result) {
     return Stream.concat(
             ofAll(result).stream(),
             result.readings().parts().stream()
-                .limit(MOST_GROUPS)
+                .limit(MAX_GROUPS)
                 .flatMap(group -> of(group, List.of(), result).stream()))
         .toList();
   }
@@ -62,24 +62,25 @@ public record LoadCurve(
             .map(server -> of(server, measure, result))
             .max(Comparator.comparingDouble(LoadCurve::sum))
             .filter(server ->
-                server.sum() > FAR_MORE * sum() && server.sum() >= NOTABLE * values.size()));
+                server.sum() > OUTLIER_FACTOR * sum()
+                    && server.sum() >= MIN_NOTABLE * values.size()));
   }
 
   private double sum() {
     return values.stream().reduce(0.0, Double::sum);
   }
 
-  /** The greatest value, of the worst server too. */
+  /** Returns the maximum value, including the curve of the worst server. */
   double greatest() {
     return values.stream().reduce(worst.map(LoadCurve::greatest).orElse(0.0), Math::max);
   }
 
-  /** Is there nothing to see: a queue in which hardly anything ever waited? */
+  /** Returns whether this is a queue that was almost always empty. */
   public boolean isBlank() {
-    return measure == LoadMeasure.QUEUE && greatest() <= NOTABLE;
+    return measure == LoadMeasure.QUEUE && greatest() <= MIN_NOTABLE;
   }
 
-  /** Whose it is. */
+  /** Describes which servers the curve covers, for a caption. */
   public String whose() {
     return measure == LoadMeasure.REQUESTS ? name + " together" : "mean of " + name + " while up";
   }

@@ -6,13 +6,13 @@ import java.util.List;
 import java.util.function.IntToLongFunction;
 import java.util.stream.IntStream;
 
-/** What is shown of the load of servers over time. */
+/** A measure of server load that charts show over time. */
 public enum LoadMeasure {
-  /** How many requests waited for a worker, on average. */
+  /** The mean number of requests that waited for a worker. */
   QUEUE("queue length"),
-  /** The share of their time in which workers had a job. */
+  /** The fraction of time in which workers were busy. */
   UTILISATION("utilisation"),
-  /** How many arrived in a second. */
+  /** The number of requests that arrived per second. */
   REQUESTS("requests/s");
 
   private static final double NANOS_PER_SECOND = 1e9;
@@ -23,12 +23,12 @@ public enum LoadMeasure {
     this.label = label;
   }
 
-  /** What people call it. */
+  /** Returns the display name. */
   public String label() {
     return label;
   }
 
-  /** Its value in each window of a run, for one of its servers or groups. */
+  /** Returns the value in each window of a run, for one server or group. */
   public double[] overTime(ServerLoad load, RunResult result) {
     long window = result.readings().period().window();
     List<ServerLoad.Slice> slices = load.overTime();
@@ -43,7 +43,7 @@ public enum LoadMeasure {
     };
   }
 
-  /** A last window that was cut short would show mere chance: the one before it counts too. */
+  /** Returns a rate per second. A short last window is noisy, so it includes the previous one. */
   static double rate(IntToLongFunction count, int place, long window, long until) {
     long nanos = Math.clamp(until - place * window, 1, window);
     long arrived = count.applyAsLong(place);
@@ -52,7 +52,7 @@ public enum LoadMeasure {
         : arrived * NANOS_PER_SECOND / nanos;
   }
 
-  /** A value as people read it. */
+  /** Formats a value for display. */
   public String print(double value) {
     return this == UTILISATION ? Math.round(100 * value) + " %" : Units.significant(value);
   }

@@ -13,17 +13,17 @@ import java.util.stream.Stream;
 /**
  * An axis for a measure of a sweep.
  *
- * @param place where a value lies, from 0 at the beginning of the axis to 1 at its end
- * @param hasFailures does the end stand for operations that never succeeded?
+ * @param place maps a value to its position, from 0 at the start of the axis to 1 at its end
+ * @param hasFailures whether the end of the axis stands for operations that never succeeded
  */
 record MeasureScale(DoubleUnaryOperator place, List<Ticks.Tick> ticks, boolean hasFailures) {
-  /** Where finite values end on an axis that has failures. */
+  /** The position at which finite values end, on an axis that shows failures. */
   static final double FINITE = 0.92;
 
-  private static final int MOST_STEPS = 5;
+  private static final int MAX_STEPS = 5;
   private static final double MARGIN = 1.2;
 
-  /** Logarithmic, for nanoseconds of which some may be infinite. */
+  /** Returns a logarithmic axis for nanoseconds, some of which may be infinite. */
   static MeasureScale latency(Stream<SeedSpread> spreads, Collection<Double> limits) {
     List<Double> values =
         Stream.concat(
@@ -49,12 +49,12 @@ record MeasureScale(DoubleUnaryOperator place, List<Ticks.Tick> ticks, boolean h
         fails);
   }
 
-  /** Close around the values, so that lines lie apart; a factor of four has two ticks or more. */
+  /** Fits the range tightly to separate the lines, but spans a factor of 4 for two ticks. */
   private static LatencyScale range(List<Double> values) {
     DoubleSummaryStatistics finite =
         values.stream()
             .filter(Double::isFinite)
-            .mapToDouble(nanos -> Math.max(LatencyScale.LEAST_NANOS, nanos))
+            .mapToDouble(nanos -> Math.max(LatencyScale.MIN_NANOS, nanos))
             .summaryStatistics();
     double from = finite.getMin() / MARGIN;
     return finite.getCount() == 0
@@ -62,28 +62,28 @@ record MeasureScale(DoubleUnaryOperator place, List<Ticks.Tick> ticks, boolean h
         : new LatencyScale(from, Math.max(4 * from, finite.getMax() * MARGIN));
   }
 
-  /** Linear from 0, for nanoseconds. */
+  /** Returns a linear axis from 0, for nanoseconds. */
   static MeasureScale duration(double greatest) {
     return linear(0, greatest > 0 ? greatest : 1e9, MeasureScale::time);
   }
 
-  /** Linear from 0, for so many a second. */
+  /** Returns a linear axis from 0, for rates per second. */
   static MeasureScale rate(double greatest) {
     return linear(0, Math.max(1, greatest), value -> Units.plain(value) + "/s");
   }
 
   /**
-   * For shares: in nines where a linear scale would hide what matters.
+   * Returns an axis for availability, in nines if a linear axis would hide the differences.
    *
-   * @param from where a linear scale begins at the latest
+   * @param from the highest value at which a linear axis may start
    */
   static MeasureScale availability(List<SeedSpread> shares, Optional<Double> limit, double from) {
     double least = shares.stream().mapToDouble(SeedSpread::low).min().orElse(0);
-    if (!Nines.suits(least, limit.stream().toList())) {
+    if (!NinesScale.isPreferable(least, limit.stream().toList())) {
       return share(Math.min(from, Math.min(least, limit.orElse(1.0))));
     }
-    Nines nines =
-        Nines.around(
+    NinesScale nines =
+        NinesScale.around(
             Stream.concat(
                     shares.stream().flatMap(it -> Stream.of(it.low(), it.middle(), it.high())),
                     limit.stream())
@@ -91,13 +91,13 @@ record MeasureScale(DoubleUnaryOperator place, List<Ticks.Tick> ticks, boolean h
     return new MeasureScale(nines::at, nines.ticks(), false);
   }
 
-  /** Linear up to 100 %. */
+  /** Returns a linear axis that ends at 100 %. */
   static MeasureScale share(double least) {
     return linear(least < 1 ? Math.min(least, 0.999) : 0, 1, Units::percent);
   }
 
   private static MeasureScale linear(double least, double greatest, DoubleFunction<String> label) {
-    double step = Ticks.step(greatest - least, MOST_STEPS);
+    double step = Ticks.step(greatest - least, MAX_STEPS);
     long first = (long) Math.floor(least / step + 1e-9);
     long last = (long) Math.ceil(greatest / step - 1e-9);
     return new MeasureScale(
@@ -108,7 +108,7 @@ record MeasureScale(DoubleUnaryOperator place, List<Ticks.Tick> ticks, boolean h
         false);
   }
 
-  /** Nanoseconds in words; infinitely many are those of an operation that failed. */
+  /** Formats nanoseconds; infinity stands for a failed operation. */
   static String time(double nanos) {
     if (Double.isInfinite(nanos)) {
       return "failed";

@@ -13,24 +13,24 @@ import java.util.function.IntToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** How business transactions ended over time, by the window in which they were due. */
+/** Counts the outcomes of business transactions, by the window in which they were scheduled. */
 public final class OutcomeCurves {
   private OutcomeCurves() {}
 
   /**
-   * One way to end.
+   * The counts of one outcome.
    *
-   * @param key that of a {@link BusinessOutcome}, or {@code unanswered}
-   * @param counts one for each window of the availability
+   * @param key the key of a {@link BusinessOutcome}, or {@code unanswered}
+   * @param counts one per availability window
    */
   public record Curve(String key, String label, List<Long> counts) {
-    /** In the whole run. */
+    /** Returns the count for the whole run. */
     public long total() {
       return counts.stream().mapToLong(Long::longValue).sum();
     }
   }
 
-  /** Those that occurred; none for a service without business outcomes. */
+  /** Returns the outcomes that occurred; empty for a service without business outcomes. */
   public static List<Curve> of(Traffic traffic) {
     List<Map<BusinessOutcome, Long>> windows = traffic.businessPerWindow();
     if (windows.stream().allMatch(Map::isEmpty)) {
@@ -45,7 +45,7 @@ public final class OutcomeCurves {
               outcome.label(),
               each(windows.size(), i -> windows.get(i).getOrDefault(outcome, 0L))));
     }
-    // Without these, a time in which customers got no answer would look like one without orders.
+    // Without this curve, a period without responses would look like one without orders.
     curves.add(
         new Curve(
             "unanswered",
@@ -60,7 +60,7 @@ public final class OutcomeCurves {
     return curves.stream().filter(curve -> curve.total() > 0).toList();
   }
 
-  /** Named by their classes, as in the summary: {@code timed out or never started}. */
+  /** Names the operation classes as the summary does: {@code timed out or never started}. */
   private static String withoutOutcome(ClassCounts counts) {
     String classes =
         Arrays.stream(OperationClass.values())
@@ -72,7 +72,7 @@ public final class OutcomeCurves {
     if (classes.isEmpty()) {
       return "no outcome";
     }
-    // Compensated orders are timed out too, and those set aside are failed.
+    // Compensated orders also count as timed out, and those set aside as failed.
     boolean isAmbiguous =
         counts.of(BusinessOutcome.COMPENSATED) + counts.of(BusinessOutcome.SET_ASIDE) > 0;
     return isAmbiguous ? classes + " without an outcome" : classes;

@@ -10,7 +10,7 @@ import org.jfree.chart.axis.ValueAxis;
 import org.jfree.chart.plot.PlotRenderingInfo;
 import org.jfree.chart.plot.XYPlot;
 
-/** Lets code of our own draw into the area of a plot. */
+/** A JFreeChart annotation that lets a callback draw into the plot area. */
 final class Overlay extends AbstractXYAnnotation {
   private static final long serialVersionUID = 1;
 
@@ -20,17 +20,17 @@ final class Overlay extends AbstractXYAnnotation {
     this.drawing = drawing;
   }
 
-  /** A plot of so many rows that holds nothing but a drawing, with names beside it. */
+  /** Returns a plot with named rows that contains only a custom drawing. */
   static XYPlot plot(
       int rows, List<Ticks.Tick> names, BiConsumer<Graphics2D, Rectangle2D> drawing) {
     NumberAxis axis = Ticks.linear("", 0, rows, names);
     axis.setTickLabelFont(Style.LANE_FONT);
-    axis.setTickLabelPaint(Style.QUIET_TEXT);
+    axis.setTickLabelPaint(Style.MUTED_TEXT);
     axis.setTickMarksVisible(false);
     axis.setMinorTickMarksVisible(false);
     axis.setAxisLineVisible(false);
     XYPlot plot = new XYPlot(null, null, axis, null);
-    Frame.clear(plot);
+    ChartLayout.clear(plot);
     plot.setRangeGridlinesVisible(false);
     plot.addAnnotation(new Overlay(drawing), false);
     return plot;

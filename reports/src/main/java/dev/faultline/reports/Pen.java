@@ -8,7 +8,7 @@ import java.awt.Shape;
 import java.awt.geom.Line2D;
 import java.awt.geom.Rectangle2D;
 
-/** Draws text, lines and shapes at places in pixels. Text is centred on its height. */
+/** Draws text, lines and shapes at pixel positions. Text is centred vertically. */
 record Pen(Graphics2D g2, Font font, Color color) {
   private static final BasicStroke DASHED =
       new BasicStroke(1, BasicStroke.CAP_BUTT, BasicStroke.JOIN_ROUND, 1, new float[] {5, 4}, 0);
@@ -21,8 +21,8 @@ record Pen(Graphics2D g2, Font font, Color color) {
     return new Pen(g2, other, color);
   }
 
-  Pen quiet() {
-    return new Pen(g2, Style.LABEL_FONT, Style.QUIET_TEXT);
+  Pen muted() {
+    return new Pen(g2, Style.LABEL_FONT, Style.MUTED_TEXT);
   }
 
   Pen bold() {
@@ -42,7 +42,7 @@ record Pen(Graphics2D g2, Font font, Color color) {
     }
   }
 
-  /** Cut where it is wider than its room; in the middle, for long names often differ at the end. */
+  /** Draws text, elided in the middle if too wide, because long names often differ at the end. */
   void text(String text, double left, double y, double room) {
     int[] letters = text.codePoints().toArray();
     String shown = text;

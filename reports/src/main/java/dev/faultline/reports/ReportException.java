@@ -1,8 +1,8 @@
 package dev.faultline.reports;
 
 /**
- * A report could not be made. The message is one sentence for the user; a run's verdict stands
- * whatever becomes of its reports.
+ * Thrown when a report cannot be produced. The message is one sentence for the user. It never
+ * affects the run's verdict.
  */
 public final class ReportException extends RuntimeException {
   private static final long serialVersionUID = 1;

@@ -9,36 +9,37 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jfree.chart.plot.XYPlot;
 
-/** What servers had to do: lanes for their groups, and a heat map for each measure. */
+/** Charts server load: lanes for the server groups, and a heat map per measure. */
 final class ServersChart {
-  private static final int MOST_ROWS = 100;
+  private static final int MAX_ROWS = 100;
 
-  /** The most that a row and a map take, pixels. */
+  /** The maximum heights of a row and of a map, in pixels. */
   private static final int ROW_HEIGHT = 22;
 
   private static final int MAP_HEIGHT = 200;
 
   private final RunResult result;
-  private final Frame frame;
-  private final List<Frame.Panel> panels = new ArrayList<>();
+  private final ChartLayout frame;
+  private final List<ChartLayout.Panel> panels = new ArrayList<>();
 
-  /** Of a run that has servers with workers. */
+  /** Requires a run whose servers have workers. */
   ServersChart(RunResult result, String scenario, NodeNames names) {
     TimeScale scale = TimeScale.until(result.measured());
     this.result = result;
     this.frame =
-        new Frame(result, scenario, answer(result), Backdrop.ofGroups(result, scale, names));
-    List<HeatGrid> grids = HeatGrid.worthShowing(result, MOST_ROWS);
+        new ChartLayout(
+            result, scenario, finding(result), RunAnnotations.ofGroups(result, scale, names));
+    List<HeatGrid> grids = HeatGrid.worthShowing(result, MAX_ROWS);
     int leastMap =
-        (frame.leastHeight() - frame.heightOfStack(List.of())) / grids.size() - HeatMap.KEY_HEIGHT;
+        (frame.minHeight() - frame.heightOfStack(List.of())) / grids.size() - HeatMap.KEY_HEIGHT;
     for (HeatGrid grid : grids) {
       HeatMap map = new HeatMap(grid, HeatScale.of(List.of(grid)));
       int rows = grid.rows().size();
       int height =
           rows * Math.max(Math.ceilDiv(leastMap, rows), Math.min(ROW_HEIGHT, MAP_HEIGHT / rows));
       XYPlot heading = Overlay.plot(1, List.of(), (g2, area) -> drawHeading(map, g2, area));
-      panels.add(new Frame.Panel(heading, HeatMap.KEY_HEIGHT + 2));
-      panels.add(new Frame.Panel(map.plot(height, scale.end()), height));
+      panels.add(new ChartLayout.Panel(heading, HeatMap.KEY_HEIGHT + 2));
+      panels.add(new ChartLayout.Panel(map.plot(height, scale.end()), height));
     }
   }
 
@@ -46,9 +47,9 @@ final class ServersChart {
     return frame.stack(numbers(), panels);
   }
 
-  private static String answer(RunResult result) {
+  private static String finding(RunResult result) {
     if (result.endedInWarmUp()) {
-      return Frame.UNMEASURED;
+      return ChartLayout.UNMEASURED;
     }
     ServerLoad all = ServerLoad.together("", result.readings().servers());
     return "servers are "
@@ -68,7 +69,7 @@ final class ServersChart {
 
   private String numbers() {
     if (result.endedInWarmUp()) {
-      return Frame.UNMEASURED;
+      return ChartLayout.UNMEASURED;
     }
     List<ServerLoad> servers = result.readings().servers();
     ServerLoad all = ServerLoad.together("", servers);

@@ -3,7 +3,7 @@ package dev.faultline.reports;
 import org.jfree.chart.JFreeChart;
 import org.jfree.chart.plot.CombinedDomainXYPlot;
 
-/** A chart that knows how high its picture has to be. */
+/** A chart together with the image height that it needs. */
 final class SizedChart extends JFreeChart {
   private static final long serialVersionUID = 1;
 
@@ -16,12 +16,12 @@ final class SizedChart extends JFreeChart {
     this.isEmpty = plot.getSubplots().isEmpty();
   }
 
-  /** In pixels. */
+  /** Returns the height in pixels. */
   int height() {
     return height;
   }
 
-  /** Has it neither plots nor lanes? */
+  /** Returns whether the chart has neither plots nor lanes. */
   boolean isEmpty() {
     return isEmpty;
   }

@@ -16,28 +16,28 @@ import org.jfree.chart.ui.RectangleEdge;
 import org.jfree.data.xy.XYDataset;
 
 /**
- * Draws values per window: a level for each window, joined to the next, broken where a window has
- * no value ({@code NaN}). Each series is one path.
+ * Draws a step line with one value per window, and a gap where the value is {@code NaN}. Each
+ * series is one path.
  */
 final class StepRenderer extends AbstractXYItemRenderer {
   private static final long serialVersionUID = 1;
-  private static final Color HALO = Style.translucent(Style.PAPER, 190);
+  private static final Color HALO = Style.translucent(Style.BACKGROUND, 190);
 
   /**
-   * How one series looks.
+   * The style of one series.
    *
-   * @param width of the line, pixels
-   * @param filled is the area below it tinted?
+   * @param width the line width, in pixels
+   * @param filled whether the area below the line is tinted
    */
-  record Look(Color color, float width, boolean filled) {}
+  record SeriesStyle(Color color, float width, boolean filled) {}
 
-  private final transient List<Look> looks;
+  private final transient List<SeriesStyle> styles;
 
-  StepRenderer(List<Look> looks) {
-    this.looks = looks;
+  StepRenderer(List<SeriesStyle> styles) {
+    this.styles = styles;
   }
 
-  /** First what is below the lines: no halo hides another line. */
+  /** The first pass draws fills and halos, so that they cover no other line. */
   @Override
   public int getPassCount() {
     return 2;
@@ -71,7 +71,7 @@ final class StepRenderer extends AbstractXYItemRenderer {
     }
     double y = dataset.getYValue(series, item);
     if (Double.isNaN(y)) {
-      steps.lift(area.getMaxY());
+      steps.endSegment(area.getMaxY());
     } else {
       steps.to(
           time.valueToJava2D(dataset.getXValue(series, item), area, RectangleEdge.BOTTOM),
@@ -79,11 +79,11 @@ final class StepRenderer extends AbstractXYItemRenderer {
           area.getMaxY());
     }
     if (item == dataset.getItemCount(series) - 1) {
-      steps.lift(area.getMaxY());
+      steps.endSegment(area.getMaxY());
       if (pass == 0) {
-        steps.prepare(g2, looks.get(series));
+        steps.prepare(g2, styles.get(series));
       } else {
-        steps.draw(g2, looks.get(series));
+        steps.draw(g2, styles.get(series));
       }
     }
   }
@@ -91,7 +91,7 @@ final class StepRenderer extends AbstractXYItemRenderer {
   private static final class State extends XYItemRendererState {
     private Path2D line = new Path2D.Float();
     private Path2D below = new Path2D.Float();
-    private boolean down;
+    private boolean inSegment;
     private double lastX;
 
     State(PlotRenderingInfo info) {
@@ -101,43 +101,43 @@ final class StepRenderer extends AbstractXYItemRenderer {
     void begin() {
       line = new Path2D.Float();
       below = new Path2D.Float();
-      down = false;
+      inSegment = false;
     }
 
     void to(double x, double y, double bottom) {
-      if (down) {
+      if (inSegment) {
         line.lineTo(x, y);
       } else {
         line.moveTo(x, y);
         below.moveTo(x, bottom);
-        down = true;
+        inSegment = true;
       }
       below.lineTo(x, y);
       lastX = x;
     }
 
-    void lift(double bottom) {
-      if (down) {
+    void endSegment(double bottom) {
+      if (inSegment) {
         below.lineTo(lastX, bottom);
         below.closePath();
-        down = false;
+        inSegment = false;
       }
     }
 
-    void prepare(Graphics2D g2, Look look) {
-      if (look.filled()) {
-        g2.setPaint(Style.translucent(look.color(), 48));
+    void prepare(Graphics2D g2, SeriesStyle style) {
+      if (style.filled()) {
+        g2.setPaint(Style.translucent(style.color(), 48));
         g2.fill(below);
       } else {
         g2.setPaint(HALO);
-        g2.setStroke(stroke(look.width() + 2.4f));
+        g2.setStroke(stroke(style.width() + 2.4f));
         g2.draw(line);
       }
     }
 
-    void draw(Graphics2D g2, Look look) {
-      g2.setPaint(look.color());
-      g2.setStroke(stroke(look.width()));
+    void draw(Graphics2D g2, SeriesStyle style) {
+      g2.setPaint(style.color());
+      g2.setStroke(stroke(style.width()));
       g2.draw(line);
     }
 

@@ -11,15 +11,15 @@ import java.awt.Font;
  * kind of colour blindness can tell apart. What surrounds the data is grey.
  */
 final class Style {
-  /** Size of a chart, pixels. */
+  /** The default size of a chart, in pixels. */
   static final int WIDTH = 1200;
 
   static final int HEIGHT = 600;
 
-  /** From the left edge of a chart to its plots: room for axes. */
+  /** The left margin, which holds the axes. */
   static final int LEFT = 92;
 
-  /** From the plots to the right edge. */
+  /** The right margin. */
   static final int RIGHT = 28;
 
   static final int PLOT_WIDTH = WIDTH - LEFT - RIGHT;
@@ -32,17 +32,17 @@ final class Style {
   static final Color PURPLE = new Color(0xCC79A7);
   static final Color BLACK = new Color(0x1A1A1A);
 
-  static final Color PAPER = Color.WHITE;
+  static final Color BACKGROUND = Color.WHITE;
   static final Color TEXT = new Color(0x333333);
-  static final Color QUIET_TEXT = new Color(0x666666);
+  static final Color MUTED_TEXT = new Color(0x666666);
   static final Color AXIS = new Color(0x999999);
   static final Color GRID = new Color(0xE4E4E4);
   static final Color FAULT_BAR = new Color(0xCFCFCF);
   static final Color RECOVERY_BAR = new Color(0xB5E0D3);
   static final Color RECOVERY_BAND = translucent(GREEN, 22);
   static final Color LEADER_BAR = new Color(0xC3DDEF);
-  static final Color LEVEL_AREA = new Color(0xE6BFD6);
-  static final Color LEVEL_LINE = new Color(0x8E3768);
+  static final Color GAUGE_AREA = new Color(0xE6BFD6);
+  static final Color GAUGE_LINE = new Color(0x8E3768);
   static final Color WARM_UP_BAR = new Color(0xF5E6AE);
   static final Color WARM_UP_BAND = translucent(WARM_UP_BAR, 80);
   static final Color OUTAGE_BAR = new Color(0xEDB68F);
@@ -62,7 +62,7 @@ final class Style {
 
   private Style() {}
 
-  /** The background of a stretch of time with so many faults at once. */
+  /** Returns the background colour for this many concurrent faults. */
   static Color band(int depth) {
     return translucent(BLACK, 6 + 11 * depth);
   }

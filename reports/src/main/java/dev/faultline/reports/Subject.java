@@ -3,8 +3,8 @@ package dev.faultline.reports;
 import dev.faultline.simulation.RunResult;
 
 /**
- * One of several runs that are compared.
+ * One of several runs in a comparison.
  *
- * @param name what the legend calls it
+ * @param name its name in the legend
  */
 public record Subject(String name, RunResult result) {}

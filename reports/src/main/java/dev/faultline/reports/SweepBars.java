@@ -5,26 +5,24 @@ import dev.faultline.reports.SweepView.Measured;
 import java.util.function.Predicate;
 import java.util.stream.DoubleStream;
 
-/** The charts of a sweep that have a row and a bar for each compared point. */
+/** The bar charts of a sweep, with one row per compared point. */
 record SweepBars(SweepView view) {
   private static final int NAMES = 300;
   private static final int NUMBER = 72;
   private static final int GAP = 24;
 
-  /**
-   * A bar so many times as long as the shortest is cut, or it would leave nothing of the others.
-   */
+  /** Bars longer than this multiple of the shortest are clipped, to keep the others readable. */
   private static final int OUTLIER = 25;
 
-  /** The scale goes on after the limit, so that a bar that is cut is seen to cross it. */
+  /** The scale extends past the limit, so that a clipped bar visibly crosses it. */
   private static final double PAST_LIMIT = 1.2;
 
-  /** By p99, with the other measures beside it. */
-  SweepSheet ranking() {
-    return new SweepSheet(
+  /** Ranks the points by p99, with the other measures beside it. */
+  SweepLayout ranking() {
+    return new SweepLayout(
         view,
         SweepHeadline.of(view),
-        SweepSheet.aboutRanking(view, SweepMeasure.latency(view), "whiskers"),
+        SweepLayout.rankingFootnote(view, SweepMeasure.latency(view), "whiskers"),
         EntryTable.bottom(view.compared()) + 36,
         this::drawRanking);
   }
@@ -32,10 +30,10 @@ record SweepBars(SweepView view) {
   private void drawRanking(Pen pen) {
     EntryTable table = new EntryTable(pen, view.compared());
     double left = drawNames(table);
-    double checks = SweepSheet.RIGHT - Math.max(NUMBER, table.width(Entry::checks, 210));
+    double checks = SweepLayout.RIGHT - Math.max(NUMBER, table.width(Entry::checks, 210));
     double right = checks - GAP - 5 * NUMBER;
     SweepMeasure latency = SweepMeasure.latency(view);
-    MeasureScale scale = MeasureScale.duration(reach(latency));
+    MeasureScale scale = MeasureScale.duration(axisMaximum(latency));
     table.bars(latency.heading(), left, right - left, scale, latency::at, Measured::holds);
     latency
         .limit()
@@ -60,7 +58,7 @@ record SweepBars(SweepView view) {
     table.checks("checks", checks);
   }
 
-  private double reach(SweepMeasure latency) {
+  private double axisMaximum(SweepMeasure latency) {
     double[] values =
         view.compared().stream()
             .map(entry -> latency.at(entry.point()))
@@ -88,17 +86,17 @@ record SweepBars(SweepView view) {
     return Double.isFinite(ratio) && ratio > 0 ? Units.significant(ratio) + " ×" : "";
   }
 
-  /** The share that succeeded, beside the time in which nothing did. */
-  SweepSheet availability() {
+  /** Shows the success rate beside the total outage time. */
+  SweepLayout availability() {
     SweepMeasure share = SweepMeasure.availability(view);
-    return new SweepSheet(
+    return new SweepLayout(
         view,
         share.title()
             + view.where()
             + ": "
             + SweepView.range(
                 view.compared().stream().map(Entry::point), share::at, Units::percent),
-        SweepSheet.aboutSeeds(view, share.isScoped() ? "Worst" : "Mean", "whiskers")
+        SweepLayout.seedsFootnote(view, share.isScoped() ? "Worst" : "Mean", "whiskers")
             + (share.limit().isPresent()
                 ? " Orange: a seed is below the limit."
                 : " Orange: some operations failed.")
@@ -111,7 +109,7 @@ record SweepBars(SweepView view) {
     EntryTable table = new EntryTable(pen, view.compared());
     double left = drawNames(table);
     double longest = longestOutage();
-    double room = SweepSheet.RIGHT - left;
+    double room = SweepLayout.RIGHT - left;
     double width = (longest == 0 ? room : room / 2 - GAP) - NUMBER;
     SweepMeasure share = SweepMeasure.availability(view);
     Predicate<Measured> isAvailable = point -> share.at(point).low() >= share.limit().orElse(1.0);
@@ -123,8 +121,8 @@ record SweepBars(SweepView view) {
     table.bars(share.heading(), left, width, scale, share::at, isAvailable);
     share
         .limit()
-        .ifPresent(
-            limit -> table.mark("limit " + Nines.label(limit), left + width * scale.at(limit)));
+        .ifPresent(limit ->
+            table.mark("limit " + NinesScale.label(limit), left + width * scale.at(limit)));
     table.numbers(
         "available", left + width + NUMBER, pen, point -> Units.percent(share.at(point).middle()));
     if (longest == 0) {
@@ -132,13 +130,13 @@ record SweepBars(SweepView view) {
     }
     table.bars(
         SweepLines.OUTAGES,
-        SweepSheet.RIGHT - NUMBER - width,
+        SweepLayout.RIGHT - NUMBER - width,
         width,
         MeasureScale.duration(longest),
         Measured::outage,
         isAvailable);
     table.numbers(
-        "outages", SweepSheet.RIGHT, pen, point -> MeasureScale.time(point.outage().middle()));
+        "outages", SweepLayout.RIGHT, pen, point -> MeasureScale.time(point.outage().middle()));
   }
 
   private double longestOutage() {
@@ -148,10 +146,10 @@ record SweepBars(SweepView view) {
         .orElse(0);
   }
 
-  /** Tells where the next column begins. */
+  /** Draws the name column and returns the x coordinate of the next column. */
   private static double drawNames(EntryTable table) {
-    table.rules(SweepSheet.LEFT);
-    table.names(SweepSheet.LEFT, NAMES);
-    return SweepSheet.LEFT + table.width(Entry::name, NAMES) + GAP;
+    table.rules(SweepLayout.LEFT);
+    table.names(SweepLayout.LEFT, NAMES);
+    return SweepLayout.LEFT + table.width(Entry::name, NAMES) + GAP;
   }
 }

@@ -6,30 +6,30 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Draws the charts of a sweep. Needs no screen. */
+/** Draws the charts of a sweep. Works without a display. */
 public final class SweepCharts {
-  /** So many lines can be told apart, and fit beside their chart. */
+  /** The most lines that stay distinguishable and whose legend fits beside the chart. */
   public static final int MOST_LINES = 12;
 
-  /** Of all charts that a sweep may have; the first has its answer. */
+  /** The names of all charts that a sweep may have; the first shows the main result. */
   public static final List<String> NAMES =
       List.of("sweep", "latency", "distribution", "availability", "goodput", "servers");
 
   private SweepCharts() {}
 
   /**
-   * Writes each chart that there is something to show in, as PNG and SVG.
+   * Writes each chart that has data, as PNG and SVG.
    *
-   * @return their names
-   * @throws ReportException when they cannot be drawn or written
+   * @return the names of the written charts
+   * @throws ReportException if they cannot be drawn or written
    */
   public static List<String> write(SweepView view, Path directory) {
-    Map<String, SweepSheet> sheets = new LinkedHashMap<>();
+    Map<String, SweepLayout> sheets = new LinkedHashMap<>();
     Charts.write(
         files -> {
-          // Laying out measures text, which has to wait until fonts are known to be there.
+          // Layout measures text, so it must run after the check for fonts.
           sheets.putAll(sheets(view));
-          for (Map.Entry<String, SweepSheet> sheet : sheets.entrySet()) {
+          for (Map.Entry<String, SweepLayout> sheet : sheets.entrySet()) {
             Charts.draw(
                 sheet.getKey(),
                 sheet.getValue().chart(),
@@ -42,8 +42,8 @@ public final class SweepCharts {
     return NAMES.stream().filter(sheets::containsKey).toList();
   }
 
-  private static Map<String, SweepSheet> sheets(SweepView view) {
-    Map<String, SweepSheet> sheets = new LinkedHashMap<>();
+  private static Map<String, SweepLayout> sheets(SweepView view) {
+    Map<String, SweepLayout> sheets = new LinkedHashMap<>();
     if (view.compared().isEmpty()) {
       return sheets;
     }
@@ -51,7 +51,7 @@ public final class SweepCharts {
     Optional<SweepLines> lines = view.along().map(along -> new SweepLines(view, along));
     sheets.put("sweep", lines.map(SweepLines::overview).orElseGet(bars::ranking));
     lines.ifPresent(each -> sheets.put("latency", each.latency()));
-    sheets.put("distribution", new SweepTails(view).sheet());
+    sheets.put("distribution", new SweepDistribution(view).sheet());
     sheets.put(
         "availability",
         lines

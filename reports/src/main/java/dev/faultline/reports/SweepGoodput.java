@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  * scale.
  */
 final class SweepGoodput {
-  private static final int TOP = SweepSheet.TOP + 16;
+  private static final int TOP = SweepLayout.TOP + 16;
   private static final int HEIGHT = 180;
   private static final int LABELS = 56;
   private static final int ABOVE = 32;
@@ -25,7 +25,7 @@ final class SweepGoodput {
   private final MeasureScale scale;
   private final int columns;
 
-  /** Of a view in which a point has a flow. */
+  /** Requires a view in which at least one point has a {@link Flow}. */
   SweepGoodput(SweepView view) {
     this.view = view;
     this.entries =
@@ -41,8 +41,8 @@ final class SweepGoodput {
     return entries.stream().flatMap(entry -> entry.flow().stream());
   }
 
-  SweepSheet sheet() {
-    return new SweepSheet(
+  SweepLayout sheet() {
+    return new SweepLayout(
         view,
         "Goodput over time"
             + view.where()
@@ -58,23 +58,23 @@ final class SweepGoodput {
 
   private void draw(Pen pen) {
     drawKey(pen);
-    int width = SweepSheet.WIDTH / columns;
+    int width = SweepLayout.WIDTH / columns;
     for (int i = 0; i < entries.size(); i++) {
       int top = TOP + i / columns * (ABOVE + HEIGHT + BELOW) + ABOVE;
       Rectangle2D area =
           new Rectangle2D.Double(
-              SweepSheet.LEFT + i % columns * width + LABELS, top, width - LABELS - 8, HEIGHT);
+              SweepLayout.LEFT + i % columns * width + LABELS, top, width - LABELS - 8, HEIGHT);
       pen.bold().text(entries.get(i).name(), area.getX(), top - 13, area.getWidth());
-      drawPanel(pen.quiet().in(Style.LANE_FONT), entries.get(i).flow().orElseThrow(), area);
+      drawPanel(pen.muted().in(Style.LANE_FONT), entries.get(i).flow().orElseThrow(), area);
     }
   }
 
   private void drawKey(Pen pen) {
-    double left = SweepSheet.LEFT;
+    double left = SweepLayout.LEFT;
     for (Flow.Line line : Flow.Line.values()) {
       if (flows().anyMatch(flow -> !flow.values(line).isEmpty())) {
-        pen.in(line.look().color()).box(left, SweepSheet.TOP + 3, 20, 2);
-        pen.text(line.label(), left + 26, SweepSheet.TOP + 4);
+        pen.in(line.style().color()).box(left, SweepLayout.TOP + 3, 20, 2);
+        pen.text(line.label(), left + 26, SweepLayout.TOP + 4);
         left += 48 + pen.width(line.label());
       }
     }
@@ -95,7 +95,7 @@ final class SweepGoodput {
     SweepServers.drawTimes(pen, time, area);
     for (Flow.Line line : Flow.Line.values()) {
       if (!flow.values(line).isEmpty()) {
-        drawLine(pen, path(flow, line, time, area), line.look(), area);
+        drawLine(pen, path(flow, line, time, area), line.style(), area);
       }
     }
   }
@@ -111,13 +111,14 @@ final class SweepGoodput {
     return path;
   }
 
-  private static void drawLine(Pen pen, Path2D path, StepRenderer.Look look, Rectangle2D area) {
-    pen.in(look.color()).draw(path, new BasicStroke(look.width()));
-    if (look.filled()) {
+  private static void drawLine(
+      Pen pen, Path2D path, StepRenderer.SeriesStyle style, Rectangle2D area) {
+    pen.in(style.color()).draw(path, new BasicStroke(style.width()));
+    if (style.filled()) {
       Path2D below = new Path2D.Double(path);
       below.lineTo(area.getMaxX(), area.getMaxY());
       below.lineTo(area.getX(), area.getMaxY());
-      pen.in(Style.translucent(look.color(), 48)).fill(below);
+      pen.in(Style.translucent(style.color(), 48)).fill(below);
     }
   }
 

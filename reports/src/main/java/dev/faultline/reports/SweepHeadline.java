@@ -3,13 +3,13 @@ package dev.faultline.reports;
 import dev.faultline.reports.SweepView.Entry;
 import java.util.List;
 
-/** The answer of a sweep in one sentence, which claims no more than the runs show. */
+/** Summarizes a sweep in one sentence, without claiming more than the runs show. */
 final class SweepHeadline {
-  /** A p99 within this factor of the lowest is as good for any purpose. */
-  private static final double CLOSE = 1.05;
+  /** A p99 within this factor of the lowest counts as a tie. */
+  private static final double TIE_FACTOR = 1.05;
 
-  /** One seed shows no spread, so it takes a wider margin to call a difference. */
-  private static final double CLOSE_ON_ONE_SEED = 1.25;
+  /** One seed shows no variance, so a difference needs a wider margin. */
+  private static final double TIE_FACTOR_ONE_SEED = 1.25;
 
   private SweepHeadline() {}
 
@@ -34,7 +34,7 @@ final class SweepHeadline {
     if (Double.isInfinite(p99(best).middle())) {
       return "None completes 99 % of its operations" + view.where();
     }
-    double margin = view.seeds() == 1 ? CLOSE_ON_ONE_SEED : CLOSE;
+    double margin = view.seeds() == 1 ? TIE_FACTOR_ONE_SEED : TIE_FACTOR;
     List<String> close =
         sound.stream()
             .skip(1)
@@ -48,12 +48,12 @@ final class SweepHeadline {
         + best.name()
         + ", "
         + MeasureScale.time(p99(best).middle())
-        + (best.point().holds() ? rivals(close) : ", but not all its checks hold");
+        + (best.point().holds() ? describeTies(close) : ", but not all its checks hold");
   }
 
-  /** The answer of a sweep along one setting, from where its checks hold. */
+  /** Summarizes a sweep over one setting, given the range in which its checks pass. */
   static String ofLine(String setting, String holding) {
-    // A lower limit names its setting itself; the remark after it is left to the tables.
+    // A lower bound already names its setting; the remark after it is left to the tables.
     if (holding.startsWith("with ")) {
       return "All checks hold " + holding.replaceFirst(" \\(.*", "");
     }
@@ -68,7 +68,7 @@ final class SweepHeadline {
             || p99(other).middle() <= margin * p99(best).middle());
   }
 
-  private static String rivals(List<String> close) {
+  private static String describeTies(List<String> close) {
     return switch (close.size()) {
       case 0 -> "";
       case 1 -> "; " + close.getFirst() + " is about as good";

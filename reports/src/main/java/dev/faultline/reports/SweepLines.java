@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/** The charts of a sweep that draw measures against a setting. */
+/** The line charts of a sweep, which plot measures against a setting. */
 record SweepLines(SweepView view, Along along) {
 
   static final String OUTAGES = "outage time of a run";
@@ -23,24 +23,22 @@ record SweepLines(SweepView view, Along along) {
   private static final int LEGEND_ROW = 20;
   private static final String HOLLOW = " Hollow: not all checks hold.";
 
-  /**
-   * The answer: p99 of each line beside their ranking, or beside the availability of the only one.
-   */
-  SweepSheet overview() {
-    return new SweepSheet(
+  /** The main chart: each line's p99 beside a ranking, or beside availability for one line. */
+  SweepLayout overview() {
+    return new SweepLayout(
         view,
         SweepHeadline.of(view),
         overviewFootnote() + HOLLOW,
-        SweepSheet.TOP + HEIGHT,
+        SweepLayout.TOP + HEIGHT,
         view.isOneLine() ? this::drawOnlyLine : this::drawRanked);
   }
 
   private String overviewFootnote() {
     SweepMeasure latency = SweepMeasure.latency(view);
     if (view.isOneLine()) {
-      return SweepSheet.about(view, latency, SweepMeasure.availability(view), "bands");
+      return SweepLayout.combinedFootnote(view, latency, SweepMeasure.availability(view), "bands");
     }
-    return SweepSheet.aboutRanking(view, latency, "bands");
+    return SweepLayout.rankingFootnote(view, latency, "bands");
   }
 
   private void drawOnlyLine(Pen pen) {
@@ -55,13 +53,13 @@ record SweepLines(SweepView view, Along along) {
 
   private void drawRanked(Pen pen) {
     EntryTable table = new EntryTable(pen, view.compared());
-    double checks = SweepSheet.RIGHT - Math.max(90, table.width(Entry::checks, 140));
+    double checks = SweepLayout.RIGHT - Math.max(90, table.width(Entry::checks, 140));
     double numbers = checks - 18 - 3 * NUMBER;
     double left =
-        numbers - GAP - LineLook.SAMPLE_WIDTH - Math.max(120, table.width(Entry::name, 220));
+        numbers - GAP - LineStyle.SAMPLE_WIDTH - Math.max(120, table.width(Entry::name, 220));
     Rectangle2D room =
         new Rectangle2D.Double(
-            SweepSheet.LEFT, SweepSheet.TOP, left - 2 * GAP - SweepSheet.LEFT, HEIGHT);
+            SweepLayout.LEFT, SweepLayout.TOP, left - 2 * GAP - SweepLayout.LEFT, HEIGHT);
     SweepMeasure latency = SweepMeasure.latency(view);
     LinePanel panel = new LinePanel(pen, room, along, scale(List.of(latency)));
     panel.highlight(view.compared().getFirst().point().place());
@@ -77,8 +75,8 @@ record SweepLines(SweepView view, Along along) {
     table.checks("all checks hold", checks);
   }
 
-  /** Three percentiles on one scale, and the figure of a scoped gate if that decides. */
-  SweepSheet latency() {
+  /** Plots three percentiles on one scale, and a scoped gate's figure if it is the limiting one. */
+  SweepLayout latency() {
     SweepMeasure judged = SweepMeasure.latency(view);
     List<SweepMeasure> measures =
         Stream.concat(
@@ -96,7 +94,7 @@ record SweepLines(SweepView view, Along along) {
             ? "Of "
                 + Units.count(view.seeds(), "seed")
                 + ": the median, in the last panel the worst; bands cover all seeds."
-            : SweepSheet.aboutLatency(view, "bands"),
+            : SweepLayout.latencyFootnote(view, "bands"),
         pen -> {
           for (int i = 0; i < measures.size(); i++) {
             draw(
@@ -106,12 +104,12 @@ record SweepLines(SweepView view, Along along) {
         });
   }
 
-  /** Does availability make lines that are worth comparing, rather than one, or all at the top? */
+  /** Returns whether there are several lines and availability is not perfect on all of them. */
   boolean differInAvailability() {
     return !view.isOneLine() && (longestOutage() > 0 || leastAvailability() < 1);
   }
 
-  SweepSheet availability() {
+  SweepLayout availability() {
     SweepMeasure share = SweepMeasure.availability(view);
     return withLegend(
         share.title()
@@ -119,7 +117,7 @@ record SweepLines(SweepView view, Along along) {
             + along.name()
             + ": "
             + SweepView.range(view.pointsOfLines(), share::at, Units::percent),
-        SweepSheet.aboutSeeds(view, share.isScoped() ? "Worst" : "Mean", "bands"),
+        SweepLayout.seedsFootnote(view, share.isScoped() ? "Worst" : "Mean", "bands"),
         pen -> {
           drawAvailability(pen, room(0, longestOutage() > 0 ? 2 : 1));
           if (longestOutage() > 0) {
@@ -161,30 +159,30 @@ record SweepLines(SweepView view, Along along) {
   }
 
   private static Rectangle2D room(int index, int count) {
-    double step = (double) (SweepSheet.WIDTH + GAP) / count;
+    double step = (double) (SweepLayout.WIDTH + GAP) / count;
     return new Rectangle2D.Double(
-        SweepSheet.LEFT + index * step, SweepSheet.TOP, step - GAP, HEIGHT);
+        SweepLayout.LEFT + index * step, SweepLayout.TOP, step - GAP, HEIGHT);
   }
 
-  private SweepSheet withLegend(String title, String footnote, Consumer<Pen> panels) {
+  private SweepLayout withLegend(String title, String footnote, Consumer<Pen> panels) {
     List<Line> named = view.isOneLine() ? List.of() : view.lines();
     double widest =
         named.stream()
             .mapToDouble(line -> Labels.width(line.name(), Style.SUBTITLE_FONT))
             .max()
             .orElse(0);
-    double step = Math.min(SweepSheet.WIDTH, widest + LineLook.SAMPLE_WIDTH + GAP);
-    int columns = (int) (SweepSheet.WIDTH / step);
-    int top = SweepSheet.TOP + HEIGHT;
+    double step = Math.min(SweepLayout.WIDTH, widest + LineStyle.SAMPLE_WIDTH + GAP);
+    int columns = (int) (SweepLayout.WIDTH / step);
+    int top = SweepLayout.TOP + HEIGHT;
     Consumer<Pen> legend =
         pen -> {
           for (int i = 0; i < named.size(); i++) {
             int y = top + 14 + i / columns * LEGEND_ROW;
-            new LineLook(named.get(i).number())
-                .label(pen, named.get(i).name(), SweepSheet.LEFT + i % columns * step, y, step);
+            new LineStyle(named.get(i).number())
+                .label(pen, named.get(i).name(), SweepLayout.LEFT + i % columns * step, y, step);
           }
         };
-    return new SweepSheet(
+    return new SweepLayout(
         view,
         title,
         footnote + HOLLOW,

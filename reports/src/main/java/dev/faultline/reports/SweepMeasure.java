@@ -12,9 +12,9 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * What a panel or a bar of a sweep shows.
+ * The measure that a panel or a bar of a sweep shows.
  *
- * @param isScoped is it the figure that a gate with {@code window} or {@code during} judged?
+ * @param isScoped whether it comes from a gate with {@code window} or {@code during}
  */
 record SweepMeasure(
     Measure measure,
@@ -32,22 +32,22 @@ record SweepMeasure(
         false);
   }
 
-  /** Of the latency figures that have a limit, the one that decides; without any, the p99. */
+  /** Returns the latency measure whose limit the most points miss; by default the p99. */
   static SweepMeasure latency(SweepView view) {
-    return deciding(view, percentile(view, 99));
+    return mostMissed(view, percentile(view, 99));
   }
 
-  /** The same for availability. */
+  /** Returns the availability measure whose limit the most points miss. */
   static SweepMeasure availability(SweepView view) {
     Optional<Double> limit = view.availabilityLimit();
     String heading = limit.isPresent() ? "availability" : "operations that succeeded";
-    return deciding(
+    return mostMissed(
         view,
         new SweepMeasure(Measure.AVAILABILITY, heading, Measured::availability, limit, false));
   }
 
-  /** The one that the most points miss; the first of equals. */
-  private static SweepMeasure deciding(SweepView view, SweepMeasure whole) {
+  /** Returns the measure whose limit the most points miss; the first one on a tie. */
+  private static SweepMeasure mostMissed(SweepView view, SweepMeasure whole) {
     List<Measured> points =
         view.lines().isEmpty()
             ? view.compared().stream().map(Entry::point).toList()
@@ -74,20 +74,21 @@ record SweepMeasure(
     return figure.apply(point);
   }
 
-  /** Is any seed beyond the limit? */
+  /** Returns whether any seed violates the limit. */
   boolean isMissed(Measured point) {
     return limit
         .filter(it -> measure == Measure.LATENCY ? at(point).high() > it : at(point).low() < it)
         .isPresent();
   }
 
-  /** The limit as a tick. */
+  /** Returns the limit as an axis tick. */
   Optional<Ticks.Tick> tick() {
     return limit.map(it ->
-        new Ticks.Tick(it, measure == Measure.LATENCY ? MeasureScale.time(it) : Nines.label(it)));
+        new Ticks.Tick(
+            it, measure == Measure.LATENCY ? MeasureScale.time(it) : NinesScale.label(it)));
   }
 
-  /** Which value stands for the seeds, in lower case. */
+  /** Names the statistic that summarizes the seeds, in lower case. */
   String middle() {
     if (isScoped) {
       return "worst";
@@ -95,7 +96,7 @@ record SweepMeasure(
     return measure == Measure.LATENCY ? "median" : "mean";
   }
 
-  /** To begin a title. */
+  /** Returns the measure's name for the start of a title. */
   String title() {
     if (measure == Measure.LATENCY) {
       return heading;

@@ -10,9 +10,9 @@ import java.util.List;
  * The load of each server over time: a small heat map for each compared point, all on one scale.
  */
 final class SweepServers {
-  private static final int MAPS_TOP = SweepSheet.TOP + HeatMap.KEY_HEIGHT;
+  private static final int MAPS_TOP = SweepLayout.TOP + HeatMap.KEY_HEIGHT;
   private static final int MAP_HEIGHT = 200;
-  private static final int MOST_ROW_HEIGHT = 16;
+  private static final int MAX_ROW_HEIGHT = 16;
   private static final int NAMES = 40;
   private static final int ABOVE = 28;
   private static final int BELOW = 24;
@@ -24,7 +24,7 @@ final class SweepServers {
   private final int columns;
   private final int height;
 
-  /** Of a view in which a point has a load. */
+  /** Requires a view in which at least one point has server load. */
   SweepServers(SweepView view) {
     this.view = view;
     this.entries = view.compared().stream().filter(entry -> entry.load().isPresent()).toList();
@@ -32,11 +32,11 @@ final class SweepServers {
     this.scale = HeatScale.of(grids);
     this.columns = entries.size() == 4 ? 2 : Math.min(3, entries.size());
     int rows = grids.stream().mapToInt(grid -> grid.rows().size()).max().orElseThrow();
-    this.height = rows * Math.clamp(MAP_HEIGHT / rows, 1, MOST_ROW_HEIGHT);
+    this.height = rows * Math.clamp(MAP_HEIGHT / rows, 1, MAX_ROW_HEIGHT);
   }
 
-  SweepSheet sheet() {
-    return new SweepSheet(
+  SweepLayout sheet() {
+    return new SweepLayout(
         view,
         "Load per server over time"
             + view.where()
@@ -54,19 +54,19 @@ final class SweepServers {
   private void draw(Pen pen) {
     HeatGrid coarsest = Collections.max(grids, Comparator.comparingInt(HeatGrid::serversPerRow));
     HeatMap key = new HeatMap(coarsest, scale);
-    pen.before(key.caption(), SweepSheet.RIGHT - HeatMap.KEY_WIDTH, MAPS_TOP - 10);
-    key.drawKey(pen.g2(), SweepSheet.RIGHT - HeatMap.KEY_WIDTH, SweepSheet.TOP - 6);
-    int width = SweepSheet.WIDTH / columns;
+    pen.before(key.caption(), SweepLayout.RIGHT - HeatMap.KEY_WIDTH, MAPS_TOP - 10);
+    key.drawKey(pen.g2(), SweepLayout.RIGHT - HeatMap.KEY_WIDTH, SweepLayout.TOP - 6);
+    int width = SweepLayout.WIDTH / columns;
     for (int i = 0; i < entries.size(); i++) {
       int top = MAPS_TOP + i / columns * (ABOVE + height + BELOW) + ABOVE;
       Rectangle2D area =
           new Rectangle2D.Double(
-              SweepSheet.LEFT + i % columns * width + NAMES, top, width - NAMES - 8, height);
+              SweepLayout.LEFT + i % columns * width + NAMES, top, width - NAMES - 8, height);
       pen.bold().text(entries.get(i).name(), area.getX(), top - 11, area.getWidth());
       TimeScale time = TimeScale.until(grids.get(i).until());
       new HeatMap(grids.get(i), scale).draw(pen.g2(), area, time.end());
-      drawNames(pen.quiet().in(Style.LANE_FONT), grids.get(i).rows(), area);
-      drawTimes(pen.quiet().in(Style.LANE_FONT), time, area);
+      drawNames(pen.muted().in(Style.LANE_FONT), grids.get(i).rows(), area);
+      drawTimes(pen.muted().in(Style.LANE_FONT), time, area);
     }
   }
 

@@ -12,16 +12,16 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * What the charts of a sweep show. Times are virtual nanoseconds.
+ * The data that the charts of a sweep show. Times are virtual nanoseconds.
  *
- * @param facts what all runs have in common, a few words each
- * @param along the setting that lines run along; empty where there are only points
- * @param lines the best first; none without {@code along}
- * @param compared each line's point at one value, the best first; or the points of the only line
- * @param at that value with its setting, or how busy servers are at all points
- * @param limits what checks allow, by percentile
- * @param availabilityLimit the least share of all operations that checks allow
- * @param gates those of which every point has a figure
+ * @param facts short descriptions of what all runs have in common
+ * @param along the setting on the x axis; empty if there are only points
+ * @param lines sorted best first; empty without {@code along}
+ * @param compared each line's point at one value, best first; or the points of the only line
+ * @param at that value with its setting, or the server utilisation at all points
+ * @param limits the latency limits of the checks, by percentile
+ * @param availabilityLimit the minimum availability that the checks allow
+ * @param gates the scoped gates for which every point has a figure
  */
 public record SweepView(
     String scenario,
@@ -35,7 +35,7 @@ public record SweepView(
     Optional<Double> availabilityLimit,
     List<Gate> gates) {
 
-  /** One without scoped gates. */
+  /** Creates a view without scoped gates. */
   public SweepView(
       String scenario,
       List<String> facts,
@@ -49,7 +49,7 @@ public record SweepView(
     this(scenario, facts, seeds, along, lines, compared, at, limits, availabilityLimit, List.of());
   }
 
-  /** One without a limit of availability. */
+  /** Creates a view without an availability limit. */
   public SweepView(
       String scenario,
       List<String> facts,
@@ -66,34 +66,34 @@ public record SweepView(
    * A gate with {@code window} or {@code during}.
    *
    * @param key see {@link JudgedFigure#key}
-   * @param heading {@code p99 in the worst 10 s}
-   * @param limit a share in [0, 1], or nanoseconds
+   * @param heading for example {@code p99 in the worst 10 s}
+   * @param limit a fraction in [0, 1], or nanoseconds
    */
   public record Gate(String key, WorstSpan.Measure measure, String heading, double limit) {}
 
-  /** A setting with at least two values, ascending. */
+  /** The x axis: a setting with at least two values, ascending. */
   public record Along(String name, List<Stop> stops) {}
 
   /**
-   * A value of the setting.
+   * One value on the x axis.
    *
-   * @param remark stands below its label
+   * @param remark a note below its label
    */
   public record Stop(double position, String label, String remark) {}
 
   /**
-   * @param number decides colour and symbol, below {@link SweepCharts#MOST_LINES}
-   * @param holding where its checks hold, in words
+   * @param number selects colour and symbol; less than {@link SweepCharts#MOST_LINES}
+   * @param holding describes the range in which its checks pass
    */
   public record Line(String name, int number, List<Measured> points, String holding) {}
 
   /**
-   * A point with a name.
+   * A named point.
    *
-   * @param number as for a line
-   * @param checks how they ended, in words
-   * @param load of its servers under one seed
-   * @param flow of the same run, if it had faults
+   * @param number selects colour and symbol, as for a line
+   * @param checks describes the results of its checks
+   * @param load the server load for one seed
+   * @param flow the request rates of the same run, if it had faults
    */
   public record Entry(
       String name,
@@ -102,22 +102,22 @@ public record SweepView(
       String checks,
       Optional<HeatGrid> load,
       Optional<Flow> flow) {
-    /** One without faults. */
+    /** Creates an entry for a run without faults. */
     public Entry(String name, int number, Measured point, String checks, Optional<HeatGrid> load) {
       this(name, number, point, checks, load, Optional.empty());
     }
   }
 
   /**
-   * What was measured at a point.
+   * The measurements at one point.
    *
-   * @param place the index of its stop
-   * @param latency of all operations by percentile, with 50, 99 and 99.9; infinite where they
-   *     failed
-   * @param operations of the run that had the fewest
-   * @param holds did no check fail or stay undecided?
-   * @param isBroken did a rule fail that is no threshold?
-   * @param judged by the key of each gate, around the worst seed
+   * @param place the index of its stop on the x axis
+   * @param latency by percentile of all operations, including 50, 99 and 99.9; infinite if the
+   *     operation at that rank failed
+   * @param operations the smallest number of operations in any of its runs
+   * @param holds whether no check failed or stayed undecided
+   * @param isBroken whether a check other than a threshold failed
+   * @param judged each gate's figure by its key, with the worst seed as the centre
    */
   public record Measured(
       int place,
@@ -128,7 +128,7 @@ public record SweepView(
       boolean holds,
       boolean isBroken,
       Map<String, SeedSpread> judged) {
-    /** One without scoped gates. */
+    /** Creates measurements without scoped gates. */
     public Measured(
         int place,
         SortedMap<Double, SeedSpread> latency,
@@ -145,12 +145,12 @@ public record SweepView(
     }
   }
 
-  /** Are the compared points those of one line, in its order? */
+  /** Returns whether the compared points are the points of a single line, in its order. */
   boolean isOneLine() {
     return along.isPresent() && at.isEmpty();
   }
 
-  /** To follow a heading about the compared points. */
+  /** Returns a heading suffix that locates the compared points: "at …" or "by …". */
   String where() {
     return at.map(value -> " at " + value)
         .or(() -> along.map(axis -> " by " + axis.name()))
@@ -166,8 +166,8 @@ public record SweepView(
   }
 
   /**
-   * For a title: {@code from 12 ms to 3 s}, or the one value that all points have. A percentile is
-   * infinite where too few operations succeeded to reach it.
+   * Formats the range for a title: {@code from 12 ms to 3 s}, or the single value of all points. A
+   * percentile is infinite if too few operations succeeded to reach it.
    */
   static String range(
       Stream<Measured> points,

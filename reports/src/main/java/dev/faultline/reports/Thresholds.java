@@ -13,17 +13,17 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/** The limits that the checks of a scenario set, for charts to draw as lines. */
+/** The limits that a scenario's checks set, which charts draw as lines. */
 public record Thresholds(List<Line> availability, List<Line> latency) {
-  /** Of a scenario without such checks. */
+  /** The thresholds of a scenario without such checks. */
   public static final Thresholds NONE = new Thresholds(List.of(), List.of());
 
   /**
    * One limit.
    *
    * @param check the name of its check
-   * @param value a share in [0, 1], or nanoseconds
-   * @param label {@code p99 limit 300 ms}
+   * @param value a fraction in [0, 1], or nanoseconds
+   * @param label for example {@code p99 limit 300 ms}
    */
   public record Line(String check, double value, String label) {}
 
@@ -32,7 +32,7 @@ public record Thresholds(List<Line> availability, List<Line> latency) {
     latency = List.copyOf(latency);
   }
 
-  /** Those among the checks of a run. */
+  /** Extracts the limits from the checks of a run. */
   public static Thresholds of(List<Validation> checks) {
     List<Line> availability = new ArrayList<>();
     List<Line> latency = new ArrayList<>();
@@ -42,7 +42,8 @@ public record Thresholds(List<Line> availability, List<Line> latency) {
         double share = least.atLeast().value();
         String kind = least.of().map(name -> " for " + name).orElse("");
         availability.add(
-            new Line(check.name(), share, "limit " + Nines.label(share) + kind + scope(check)));
+            new Line(
+                check.name(), share, "limit " + NinesScale.label(share) + kind + scope(check)));
       } else if (gate instanceof LatencyThreshold most) {
         double nanos = most.threshold().limit();
         String label = most.quantile().key() + " limit " + Units.duration((long) nanos);
@@ -52,10 +53,7 @@ public record Thresholds(List<Line> availability, List<Line> latency) {
     return new Thresholds(availability, latency);
   }
 
-  /**
-   * The gates with {@code window} or {@code during} among some checks, as the charts of a sweep
-   * show them.
-   */
+  /** Returns the gates with {@code window} or {@code during}, for the charts of a sweep. */
   public static List<SweepView.Gate> scoped(List<Validation> checks) {
     List<String> keys = JudgedFigure.keys(checks.stream().map(Validation::name).toList());
     List<SweepView.Gate> gates = new ArrayList<>();
@@ -96,11 +94,11 @@ public record Thresholds(List<Line> availability, List<Line> latency) {
   }
 
   /**
-   * For a title: how the run fared against the limit with the worst verdict. The verdict is that of
-   * the check, so that a chart cannot contradict it.
+   * Returns the limit with the most severe verdict, for a title. The verdict is taken from the
+   * check, so that a chart cannot contradict it.
    */
-  static Optional<Judged> worst(List<Line> lines, RunResult result) {
-    List<Judged> judged = new ArrayList<>();
+  static Optional<CheckedLimit> worst(List<Line> lines, RunResult result) {
+    List<CheckedLimit> judged = new ArrayList<>();
     List<String> checks =
         JudgedFigure.keys(result.checks().stream().map(CheckResult::name).toList());
     List<String> keys = JudgedFigure.keys(lines.stream().map(Line::check).toList());
@@ -109,7 +107,7 @@ public record Thresholds(List<Line> availability, List<Line> latency) {
       if (checks.contains(key)) {
         CheckResult check = result.checks().get(checks.indexOf(key));
         judged.add(
-            new Judged(
+            new CheckedLimit(
                 lines.get(i),
                 check.verdict(),
                 check.worst().map(span -> new JudgedFigure(key, span))));
@@ -118,13 +116,13 @@ public record Thresholds(List<Line> availability, List<Line> latency) {
     List<Verdict> worstFirst = List.of(Verdict.VIOLATION, Verdict.UNDECIDED, Verdict.PASS);
     return judged.stream()
         .min(
-            Comparator.comparingInt((Judged each) -> worstFirst.indexOf(each.verdict()))
+            Comparator.comparingInt((CheckedLimit each) -> worstFirst.indexOf(each.verdict()))
                 .thenComparing(each -> each.figure().isEmpty()));
   }
 
-  /** A limit, the verdict of its check, and for a scoped gate the figure that it judged. */
-  record Judged(Line line, Verdict verdict, Optional<JudgedFigure> figure) {
-    /** {@code p99 526 ms in the worst 10 s, limit 250 ms missed}; empty for a whole-run gate. */
+  /** A limit, the verdict of its check and, for a scoped gate, its worst figure. */
+  record CheckedLimit(Line line, Verdict verdict, Optional<JudgedFigure> figure) {
+    /** Returns {@code p99 526 ms in the worst 10 s, limit 250 ms missed}; empty if unscoped. */
     Optional<String> ofWorstSpan() {
       String limit = line.label().replaceFirst(".*?(limit .*) (in any .*|during faults)", "$1");
       return figure.map(it -> it.inWords() + ", " + limit + " " + word(verdict));

@@ -15,9 +15,9 @@ import org.jfree.chart.axis.ValueTick;
 import org.jfree.chart.ui.RectangleEdge;
 import org.jfree.chart.ui.TextAnchor;
 
-/** Axes with ticks of our own choice: the same in every locale, and in units that people use. */
+/** Creates axes with explicit ticks, which use readable units and do not depend on the locale. */
 final class Ticks {
-  /** A mark on an axis. An empty label makes it a minor one, without a grid line. */
+  /** A tick on an axis. An empty label makes it a minor tick, without a grid line. */
   record Tick(double value, String label) {}
 
   private static final double LABEL_DISTANCE = 62;
@@ -25,8 +25,8 @@ final class Ticks {
   private Ticks() {}
 
   /**
-   * The least step of the form 1, 2 or 5 times a power of ten that fits into a length at most so
-   * often.
+   * Returns the smallest step of 1, 2 or 5 times a power of ten that divides the length into at
+   * most {@code most} intervals.
    */
   static double step(double length, int most) {
     double power = StrictMath.pow(10, StrictMath.floor(StrictMath.log10(length / most)));
@@ -38,24 +38,24 @@ final class Ticks {
     return 10 * power;
   }
 
-  /** A linear axis over the given range. */
+  /** Returns a linear axis over the given range. */
   static NumberAxis linear(String label, double from, double to, List<Tick> ticks) {
     NumberAxis axis = new LinearAxis(label, ticks);
-    dress(axis, from, to);
+    applyStyle(axis, from, to);
     return axis;
   }
 
-  /** A logarithmic axis, base 10, over the given range. */
+  /** Returns a base-10 logarithmic axis over the given range. */
   static LogAxis logarithmic(String label, double from, double to, List<Tick> ticks) {
     LogAxis axis = new LogarithmicAxis(label, ticks);
-    dress(axis, from, to);
+    applyStyle(axis, from, to);
     return axis;
   }
 
-  private static void dress(ValueAxis axis, double from, double to) {
+  private static void applyStyle(ValueAxis axis, double from, double to) {
     axis.setRange(from, to);
     axis.setLabelFont(Style.LABEL_FONT);
-    axis.setLabelPaint(Style.QUIET_TEXT);
+    axis.setLabelPaint(Style.MUTED_TEXT);
     axis.setTickLabelFont(Style.LABEL_FONT);
     axis.setTickLabelPaint(Style.TEXT);
     axis.setAxisLinePaint(Style.AXIS);
@@ -76,17 +76,17 @@ final class Ticks {
   }
 
   /**
-   * Writes the label of an axis on the left, upwards, at the same distance for all plots.
+   * Draws the rotated label of a left axis, at the same offset for all plots.
    *
-   * <p>JFreeChart's own way goes through {@link java.awt.font.TextLayout}, which costs a tenth of a
-   * second in a JVM that has just started.
+   * <p>JFreeChart's own method uses {@link java.awt.font.TextLayout}, which costs 0.1 s in a cold
+   * JVM.
    */
-  private static void drawUpwards(String label, Graphics2D g2, Rectangle2D dataArea) {
+  private static void drawRotated(String label, Graphics2D g2, Rectangle2D dataArea) {
     double x = dataArea.getX() - LABEL_DISTANCE;
     double y = dataArea.getCenterY();
     AffineTransform upright = g2.getTransform();
     g2.setFont(Style.LABEL_FONT);
-    g2.setPaint(Style.QUIET_TEXT);
+    g2.setPaint(Style.MUTED_TEXT);
     g2.rotate(-Math.PI / 2, x, y);
     double width = g2.getFontMetrics().getStringBounds(label, g2).getWidth();
     g2.drawString(label, (float) (x - width / 2), (float) y);
@@ -119,7 +119,7 @@ final class Ticks {
       if (edge != RectangleEdge.LEFT) {
         return super.drawLabel(label, g2, plotArea, dataArea, edge, state);
       }
-      drawUpwards(label, g2, dataArea);
+      drawRotated(label, g2, dataArea);
       return state;
     }
   }
@@ -150,7 +150,7 @@ final class Ticks {
       if (edge != RectangleEdge.LEFT) {
         return super.drawLabel(label, g2, plotArea, dataArea, edge, state);
       }
-      drawUpwards(label, g2, dataArea);
+      drawRotated(label, g2, dataArea);
       return state;
     }
   }

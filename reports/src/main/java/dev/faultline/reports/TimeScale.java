@@ -19,35 +19,35 @@ record TimeScale(String unit, long nanosPerUnit, long end) {
   private static final long MILLIS = 1_000_000L;
   private static final long SECONDS = 1_000 * MILLIS;
   private static final long MINUTES = 60 * SECONDS;
-  private static final int MOST_STEPS = 12;
+  private static final int MAX_STEPS = 12;
 
-  /** The share of the axis that stays free behind the last thing, so that it is seen. */
-  private static final int ROOM = 50;
+  /** The axis extends past the last event by its time divided by this, to keep it visible. */
+  private static final int MARGIN_DIVISOR = 50;
 
-  /** An end without anything to see is drawn while it is at most this part of what is before. */
-  private static final int QUIET = 2;
+  /** An idle tail is drawn only if it is no longer than the time before it divided by this. */
+  private static final int IDLE_DIVISOR = 2;
 
-  /** A rest in which nothing happens is left off where it would take much of the axis. */
+  /** Returns the axis for a run, without an idle tail that would take up much of it. */
   static TimeScale of(RunResult result) {
-    long reach = reach(result);
-    long last = lastToSee(result);
-    boolean rests = last > result.duration() && reach - last > last / QUIET;
-    return until(rests ? last : reach);
+    long visibleEnd = visibleEnd(result);
+    long last = lastActivity(result);
+    boolean hasIdleTail = last > result.duration() && visibleEnd - last > last / IDLE_DIVISOR;
+    return until(hasIdleTail ? last : visibleEnd);
   }
 
   /**
-   * A recovery under load may take many times as long as the faults did. Its beginning is shown; of
-   * a summary, which has no values for it, only that there is one.
+   * Under load, the recovery phase may be many times as long as the fault phase, so only its start
+   * is shown. A run without a history has no values for it and shows just a sliver.
    */
-  private static long reach(RunResult result) {
+  private static long visibleEnd(RunResult result) {
     if (result.hasHistory() && result.readings().servers().isEmpty()) {
       return result.end();
     }
-    long recovery = result.duration() / (result.hasHistory() ? 2 : ROOM);
+    long recovery = result.duration() / (result.hasHistory() ? 2 : MARGIN_DIVISOR);
     return Math.min(beforeCutOff(result), result.duration() + recovery);
   }
 
-  /** Under load, the end of a run cuts off what is open. That would look like a failure. */
+  /** Stops before the operations that the end of the run cut off; they look like failures. */
   private static long beforeCutOff(RunResult result) {
     return result.history().stream()
         .filter(operation -> operation.intended() >= result.duration())
@@ -58,11 +58,8 @@ record TimeScale(String unit, long nanosPerUnit, long end) {
         .orElse(result.end());
   }
 
-  /**
-   * The end of a run, unless nothing happens for long before it: while a system comes to rest,
-   * there is nothing to draw.
-   */
-  static long lastToSee(RunResult result) {
+  /** Returns the end of the run, or of its last activity if a long quiescent period follows. */
+  static long lastActivity(RunResult result) {
     long operations = result.history().stream().mapToLong(Operation::completed).max().orElse(0);
     long levels =
         result.levels().stream()
@@ -72,12 +69,12 @@ record TimeScale(String unit, long nanosPerUnit, long end) {
             .orElse(0);
     long violations = result.violations().stream().mapToLong(Violation::time).max().orElse(0);
     long last = LongStream.of(result.measured(), operations, levels, violations).max().orElse(0);
-    return Math.min(reach(result), last + last / ROOM);
+    return Math.min(visibleEnd(result), last + last / MARGIN_DIVISOR);
   }
 
-  /** The time axis from 0 to a moment, virtual nanoseconds. */
+  /** Returns the axis from 0 to the given time, in virtual nanoseconds. */
   static TimeScale until(long last) {
-    // An axis needs some length, also for a run that ended at once.
+    // The axis needs a length even if the run ended immediately.
     long end = last > 0 ? last : MILLIS;
     if (end < 2 * MILLIS) {
       return new TimeScale("µs", 1_000, end);
@@ -93,7 +90,7 @@ record TimeScale(String unit, long nanosPerUnit, long end) {
         : new TimeScale("h", 60 * MINUTES, end);
   }
 
-  /** A moment in units of this axis. */
+  /** Converts a time to the unit of this axis. */
   double at(long nanos) {
     return (double) nanos / nanosPerUnit;
   }
@@ -102,18 +99,18 @@ record TimeScale(String unit, long nanosPerUnit, long end) {
     return at(end);
   }
 
-  /** A moment in pixels from the left edge of a plot, kept within the plot. */
+  /** Converts a time to pixels from the left edge of a plot, clamped to the plot. */
   double pixel(long nanos) {
     return Style.PLOT_WIDTH * (double) Math.clamp(nanos, 0, end) / end;
   }
 
-  /** The opposite of {@link #pixel}, in units of this axis. */
+  /** Converts a pixel position to a time in the unit of this axis. */
   double atPixel(double pixel) {
     return max() * pixel / Style.PLOT_WIDTH;
   }
 
   List<Ticks.Tick> ticks() {
-    double step = Ticks.step(max(), MOST_STEPS);
+    double step = Ticks.step(max(), MAX_STEPS);
     List<Ticks.Tick> ticks = new ArrayList<>();
     for (int i = 0; i * step <= max(); i++) {
       ticks.add(new Ticks.Tick(i * step, Units.plain(i * step)));

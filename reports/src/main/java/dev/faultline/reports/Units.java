@@ -2,11 +2,11 @@ package dev.faultline.reports;
 
 import dev.faultline.metrics.Windows;
 
-/** Prints measured values the way people read them, the same in every locale. */
+/** Formats measured values for display, independently of the locale. */
 public final class Units {
   private static final String[] TIME = {"ns", "µs", "ms", "s"};
 
-  /** Stands between the parts of a line of numbers. */
+  /** The separator between the figures of a line. */
   static final String DOT = " · ";
 
   private static final double MINUTE = 60e9;
@@ -15,8 +15,8 @@ public final class Units {
   private Units() {}
 
   /**
-   * Prints a length of time with three significant digits: {@code 1.25 ms}, {@code 87.2 s}, {@code
-   * 2.5 min}.
+   * Formats a duration with three significant digits: {@code 1.25 ms}, {@code 87.2 s}, {@code 2.5
+   * min}.
    *
    * @param nanos at least 0
    */
@@ -36,7 +36,7 @@ public final class Units {
     return significant(value) + " " + TIME[unit];
   }
 
-  /** Prints a whole number in groups of three digits: {@code 12 000}. */
+  /** Formats an integer in groups of three digits: {@code 12 000}. */
   public static String count(long number) {
     String digits = Long.toString(number);
     StringBuilder text = new StringBuilder();
@@ -49,32 +49,32 @@ public final class Units {
     return text.toString();
   }
 
-  /** Says after a name that its values are those of windows. */
+  /** Returns a label suffix that gives the window length: {@code " (1 s windows)"}. */
   static String windows(Windows windows) {
     return " (" + duration(windows.length()) + " windows)";
   }
 
-  /** Prints how many: {@code 1 operation}, {@code 12 000 operations}. */
+  /** Formats a count with its noun: {@code 1 operation}, {@code 12 000 operations}. */
   public static String count(long number, String noun) {
     return count(number) + " " + noun + (number == 1 ? "" : "s");
   }
 
   /**
-   * Prints a share in percent, rounded down, so that only a whole is printed as {@code 100 %}.
+   * Formats a fraction as a percentage, rounded down so that only 1 gives {@code 100 %}.
    *
    * @param share 0 to 1
    */
   public static String percent(double share) {
-    // The small addition takes back what 0.29 * 10000 = 2899.9999999999995 loses.
+    // The epsilon corrects floating-point error: 0.29 * 10000 = 2899.9999999999995.
     return fixed((long) Math.floor(share * 10_000 + 1e-9), 2) + " %";
   }
 
-  /** Prints a number without needless zeros, at most six digits after the point. */
+  /** Formats a number with at most six decimals and no trailing zeros. */
   static String plain(double value) {
     return fixed(Math.round(value * 1e6), 6);
   }
 
-  /** Prints a number with about three digits: {@code 0.25}, {@code 87.2}, {@code 12 000}. */
+  /** Formats a number with about three digits: {@code 0.25}, {@code 87.2}, {@code 12 000}. */
   public static String significant(double value) {
     if (value >= 99.95) {
       return count(Math.round(value));
@@ -82,7 +82,7 @@ public final class Units {
     return value >= 9.995 ? fixed(Math.round(value * 10), 1) : fixed(Math.round(value * 100), 2);
   }
 
-  /** Prints {@code scaled / 10^decimals} without trailing zeros. */
+  /** Formats {@code scaled / 10^decimals} without trailing zeros. */
   private static String fixed(long scaled, int decimals) {
     long divisor = 1;
     for (int i = 0; i < decimals; i++) {

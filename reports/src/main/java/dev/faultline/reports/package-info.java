@@ -1,4 +1,4 @@
-/** What a person looks at. Reads results, never runs anything. */
+/** Draws charts of runs, comparisons and sweeps. Reads results and never runs a simulation. */
 @API(status = API.Status.INTERNAL)
 @NullMarked
 package dev.faultline.reports;

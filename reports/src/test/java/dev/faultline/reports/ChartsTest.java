@@ -29,7 +29,7 @@ import org.w3c.dom.Document;
 
 @Isolated("changes the default locale and time zone")
 class ChartsTest {
-  private static final int MOST_SVG_BYTES = 1_500_000;
+  private static final int MAX_SVG_BYTES = 1_500_000;
 
   @TempDir private Path directory;
 
@@ -59,7 +59,7 @@ class ChartsTest {
         assertThat(image.getWidth()).isEqualTo(1200);
         assertThat(image.getHeight()).isEqualTo(600);
       } else {
-        assertThat(Files.size(file)).isLessThan(MOST_SVG_BYTES);
+        assertThat(Files.size(file)).isLessThan(MAX_SVG_BYTES);
         Document svg = parse(file);
         assertThat(svg.getDocumentElement().getAttribute("viewBox")).isEqualTo("0 0 1200 600");
         assertThat(svg.getElementsByTagName("title").item(0).getTextContent())

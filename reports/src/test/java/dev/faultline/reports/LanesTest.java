@@ -3,8 +3,8 @@ package dev.faultline.reports;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.reports.Lanes.Bar;
-import dev.faultline.reports.Lanes.Meaning;
 import dev.faultline.reports.Lanes.Span;
+import dev.faultline.reports.Lanes.SpanType;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -32,7 +32,7 @@ class LanesTest {
   void besideAShortBar() {
     Bar bar = lanes(fault("crash n4", 100, 101)).bars().getFirst();
     assertThat(bar.text()).isEqualTo("crash n4");
-    assertThat(bar.textX()).isGreaterThan(100 + Lanes.LEAST_WIDTH);
+    assertThat(bar.textX()).isGreaterThan(100 + Lanes.MIN_WIDTH);
   }
 
   @Test
@@ -61,7 +61,7 @@ class LanesTest {
     Lanes lanes =
         lanes(
             fault("crash n1", 100, 900),
-            new Span(Meaning.RECOVERY, "", "recovery", 900, Style.PLOT_WIDTH));
+            new Span(SpanType.RECOVERY, "", "recovery", 900, Style.PLOT_WIDTH));
     assertThat(lanes.count()).isOne();
   }
 
@@ -69,13 +69,13 @@ class LanesTest {
   void violationsStandNextToThePlots() {
     Lanes lanes =
         lanes(
-            new Span(Meaning.VIOLATION, "", "raft/log-matching", 500, 500),
+            new Span(SpanType.VIOLATION, "", "raft/log-matching", 500, 500),
             fault("crash n1", 100, 300),
-            new Span(Meaning.OUTAGE, "", "1.2 s", 110, 180));
+            new Span(SpanType.OUTAGE, "", "1.2 s", 110, 180));
     assertThat(lanes.names()).containsExactly("faults", "outages", "violations");
     assertThat(lanes.bars())
-        .extracting(bar -> bar.span().meaning())
-        .containsExactly(Meaning.FAULT, Meaning.OUTAGE, Meaning.VIOLATION);
+        .extracting(bar -> bar.span().type())
+        .containsExactly(SpanType.FAULT, SpanType.OUTAGE, SpanType.VIOLATION);
   }
 
   @Test
@@ -89,7 +89,7 @@ class LanesTest {
 
   @Test
   void aSecondLeaderOfATermHasALaneOfItsOwn() {
-    Span second = new Span(Meaning.SECOND_LEADER, "n2", "n2 (1)", 90, 90);
+    Span second = new Span(SpanType.SECOND_LEADER, "n2", "n2 (1)", 90, 90);
     Lanes lanes = lanes(leader("n1", 1, 0, 100), second);
     assertThat(lanes.names()).containsExactly("leader (term)", "second leader");
     assertThat(lanes.bars()).extracting(Bar::text).containsExactly("n1 (1)", "n2 (1)");
@@ -101,9 +101,9 @@ class LanesTest {
     List<Span> leaders = new ArrayList<>();
     double at = 0;
     for (int step : steps) {
-      double to = Math.min(Style.PLOT_WIDTH - Lanes.LEAST_WIDTH, at + step / 3.0);
+      double to = Math.min(Style.PLOT_WIDTH - Lanes.MIN_WIDTH, at + step / 3.0);
       leaders.add(leader("n" + step % 5, leaders.size(), at, to));
-      at = step % 7 == 0 ? Math.min(to + step, Style.PLOT_WIDTH - Lanes.LEAST_WIDTH) : to;
+      at = step % 7 == 0 ? Math.min(to + step, Style.PLOT_WIDTH - Lanes.MIN_WIDTH) : to;
     }
     Lanes lanes = lanes(leaders.toArray(Span[]::new));
     assertThat(lanes.count()).isOne();
@@ -115,7 +115,7 @@ class LanesTest {
     List<Span> spans = new ArrayList<>();
     for (int i = 0; i < 200; i++) {
       String kind = i % 4 == 0 ? "pause" : "crash";
-      spans.add(new Span(Meaning.FAULT, kind, kind + " n1", i * 5, i * 5 + 3));
+      spans.add(new Span(SpanType.FAULT, kind, kind + " n1", i * 5, i * 5 + 3));
     }
     Lanes lanes = lanes(spans.toArray(Span[]::new));
     assertThat(lanes.names()).containsExactly("crash ×150", "pause ×50");
@@ -126,7 +126,7 @@ class LanesTest {
   void tooManyKindsShareTheLastLane() {
     List<Span> spans = new ArrayList<>();
     for (int i = 0; i < 70; i++) {
-      spans.add(new Span(Meaning.FAULT, "kind" + i % 7, "", i * 10, i * 10 + 5));
+      spans.add(new Span(SpanType.FAULT, "kind" + i % 7, "", i * 10, i * 10 + 5));
     }
     assertThat(lanes(spans.toArray(Span[]::new)).names())
         .containsExactly("kind0 ×10", "kind1 ×10", "kind2 ×10", "kind3 ×10", "other ×30");
@@ -136,9 +136,9 @@ class LanesTest {
   void manyOutagesKeepOneLane() {
     List<Span> spans = new ArrayList<>();
     for (int i = 0; i < 100; i++) {
-      spans.add(new Span(Meaning.OUTAGE, "", "10 ms", i * 8, i * 8 + 5));
+      spans.add(new Span(SpanType.OUTAGE, "", "10 ms", i * 8, i * 8 + 5));
     }
-    spans.add(new Span(Meaning.OUTAGE, "", "20 ms", 900, 910));
+    spans.add(new Span(SpanType.OUTAGE, "", "20 ms", 900, 910));
     Lanes lanes = lanes(spans.toArray(Span[]::new));
     assertThat(lanes.names()).containsExactly("outages");
     assertThat(lanes.bars()).hasSize(101);
@@ -150,8 +150,8 @@ class LanesTest {
     List<Span> outages = new ArrayList<>();
     double at = 0;
     for (int step : steps) {
-      outages.add(new Span(Meaning.OUTAGE, "", "99.9 ms", at, at + step));
-      at += Lanes.LEAST_WIDTH + step;
+      outages.add(new Span(SpanType.OUTAGE, "", "99.9 ms", at, at + step));
+      at += Lanes.MIN_WIDTH + step;
     }
     Lanes lanes = lanes(outages.toArray(Span[]::new));
     assertThat(lanes.count()).isOne();
@@ -195,15 +195,15 @@ class LanesTest {
   @Property(tries = 100, seed = "1")
   void noCaptionCoversACurveOrLosesANote(
       @ForAll @Size(min = 1, max = 15) List<@IntRange(min = 0, max = 100) Integer> lengths) {
-    List<LevelLane> curves = new ArrayList<>();
+    List<GaugeLane> curves = new ArrayList<>();
     for (int length : lengths) {
       curves.add(level("level" + length % 5, "x".repeat(length)));
     }
     Lanes lanes = levels(curves);
 
-    assertThat(lanes.levels()).extracting(Lanes.Level::curve).isEqualTo(curves);
-    for (Lanes.Level level : lanes.levels()) {
-      int last = level.lane() + (level.isCompact() ? 0 : Lanes.LEVEL_LANES - 1);
+    assertThat(lanes.levels()).extracting(Lanes.Gauge::curve).isEqualTo(curves);
+    for (Lanes.Gauge level : lanes.levels()) {
+      int last = level.lane() + (level.isCompact() ? 0 : Lanes.LANES_PER_GAUGE - 1);
       assertThat(lanes.captions())
           .noneMatch(caption -> level.lane() <= caption.lane() && caption.lane() <= last)
           .allMatch(caption -> width(caption.text()) <= Style.PLOT_WIDTH);
@@ -216,11 +216,11 @@ class LanesTest {
     }
   }
 
-  private static LevelLane level(String name, String note) {
-    return new LevelLane(name, "7", List.of(new LevelLane.Step(0, 9, 1)), List.of(), note);
+  private static GaugeLane level(String name, String note) {
+    return new GaugeLane(name, "7", List.of(new GaugeLane.Step(0, 9, 1)), List.of(), note);
   }
 
-  private static Lanes levels(List<LevelLane> curves) {
+  private static Lanes levels(List<GaugeLane> curves) {
     return Lanes.of(List.of(), curves, curves.size(), LanesTest::width);
   }
 
@@ -239,7 +239,7 @@ class LanesTest {
   private static void assertNothingIsCovered(Lanes lanes) {
     for (Bar bar : lanes.bars()) {
       assertThat(left(bar)).isGreaterThanOrEqualTo(0);
-      assertThat(right(bar)).isLessThanOrEqualTo(Style.PLOT_WIDTH + Lanes.LEAST_WIDTH);
+      assertThat(right(bar)).isLessThanOrEqualTo(Style.PLOT_WIDTH + Lanes.MIN_WIDTH);
       for (Bar other : lanes.bars()) {
         assertThat(bar == other || bar.lane() != other.lane() || isApart(bar, other))
             .as("%s and %s", bar, other)
@@ -255,12 +255,12 @@ class LanesTest {
   }
 
   private static Span leader(String node, long term, double from, double to) {
-    return new Span(Meaning.LEADER, node, node + " (" + term + ")", from, to);
+    return new Span(SpanType.LEADER, node, node + " (" + term + ")", from, to);
   }
 
   private static Span fault(String label, double from, double to) {
     return new Span(
-        Meaning.FAULT,
+        SpanType.FAULT,
         label.substring(0, Math.min(5, label.length())),
         label,
         from,

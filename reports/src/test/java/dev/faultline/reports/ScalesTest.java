@@ -41,8 +41,8 @@ class ScalesTest {
 
   @Test
   void aLongRestWithNothingToSeeIsLeftOff() {
-    SampleRun quiet = new SampleRun(10 * SECONDS, 40 * SECONDS).level("holders", 12 * SECONDS, 1);
-    assertThat(TimeScale.of(quiet.result()).end()).isBetween(12 * SECONDS, 13 * SECONDS);
+    SampleRun muted = new SampleRun(10 * SECONDS, 40 * SECONDS).level("holders", 12 * SECONDS, 1);
+    assertThat(TimeScale.of(muted.result()).end()).isBetween(12 * SECONDS, 13 * SECONDS);
     SampleRun brief = new SampleRun(10 * SECONDS, 14 * SECONDS).level("holders", 12 * SECONDS, 1);
     assertThat(TimeScale.of(brief.result()).end()).isEqualTo(14 * SECONDS);
   }

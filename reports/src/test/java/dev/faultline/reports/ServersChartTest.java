@@ -174,7 +174,8 @@ class ServersChartTest {
     RunResult result =
         new SampleRun(60 * SECOND, 60 * SECOND).load(100).level("sessionsPerClient", 0, 3).result();
 
-    Lanes lanes = new Backdrop(result, TimeScale.of(result), List.of(), NodeNames.NONE).lanes();
+    Lanes lanes =
+        new RunAnnotations(result, TimeScale.of(result), List.of(), NodeNames.NONE).lanes();
 
     assertThat(lanes.names()).contains("sessions/client");
   }
@@ -184,7 +185,7 @@ class ServersChartTest {
     ServersChart chart = new ServersChart(run(100, 1, 120 * SECOND), "noise", NodeNames.NONE);
     String svg =
         new String(
-            Picture.svg(chart.chart(), "noise", chart.chart().height()), StandardCharsets.UTF_8);
+            ChartImage.svg(chart.chart(), "noise", chart.chart().height()), StandardCharsets.UTF_8);
     assertThat(svg)
         .hasSizeLessThan(1_000_000)
         .contains(">s91<", "mean of east")

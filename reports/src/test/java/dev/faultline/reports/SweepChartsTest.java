@@ -106,8 +106,8 @@ class SweepChartsTest {
   void noTwoLinesLookAlike() {
     assertThat(
             IntStream.range(0, SweepCharts.MOST_LINES)
-                .mapToObj(LineLook::new)
-                .map(look -> List.of(look.color(), look.stroke())))
+                .mapToObj(LineStyle::new)
+                .map(style -> List.of(style.color(), style.stroke())))
         .doesNotHaveDuplicates();
   }
 
@@ -163,7 +163,7 @@ class SweepChartsTest {
 
   @Test
   void sixLinesHaveOneBlue() {
-    assertThat(IntStream.range(0, 6).mapToObj(number -> new LineLook(number).color()))
+    assertThat(IntStream.range(0, 6).mapToObj(number -> new LineStyle(number).color()))
         .doesNotContain(Style.SKY_BLUE);
   }
 }

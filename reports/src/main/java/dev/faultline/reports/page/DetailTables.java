@@ -20,27 +20,27 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** What was said and believed in a run, in text, where the page keeps it. */
+/** Builds the page's text tables: facts, message contents, node states, delays and operations. */
 final class DetailTables {
-  /** Nobody reads more of one message. */
-  private static final int LONGEST = 600;
+  /** Longer texts are truncated to this many characters. */
+  private static final int MAX_TEXT_LENGTH = 600;
 
-  /** A server that starts again may report thousands of entries at once, all alike. */
-  private static final int FACTS_OF_AN_EVENT = 100;
+  /** The limit on facts per event: a restarting server may report thousands of similar ones. */
+  private static final int MAX_FACTS_PER_EVENT = 100;
 
-  /** A field that changes no more often is kept for the whole run: roles, terms, members. */
-  private static final int SELDOM = 500;
+  /** Fields with at most this many changes, such as role or term, are kept for the whole run. */
+  private static final int MAX_RARE_CHANGES = 500;
 
-  /** So many operations, the last ones, are kept with their words. */
+  /** Texts are kept for this many of the most recent operations. */
   private static final int OPERATIONS = 5_000;
 
   private final Account account;
   private final Recording recording;
   private final Selection selection;
-  private final NodePlaces nodes;
-  private final NameTable names;
+  private final NodeIndex nodes;
+  private final StringTable names;
 
-  DetailTables(Account account, Selection selection, NodePlaces nodes, NameTable names) {
+  DetailTables(Account account, Selection selection, NodeIndex nodes, StringTable names) {
     this.account = account;
     this.recording = account.recording();
     this.selection = selection;
@@ -53,7 +53,7 @@ final class DetailTables {
   }
 
   static String shortened(String text) {
-    return text.length() <= LONGEST ? text : text.substring(0, LONGEST) + "…";
+    return text.length() <= MAX_TEXT_LENGTH ? text : text.substring(0, MAX_TEXT_LENGTH) + "…";
   }
 
   private Facts facts() {
@@ -68,7 +68,7 @@ final class DetailTables {
         next++;
       }
       if (selection.details(event)) {
-        int kept = Math.min(next, first + FACTS_OF_AN_EVENT);
+        int kept = Math.min(next, first + MAX_FACTS_PER_EVENT);
         all.subList(first, kept).forEach(fact -> add(facts, fact));
         if (kept < next) {
           String last = facts.words().removeLast();
@@ -82,7 +82,7 @@ final class DetailTables {
   private void add(Facts facts, Reported fact) {
     facts.event().add(fact.event());
     facts.node().add(nodes.of(fact.node()));
-    facts.type().add(names.place(fact.fact().getClass().getSimpleName()));
+    facts.type().add(names.indexOf(fact.fact().getClass().getSimpleName()));
     facts.words().add(shortened(fact.fact().inWords()));
   }
 
@@ -100,8 +100,8 @@ final class DetailTables {
   private record Field(NodeId node, String name) {}
 
   /**
-   * What changed where no details are kept is told at the next event with details, so that the
-   * state there is right.
+   * Changes in events without details are deferred to the next event with details, so that the
+   * state there is correct.
    */
   private States states() {
     Map<Field, Integer> frequency = new HashMap<>();
@@ -121,7 +121,7 @@ final class DetailTables {
       if (change.field().isEmpty()) {
         pending.keySet().removeIf(other -> other.node().equals(change.node()));
       }
-      if (kept || frequency.getOrDefault(field, 0) <= SELDOM) {
+      if (kept || frequency.getOrDefault(field, 0) <= MAX_RARE_CHANGES) {
         add(states, change.event(), change);
       } else {
         pending.put(field, change);
@@ -133,7 +133,7 @@ final class DetailTables {
   private void add(States states, long event, StateChange change) {
     states.event().add(event);
     states.node().add(nodes.of(change.node()));
-    states.field().add(names.place(change.field()));
+    states.field().add(names.indexOf(change.field()));
     states.value().add(shortened(change.text()));
   }
 
@@ -150,14 +150,14 @@ final class DetailTables {
   }
 
   private Operations operations() {
-    Operations told = new Operations(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
+    Operations table = new Operations(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
     List<Operation> history = account.result().history();
     for (int place = Math.max(0, history.size() - OPERATIONS); place < history.size(); place++) {
-      told.place().add(place);
-      told.text().add(shortened(account.words(history.get(place))));
-      told.result().add(result(history.get(place)));
+      table.place().add(place);
+      table.text().add(shortened(account.words(history.get(place))));
+      table.result().add(result(history.get(place)));
     }
-    return told;
+    return table;
   }
 
   static String result(Operation operation) {

@@ -15,13 +15,13 @@ import tools.jackson.core.ObjectWriteContext;
 import tools.jackson.core.json.JsonFactory;
 
 /**
- * Writes what a run holds as JSON: numbers, texts, lists, records and such. Data binding would do
- * much the same after a third of a second to get ready, which is long for one run.
+ * Writes numbers, strings, lists and records as JSON. It replaces Jackson's data binding, whose
+ * start-up time of a third of a second is long for a single run.
  */
 public final class JsonValues {
   private JsonValues() {}
 
-  /** A record as a document. */
+  /** Serializes a record as a JSON document. */
   static String text(Record record) {
     StringWriter text = new StringWriter();
     try (JsonGenerator json = new JsonFactory().createGenerator(ObjectWriteContext.empty(), text)) {
@@ -30,13 +30,13 @@ public final class JsonValues {
     return text.toString();
   }
 
-  /** Nanoseconds as exact milliseconds. */
+  /** Converts nanoseconds to milliseconds without rounding. */
   public static BigDecimal millis(long nanos) {
     BigDecimal millis = BigDecimal.valueOf(nanos, 6).stripTrailingZeros();
     return millis.scale() < 0 ? millis.setScale(0) : millis;
   }
 
-  /** A value of a fact, an operation or a result: numbers, texts, lists, records and such. */
+  /** Writes a value from a fact, an operation or a result. */
   public static void value(JsonGenerator json, @Nullable Object value) {
     switch (value) {
       case null -> json.writeNull();
@@ -71,7 +71,7 @@ public final class JsonValues {
     }
   }
 
-  /** The components of a record as members of the object that was begun. */
+  /** Writes the components of a record as members of the current JSON object. */
   public static void members(JsonGenerator json, Record record) {
     RecordShape shape = RecordShape.of(record.getClass());
     for (int i = 0; i < shape.size(); i++) {

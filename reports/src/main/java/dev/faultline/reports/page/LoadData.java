@@ -15,9 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
-/**
- * What a run measured window by window; {@code reports/page/src/data.ts} says what each part means.
- */
+/** A run's measurements per window; {@code reports/page/src/data.ts} documents each field. */
 record LoadData(
     double window,
     List<Window> traffic,
@@ -27,7 +25,7 @@ record LoadData(
     Success success,
     List<Label> latencyLimits,
     List<Outcome> outcomes) {
-  private static final int MOST_ROWS = 100;
+  private static final int MAX_ROWS = 100;
 
   record Window(long due, long succeeded, long median, long p99, long slowest) {}
 
@@ -62,7 +60,7 @@ record LoadData(
             .toList(),
         result.readings().servers().isEmpty()
             ? List.of()
-            : HeatGrid.worthShowing(result, MOST_ROWS).stream().map(LoadData::heat).toList(),
+            : HeatGrid.worthShowing(result, MAX_ROWS).stream().map(LoadData::heat).toList(),
         attempts(result),
         success(result.availability(), limits),
         limits.latency().stream()

@@ -1,6 +1,6 @@
 package dev.faultline.reports.page;
 
-/** Virtual time as the page has it. */
+/** Converts virtual nanoseconds to the microseconds that the page uses. */
 final class Micros {
   private Micros() {}
 

@@ -8,15 +8,12 @@ import java.util.Base64;
 import java.util.zip.Deflater;
 import java.util.zip.DeflaterOutputStream;
 
-/**
- * A table of numbers as the page reads it: column after column, seven bits in a byte, deflated, in
- * base64.
- */
+/** A table of numbers for the page: stored by column as varints, deflated and base64-encoded. */
 public record Packed(int rows, String data) {
-  /** Most of what can be gained, in a third of the time that the best takes. */
+  /** This level gives nearly the best compression in a third of the time. */
   private static final int LEVEL = 5;
 
-  /** Bytes deflated (zlib), in base64. */
+  /** Compresses the bytes with zlib and encodes them in base64. */
   static String deflated(Iterable<byte[]> parts) {
     ByteArrayOutputStream packed = new ByteArrayOutputStream();
     Deflater deflater = new Deflater(LEVEL);

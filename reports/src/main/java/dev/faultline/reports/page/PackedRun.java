@@ -1,16 +1,16 @@
 package dev.faultline.reports.page;
 
 /**
- * A run as the page has it, in a few megabytes: what was recorded of it can be forgotten.
+ * A run serialized for the page in a few megabytes, so that its recording can be released.
  *
  * @param program name and version of the program that ran it
  * @param json the run as a JSON object
  */
 public record PackedRun(String program, String json) {
   /**
-   * Packs a run.
+   * Serializes a run.
    *
-   * @param share how many runs the page will have, which have to fit on it together
+   * @param share the number of runs that share the page's size budget
    */
   public static PackedRun of(PageRun run, int share) {
     return new PackedRun(run.program(), JsonValues.text(RunData.of(run, share)));

@@ -3,8 +3,8 @@ package dev.faultline.reports.page;
 import java.util.List;
 
 /**
- * What the page knows; {@code reports/page/src/data.ts} says what each part means. Times are
- * virtual microseconds, nodes are places in {@code nodes}, events have the numbers of traces.
+ * The page's data model; {@code reports/page/src/data.ts} documents each field. Times are virtual
+ * microseconds, nodes are indexes into {@code nodes}, and events are numbered as in traces.
  */
 record PageData(int format, String program, String title) {
   static final int FORMAT = 1;
@@ -19,7 +19,7 @@ record PageData(int format, String program, String title) {
       String headline,
       String replay,
       String opening,
-      Tale story,
+      StoryData story,
       String reason,
       String stack,
       List<String> notes,
@@ -57,7 +57,7 @@ record PageData(int format, String program, String title) {
 
   record Node(String name, String kind, String note) {}
 
-  record Tale(
+  record StoryData(
       List<Step> steps,
       List<Long> events,
       List<Integer> lanes,
@@ -109,7 +109,7 @@ record PageData(int format, String program, String title) {
 
   record Check(String name, String verdict, long evaluations, String why, String reason) {}
 
-  /** Texts, and what nodes believed: columns of equal length. */
+  /** Texts and node states, as columns of equal length. */
   record Details(
       Facts facts,
       Contents contents,

@@ -8,17 +8,17 @@ import dev.faultline.values.NodeNames;
 import java.util.Map;
 
 /**
- * A run for the page.
+ * The input for one run on the report page.
  *
- * @param label its name on the switch between several runs
+ * @param label its name in the run selector
  * @param program name and version of the program that ran it
  * @param scenario the name of the scenario
- * @param expected how it answers what the scenario expects: {@code "as expected"}; may be empty
- * @param replay the command that runs it again
- * @param scenarioText everything that counted, as YAML
- * @param limits what its charts draw as lines
- * @param names what its nodes are shown as
- * @param tiers the group of each server, in a system that has several
+ * @param expected how the result compares with the expectation: {@code "as expected"}; may be empty
+ * @param replay the command that replays it
+ * @param scenarioText the effective scenario, as YAML
+ * @param limits the thresholds that its charts draw as lines
+ * @param names the display names of its nodes
+ * @param tiers the tier of each server, in a system that has several
  */
 public record PageRun(
     String label,
@@ -33,7 +33,7 @@ public record PageRun(
     NodeNames names,
     Map<NodeId, String> tiers) {
 
-  /** One without limits, names and tiers. */
+  /** Creates a run without limits, names and tiers. */
   public PageRun(
       String label,
       String program,
@@ -57,7 +57,7 @@ public record PageRun(
         Map.of());
   }
 
-  /** The same under another name. */
+  /** Returns a copy with another label. */
   public PageRun labelled(String other) {
     return new PageRun(
         other,

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
 
-/** Writes {@code report.html}: one file that needs no other and no network. */
+/** Writes {@code report.html}, a self-contained file that needs no network. */
 public final class ReportPage {
   /** The name of the file. */
   public static final String FILE = "report.html";
@@ -20,8 +20,7 @@ public final class ReportPage {
   /**
    * Writes the page.
    *
-   * @param runs one, or several that a reader switches between
-   * @throws IOException when the disk is full or cannot be written
+   * @param runs one run, or several that the reader can switch between
    */
   public static void write(Path file, String title, List<PackedRun> runs) throws IOException {
     String about = JsonValues.text(new PageData(PageData.FORMAT, runs.getFirst().program(), title));
@@ -35,8 +34,8 @@ public final class ReportPage {
   }
 
   /**
-   * In JSON the character that could end the element stands in texts alone. The licences of the
-   * libraries in the program ask to go where it goes.
+   * In JSON, the character that could close the script element occurs only in strings, where it can
+   * be escaped. The licences of the bundled libraries require their texts to be included.
    */
   private static String page(String title, String data) {
     return String.format(
@@ -72,7 +71,7 @@ public final class ReportPage {
   private static String resource(String name) {
     try (InputStream in = ReportPage.class.getResourceAsStream(name)) {
       if (in == null) {
-        throw new IllegalStateException("the program lacks its own file " + name);
+        throw new IllegalStateException("missing resource " + name);
       }
       return new String(in.readAllBytes(), StandardCharsets.UTF_8);
     } catch (IOException e) {

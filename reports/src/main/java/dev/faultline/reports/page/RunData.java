@@ -32,17 +32,17 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Puts a run into the form in which the page reads it. */
+/** Converts a run to the page's data model. */
 final class RunData {
   private final PageRun run;
   private final Account account;
   private final Recording recording;
   private final RunResult result;
   private final Story story;
-  private final NodePlaces nodes;
-  private final NameTable names = new NameTable();
+  private final NodeIndex nodes;
+  private final StringTable names = new StringTable();
 
-  /** Until when the recording goes; the run may have gone on after its first violation. */
+  /** The end time of the recording; the run may have continued after its first violation. */
   private final long recorded;
 
   private RunData(PageRun run) {
@@ -51,20 +51,20 @@ final class RunData {
     this.recording = account.recording();
     this.result = account.result();
     this.story = run.story().named(run.names());
-    this.nodes = new NodePlaces(run);
-    this.recorded = goesOn() ? recording.timeOf(recording.events()) : result.end();
+    this.nodes = new NodeIndex(run);
+    this.recorded = outlastsRecording() ? recording.timeOf(recording.events()) : result.end();
   }
 
   /**
-   * One run.
+   * Converts one run.
    *
-   * @param share how many runs the page has, which have to fit on it together
+   * @param share the number of runs that share the page's size budget
    */
   static PageData.Run of(PageRun run, int share) {
     return new RunData(run).data(share);
   }
 
-  private boolean goesOn() {
+  private boolean outlastsRecording() {
     return recording.events() < result.events();
   }
 
@@ -87,7 +87,7 @@ final class RunData {
         story.headline(),
         run.replay(),
         word(story.opening()),
-        tale(),
+        storyData(),
         story.reason(),
         story.stack(),
         notes(selection),
@@ -117,15 +117,15 @@ final class RunData {
   }
 
   private List<LeaderSpan> leaders() {
-    return recording.skippedFacts() == 0 ? Believers.of(recording, recorded) : result.leaders();
+    return recording.skippedFacts() == 0 ? LeaderClaims.of(recording, recorded) : result.leaders();
   }
 
   private List<String> notes(Selection selection) {
     String further =
         "The run went on after its first violation, at event "
             + recording.events()
-            + ". What happened in it is shown up to there.";
-    List<String> notes = new ArrayList<>(goesOn() ? List.of(further) : List.of());
+            + ". Later events are not shown.";
+    List<String> notes = new ArrayList<>(outlastsRecording() ? List.of(further) : List.of());
     notes.addAll(selection.notes());
     if (!result.hasHistory()) {
       notes.add("Operations were only counted; with history: full the page has each of them.");
@@ -160,9 +160,9 @@ final class RunData {
         result.traffic().measured().counts().of(OperationClass.REFUSED));
   }
 
-  private PageData.Tale tale() {
+  private PageData.StoryData storyData() {
     Story.Picture picture = story.picture();
-    return new PageData.Tale(
+    return new PageData.StoryData(
         story.steps().stream()
             .map(step ->
                 new PageData.Step(
@@ -245,13 +245,13 @@ final class RunData {
         impact);
   }
 
-  /** A server that is asked to stop works on until it exits. */
+  /** Returns when each node of a {@code stop} fault exited; it keeps working until then. */
   private List<Long> exits(FaultSpan fault) {
     if (!fault.kind().equals("stop")) {
       return List.of();
     }
     List<Recording.Stop> stops = Restarts.before(recording, fault);
-    // One that has not exited where the recording ends is not known to be down.
+    // A node that has not exited by the end of the recording is not known to be down.
     long unknown = fault.to() > recorded ? fault.to() : fault.from();
     return fault.nodes().stream()
         .map(node -> stops.stream().filter(stop -> stop.node().equals(node)).findFirst())
@@ -259,7 +259,7 @@ final class RunData {
         .toList();
   }
 
-  /** A server that stopped is back when it has started again, not when the fault has ended. */
+  /** A stopped server is back when it has restarted, not when the fault has ended. */
   private long end(FaultSpan fault) {
     return Restarts.areNeededAfter(fault) && fault.to() <= recorded
         ? Restarts.after(recording, fault).orElse(Math.max(fault.to(), result.end()))
@@ -299,7 +299,7 @@ final class RunData {
         account.rule(check.name()).map(Invariant::reason).orElse(""));
   }
 
-  /** Of a broken rule, what its first violation says. */
+  /** Returns the message of the check's first violation, or else the check's own explanation. */
   private String why(CheckResult check) {
     return result.violations().stream()
         .filter(violation -> violation.check().equals(check.name()))
@@ -309,7 +309,7 @@ final class RunData {
         .orElse("");
   }
 
-  /** The most frequent facts first. */
+  /** Returns the count of each fact type, the most frequent first. */
   private List<List<Object>> coverage() {
 
     Function<Map.Entry<String, Long>, List<Object>> pair =

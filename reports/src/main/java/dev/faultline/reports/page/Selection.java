@@ -11,23 +11,23 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * What of a long run fits on the page. The story, what followed the faults, and the last events are
- * never left out; of a run with hundreds of faults, what followed the first of them.
+ * Selects the events of a long run that fit on the page. It always keeps the story, the last
+ * events, and the events that follow each of the first faults.
  */
 final class Selection {
-  /** So many events are kept with when, where, what and why. */
-  private static final int STEPS = 250_000;
+  /** The most events that are kept with their time, node, type and cause. */
+  private static final int MAX_EVENTS = 250_000;
 
-  /** So many, the last ones, are kept with all they said as well. */
-  private static final int DETAILED = 20_000;
+  /** This many of the most recent events also keep their texts. */
+  private static final int MAX_DETAILED_EVENTS = 20_000;
 
-  /** What a fault does shows in the events after it. */
-  private static final int AFTER_FAULT = 100;
+  /** The number of events kept after each fault, to show its effect. */
+  private static final int EVENTS_AFTER_FAULT = 100;
 
-  /** So many faults, those of the story first, are kept with what followed them. */
-  private static final int FAULTS = 50;
+  /** The most faults whose following events are kept; the story's faults come first. */
+  private static final int MAX_FAULTS = 50;
 
-  private final BitSet never = new BitSet();
+  private final BitSet pinned = new BitSet();
   private final boolean onlyLast;
   private final long total;
   private final long steps;
@@ -35,40 +35,40 @@ final class Selection {
   private final String afterFaults;
 
   /**
-   * @param share how many runs the page has, which share its room
+   * @param share the number of runs that share the page's size budget
    */
   Selection(Recording recording, Story story, List<FaultSpan> faults, int share) {
-    this.steps = Math.min(STEPS / share, recording.steps().size());
-    this.onlyLast = recording.steps().size() <= STEPS && recording.forgotten() > 0;
-    this.detailed = Math.min(DETAILED / share, steps);
+    this.steps = Math.min(MAX_EVENTS / share, recording.steps().size());
+    this.onlyLast = recording.steps().size() <= MAX_EVENTS && recording.forgotten() > 0;
+    this.detailed = Math.min(MAX_DETAILED_EVENTS / share, steps);
     this.total = recording.events();
-    story.picture().events().forEach(event -> never.set(event.intValue()));
-    story.steps().forEach(step -> step.events().forEach(event -> never.set(event.intValue())));
+    story.picture().events().forEach(event -> pinned.set(event.intValue()));
+    story.steps().forEach(step -> step.events().forEach(event -> pinned.set(event.intValue())));
     List<Long> begun =
         Stream.concat(story.picture().faults().stream(), faults.stream())
             .distinct()
             .map(fault -> FaultEvents.of(recording, fault))
             .filter(event -> event > 0)
             .toList();
-    begun.stream().limit(FAULTS).forEach(this::protect);
+    begun.stream().limit(MAX_FAULTS).forEach(this::pinFollowing);
     this.afterFaults =
-        "what followed " + (begun.size() > FAULTS ? FAULTS + " of the " : "") + "faults";
+        "what followed " + (begun.size() > MAX_FAULTS ? MAX_FAULTS + " of the " : "") + "faults";
   }
 
-  private void protect(long event) {
-    never.set((int) event, (int) event + AFTER_FAULT);
+  private void pinFollowing(long event) {
+    pinned.set((int) event, (int) event + EVENTS_AFTER_FAULT);
   }
 
   boolean keeps(Step step) {
-    return step.event() > total - steps || never.get((int) step.event());
+    return step.event() > total - steps || pinned.get((int) step.event());
   }
 
-  /** Is the event kept with its texts? */
+  /** Returns whether the event is kept with its texts. */
   boolean details(long event) {
-    return event > total - detailed || never.get((int) event);
+    return event > total - detailed || pinned.get((int) event);
   }
 
-  /** What is left out, a sentence each. */
+  /** Returns sentences that describe what was omitted. */
   List<String> notes() {
     if (total <= detailed) {
       return List.of();
@@ -79,12 +79,12 @@ final class Selection {
               + Units.count(total, "event")
               + " the last "
               + Units.count(steps)
-              + " are kept, and what was said in the last "
+              + " are kept, with message contents for the last "
               + Units.count(detailed)
               + ".");
     }
     String texts =
-        "What messages said and facts in words are kept for the story, for "
+        "Message contents and fact descriptions are kept for the story, for "
             + afterFaults
             + ", and for the last "
             + detailed

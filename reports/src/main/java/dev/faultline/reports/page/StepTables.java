@@ -7,7 +7,7 @@ import dev.faultline.recording.Happening;
 import dev.faultline.recording.Happening.Sending;
 import dev.faultline.recording.Happening.Step;
 import dev.faultline.recording.Recording;
-import dev.faultline.reports.page.Columns.Kind;
+import dev.faultline.reports.page.ColumnWriter.Kind;
 import dev.faultline.trace.EventKind;
 import dev.faultline.trace.TraceEntry.Lost;
 import java.util.HashMap;
@@ -16,9 +16,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** The long tables of a run: events, lost messages, operations. */
+/** Builds the page's large numeric tables: events, lost messages and operations. */
 final class StepTables {
-  /** In the order in which the page names them. */
+  /** The order must match {@code KINDS} in the page's {@code data.ts}. */
   private static final List<EventKind> KINDS =
       List.of(
           EventKind.START,
@@ -31,19 +31,19 @@ final class StepTables {
           EventKind.FAULT_END);
 
   private final Recording recording;
-  private final NodePlaces nodes;
-  private final NameTable names;
+  private final NodeIndex nodes;
+  private final StringTable names;
 
-  StepTables(Recording recording, NodePlaces nodes, NameTable names) {
+  StepTables(Recording recording, NodeIndex nodes, StringTable names) {
     this.recording = recording;
     this.nodes = nodes;
     this.names = names;
   }
 
   Packed steps(Selection selection) {
-    Columns columns =
-        new Columns(
-            Kind.GROWING, Kind.GROWING, Kind.PLAIN, Kind.PLAIN, Kind.PLAIN, Kind.PLAIN, Kind.PLAIN);
+    ColumnWriter columns =
+        new ColumnWriter(
+            Kind.DELTA, Kind.DELTA, Kind.PLAIN, Kind.PLAIN, Kind.PLAIN, Kind.PLAIN, Kind.PLAIN);
     for (Step step : recording.steps()) {
       if (selection.keeps(step)) {
         columns.row(
@@ -51,7 +51,7 @@ final class StepTables {
             Micros.of(step.time()),
             nodes.of(step.node()),
             KINDS.indexOf(step.kind()),
-            names.place(step.type()),
+            names.indexOf(step.type()),
             step.cause() == 0 ? 0 : step.event() - step.cause(),
             step.message());
       }
@@ -60,9 +60,9 @@ final class StepTables {
   }
 
   Packed lost() {
-    Columns columns =
-        new Columns(
-            Kind.PLAIN, Kind.GROWING, Kind.PLAIN, Kind.PLAIN, Kind.PLAIN, Kind.PLAIN, Kind.PLAIN);
+    ColumnWriter columns =
+        new ColumnWriter(
+            Kind.PLAIN, Kind.DELTA, Kind.PLAIN, Kind.PLAIN, Kind.PLAIN, Kind.PLAIN, Kind.PLAIN);
     Map<Long, Long> senders = senders();
     for (Lost message : recording.lost()) {
       columns.row(
@@ -70,14 +70,14 @@ final class StepTables {
           Micros.of(message.time()),
           nodes.of(message.from()),
           nodes.of(message.to()),
-          names.place(message.type()),
-          names.place(message.why()),
+          names.indexOf(message.type()),
+          names.indexOf(message.why()),
           message.message());
     }
     return columns.packed();
   }
 
-  /** The events that sent the lost messages, by their numbers. */
+  /** Maps the number of each lost message to the event that sent it. */
   private Map<Long, Long> senders() {
     Set<Long> lost = recording.lost().stream().map(Lost::message).collect(Collectors.toSet());
     Map<Long, Long> senders = new HashMap<>();
@@ -90,10 +90,10 @@ final class StepTables {
   }
 
   Packed operations(List<Operation> history, LedgerContext ledger) {
-    Columns columns =
-        new Columns(
+    ColumnWriter columns =
+        new ColumnWriter(
             Kind.PLAIN,
-            Kind.GROWING,
+            Kind.DELTA,
             Kind.PLAIN,
             Kind.PLAIN,
             Kind.PLAIN,
@@ -102,7 +102,7 @@ final class StepTables {
             Kind.PLAIN);
     long invoked = 0;
     for (Operation operation : history) {
-      // Those that were still queued when the load ended come last, and the column has to grow.
+      // Operations still queued at the end come last, but a delta column must not decrease.
       invoked = Math.max(invoked, Micros.of(operation.invoked()));
       columns.row(
           nodes.of(operation.client()),
@@ -110,7 +110,7 @@ final class StepTables {
           Micros.of(operation.completed()) - Micros.of(operation.invoked()),
           invoked - Micros.of(operation.intended()),
           state(ledger.entryOf(operation).type()),
-          names.place(operation.operation().getClass().getSimpleName()),
+          names.indexOf(operation.operation().getClass().getSimpleName()),
           recording.beginning(operation.id()),
           recording.ending(operation.id()));
     }

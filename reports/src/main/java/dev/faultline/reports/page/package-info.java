@@ -1,6 +1,6 @@
 /**
- * The page {@code report.html}: one file that holds a run and the program that shows it. The
- * program's source is the folder {@code reports/page}.
+ * Writes {@code report.html}, one file that holds a run and its viewer. The viewer's source is in
+ * {@code reports/page}.
  */
 @API(status = API.Status.INTERNAL)
 @NullMarked

@@ -20,13 +20,13 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * All that is known of a run, for those who tell of it.
+ * Everything that is known about a run: the input for a story and for the report page.
  *
- * @param recording everything that happened in it, up to its first violation
- * @param system the servers of the system, members and spares
- * @param rules the rules that it was judged by; only what they say of themselves is asked
- * @param service what its clients used, if there were any
- * @param minimal was its scenario shrunk, so that the violation needs every fault?
+ * @param recording all its events, up to the first violation
+ * @param system the servers, including spares
+ * @param rules the invariants that were checked; they are used only for their descriptions
+ * @param service the service that its clients used, if any
+ * @param minimal whether the scenario was shrunk, so that the violation needs every fault
  */
 public record Account(
     RunResult result,
@@ -40,7 +40,7 @@ public record Account(
     rules = List.copyOf(rules);
   }
 
-  /** Of a scenario that was not shrunk. */
+  /** Creates the account of a scenario that was not shrunk. */
   public Account(
       RunResult result,
       Recording recording,
@@ -50,12 +50,12 @@ public record Account(
     this(result, recording, system, rules, service, false);
   }
 
-  /** The violation that the story is about: the first. */
+  /** Returns the first violation, which the story explains. */
   public Optional<Violation> violation() {
     return result.violations().stream().findFirst();
   }
 
-  /** The clients, by name, also those that had nothing to do. */
+  /** Returns the clients, including idle ones, sorted by name. */
   public SortedSet<NodeId> clients() {
     TreeSet<NodeId> clients = nodes();
     system.forEach(clients::remove);
@@ -63,14 +63,14 @@ public record Account(
     return clients;
   }
 
-  /** The servers that had a part in the run, by name. */
+  /** Returns the servers that took part in the run, sorted by name. */
   public SortedSet<NodeId> servers() {
     TreeSet<NodeId> servers = nodes();
     servers.retainAll(new HashSet<>(system));
     return servers;
   }
 
-  /** All nodes that started, or were hit before they could. */
+  /** Returns all nodes that started, or that a fault hit before they could. */
   private TreeSet<NodeId> nodes() {
     TreeSet<NodeId> nodes = new TreeSet<>();
     recording.starts().forEach(start -> nodes.add(start.node()));
@@ -78,12 +78,12 @@ public record Account(
     return nodes;
   }
 
-  /** The faults that did something, in order of time. */
+  /** Returns the faults that were not skipped, in time order. */
   List<FaultSpan> faults() {
     return result.faults().stream().filter(fault -> fault.skipped().isEmpty()).toList();
   }
 
-  /** What a fault did, as it was carried out. */
+  /** Returns the effect with which a fault was injected. */
   Optional<Effect> effect(FaultSpan fault) {
     return result.actions().stream()
         .filter(action -> action.id().equals(fault.id()))
@@ -91,26 +91,26 @@ public record Account(
         .findFirst();
   }
 
-  /** A rule by the name of its check; empty for a check of another kind. */
+  /** Returns the invariant of this name; empty if the check is not an invariant. */
   public Optional<Invariant> rule(String check) {
     return rules.stream().filter(rule -> rule.name().equals(check)).findFirst();
   }
 
-  /** What a client did, to be read after its name: {@code "got k4 = v17"}. */
+  /** Describes an operation, to follow the client's name: {@code "got k4 = v17"}. */
   public String words(Operation operation) {
     return model()
         .map(model -> model.describe(operation.operation(), result(operation)))
         .orElseGet(() -> "did " + operation.operation());
   }
 
-  /** The same in the words of a headline: {@code "read v17"}. */
+  /** Describes an operation briefly, for a headline: {@code "read v17"}. */
   public String briefWords(Operation operation) {
     return model()
         .map(model -> model.describeBriefly(operation.operation(), result(operation)))
         .orElseGet(() -> words(operation));
   }
 
-  /** What a client asked for: {@code "put k4 v17"}. */
+  /** Describes an operation's request: {@code "put k4 v17"}. */
   String request(Operation operation) {
     Record asked = operation.operation();
     return service
@@ -124,7 +124,7 @@ public record Account(
     return service.flatMap(Service::model).map(model -> (Model<Object, Object, Object>) model);
   }
 
-  /** What an operation returned; empty when it failed, or nobody knows. */
+  /** Returns an operation's result; empty if it failed or its outcome is unknown. */
   static Optional<Object> result(Operation operation) {
     return operation.outcome() instanceof Outcome.Ok<?> ok
         ? Optional.of(ok.result())

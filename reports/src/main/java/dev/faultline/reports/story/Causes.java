@@ -6,18 +6,18 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/** Follows causes back through a run. */
+/** Follows causal chains backwards through a run. */
 public final class Causes {
-  /** Most chains have fewer than 30 links; a longer one goes back to what no story needs. */
-  private static final int LONGEST = 60;
+  /** Most chains have fewer than 30 events; anything older than this is irrelevant to a story. */
+  private static final int MAX_LENGTH = 60;
 
   private Causes() {}
 
-  /** An event and what led to it, link by link. */
+  /** Returns an event and the chain of events that caused it. */
   public static SortedSet<Long> of(Recording recording, long event) {
     SortedSet<Long> chain = new TreeSet<>();
     Optional<Step> step = recording.step(event);
-    while (step.isPresent() && chain.size() < LONGEST) {
+    while (step.isPresent() && chain.size() < MAX_LENGTH) {
       chain.add(step.get().event());
       step = recording.step(step.get().cause());
     }

@@ -9,9 +9,9 @@ import dev.faultline.trace.EventKind;
 public final class FaultEvents {
   private FaultEvents() {}
 
-  /** The event in which a fault began; 0 when it did nothing, or began after the recording. */
+  /** Returns the event in which a fault began; 0 if it was skipped or is not in the recording. */
   public static long of(Recording recording, FaultSpan fault) {
-    for (Step step : Moments.since(fault.from(), recording.steps(), Step::time)) {
+    for (Step step : TimeSearch.since(fault.from(), recording.steps(), Step::time)) {
       if (step.time() > fault.from()) {
         return 0;
       }

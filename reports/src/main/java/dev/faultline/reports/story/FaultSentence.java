@@ -7,17 +7,17 @@ import dev.faultline.recording.Recording.Stop;
 import dev.faultline.values.Durations;
 import java.util.OptionalLong;
 
-/** Tells what a fault did in a sentence that needs no knowledge of the scenario language. */
+/** Describes a fault in a sentence that needs no knowledge of the scenario language. */
 final class FaultSentence {
   private final Recording recording;
   private final FaultSpan fault;
   private final long until;
 
-  /** Of a {@code stop}, nanoseconds; otherwise 0. */
+  /** The grace period of a {@code stop} in nanoseconds; 0 for other faults. */
   private final long grace;
 
   /**
-   * @param until when the story ends, virtual nanoseconds: what comes later is not told
+   * @param until the end of the story, in virtual nanoseconds; anything later is omitted
    */
   FaultSentence(Account account, FaultSpan fault, long until) {
     this.recording = account.recording();
@@ -28,7 +28,7 @@ final class FaultSentence {
   }
 
   String text() {
-    String names = Names.joined(fault.nodes());
+    String names = NodeListText.joined(fault.nodes());
     String length = " for " + Durations.format(fault.to() - fault.from());
     return switch (fault.kind()) {
       case "partition" -> partition(names);
@@ -39,7 +39,7 @@ final class FaultSentence {
           names + verb(" crashes and loses its disk", " crash and lose their disks") + restart();
       case "pause" -> names + verb(" pauses", " pause") + length;
       case "upgrade" -> names + verb(" is upgraded", " are upgraded");
-      case "add", "remove", "replace", "transfer" -> "Operators ask: " + fault.label();
+      case "add", "remove", "replace", "transfer" -> "Admin command: " + fault.label();
       default -> "A fault: " + fault.label();
     };
   }
@@ -66,14 +66,14 @@ final class FaultSentence {
     return lost == 0 ? "" : ", losing " + Losses.writes(lost);
   }
 
-  /** When the last of them was gone, if that took a while. */
+  /** Describes when the last node exited, unless it exited immediately. */
   private String exit() {
     long last =
         Restarts.before(recording, fault).stream().mapToLong(Stop::time).max().orElse(fault.from());
     if (last == fault.from() || last > until) {
       return "";
     }
-    // A node that uses up its time is killed; one that exits at that very moment looks the same.
+    // A node is killed when its grace period ends; an exit at that instant looks the same.
     boolean killed = last == fault.to() || last - fault.from() == grace;
     return (restart().isEmpty() ? ", and " : ", ")
         + (killed
@@ -91,7 +91,7 @@ final class FaultSentence {
     return verb(", and starts again after ", ", and start again after ") + length;
   }
 
-  /** Whole milliseconds, if there are any. */
+  /** Rounds down to whole milliseconds, unless the duration is shorter than one. */
   private static long rounded(long nanos) {
     return nanos < 1_000_000 ? nanos : nanos - nanos % 1_000_000;
   }

@@ -4,14 +4,12 @@ import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.regex.Pattern;
 
-/**
- * The message of a violation as a headline: the picture shows when, and nobody reads nanoseconds.
- */
+/** Turns a violation's message into a headline by removing time spans and excess digits. */
 final class Headline {
-  /** {@code " (25.990057s..26.002824s)"} */
+  /** Matches a time span such as {@code " (25.990057s..26.002824s)"}. */
   private static final Pattern SPAN = Pattern.compile(" \\([0-9.]+[a-z]+\\.\\.[^)]*\\)");
 
-  /** What is more precise than a hundredth of its unit. */
+  /** Matches a duration with more than two decimals. */
   private static final Pattern PRECISE = Pattern.compile("(\\d+\\.\\d\\d)\\d+(?=m?s\\b)");
 
   private Headline() {}
@@ -20,7 +18,7 @@ final class Headline {
     return PRECISE.matcher(SPAN.matcher(message).replaceAll("")).replaceAll("$1");
   }
 
-  /** For a story whose steps have the same figures, which they round. */
+  /** Rounds instead of truncating, to match a story whose steps show the same figures. */
   static String rounded(String message) {
     return PRECISE
         .matcher(message)

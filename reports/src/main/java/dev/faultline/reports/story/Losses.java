@@ -1,15 +1,15 @@
 package dev.faultline.reports.story;
 
-/** What a server that stopped lost, to be read after "lost" or "losing". */
+/** Describes what a stopped server lost, to follow the word "lost" or "losing". */
 public final class Losses {
   private Losses() {}
 
-  /** {@code "3 writes that were not yet durable"}; empty for none. */
+  /** Returns {@code "3 writes that were not yet durable"}, or an empty string for 0. */
   public static String writes(long count) {
     return counted(count, "a write that was", " writes that were", " not yet durable");
   }
 
-  /** {@code "3 messages that waited for it"}; empty for none. */
+  /** Returns {@code "3 messages that waited for it"}, or an empty string for 0. */
   public static String messages(long count) {
     return counted(count, "a message", " messages", " that waited for it");
   }

@@ -8,18 +8,18 @@ import dev.faultline.values.NodeId;
 import java.util.List;
 import java.util.OptionalLong;
 
-/** When servers that a fault stopped were up again, which may be later than its end, or never. */
+/** Finds when stopped servers restarted, which may be after the fault's end, or never. */
 public final class Restarts {
   private Restarts() {}
 
-  /** Does a fault stop servers, which then have to start again? */
+  /** Returns whether a fault stops servers, which then have to restart. */
   public static boolean areNeededAfter(FaultSpan fault) {
     return fault.takesNodesDown();
   }
 
-  /** The servers that a fault stopped, with what each lost. */
+  /** Returns the stops that a fault caused, with what each server lost. */
   public static List<Stop> before(Recording recording, FaultSpan fault) {
-    // A node that is asked to stop may take until the end of the fault.
+    // A graceful stop may take until the end of the fault.
     long latest = fault.kind().equals("stop") ? fault.to() : fault.from();
     return recording.stops().stream()
         .filter(stop -> stop.time() >= fault.from() && stop.time() <= latest)
@@ -27,7 +27,7 @@ public final class Restarts {
         .toList();
   }
 
-  /** When all of them were up again, virtual nanoseconds; empty when one never was. */
+  /** Returns when the last server restarted, in virtual nanoseconds; empty if one never did. */
   public static OptionalLong after(Recording recording, FaultSpan fault) {
     long last = fault.from();
     for (NodeId node : fault.nodes()) {

@@ -8,43 +8,40 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * What one or several nodes said or did.
+ * A candidate sentence of a story, about one or more nodes.
  *
- * @param who whose names come before the words; may be empty
- * @param value what it says of the subject, which its words may leave out; may be empty
+ * @param who the nodes whose names precede the words; may be empty
+ * @param value the subject's value, which the words may omit; may be empty
  */
 record Sentence(
-    long time, List<Long> events, Set<NodeId> who, String words, String value, Weight weight) {
-  /** A number by itself, which no name contains. */
+    long time, List<Long> events, Set<NodeId> who, String words, String value, Priority priority) {
+  /** Matches a number that is not part of a name. */
   private static final Pattern NUMBER = Pattern.compile("(?<![\\w.-])\\d+(?![\\w.-])");
 
-  /** What is told first when there is room for few, the last first. */
-  enum Weight {
+  /** Decides which sentences are kept when there are too many; ascending. */
+  enum Priority {
     CONTEXT,
     LEADER,
     FAULT,
     SUBJECT,
-    /**
-     * A fault, or what came of it, without which the story is not understood; it takes no room from
-     * the others.
-     */
+    /** An essential fault or its consequence; it does not count against the sentence limit. */
     CAUSE,
     CULPRIT
   }
 
-  /** Did others do the same? The culprit is told apart, so that it can be set off. */
-  boolean isLike(Sentence other) {
+  /** Returns whether other nodes did the same. Culprits merge only with other culprits. */
+  boolean canMergeWith(Sentence other) {
     return words.equals(other.words)
         && !who.isEmpty()
-        && (value.equals(other.value) || weight == Weight.CULPRIT)
-        && (weight == Weight.CULPRIT) == (other.weight == Weight.CULPRIT)
+        && (value.equals(other.value) || priority == Priority.CULPRIT)
+        && (priority == Priority.CULPRIT) == (other.priority == Priority.CULPRIT)
         && other.who.stream().noneMatch(who::contains);
   }
 
-  /** Is it the next of a series: the same but for a number, such as how far a copy has come? */
+  /** Returns whether this repeats an earlier sentence except for a number, such as an offset. */
   boolean continues(Sentence earlier) {
-    return weight == earlier.weight
-        && weight != Weight.CULPRIT
+    return priority == earlier.priority
+        && priority != Priority.CULPRIT
         && who.equals(earlier.who)
         && NUMBER
             .matcher(words)
@@ -52,25 +49,25 @@ record Sentence(
             .equals(NUMBER.matcher(earlier.words).replaceAll("#"));
   }
 
-  /** What has no event comes after what happened at the same time. */
+  /** A sentence without events sorts after the others with the same time. */
   long firstEvent() {
     return events.isEmpty() ? Long.MAX_VALUE : events.getFirst();
   }
 
-  /** Both as one. */
+  /** Merges this sentence with a later one. */
   Sentence with(Sentence later) {
     List<Long> all = new ArrayList<>(events);
     all.addAll(later.events);
     Set<NodeId> nodes = new LinkedHashSet<>(who);
     nodes.addAll(later.who);
-    Weight heavier = weight.compareTo(later.weight) >= 0 ? weight : later.weight;
-    return new Sentence(time, all, nodes, words, value, heavier);
+    Priority higher = priority.compareTo(later.priority) >= 0 ? priority : later.priority;
+    return new Sentence(time, all, nodes, words, value, higher);
   }
 
   Story.Step step() {
-    String text = who.isEmpty() ? words : Names.joined(who) + " " + words;
+    String text = who.isEmpty() ? words : NodeListText.joined(who) + " " + words;
     String end = text.endsWith(".") ? "" : ".";
     return new Story.Step(
-        time, events.stream().sorted().toList(), text + end, weight == Weight.CULPRIT);
+        time, events.stream().sorted().toList(), text + end, priority == Priority.CULPRIT);
   }
 }

@@ -6,11 +6,11 @@ import dev.faultline.fault.FaultSpan;
 import dev.faultline.values.NodeId;
 import java.util.List;
 
-/** Who could still hear whom while the network was cut in two or more. */
+/** Finds the groups of nodes that could still reach each other during a partition. */
 public final class Sides {
   private Sides() {}
 
-  /** The sides of a partition; empty for other faults, and for cuts that leave no sides. */
+  /** Returns the sides of a partition; empty for other faults, and for cuts without sides. */
   public static List<List<NodeId>> of(Account account, FaultSpan fault) {
     return account.effect(fault).map(effect -> sides(account, fault, effect)).orElse(List.of());
   }
@@ -18,13 +18,13 @@ public final class Sides {
   private static List<List<NodeId>> sides(Account account, FaultSpan fault, Effect effect) {
     return switch (effect) {
       case Effect.Partition(Cut.Groups(List<List<NodeId>> groups)) -> groups;
-      case Effect.Partition(Cut.Isolate isolate) -> aside(account, fault);
-      case Effect.Partition(Cut.Split split) -> aside(account, fault);
+      case Effect.Partition(Cut.Isolate isolate) -> splitFromOthers(account, fault);
+      case Effect.Partition(Cut.Split split) -> splitFromOthers(account, fault);
       default -> List.of();
     };
   }
 
-  private static List<List<NodeId>> aside(Account account, FaultSpan fault) {
+  private static List<List<NodeId>> splitFromOthers(Account account, FaultSpan fault) {
     List<NodeId> others =
         account.servers().stream().filter(server -> !fault.nodes().contains(server)).toList();
     return List.of(fault.nodes(), others);

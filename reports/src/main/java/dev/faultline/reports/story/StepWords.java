@@ -5,11 +5,11 @@ import dev.faultline.trace.Signals;
 import dev.faultline.values.RecordShape;
 import java.util.Optional;
 
-/** What a node did in an event, to be read after its name. */
+/** Describes what a node did in an event, to follow the node's name. */
 public final class StepWords {
   private StepWords() {}
 
-  /** {@code "handles RequestVote from n2"}. */
+  /** Returns, for example, {@code "handles RequestVote from n2"}. */
   public static String of(Step step) {
     return switch (step.kind()) {
       case START -> "starts";
@@ -24,7 +24,7 @@ public final class StepWords {
     };
   }
 
-  /** News from the operating system is an event of the kind of timers; empty for a real timer. */
+  /** Describes an operating-system signal, which is recorded as a timer; empty for real timers. */
   static Optional<String> signal(Step step) {
     String peer =
         step.content() instanceof Record news && RecordShape.of(news.getClass()).size() == 1

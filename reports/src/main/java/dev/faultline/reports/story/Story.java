@@ -8,14 +8,14 @@ import java.util.List;
 import java.util.SortedSet;
 
 /**
- * What happened, as a few sentences and as a picture of the same events.
+ * An explanation of a run: a few sentences and a diagram of the same events.
  *
- * @param headline what is wrong, or how the run went, in one sentence
- * @param reason why the broken rule matters; may be empty
- * @param stack of a handler that threw; may be empty
- * @param steps in order of time; at most {@link #MOST_STEPS} beside the faults that it needs, but
- *     for a story of operations, which has their messages
- * @param picture what a diagram of the story shows
+ * @param headline the violation, or the run's result, in one sentence
+ * @param reason why the violated invariant matters; may be empty
+ * @param stack the stack trace of a handler that threw; may be empty
+ * @param steps in time order; at most {@link #MOST_STEPS} plus the essential faults, except in a
+ *     story of operations, which includes their messages
+ * @param picture the content of the diagram
  */
 public record Story(
     Opening opening,
@@ -24,17 +24,17 @@ public record Story(
     String stack,
     List<Step> steps,
     Picture picture) {
-  /** More than a reader keeps in mind. */
+  /** The usual limit on steps, which keeps a story easy to follow. */
   public static final int MOST_STEPS = 7;
 
-  /** No story has more, with all its faults and messages. */
-  static final int MOST_DETAILED_STEPS = 20;
+  /** The absolute limit on steps, including all faults and messages. */
+  static final int MAX_DETAILED_STEPS = 20;
 
   public Story {
     steps = List.copyOf(steps);
   }
 
-  /** The same story, with nodes under their names in its sentences. */
+  /** Returns a copy whose sentences use the nodes' display names. */
   public Story named(NodeNames names) {
     return new Story(
         opening,
@@ -48,28 +48,28 @@ public record Story(
         picture);
   }
 
-  /** What kind of story it is, which decides what a reader has to see first. */
+  /** The kind of story, which decides what the report shows first. */
   public enum Opening {
     /** Facts contradict each other. */
     FACTS,
-    /** What clients saw contradicts itself. */
+    /** The operations that clients observed contradict each other. */
     OPERATIONS,
-    /** Nothing got done, or too slowly. */
+    /** The system made no progress, or was too slow. */
     OUTAGE,
-    /** Too little got done under load, or too slowly: measures over time show it, no event. */
+    /** Throughput or latency was poor under load; charts show this, not single events. */
     LOAD,
     /** A handler threw or never returned. */
     EXCEPTION,
-    /** Nothing went wrong, or nothing shows why: the faults of the run. */
+    /** There was no violation, or its cause is unknown; the run's faults are listed. */
     FAULTS
   }
 
   /**
-   * A sentence.
+   * One sentence of the story.
    *
    * @param time virtual nanoseconds
-   * @param events that it tells of, ascending
-   * @param culprit is the violation seen in it?
+   * @param events the events that it describes, ascending
+   * @param culprit whether the violation shows in this step
    */
   public record Step(long time, List<Long> events, String text, boolean culprit) {
     public Step {
@@ -78,16 +78,16 @@ public record Story(
   }
 
   /**
-   * What a diagram of the story shows.
+   * The content of a story's diagram.
    *
-   * @param events those of the story and what links them
-   * @param nodes who takes part, from top to bottom
+   * @param events the story's events and those that connect them
+   * @param nodes the lanes, from top to bottom
    * @param subject what the marked facts are about: {@code "entry 15"}; may be empty
-   * @param values what they say of it, those that contradict each other first
+   * @param values the subject's values, the conflicting ones first
    * @param contradiction {@code "term 1 ≠ term 3"}; may be empty
-   * @param operations of clients that belong to the story
-   * @param gaps when nothing got done
-   * @param faults those that the story needs
+   * @param operations the client operations that belong to the story
+   * @param gaps the intervals without progress
+   * @param faults the relevant faults
    */
   public record Picture(
       SortedSet<Long> events,
@@ -108,13 +108,13 @@ public record Story(
       faults = List.copyOf(faults);
     }
 
-    /** A picture of events alone, with the faults that struck meanwhile. */
+    /** Returns a diagram with only events and faults. */
     static Picture of(SortedSet<Long> events, List<NodeId> nodes, List<FaultSpan> faults) {
       return new Picture(events, nodes, "", List.of(), List.of(), "", List.of(), List.of(), faults);
     }
 
-    /** The same with facts about a subject. */
-    Picture with(String about, Marks marked) {
+    /** Returns a copy with labelled facts about a subject. */
+    Picture with(String about, FactLabels marked) {
       return new Picture(
           events,
           nodes,
@@ -127,7 +127,7 @@ public record Story(
           faults);
     }
 
-    /** The same with operations of clients, and stretches without any success. */
+    /** Returns a copy with client operations and intervals without a success. */
     Picture with(List<Bar> bars, List<Gap> withoutSuccess) {
       return new Picture(
           events, nodes, subject, values, marks, contradiction, bars, withoutSuccess, faults);
@@ -135,17 +135,17 @@ public record Story(
   }
 
   /**
-   * A fact about the subject.
+   * A labelled fact about the subject.
    *
-   * @param value what it says of the subject
-   * @param words what happened, to be read after the name of the node
-   * @param culprit does it contradict another?
+   * @param value the subject's value according to this fact
+   * @param words describes the fact, to follow the node's name
+   * @param culprit whether it contradicts another fact
    */
   public record Mark(long event, NodeId node, String value, String words, boolean culprit) {}
 
   /** An operation in the lane of its client. */
   public record Bar(Operation operation, boolean culprit) {}
 
-  /** A stretch of time in which nothing got done, virtual nanoseconds. */
+  /** An interval without progress, in virtual nanoseconds. */
   public record Gap(long from, long to, String text) {}
 }

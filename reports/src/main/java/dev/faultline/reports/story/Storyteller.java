@@ -3,34 +3,34 @@ package dev.faultline.reports.story;
 import dev.faultline.check.Violation;
 import java.util.Optional;
 
-/** Finds the story that a run has to tell. */
+/** Builds the {@link Story} that explains a run. */
 public final class Storyteller {
-  /** The check of a violation that is about code that never returned. */
+  /** The check name of a violation in which a handler never returned. */
   public static final String HANG = "hang";
 
   private Storyteller() {}
 
-  /** Tells of the first violation, or of a run without one. */
+  /** Explains the first violation, or summarizes a run without one. */
   public static Story of(Account account) {
     Optional<Violation> violation = account.violation();
     if (violation.isEmpty()) {
-      return new QuietRun(account).story();
+      return new NoViolationStory(account).story();
     }
     Violation broken = violation.get();
     if (broken.stack().isPresent()) {
-      return new ThrownException(account, broken).story();
+      return new ExceptionStory(account, broken).story();
     }
     if (!broken.operations().isEmpty()) {
-      return new ContradictingOperations(account, broken).story();
+      return new OperationConflictStory(account, broken).story();
     }
     if (!broken.evidence().isEmpty()) {
-      return new ContradictingFacts(account, broken).story();
+      return new FactConflictStory(account, broken).story();
     }
-    if (Overload.isShownBy(account, broken)) {
-      return new Overload(account, broken).story();
+    if (OverloadStory.appliesTo(account, broken)) {
+      return new OverloadStory(account, broken).story();
     }
-    return Standstill.isShownBy(account, broken)
-        ? new Standstill(account, broken).story()
-        : new BareMessage(account, broken).story();
+    return StallStory.appliesTo(account, broken)
+        ? new StallStory(account, broken).story()
+        : new MessageOnlyStory(account, broken).story();
   }
 }

@@ -12,18 +12,18 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * A server answered a message of a story, and lost writes in a crash before it had synced again.
- * Nothing of what it forgot causes a later event, so following causes back never finds it.
+ * A server replied to a message of the story, and then crashed and lost unsynced writes. The lost
+ * writes cause no later event, so the causal chain never includes this.
  *
- * @param arrival in which it handled the message
- * @param reply the type of its answer
+ * @param arrival the event in which it handled the message
+ * @param reply the type of its reply
  */
 record UnsyncedReply(Step arrival, String reply, FaultSpan crash) {
   /**
-   * The first of a run.
+   * Returns the first such reply of a run.
    *
    * @param senders the events whose messages belong to the story
-   * @param until when the story ends, virtual nanoseconds
+   * @param until the end of the story, in virtual nanoseconds
    */
   static Optional<UnsyncedReply> first(Account account, Set<Long> senders, long until) {
     Recording recording = account.recording();
@@ -65,7 +65,7 @@ record UnsyncedReply(Step arrival, String reply, FaultSpan crash) {
 
   /** A sync that began earlier does not cover what the handler wrote. */
   private static boolean isSynced(Recording recording, Step arrival, long until) {
-    return Moments.since(arrival.time(), recording.steps(), Step::time).stream()
+    return TimeSearch.since(arrival.time(), recording.steps(), Step::time).stream()
         .takeWhile(step -> step.event() <= until)
         .anyMatch(step ->
             step.kind() == EventKind.SYNC

@@ -1,6 +1,4 @@
-/**
- * What a run is about, in a few sentences and a picture: made once, for the page and the terminal.
- */
+/** Explains a run in a few sentences and a diagram, for both the report page and the terminal. */
 @API(status = API.Status.INTERNAL)
 @NullMarked
 package dev.faultline.reports.story;

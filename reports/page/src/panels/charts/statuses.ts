@@ -1,0 +1,50 @@
+import { colourOf } from '../../diagram/colours.ts';
+import type { Run } from '../../run.ts';
+import { duration } from '../../time.ts';
+import { count, STATUSES } from '../words.ts';
+import { type Chart, STATUS_COLOURS } from './chart.ts';
+import { type Windows, windowsOf } from './windows.ts';
+
+/** Charts the completed operations per window, stacked by status. */
+export function statusChart(run: Run): Chart {
+  let last: { from: number; to: number; windows: Windows } | undefined;
+  const windows = (from: number, to: number) => {
+    if (last?.from !== from || last.to !== to) {
+      last = { from, to, windows: windowsOf(run, from, to) };
+    }
+    return last.windows;
+  };
+  return {
+    title: 'Operations ended',
+    height: 90,
+    range(from, to) {
+      const { counts } = windows(from, to);
+      const totals = counts[0].map((_, at) => counts.reduce((sum, each) => sum + each[at], 0));
+      return [0, Math.max(1, ...totals) * 1.08];
+    },
+    label: (value) => (Number.isInteger(value) ? count(value) : ''),
+    paint(area) {
+      const { length, from, counts } = windows(area.from, area.to);
+      for (let window = 0; window < counts[0].length; window++) {
+        const start = from + window * length;
+        let below = 0;
+        counts.forEach((each, status) => {
+          if (each[window] === 0) return;
+          const top = area.y(below + each[window]);
+          const colour = colourOf(area.colours, STATUS_COLOURS[status]);
+          area.box(start, start + length * 0.9, top, area.y(below) - top, colour);
+          below += each[window];
+        });
+      }
+    },
+    describe(time) {
+      if (!last) return '';
+      const { length, from, counts } = last.windows;
+      const window = Math.floor((time - from) / length);
+      const parts = STATUSES.map((status, index) => [counts[index][window] ?? 0, status] as const)
+        .filter(([times]) => times > 0)
+        .map(([times, status]) => `${count(times)} ${status}`);
+      return `${parts.join(' · ') || 'none'} in ${duration(length)}`;
+    },
+  };
+}

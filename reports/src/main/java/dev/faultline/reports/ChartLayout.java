@@ -1,0 +1,224 @@
+package dev.faultline.reports;
+
+import dev.faultline.simulation.RunResult;
+import java.awt.Color;
+import java.awt.Font;
+import java.awt.Shape;
+import java.awt.geom.Path2D;
+import java.awt.geom.Rectangle2D;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.ToDoubleFunction;
+import org.jfree.chart.LegendItem;
+import org.jfree.chart.LegendItemCollection;
+import org.jfree.chart.LegendItemSource;
+import org.jfree.chart.axis.NumberAxis;
+import org.jfree.chart.block.BlockBorder;
+import org.jfree.chart.plot.CombinedDomainXYPlot;
+import org.jfree.chart.plot.XYPlot;
+import org.jfree.chart.title.LegendTitle;
+import org.jfree.chart.title.TextTitle;
+import org.jfree.chart.ui.HorizontalAlignment;
+import org.jfree.chart.ui.RectangleEdge;
+import org.jfree.chart.ui.RectangleInsets;
+
+/** Lays out a chart over time: title, lanes, stacked plots, time axis and legend. */
+final class ChartLayout {
+  /** Replaces the figures of a run that ended before anything was measured. */
+  static final String UNMEASURED = "stopped in the warm-up";
+
+  /** The total height of the plots, in pixels; the rest is text. */
+  private static final int PLOTS_HEIGHT = 460;
+
+  /** The height of the titles and the time axis, in pixels. */
+  private static final int TEXT_HEIGHT = 104;
+
+  private static final int LEGEND_HEIGHT = 20;
+  private static final int GAP = 8;
+
+  /** The gap between short plots, whose axis labels would otherwise touch. */
+  private static final int WIDE_GAP = 16;
+
+  private final String title;
+  private final String subtitlePrefix;
+  private final RunAnnotations annotations;
+  private final Lanes lanes;
+
+  /**
+   * Lays out a single run.
+   *
+   * @param finding the chart's main finding, for the title
+   */
+  ChartLayout(RunResult result, String scenario, String finding, RunAnnotations annotations) {
+    this(joinTitle(scenario, finding), subtitle(result), annotations);
+  }
+
+  /**
+   * Lays out a chart with the given title.
+   *
+   * @param subtitlePrefix the start of the subtitle, before the measured figures
+   */
+  ChartLayout(String title, String subtitlePrefix, RunAnnotations annotations) {
+    this.title = title;
+    this.subtitlePrefix = subtitlePrefix;
+    this.annotations = annotations;
+    this.lanes = annotations.lanes();
+  }
+
+  /**
+   * Builds a chart of plots with a shared time axis; without plots, it shows only the lanes.
+   *
+   * @param numbers the measured figures for the subtitle
+   * @param legend the items for the data; those for the annotations are added
+   */
+  SizedChart chart(String numbers, List<XYPlot> plots, List<LegendItem> legend) {
+    if (plots.isEmpty()) {
+      return chart(
+          numbers, List.of(), GAP, items(legend), heightOfStack(List.of()) + LEGEND_HEIGHT);
+    }
+    int whole = Math.max(Style.HEIGHT, minHeight());
+    int height = (PLOTS_HEIGHT + whole - Style.HEIGHT - lanesHeight()) / plots.size();
+    plots.forEach(annotations::mark);
+    List<Panel> panels = plots.stream().map(plot -> new Panel(plot, height)).toList();
+    return chart(numbers, panels, plots.size() > 2 ? WIDE_GAP : GAP, items(legend), whole);
+  }
+
+  /** A plot, and its height in pixels. */
+  record Panel(XYPlot plot, int height) {}
+
+  /** Builds a chart of panels without a legend or background annotations. */
+  SizedChart stack(String numbers, List<Panel> panels) {
+    return chart(numbers, panels, GAP, new LegendItemCollection(), heightOfStack(panels));
+  }
+
+  /** Returns the title for a run without operations. */
+  static String withoutOperations(RunResult result) {
+    long faults = result.faults().stream().filter(fault -> fault.skipped().isEmpty()).count();
+    return "no operations, "
+        + (faults == 0 ? "no faults" : Units.count(faults, "fault"))
+        + result.violations().stream()
+            .findFirst()
+            .map(violation -> ", " + violation.check() + " broken")
+            .orElse("");
+  }
+
+  /** Returns the height in pixels at which the lanes take a quarter of the non-text area. */
+  int minHeight() {
+    return Style.HEIGHT - PLOTS_HEIGHT + 4 * (lanesHeight() + GAP);
+  }
+
+  /** Joins the name and the finding; the name is shortened if both do not fit. */
+  static String joinTitle(String name, String finding) {
+    ToDoubleFunction<String> width = text -> Labels.width(text, Style.TITLE_FONT);
+    double room = Style.PLOT_WIDTH - width.applyAsDouble(": " + finding);
+    return Labels.shorten(name, Math.max(room, Style.PLOT_WIDTH / 4.0), width) + ": " + finding;
+  }
+
+  /** Returns the image height that a {@link #stack} needs, in pixels. */
+  int heightOfStack(List<Panel> panels) {
+    return TEXT_HEIGHT
+        + lanesHeight()
+        + panels.stream().mapToInt(panel -> GAP + panel.height()).sum();
+  }
+
+  private int lanesHeight() {
+    return lanes.count() * LanesPlot.LANE_HEIGHT;
+  }
+
+  private SizedChart chart(
+      String numbers, List<Panel> panels, int gap, LegendItemCollection legend, int height) {
+    TimeScale scale = annotations.scale();
+    NumberAxis time =
+        Ticks.linear("virtual time (" + scale.unit() + ")", 0, scale.max(), scale.ticks());
+    CombinedDomainXYPlot combined = new CombinedDomainXYPlot(time);
+    combined.setGap(gap);
+    combined.setInsets(new RectangleInsets(8, 0, 0, Style.RIGHT));
+    if (lanes.count() > 0) {
+      add(combined, LanesPlot.of(lanes), lanesHeight());
+    }
+    panels.forEach(panel -> add(combined, panel.plot(), panel.height()));
+    combined.setFixedLegendItems(legend);
+    SizedChart chart = new SizedChart(combined, height);
+    chart.setBackgroundPaint(Style.BACKGROUND);
+    chart.setPadding(new RectangleInsets(8, 0, 6, 0));
+    chart.addSubtitle(text(title(), Style.TITLE_FONT, Style.BLACK));
+    chart.addSubtitle(
+        text(subtitlePrefix + Units.DOT + numbers, Style.SUBTITLE_FONT, Style.MUTED_TEXT));
+    chart.addSubtitle(legend(combined));
+    return chart;
+  }
+
+  /** Removes JFreeChart's default background, outline and vertical grid lines. */
+  static void clear(XYPlot plot) {
+    plot.setBackgroundPaint(null);
+    plot.setOutlineVisible(false);
+    plot.setDomainGridlinesVisible(false);
+    plot.setRangeGridlinePaint(Style.GRID);
+    plot.setRangeGridlineStroke(Style.HAIRLINE);
+    plot.setAxisOffset(RectangleInsets.ZERO_INSETS);
+  }
+
+  private static void add(CombinedDomainXYPlot combined, XYPlot plot, int height) {
+    plot.getRangeAxis().setFixedDimension(Style.LEFT);
+    combined.add(plot, height);
+  }
+
+  static LegendTitle legend(LegendItemSource plot) {
+    LegendTitle legend = new LegendTitle(plot);
+    legend.setPosition(RectangleEdge.BOTTOM);
+    legend.setItemFont(Style.LABEL_FONT);
+    legend.setItemPaint(Style.TEXT);
+    legend.setItemLabelPadding(new RectangleInsets(2, 4, 2, 14));
+    // A two-row legend takes the full width, so it needs margins.
+    legend.setMargin(0, Style.RIGHT, 0, Style.RIGHT);
+    legend.setFrame(BlockBorder.NONE);
+    legend.setBackgroundPaint(null);
+    return legend;
+  }
+
+  static TextTitle text(String text, Font font, Color color) {
+    TextTitle title = new TextTitle(text, font);
+    title.setPaint(color);
+    title.setHorizontalAlignment(HorizontalAlignment.LEFT);
+    title.setTextAlignment(HorizontalAlignment.LEFT);
+    title.setPadding(new RectangleInsets(1, Style.LEFT, 1, Style.RIGHT));
+    return title;
+  }
+
+  private String title() {
+    return Labels.shorten(
+        Labels.printable(title), Style.PLOT_WIDTH, text -> Labels.width(text, Style.TITLE_FONT));
+  }
+
+  private static String subtitle(RunResult result) {
+    String verdict = result.verdict().name().toLowerCase(Locale.ROOT);
+    return "seed " + result.seed() + Units.DOT + "verdict: " + verdict;
+  }
+
+  private LegendItemCollection items(List<LegendItem> data) {
+    LegendItemCollection items = new LegendItemCollection();
+    data.forEach(items::add);
+    annotations.legend().forEach(items::add);
+    return items;
+  }
+
+  static LegendItem area(String label, Color color) {
+    return shape(label, new Rectangle2D.Double(-7, -5, 14, 10), color);
+  }
+
+  static LegendItem line(String label, Color color, double width) {
+    return shape(label, new Rectangle2D.Double(-9, -width / 2, 18, width), color);
+  }
+
+  /** Returns a legend item that shows the scatter marker itself. */
+  static LegendItem mark(String label, ScatterRenderer.SeriesStyle style) {
+    Path2D path = new Path2D.Float();
+    style.mark().append(path, 0, 0);
+    Shape outline = style.mark().stroke(1).createStrokedShape(path);
+    return shape(label, outline, style.color());
+  }
+
+  private static LegendItem shape(String label, Shape shape, Color color) {
+    return new LegendItem(label, null, null, null, shape, color);
+  }
+}

@@ -1,0 +1,60 @@
+package dev.faultline.reports;
+
+import dev.faultline.history.LevelCurve;
+import dev.faultline.metrics.Windows;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.IntToDoubleFunction;
+import org.jfree.chart.axis.NumberAxis;
+
+/**
+ * A gauge that runs are compared by, such as incomplete orders, averaged per window.
+ *
+ * @param heading the axis label
+ */
+record ComparedGauge(String heading, Windows windows) {
+  private static final int MAX_TICKS = 4;
+
+  /** Returns the comparable gauges that any of the runs reported. */
+  static List<ComparedGauge> of(List<Subject> subjects, Windows windows) {
+    return subjects.stream()
+        .flatMap(subject -> subject.result().levels().stream())
+        .flatMap(level -> level.comparedAs().stream())
+        .distinct()
+        .map(heading -> new ComparedGauge(heading, windows))
+        .toList();
+  }
+
+  /** Returns a run's average per window, or {@code NaN} if the run lacks this gauge. */
+  IntToDoubleFunction averages(Subject subject) {
+    Optional<LevelCurve> curve =
+        subject.result().levels().stream()
+            .filter(level -> level.comparedAs().equals(Optional.of(heading)))
+            .findFirst();
+    double[] lasted = new double[windows.count() + 1];
+    for (int i = 0; i <= windows.count(); i++) {
+      long until = windows.start(i);
+      lasted[i] = curve.map(level -> level.lasted(until)).orElse(Double.NaN);
+    }
+    return window -> (lasted[window + 1] - lasted[window]) / windows.length();
+  }
+
+  /** Returns an axis from zero to slightly above the highest average. */
+  NumberAxis axis(List<Subject> subjects) {
+    double greatest = 1;
+    for (Subject subject : subjects) {
+      IntToDoubleFunction averages = averages(subject);
+      for (int i = 0; i < windows.count(); i++) {
+        double average = averages.applyAsDouble(i);
+        greatest = Double.isNaN(average) ? greatest : Math.max(greatest, average);
+      }
+    }
+    double step = Math.max(1, Ticks.step(greatest, MAX_TICKS));
+    List<Ticks.Tick> ticks = new ArrayList<>();
+    for (double value = 0; value <= greatest; value += step) {
+      ticks.add(new Ticks.Tick(value, Long.toString((long) value)));
+    }
+    return Ticks.linear(heading, 0, greatest * 1.05, ticks);
+  }
+}

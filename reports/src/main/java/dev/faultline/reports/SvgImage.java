@@ -1,0 +1,112 @@
+package dev.faultline.reports;
+
+import java.awt.Dimension;
+import java.awt.Graphics2D;
+import java.awt.RenderingHints;
+import java.util.function.Consumer;
+import javax.xml.parsers.DocumentBuilderFactory;
+import javax.xml.parsers.ParserConfigurationException;
+import org.apache.batik.svggen.SVGGeneratorContext;
+import org.apache.batik.svggen.SVGGraphics2D;
+import org.w3c.dom.Attr;
+import org.w3c.dom.Document;
+import org.w3c.dom.Element;
+import org.w3c.dom.NamedNodeMap;
+import org.w3c.dom.Node;
+
+/** Renders a drawing as an SVG document. The output is the same on every system. */
+final class SvgImage {
+  private static final String NAMESPACE = "http://www.w3.org/2000/svg";
+
+  /** Verdana has the widths of DejaVu Sans, with which the labels were placed. */
+  private static final String FONTS = "DejaVu Sans,Verdana,sans-serif";
+
+  private SvgImage() {}
+
+  /**
+   * Records the drawing.
+   *
+   * @param title read out by screen readers and shown by browsers
+   */
+  static String of(Consumer<Graphics2D> drawing, String title, int height) {
+    Document document = emptyDocument();
+    SVGGeneratorContext context = SVGGeneratorContext.createDefault(document);
+    context.setComment(null);
+    // Two decimals are precise enough, and keep a file with thousands of markers small.
+    context.setPrecision(2);
+    SVGGraphics2D g2 = new Recorder(context);
+    g2.setSVGCanvasSize(new Dimension(Style.WIDTH, height));
+    drawing.accept(g2);
+
+    Element root = g2.getRoot(document.getDocumentElement());
+    root.setAttribute("xmlns", NAMESPACE);
+    root.setAttribute("viewBox", "0 0 " + Style.WIDTH + " " + height);
+    root.setAttribute("role", "img");
+    root.setAttribute("font-family", FONTS);
+    Element name = document.createElementNS(NAMESPACE, "title");
+    name.setTextContent(title);
+    root.insertBefore(name, root.getFirstChild());
+    StringBuilder text = new StringBuilder("<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n");
+    write(root, text);
+    return text.append('\n').toString();
+  }
+
+  /** Uses fractional font metrics, so that labels have the same positions as in the PNG. */
+  private static final class Recorder extends SVGGraphics2D {
+    Recorder(SVGGeneratorContext context) {
+      super(context, false);
+      fmg.setRenderingHint(
+          RenderingHints.KEY_FRACTIONALMETRICS, RenderingHints.VALUE_FRACTIONALMETRICS_ON);
+    }
+  }
+
+  private static Document emptyDocument() {
+    try {
+      return DocumentBuilderFactory.newDefaultInstance()
+          .newDocumentBuilder()
+          .getDOMImplementation()
+          .createDocument(NAMESPACE, "svg", null);
+    } catch (ParserConfigurationException e) {
+      throw new IllegalStateException(e);
+    }
+  }
+
+  /** Replaces Batik's writer, which uses the system's line separator and adds a needless DTD. */
+  private static void write(Node node, StringBuilder text) {
+    if (!(node instanceof Element element)) {
+      text.append(escaped(node.getNodeValue()));
+      return;
+    }
+    text.append('<').append(element.getTagName());
+    writeAttributes(element, text);
+    if (!element.hasChildNodes()) {
+      text.append("/>");
+      return;
+    }
+    text.append('>');
+    for (Node child = element.getFirstChild(); child != null; child = child.getNextSibling()) {
+      write(child, text);
+    }
+    text.append("</").append(element.getTagName()).append('>');
+  }
+
+  private static void writeAttributes(Element element, StringBuilder text) {
+    NamedNodeMap attributes = element.getAttributes();
+    for (int i = 0; i < attributes.getLength(); i++) {
+      Attr attribute = (Attr) attributes.item(i);
+      // All text inherits the root element's fonts.
+      if (!attribute.getName().equals("font-family")
+          || element.getParentNode() instanceof Document) {
+        text.append(' ').append(attribute.getName()).append("=\"");
+        text.append(escaped(attribute.getValue())).append('"');
+      }
+    }
+  }
+
+  private static String escaped(String text) {
+    return text.replace("&", "&amp;")
+        .replace("<", "&lt;")
+        .replace(">", "&gt;")
+        .replace("\"", "&quot;");
+  }
+}

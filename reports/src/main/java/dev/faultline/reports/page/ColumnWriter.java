@@ -1,0 +1,65 @@
+package dev.faultline.reports.page;
+
+import java.io.ByteArrayOutputStream;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Accepts a table row by row and stores it by column, which compresses far better. */
+final class ColumnWriter {
+  /** The encoding of a column. */
+  enum Kind {
+    /** Each value is stored unchanged. */
+    PLAIN,
+    /** Each value is stored as the difference to the previous row; values must not decrease. */
+    DELTA
+  }
+
+  private final List<Kind> kinds;
+  private final List<ByteArrayOutputStream> bytes = new ArrayList<>();
+  private final long[] before;
+  private int rows;
+
+  ColumnWriter(Kind... kinds) {
+    this.kinds = List.of(kinds);
+    this.before = new long[kinds.length];
+    this.kinds.forEach(kind -> bytes.add(new ByteArrayOutputStream()));
+  }
+
+  /**
+   * Adds a row.
+   *
+   * @throws IllegalArgumentException if a value is negative, or a delta-encoded one decreases
+   */
+  void row(long... values) {
+    if (values.length != kinds.size()) {
+      throw new IllegalArgumentException(
+          values.length + " values for " + kinds.size() + " columns");
+    }
+    for (int i = 0; i < values.length; i++) {
+      write(kinds.get(i) == Kind.DELTA ? values[i] - before[i] : values[i], bytes.get(i));
+      before[i] = values[i];
+    }
+    rows++;
+  }
+
+  private static void write(long value, ByteArrayOutputStream out) {
+    if (value < 0) {
+      throw new IllegalArgumentException("a negative number: " + value);
+    }
+    long rest = value;
+    while (rest >= 128) {
+      out.write((int) (rest % 128) + 128);
+      rest /= 128;
+    }
+    out.write((int) rest);
+  }
+
+  int rows() {
+    return rows;
+  }
+
+  Packed packed() {
+    return new Packed(
+        rows, Packed.deflated(bytes.stream().map(ByteArrayOutputStream::toByteArray).toList()));
+  }
+}

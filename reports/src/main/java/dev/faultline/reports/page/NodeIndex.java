@@ -1,0 +1,65 @@
+package dev.faultline.reports.page;
+
+import dev.faultline.reports.story.Account;
+import dev.faultline.simulation.Simulation;
+import dev.faultline.values.NodeId;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** Assigns each node of a run its index on the page: servers first, then clients. */
+final class NodeIndex {
+  private final List<PageData.Node> nodes;
+  private final Map<NodeId, Integer> indexes = new HashMap<>();
+
+  NodeIndex(PageRun run) {
+    Account account = run.account();
+    Set<NodeId> clients = account.clients();
+    Set<NodeId> all = new HashSet<>(clients);
+    all.addAll(account.servers());
+    account.recording().starts().forEach(start -> all.add(start.node()));
+    List<NodeId> ordered =
+        all.stream()
+            .sorted(
+                Comparator.comparing((NodeId node) -> kind(node, clients))
+                    .reversed()
+                    .thenComparing(Comparator.naturalOrder()))
+            .toList();
+    ordered.forEach(node -> indexes.put(node, indexes.size()));
+    this.nodes =
+        ordered.stream()
+            .map(node ->
+                new PageData.Node(run.names().of(node), kind(node, clients), note(node, run)))
+            .toList();
+  }
+
+  /** Returns the id of a named node, which messages and commands use, and otherwise the tier. */
+  private static String note(NodeId node, PageRun run) {
+    return run.names().byNode().containsKey(node)
+        ? node.name()
+        : run.tiers().getOrDefault(node, "");
+  }
+
+  private static String kind(NodeId node, Set<NodeId> clients) {
+    if (node.equals(Simulation.ADMINISTRATOR)) {
+      return "administrator";
+    }
+    return clients.contains(node) ? "client" : "server";
+  }
+
+  List<PageData.Node> nodes() {
+    return nodes;
+  }
+
+  /** Returns a node's index. Only faults have no node; they get 0. */
+  int of(NodeId node) {
+    return indexes.getOrDefault(node, 0);
+  }
+
+  List<Integer> of(List<NodeId> several) {
+    return several.stream().map(this::of).toList();
+  }
+}

@@ -1,0 +1,78 @@
+package dev.faultline.reports.story;
+
+import dev.faultline.check.Violation;
+import dev.faultline.recording.Happening.Step;
+import dev.faultline.recording.Recording;
+import dev.faultline.reports.story.Sentence.Priority;
+import dev.faultline.reports.story.Story.Picture;
+import dev.faultline.trace.TraceEntry.Reported;
+import java.util.List;
+import java.util.SortedSet;
+
+/** The story of a handler that threw, hung or broke determinism: its event and its causes. */
+final class ExceptionStory {
+  private static final String REASON =
+      "A program that throws, or never returns, is of no use to whoever relies on it.";
+
+  private static final String REASON_FOR_DETERMINISM =
+      "A run that depends on real clocks, unseeded randomness or threads cannot be replayed.";
+
+  private final Account account;
+  private final Recording recording;
+  private final Violation violation;
+
+  ExceptionStory(Account account, Violation violation) {
+    this.account = account;
+    this.recording = account.recording();
+    this.violation = violation;
+  }
+
+  Story story() {
+    SortedSet<Long> events = Causes.of(recording, violation.event());
+    StoryBuilder builder = new StoryBuilder();
+    for (long event : events) {
+      recording
+          .step(event)
+          .filter(step -> !step.isFault())
+          .ifPresent(step -> describe(step, builder));
+    }
+    for (Reported fact : recording.facts()) {
+      if (events.contains(fact.event())) {
+        builder.fact(fact, Priority.SUBJECT);
+      }
+    }
+    Participants participants = new Participants(account, events);
+    long from = events.isEmpty() ? 0 : recording.timeOf(events.first());
+    RelevantFaults relevant =
+        new RelevantFaults(account, participants.nodes(), from, from, violation.time());
+    relevant.describe(builder);
+    return new Story(
+        Story.Opening.EXCEPTION,
+        Headline.of(violation.message()),
+        isDeterminismViolation() ? REASON_FOR_DETERMINISM : REASON,
+        violation.stack().orElse(""),
+        builder.steps(),
+        Picture.of(events, participants.lanes(relevant.faults()), relevant.faults()));
+  }
+
+  private boolean isDeterminismViolation() {
+    return violation.check().equals(Violation.DETERMINISM);
+  }
+
+  private String end() {
+    if (isDeterminismViolation()) {
+      return ", and reaches out of the simulation";
+    }
+    return violation.check().equals(Storyteller.HANG) ? ", and never returns" : ", and throws";
+  }
+
+  private void describe(Step step, StoryBuilder builder) {
+    boolean last = step.event() == violation.event();
+    builder.add(
+        step.time(),
+        step.event(),
+        List.of(step.node()),
+        StepWords.of(step) + (last ? end() : ""),
+        last ? Priority.CULPRIT : Priority.CONTEXT);
+  }
+}

@@ -1,0 +1,194 @@
+package dev.faultline.reports.story;
+
+import dev.faultline.check.Invariant;
+import dev.faultline.check.Sighting;
+import dev.faultline.check.Violation;
+import dev.faultline.fault.FaultSpan;
+import dev.faultline.recording.Happening.Step;
+import dev.faultline.recording.Recording;
+import dev.faultline.reports.story.Sentence.Priority;
+import dev.faultline.reports.story.Story.Picture;
+import dev.faultline.trace.EventKind;
+import dev.faultline.trace.Leadership;
+import dev.faultline.trace.TraceEntry.Reported;
+import dev.faultline.values.NodeId;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The story of facts that contradict each other: the causal chain of each, and the other facts
+ * about the same subject. The full causal past would be nearly the whole run.
+ */
+final class FactConflictStory {
+  private final Account account;
+  private final Recording recording;
+  private final Violation violation;
+  private final ViolationSubject subject;
+  private final SortedSet<Long> chain = new TreeSet<>();
+  private final SortedSet<Long> events = new TreeSet<>();
+
+  FactConflictStory(Account account, Violation violation) {
+    this.account = account;
+    this.recording = account.recording();
+    this.violation = violation;
+    this.subject = new ViolationSubject(account, violation);
+  }
+
+  Story story() {
+    List<Reported> about = subject.facts(knownFacts());
+    gatherEvents(about);
+    Set<Long> senders = about.stream().map(Reported::event).collect(Collectors.toSet());
+    Optional<UnsyncedReply> unsynced = UnsyncedReply.first(account, senders, violation.time());
+    unsynced.ifPresent(reply -> events.add(reply.arrival().event()));
+    Participants participants = new Participants(account, events);
+    long from = events.isEmpty() ? violation.time() : recording.timeOf(events.first());
+    long since = about.isEmpty() ? from : about.getFirst().time();
+    RelevantFaults relevant =
+        new RelevantFaults(account, participants.nodes(), from, since, violation.time());
+    List<Story.Step> steps = steps(about, unsynced, relevant);
+    return new Story(
+        Story.Opening.FACTS,
+        Headline.of(violation.message()),
+        account.rule(violation.check()).map(Invariant::reason).orElse(""),
+        "",
+        steps,
+        Picture.of(
+                events,
+                new Participants(account, events).lanes(relevant.faults()),
+                relevant.faults())
+            .with(subject.name(), FactLabels.of(subject, about)));
+  }
+
+  /** Adds evidence that predates the recording to the recorded facts. */
+  private List<Reported> knownFacts() {
+    if (recording.skippedFacts() == 0) {
+      return recording.facts();
+    }
+    Stream<Reported> older =
+        violation.evidence().stream()
+            .filter(seen -> recording.step(seen.event()).isEmpty())
+            .sorted(Comparator.comparingLong(Sighting::event))
+            .map(seen -> new Reported(seen.event(), seen.time(), seen.node(), seen.fact()));
+    return Stream.concat(older, recording.facts().stream()).toList();
+  }
+
+  /**
+   * Collects the causal chain of each piece of evidence, and the other facts with their direct
+   * causes, as far back as the recording goes.
+   */
+  private void gatherEvents(List<Reported> about) {
+    for (Sighting seen : violation.evidence()) {
+      chain.addAll(Causes.of(recording, seen.event()));
+    }
+    events.addAll(chain);
+    for (Reported fact : about) {
+      events.add(fact.event());
+      recording
+          .step(fact.event())
+          .filter(step -> step.cause() > 0)
+          .ifPresent(step -> events.add(step.cause()));
+    }
+    events.removeIf(event -> recording.step(event).isEmpty());
+  }
+
+  private List<Story.Step> steps(
+      List<Reported> about, Optional<UnsyncedReply> unsynced, RelevantFaults relevant) {
+    StoryBuilder builder = new StoryBuilder();
+    about.forEach(
+        fact -> builder.fact(fact, subject.value(fact).orElse(""), priority(fact, about)));
+    leaders(about).forEach(fact -> builder.fact(fact, Priority.LEADER));
+    Set<FaultSpan> causes = new HashSet<>();
+    unsynced.ifPresent(reply -> {
+      causes.add(reply.crash());
+      builder.add(
+          reply.arrival().time(), reply.arrival().event(), List.of(), reply.text(), Priority.CAUSE);
+    });
+    relevant.faults().stream()
+        .filter(this::pausesChain)
+        .max(Comparator.comparingLong(fault -> fault.to() - fault.from()))
+        .ifPresent(pause -> {
+          causes.add(pause);
+          describeConclusion(pause, about, builder);
+        });
+    relevant.describe(
+        builder, fault -> causes.contains(fault) ? Priority.CAUSE : priority(fault, about));
+    if (relevant.faults().stream().noneMatch(fault -> fault.kind().equals("duplicate"))) {
+      MessageFaults.duplicateDeliveries(recording, step -> chain.contains(step.event()))
+          .forEach(again ->
+              builder.add(again.time(), again.event(), List.of(), again.text(), Priority.SUBJECT));
+    }
+    return builder.steps();
+  }
+
+  private void describeConclusion(FaultSpan pause, List<Reported> about, StoryBuilder builder) {
+    List<Reported> same = PauseEffects.conclusion(recording, pause);
+    if (same.isEmpty() || about.contains(same.getFirst())) {
+      return;
+    }
+    Reported first = same.getFirst();
+    events.add(first.event());
+    List<NodeId> who = same.stream().map(Reported::node).toList();
+    builder.add(first.time(), first.event(), who, first.fact().inWords(), Priority.CAUSE);
+  }
+
+  /** Returns whether the fault paused a node in the middle of the evidence's causal chain. */
+  private boolean pausesChain(FaultSpan fault) {
+    List<Long> times =
+        chain.stream()
+            .flatMap(event -> recording.step(event).stream())
+            .filter(step -> !step.isFault() && fault.nodes().contains(step.node()))
+            .map(Step::time)
+            .toList();
+    return fault.kind().equals("pause")
+        && times.stream().anyMatch(time -> time <= fault.from())
+        && times.stream().anyMatch(time -> time >= fault.to());
+  }
+
+  private Priority priority(FaultSpan fault, List<Reported> about) {
+    return Restarts.areNeededAfter(fault) && isFollowedByActivity(fault, about)
+        ? Priority.SUBJECT
+        : Priority.FAULT;
+  }
+
+  private Priority priority(Reported fact, List<Reported> about) {
+    if (subject.isEvidence(fact)) {
+      return Priority.CULPRIT;
+    }
+    return subject.hasUndisputedValue(fact)
+            || (isRestart(fact) && !actsAfter(fact.node(), fact.time(), about))
+        ? Priority.CONTEXT
+        : Priority.SUBJECT;
+  }
+
+  private boolean isRestart(Reported fact) {
+    return recording.step(fact.event()).filter(step -> step.kind() == EventKind.START).isPresent();
+  }
+
+  private boolean isFollowedByActivity(FaultSpan fault, List<Reported> about) {
+    return fault.nodes().stream().anyMatch(node -> actsAfter(node, fault.from(), about));
+  }
+
+  /** A restarted server is relevant only if it did something afterwards. */
+  private boolean actsAfter(NodeId node, long time, List<Reported> about) {
+    return about.stream()
+        .filter(fact -> fact.node().equals(node) && fact.time() > time)
+        .anyMatch(fact -> subject.isEvidence(fact) || !isRestart(fact));
+  }
+
+  /** Returns the leadership facts in the causal chain that are not yet in the story. */
+  private List<Reported> leaders(List<Reported> included) {
+    return recording.facts().stream()
+        .filter(fact ->
+            fact.fact() instanceof Leadership
+                && chain.contains(fact.event())
+                && !included.contains(fact))
+        .toList();
+  }
+}

@@ -1,0 +1,31 @@
+package dev.faultline.reports.story;
+
+import dev.faultline.values.NodeId;
+import java.util.Collection;
+import java.util.List;
+
+/** Formats a list of node names for a sentence. */
+final class NodeListText {
+  /** Longer lists are abbreviated. */
+  private static final int MAX_NAMES = 8;
+
+  private NodeListText() {}
+
+  /**
+   * Returns {@code "n1, n2 and n3"}: distinct names in the given order. A long list is abbreviated:
+   * {@code "n1, n2, n3, n4, n5, n6, n7 and 993 others"}.
+   */
+  static String joined(Collection<NodeId> nodes) {
+    List<String> names = nodes.stream().distinct().map(NodeId::name).toList();
+    if (names.size() < 2) {
+      return String.join("", names);
+    }
+    if (names.size() > MAX_NAMES) {
+      int included = MAX_NAMES - 1;
+      int others = names.size() - included;
+      return String.join(", ", names.subList(0, included)) + " and " + others + " others";
+    }
+    int last = names.size() - 1;
+    return String.join(", ", names.subList(0, last)) + " and " + names.get(last);
+  }
+}

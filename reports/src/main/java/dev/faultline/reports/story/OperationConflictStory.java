@@ -1,0 +1,206 @@
+package dev.faultline.reports.story;
+
+import dev.faultline.check.Anomaly;
+import dev.faultline.check.Model;
+import dev.faultline.check.Violation;
+import dev.faultline.history.Operation;
+import dev.faultline.history.Outcome;
+import dev.faultline.recording.Happening.Sending;
+import dev.faultline.recording.Recording;
+import dev.faultline.reports.story.OperationSentences.Detail;
+import dev.faultline.reports.story.Sentence.Priority;
+import dev.faultline.reports.story.Story.Bar;
+import dev.faultline.reports.story.Story.Picture;
+import dev.faultline.trace.Leadership;
+import dev.faultline.trace.TraceEntry.Reported;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/**
+ * The story of a non-linearizable history: the conflicting operations, the writes whose values they
+ * read, the messages of each, and the leaders at the time.
+ */
+final class OperationConflictStory {
+  private static final String REASON =
+      "Clients rely on the system to behave as one copy that does one thing at a time."
+          + " No order of these operations explains what they saw.";
+
+  /** The most other operations on the same key that are shown beside the conflicting ones. */
+  private static final int MAX_OTHERS = 8;
+
+  private final Account account;
+  private final Recording recording;
+  private final Violation violation;
+  private final List<Operation> culprits;
+
+  /** The conflicting operations and the writes that they read, in invocation order. */
+  private final List<Operation> included;
+
+  /** The time range of the story, in virtual nanoseconds. */
+  private final long from;
+
+  private final long to;
+
+  OperationConflictStory(Account account, Violation violation) {
+    this.account = account;
+    this.recording = account.recording();
+    this.violation = violation;
+    this.culprits = violation.anomaly().map(Anomaly::operations).orElse(violation.operations());
+    this.included =
+        Stream.concat(culprits.stream(), culprits.stream().flatMap(each -> source(each).stream()))
+            .distinct()
+            .sorted(Comparator.comparingLong(Operation::invoked).thenComparingLong(Operation::id))
+            .toList();
+    this.from = included.getFirst().invoked();
+    this.to = culprits.stream().mapToLong(OperationConflictStory::lastKnown).max().orElseThrow();
+  }
+
+  /** Ignores the timeout of an unknown outcome, which may come long after the relevant events. */
+  private static long lastKnown(Operation operation) {
+    return operation.outcome() instanceof Outcome.Unknown
+        ? operation.invoked()
+        : operation.completed();
+  }
+
+  Story story() {
+    SortedSet<String> values = new TreeSet<>();
+    included.forEach(operation -> values.addAll(ClientValues.of(operation)));
+    SentMessages sentMessages = new SentMessages(recording, from, to);
+    List<OperationTrace> traces = traces(sentMessages);
+    List<Reported> leaders = leaders();
+    SortedSet<Long> events = new TreeSet<>();
+    traces.forEach(trace -> trace.steps().forEach(step -> events.add(step.event())));
+    leaders.forEach(fact -> events.add(fact.event()));
+    Participants participants = new Participants(account, events);
+    events.stream()
+        .flatMap(event -> sentMessages.of(event).stream())
+        .filter(sending -> sentMessages.loss(sending).isPresent())
+        .map(Sending::to)
+        .filter(account.system()::contains)
+        .forEach(participants::add);
+    RelevantFaults relevant = new RelevantFaults(account, participants.nodes(), from, 0, to);
+    return new Story(
+        Story.Opening.OPERATIONS,
+        Headline.of(violation.headline()),
+        REASON,
+        "",
+        steps(new OperationSentences(account, sentMessages, traces, values), leaders, relevant),
+        Picture.of(events, participants.lanes(relevant.faults()), relevant.faults())
+            .with(bars(), List.of()));
+  }
+
+  private List<OperationTrace> traces(SentMessages sentMessages) {
+    long until =
+        culprits.stream()
+            .mapToLong(each ->
+                each.outcome() instanceof Outcome.Unknown
+                    ? recording.beginning(each.id())
+                    : recording.ending(each.id()))
+            .max()
+            .orElseThrow();
+    List<OperationTrace> traces = new ArrayList<>();
+    for (Operation operation : included) {
+      OperationTrace trace = new OperationTrace(recording, sentMessages, operation, until);
+      SortedSet<String> written = ClientValues.in(operation.operation());
+      if (!written.isEmpty()) {
+        trace.addDeliveries(
+            step -> !Collections.disjoint(written, ClientValues.in(step.content())), until);
+      }
+      traces.add(trace);
+    }
+    return traces;
+  }
+
+  /** Drops a whole level of detail at a time, because dropping single messages leaves gaps. */
+  private List<Story.Step> steps(
+      OperationSentences words, List<Reported> leaders, RelevantFaults relevant) {
+    StoryBuilder builder = new StoryBuilder();
+    for (Detail detail : Detail.values()) {
+      builder = words.describe(detail, culprits);
+      for (Reported fact : leaders) {
+        builder.fact(fact, Priority.LEADER);
+      }
+      relevant.describe(builder);
+      if (builder.size() <= Story.MAX_DETAILED_STEPS) {
+        break;
+      }
+    }
+    return builder.steps(Story.MAX_DETAILED_STEPS);
+  }
+
+  /** Returns the latest operation that may have written the value that the reader saw. */
+  private Optional<Operation> source(Operation reader) {
+    return account.result().history().stream()
+        .filter(each -> each.id() != reader.id() && each.invoked() <= reader.completed())
+        .filter(each -> sharePartition(each, reader) && mayHaveWritten(each, reader))
+        .max(Comparator.comparingLong(Operation::invoked));
+  }
+
+  private boolean mayHaveWritten(Operation writer, Operation reader) {
+    Model<Object, Object, Object> model = account.model().orElseThrow();
+    Optional<Object> result = Account.result(reader);
+    Optional<Object> found = result.flatMap(seen -> model.needs(reader.operation(), seen));
+    if (found.isEmpty()) {
+      return !Collections.disjoint(ClientValues.in(result), ClientValues.in(writer.operation()));
+    }
+    return switch (model.effect(writer.operation(), Account.result(writer))) {
+      case Model.Effect.Nothing<Object> nothing -> false;
+      case Model.Effect.Leaves<Object> leaves -> leaves.state().equals(found.get());
+      case Model.Effect.MayLeave<Object> may -> may.state().equals(found.get());
+      case Model.Effect.Varies<Object> varies ->
+          culprits.stream().allMatch(this::isRead)
+              && ((varies.mayLeave().test(found.get())
+                      && varies.from().apply(found.get()).isPresent())
+                  || !Collections.disjoint(
+                      ClientValues.in(result), ClientValues.in(writer.operation())));
+    };
+  }
+
+  /** The last update of an accumulated value matters only if all conflicting operations read. */
+  private boolean isRead(Operation operation) {
+    return account.model().orElseThrow().effect(operation.operation(), Account.result(operation))
+        instanceof Model.Effect.Nothing;
+  }
+
+  private boolean sharePartition(Operation one, Operation other) {
+    return account
+        .model()
+        .filter(
+            model -> model.partition(one.operation()).equals(model.partition(other.operation())))
+        .isPresent();
+  }
+
+  /** Returns the leader at the start of the story, and those elected during it. */
+  private List<Reported> leaders() {
+    List<Reported> leaders = new ArrayList<>();
+    for (Reported fact : recording.facts()) {
+      if (fact.fact() instanceof Leadership && fact.time() <= to) {
+        if (fact.time() < from) {
+          leaders.clear();
+        }
+        leaders.add(fact);
+      }
+    }
+    return leaders;
+  }
+
+  private List<Bar> bars() {
+    Stream<Operation> others =
+        account.result().history().stream()
+            .filter(operation -> operation.completed() >= from && operation.invoked() <= to)
+            .filter(operation ->
+                sharePartition(operation, culprits.getFirst()) && !included.contains(operation))
+            .limit(MAX_OTHERS);
+    return Stream.of(culprits.stream(), included.stream(), others)
+        .flatMap(some -> some)
+        .distinct()
+        .map(operation -> new Bar(operation, culprits.contains(operation)))
+        .toList();
+  }
+}

@@ -1,0 +1,257 @@
+package dev.faultline.reports.story;
+
+import dev.faultline.history.Operation;
+import dev.faultline.history.Outcome;
+import dev.faultline.recording.Happening.Step;
+import dev.faultline.recording.Recording.Wait;
+import dev.faultline.reports.story.Sentence.Priority;
+import dev.faultline.trace.EventKind;
+import dev.faultline.trace.Tape;
+import dev.faultline.trace.TraceEntry.Lost;
+import dev.faultline.values.NodeId;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.stream.Collectors;
+
+/** Describes the operations of a story in sentences, including which messages carried values. */
+final class OperationSentences {
+  /** The levels of detail, from most to least. */
+  enum Detail {
+    ALL_MESSAGES,
+    /** Omits the messages between servers. */
+    MESSAGES_OF_CLIENTS,
+    /** Shows only each operation's outcome and the replies that led to it. */
+    OUTCOMES
+  }
+
+  private final Account account;
+  private final SentMessages sentMessages;
+  private final List<OperationTrace> traces;
+  private final Set<String> values;
+
+  /** The message types that carry a value at least once; only for these is its absence noted. */
+  private final Set<String> carriers = new HashSet<>();
+
+  /**
+   * @param values the values that the story is about
+   */
+  OperationSentences(
+      Account account, SentMessages sentMessages, List<OperationTrace> traces, Set<String> values) {
+    this.account = account;
+    this.sentMessages = sentMessages;
+    this.traces = traces;
+    this.values = values;
+    traces.stream()
+        .flatMap(trace -> trace.steps().stream())
+        .filter(step -> step.kind() == EventKind.MESSAGE && !carried(step).isEmpty())
+        .forEach(step -> carriers.add(step.type()));
+  }
+
+  /**
+   * @param culprits the operations that contradict each other
+   */
+  StoryBuilder describe(Detail detail, List<Operation> culprits) {
+    StoryBuilder builder = new StoryBuilder();
+    Set<Long> included = new HashSet<>();
+    for (OperationTrace trace : traces) {
+      Priority priority =
+          culprits.contains(trace.operation()) ? Priority.CULPRIT : Priority.SUBJECT;
+      describeOutcome(trace, priority, detail, builder);
+      if (detail != Detail.OUTCOMES) {
+        List<Step> steps =
+            trace.steps().stream()
+                .filter(step -> detail == Detail.ALL_MESSAGES || isOfClient(step, trace))
+                .filter(step -> included.add(step.event()))
+                .toList();
+        describeTimers(steps, builder);
+        describeMessages(trace, steps, builder);
+      }
+    }
+    return builder;
+  }
+
+  private static boolean isOfClient(Step step, OperationTrace trace) {
+    NodeId client = trace.operation().client();
+    return step.node().equals(client) || client.equals(step.peer());
+  }
+
+  private void describeOutcome(
+      OperationTrace trace, Priority priority, Detail detail, StoryBuilder builder) {
+    Operation operation = trace.operation();
+    boolean known = !(operation.outcome() instanceof Outcome.Unknown);
+    // A conflicting operation has completed by now, though perhaps before the recording began.
+    boolean ended = known && (trace.ending() > 0 || priority == Priority.CULPRIT);
+    if (!ended || detail != Detail.OUTCOMES) {
+      String asks = operation.client() + " asks: " + account.request(operation);
+      builder.add(
+          operation.invoked(),
+          account.recording().beginning(operation.id()),
+          List.of(),
+          ended
+              ? asks
+              : asks
+                  + (known
+                      ? "; it is still open when the story ends"
+                      : "; its outcome stays unknown"),
+          ended ? Priority.CONTEXT : priority);
+    }
+    if (ended) {
+      String what =
+          operation.outcome() instanceof Outcome.Ok
+              ? account.briefWords(operation)
+              : "failed to " + account.request(operation);
+      List<Step> replies = trace.lastReplies();
+      String after = replies.isEmpty() ? "" : ", after " + replies(replies);
+      builder.add(
+          operation.completed(),
+          trace.ending(),
+          List.of(),
+          operation.client() + " " + what + after,
+          priority);
+    }
+  }
+
+  /** Describes replies: {@code "Have from n3 with v5, and from n1 without v5"}. */
+  private String replies(List<Step> replies) {
+    Map<List<String>, List<NodeId>> alike = new LinkedHashMap<>();
+    for (Step reply : replies) {
+      alike
+          .computeIfAbsent(List.of(reply.type(), payload(reply)), key -> new ArrayList<>())
+          .add(sender(reply));
+    }
+    return alike.entrySet().stream()
+        .map(each ->
+            each.getKey().getFirst()
+                + " from "
+                + NodeListText.joined(each.getValue())
+                + each.getKey().getLast())
+        .collect(Collectors.joining(", and "));
+  }
+
+  /** Describes the timers that sent a message of the story. */
+  private static void describeTimers(List<Step> steps, StoryBuilder builder) {
+    for (Step timer : steps) {
+      if (timer.kind() == EventKind.TIMER
+          && steps.stream()
+              .anyMatch(
+                  step -> step.kind() == EventKind.MESSAGE && step.cause() == timer.event())) {
+        String text =
+            StepWords.signal(timer)
+                .map(words -> timer.node() + " " + words)
+                .orElse("The timer '" + timer.type() + "' of " + timer.node() + " fires");
+        builder.add(timer.time(), timer.event(), List.of(), text, Priority.CONTEXT);
+      }
+    }
+  }
+
+  /** Messages that share a sentence: the replies to one request, or one event's broadcast. */
+  private record Batch(boolean replies, long sent, String type, String payload) {}
+
+  private void describeMessages(OperationTrace trace, List<Step> steps, StoryBuilder builder) {
+    Map<Batch, List<Step>> batches = new LinkedHashMap<>();
+    for (Step step : steps) {
+      if (step.kind() == EventKind.MESSAGE && !step.node().equals(step.peer())) {
+        batches.computeIfAbsent(batch(trace, step, steps), key -> new ArrayList<>()).add(step);
+      }
+    }
+    batches.forEach((batch, all) -> {
+      if (!batch.replies()) {
+        describeRequests(all, builder);
+      } else if (all.getLast().event() != trace.ending()) {
+        Step last = all.getLast();
+        builder.add(
+            last.time(),
+            last.event(),
+            List.of(),
+            last.node() + " gets " + replies(all) + retransmitted(all),
+            Priority.CONTEXT);
+      }
+    });
+  }
+
+  private Batch batch(OperationTrace trace, Step message, List<Step> steps) {
+    boolean broadcast =
+        steps.stream()
+                .filter(
+                    step -> step.cause() == message.cause() && step.type().equals(message.type()))
+                .count()
+            > 1;
+    long request = trace.request(message).map(Step::event).orElse(0L);
+    boolean reply =
+        message.node().equals(trace.operation().client())
+            || (!broadcast
+                && !trace.operation().client().equals(message.peer())
+                && request >= steps.getFirst().event());
+    return reply
+        ? new Batch(true, request == 0 ? message.event() : request, message.type(), "")
+        : new Batch(false, message.cause(), message.type(), payload(message));
+  }
+
+  private void describeRequests(List<Step> all, StoryBuilder builder) {
+    Step first = all.getFirst();
+    String text =
+        first.type()
+            + " from "
+            + sender(first)
+            + payload(first)
+            + " reaches "
+            + NodeListText.joined(all.stream().map(Step::node).toList())
+            + retransmitted(all)
+            + missed(first);
+    builder.add(first.time(), all.stream().map(Step::event).toList(), text, Priority.CONTEXT);
+  }
+
+  private String retransmitted(List<Step> all) {
+    return all.stream().allMatch(this::wasRetransmitted) ? " after a retransmission" : "";
+  }
+
+  private boolean wasRetransmitted(Step message) {
+    return TimeSearch.since(message.time(), account.recording().waits(), Wait::to).stream()
+        .takeWhile(wait -> wait.to() == message.time())
+        .anyMatch(wait -> wait.event() == message.event() && wait.why().equals(Tape.RETRANSMITTED));
+  }
+
+  /** Names the nodes that did not receive the same broadcast. */
+  private String missed(Step message) {
+    Map<Boolean, List<NodeId>> byRefusal =
+        sentMessages.of(message.cause()).stream()
+            .filter(sending -> sending.type().equals(message.type()))
+            .flatMap(sending -> sentMessages.loss(sending).stream())
+            .collect(
+                Collectors.partitioningBy(
+                    lost -> lost.why().equals("refused"),
+                    Collectors.mapping(Lost::to, Collectors.toList())));
+    List<NodeId> silent = byRefusal.getOrDefault(false, List.of());
+    List<NodeId> refusing = byRefusal.getOrDefault(true, List.of());
+    return (silent.isEmpty() ? "" : ", but not " + NodeListText.joined(silent))
+        + (refusing.isEmpty() ? "" : ", and is refused by " + NodeListText.joined(refusing));
+  }
+
+  /** Returns {@code " with v5"}, {@code " without v5"}, or an empty string. */
+  private String payload(Step message) {
+    SortedSet<String> carried = carried(message);
+    if (!carried.isEmpty()) {
+      return " with " + String.join(" and ", carried);
+    }
+    boolean ofServer = account.system().contains(sender(message));
+    return ofServer && carriers.contains(message.type()) && values.size() == 1
+        ? " without " + String.join("", values)
+        : "";
+  }
+
+  private SortedSet<String> carried(Step message) {
+    SortedSet<String> carried = ClientValues.in(message.content());
+    carried.retainAll(values);
+    return carried;
+  }
+
+  private static NodeId sender(Step message) {
+    return Objects.requireNonNull(message.peer(), "a message has a sender");
+  }
+}

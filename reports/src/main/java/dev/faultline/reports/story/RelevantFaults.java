@@ -1,0 +1,203 @@
+package dev.faultline.reports.story;
+
+import dev.faultline.fault.Effect;
+import dev.faultline.fault.FaultSpan;
+import dev.faultline.recording.Recording;
+import dev.faultline.recording.Recording.Wait;
+import dev.faultline.reports.story.MessageFaults.AffectedMessage;
+import dev.faultline.reports.story.Sentence.Priority;
+import dev.faultline.trace.Tape;
+import dev.faultline.trace.TraceEntry.Lost;
+import dev.faultline.values.NodeId;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * Selects the faults that affected a story's nodes while it lasted. A run with random faults has
+ * dozens, and most are unrelated. In a shrunk scenario, every fault is relevant.
+ */
+final class RelevantFaults {
+  /** If a fault affected more messages than this, the fault is described instead of each one. */
+  private static final int MAX_LISTED_MESSAGES = 3;
+
+  private final Account account;
+  private final Recording recording;
+  private final List<FaultSpan> faults;
+  private final Set<NodeId> nodes;
+  private final long from;
+  private final long since;
+  private final long to;
+
+  /**
+   * @param nodes the nodes of the story
+   * @param from the start of the causal chain, in virtual nanoseconds
+   * @param since when the subject first appears; an earlier crash matters only if it lost writes
+   * @param to the end of the story
+   */
+  RelevantFaults(Account account, Collection<NodeId> nodes, long from, long since, long to) {
+    this.account = account;
+    this.recording = account.recording();
+    this.nodes = new TreeSet<>(nodes);
+    this.from = from;
+    this.since = since;
+    this.to = to;
+    List<FaultSpan> meanwhile =
+        account.faults().stream()
+            .filter(fault -> fault.from() <= to)
+            .filter(fault -> account.minimal() || fault.to() >= from || isWipe(fault))
+            .toList();
+    this.faults =
+        meanwhile.stream()
+            .filter(fault -> account.minimal() || isRelevant(fault, meanwhile))
+            .toList();
+  }
+
+  /** Returns the relevant faults, in time order. */
+  List<FaultSpan> faults() {
+    return faults;
+  }
+
+  private boolean isRelevant(FaultSpan fault, List<FaultSpan> meanwhile) {
+    return switch (fault.kind()) {
+      case "partition" -> hasLost(fault, Set.of("cut")) || hasStalled(fault);
+      case "network" ->
+          hasLost(fault, Set.of("lost", "corrupt")) || hasSlowed(fault) || hasStalled(fault);
+      case "drop", "corrupt", "duplicate", "delay" ->
+          isFirstOfItsKind(fault, meanwhile) && !affected(fault).isEmpty();
+      case "clog" -> hasHeld(fault);
+      case "wipe" -> affectsStoryNode(fault);
+      case "crash", "kill", "stop" ->
+          affectsStoryNode(fault) && (fault.from() >= since || hasLostWrites(fault));
+      default -> affectsStoryNode(fault) && (fault.from() >= from || hasLastingEffect(fault));
+    };
+  }
+
+  /** A message cannot be attributed to one of several faults of a kind, so the first is used. */
+  private static boolean isFirstOfItsKind(FaultSpan fault, List<FaultSpan> meanwhile) {
+    return meanwhile.stream()
+        .filter(other -> other.kind().equals(fault.kind()))
+        .findFirst()
+        .equals(Optional.of(fault));
+  }
+
+  /** A wiped disk matters however long ago it happened. */
+  private static boolean isWipe(FaultSpan fault) {
+    return fault.kind().equals("wipe");
+  }
+
+  private boolean affectsStoryNode(FaultSpan fault) {
+    return fault.nodes().isEmpty() || includesStoryNode(fault.nodes());
+  }
+
+  private boolean includesStoryNode(List<NodeId> some) {
+    return some.stream().anyMatch(nodes::contains);
+  }
+
+  /** A clock drift or jump has a lasting effect; disk corruption happens at one instant. */
+  private boolean hasLastingEffect(FaultSpan fault) {
+    return account
+        .effect(fault)
+        .filter(effect -> effect.isLasting() || effect instanceof Effect.ClockJump)
+        .isPresent();
+  }
+
+  private boolean hasSlowed(FaultSpan fault) {
+    return account
+        .effect(fault)
+        .filter(effect ->
+            effect instanceof Effect.Noise noise
+                && noise.latency().isPresent()
+                && (noise.from().isEmpty() || includesStoryNode(noise.from()))
+                && (noise.to().isEmpty() || includesStoryNode(noise.to())))
+        .isPresent();
+  }
+
+  private boolean hasLostWrites(FaultSpan fault) {
+    return Restarts.before(recording, fault).stream().anyMatch(stop -> stop.writes() > 0);
+  }
+
+  private boolean hasLost(FaultSpan fault, Set<String> reasons) {
+    return TimeSearch.since(begin(fault), recording.lost(), Lost::time).stream()
+        .takeWhile(message -> message.time() <= end(fault))
+        .anyMatch(message -> reasons.contains(message.why()) && isBetween(message));
+  }
+
+  /** Over TCP, a message is retransmitted instead of lost, until its connection breaks. */
+  private boolean hasStalled(FaultSpan fault) {
+    Predicate<Wait> meanwhile =
+        wait ->
+            wait.why().equals(Tape.RETRANSMITTED)
+                && wait.from() >= fault.from()
+                && wait.from() <= end(fault);
+    return TimeSearch.since(begin(fault), recording.waits(), Wait::to).stream()
+            .filter(meanwhile)
+            .flatMap(wait -> recording.step(wait.event()).stream())
+            .anyMatch(step ->
+                nodes.contains(step.node()) && step.peer() != null && nodes.contains(step.peer()))
+        || (affectsStoryNode(fault) && recording.unhandled().stream().anyMatch(meanwhile))
+        || hasLost(fault, Set.of("disconnected"));
+  }
+
+  private boolean isBetween(Lost message) {
+    return nodes.contains(message.from()) && nodes.contains(message.to());
+  }
+
+  private boolean hasHeld(FaultSpan fault) {
+    return Stream.concat(
+            TimeSearch.since(begin(fault), recording.waits(), Wait::to).stream(),
+            recording.unhandled().stream())
+        .anyMatch(wait ->
+            wait.why().equals(Tape.CLOGGED)
+                && wait.from() >= begin(fault)
+                && wait.from() <= end(fault));
+  }
+
+  /** Returns the start of the fault, clamped to the start of the story. */
+  private long begin(FaultSpan fault) {
+    return Math.max(from, fault.from());
+  }
+
+  private long end(FaultSpan fault) {
+    return Math.min(to, fault.to());
+  }
+
+  private List<AffectedMessage> affected(FaultSpan fault) {
+    return new MessageFaults(recording, nodes, begin(fault), to).of(fault);
+  }
+
+  /** Adds the faults to the story, all with the same priority. */
+  void describe(StoryBuilder builder) {
+    describe(builder, fault -> Priority.FAULT);
+  }
+
+  /**
+   * Adds the faults to the story.
+   *
+   * @param priorityOf ranks each fault; in a shrunk scenario, all of them count as causes
+   */
+  void describe(StoryBuilder builder, Function<FaultSpan, Priority> priorityOf) {
+    Set<AffectedMessage> included = new HashSet<>();
+    for (FaultSpan fault : faults) {
+      List<AffectedMessage> affected = affected(fault);
+      if (affected.isEmpty() || affected.size() > MAX_LISTED_MESSAGES) {
+        long event = FaultEvents.of(recording, fault);
+        String text = new FaultSentence(account, fault, to).text();
+        Priority priority = account.minimal() ? Priority.CAUSE : priorityOf.apply(fault);
+        builder.add(fault.from(), event, List.of(), text, priority);
+      } else {
+        Priority priority = account.minimal() ? Priority.CAUSE : Priority.SUBJECT;
+        affected.stream()
+            .filter(included::add)
+            .forEach(
+                each -> builder.add(each.time(), each.event(), List.of(), each.text(), priority));
+      }
+    }
+  }
+}

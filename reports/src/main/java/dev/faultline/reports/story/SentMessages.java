@@ -1,0 +1,40 @@
+package dev.faultline.reports.story;
+
+import dev.faultline.recording.Happening;
+import dev.faultline.recording.Happening.Sending;
+import dev.faultline.recording.Recording;
+import dev.faultline.trace.TraceEntry.Lost;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Indexes the messages sent in a time range by their sending event, and tracks the lost ones. */
+final class SentMessages {
+  /** Never iterated. */
+  private final Map<Long, List<Sending>> byEvent = new HashMap<>();
+
+  /** Keyed by message number; never iterated. */
+  private final Map<Long, Lost> lost = new HashMap<>();
+
+  /** Both bounds are inclusive, in virtual nanoseconds. */
+  SentMessages(Recording recording, long from, long to) {
+    for (Happening happening : recording.happenings()) {
+      if (happening instanceof Sending sending && sending.time() >= from && sending.time() <= to) {
+        byEvent.computeIfAbsent(sending.event(), event -> new ArrayList<>()).add(sending);
+      }
+    }
+    TimeSearch.since(from, recording.lost(), Lost::time).stream()
+        .takeWhile(message -> message.time() <= to)
+        .forEach(message -> lost.put(message.message(), message));
+  }
+
+  List<Sending> of(long event) {
+    return byEvent.getOrDefault(event, List.of());
+  }
+
+  Optional<Lost> loss(Sending sending) {
+    return Optional.ofNullable(lost.get(sending.message()));
+  }
+}

@@ -1,0 +1,108 @@
+package dev.faultline.reports.story;
+
+import dev.faultline.reports.story.Sentence.Priority;
+import dev.faultline.trace.TraceEntry.Reported;
+import dev.faultline.values.NodeId;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+
+/** Collects the candidate sentences of a story and keeps the most important ones. */
+final class StoryBuilder {
+  private final List<Sentence> sentences = new ArrayList<>();
+
+  /** Adds a sentence for a reported fact. */
+  void fact(Reported fact, Priority priority) {
+    fact(fact, "", priority);
+  }
+
+  /** Adds a sentence for a reported fact that gives the subject this value. */
+  void fact(Reported fact, String value, Priority priority) {
+    List<Long> events = fact.event() > 0 ? List.of(fact.event()) : List.of();
+    Set<NodeId> who = new LinkedHashSet<>(List.of(fact.node()));
+    sentences.add(new Sentence(fact.time(), events, who, fact.fact().inWords(), value, priority));
+  }
+
+  /** Adds a sentence that covers several events and is never merged with another. */
+  void add(long time, List<Long> events, String text, Priority priority) {
+    sentences.add(new Sentence(time, events, new LinkedHashSet<>(), text, "", priority));
+  }
+
+  /** Returns the number of candidate sentences. */
+  int size() {
+    return sentences.size();
+  }
+
+  /**
+   * Adds a sentence about one event.
+   *
+   * @param event the event's number; 0 for none
+   * @param who the nodes whose names precede the words; may be empty
+   */
+  void add(long time, long event, List<NodeId> who, String words, Priority priority) {
+    List<Long> events = event > 0 ? List.of(event) : List.of();
+    sentences.add(new Sentence(time, events, new LinkedHashSet<>(who), words, "", priority));
+  }
+
+  /** Returns the most important sentences, in time order. */
+  List<Story.Step> steps() {
+    long causes = sentences.stream().filter(each -> each.priority() == Priority.CAUSE).count();
+    return steps((int) Math.min(Story.MOST_STEPS + causes, Story.MAX_DETAILED_STEPS));
+  }
+
+  /** Returns at most the given number of sentences, in time order. */
+  List<Story.Step> steps(int most) {
+    sentences.sort(
+        Comparator.comparingLong(Sentence::time).thenComparingLong(Sentence::firstEvent));
+    List<Sentence> included = merged(sentences);
+    if (included.size() > most) {
+      shortenSeries(included);
+    }
+    while (included.size() > most) {
+      included.remove(leastImportant(included));
+      included = merged(included);
+    }
+    return included.stream().map(Sentence::step).toList();
+  }
+
+  /** Keeps only the last of consecutive sentences that differ only in a number. */
+  private static void shortenSeries(List<Sentence> included) {
+    for (int i = included.size() - 1; i > 0; i--) {
+      if (included.get(i).continues(included.get(i - 1))) {
+        included.remove(i - 1);
+      }
+    }
+  }
+
+  /** Picks the oldest sentence of the lowest priority, sparing the subject's introduction. */
+  private static Sentence leastImportant(List<Sentence> included) {
+    Priority least =
+        included.stream().map(Sentence::priority).min(Comparator.naturalOrder()).orElseThrow();
+    List<Sentence> candidates = included.stream().filter(each -> each.priority() == least).toList();
+    boolean keepsFirst = least.compareTo(Priority.SUBJECT) >= 0 && candidates.size() > 2;
+    return candidates.get(keepsFirst ? 1 : 0);
+  }
+
+  private static boolean isFault(Sentence sentence) {
+    return sentence.priority() == Priority.FAULT || sentence.priority() == Priority.CAUSE;
+  }
+
+  /** Merges equal sentences of different nodes, even if a fault lies between them. */
+  private static List<Sentence> merged(List<Sentence> all) {
+    List<Sentence> result = new ArrayList<>();
+    for (Sentence each : all) {
+      int last = result.size() - 1;
+      while (last > 0 && isFault(result.get(last))) {
+        last--;
+      }
+      if (last >= 0 && result.get(last).canMergeWith(each)) {
+        result.set(last, result.get(last).with(each));
+      } else {
+        result.add(each);
+      }
+    }
+    return result;
+  }
+}

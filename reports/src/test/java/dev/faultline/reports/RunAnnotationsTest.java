@@ -1,0 +1,91 @@
+package dev.faultline.reports;
+
+import static dev.faultline.reports.SampleRun.SECONDS;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+
+import dev.faultline.reports.Lanes.SpanType;
+import dev.faultline.simulation.RunResult;
+import dev.faultline.values.NodeNames;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class RunAnnotationsTest {
+  @Test
+  void whoLedIsToldWithTheTermAndTheSecondOfATermApart() {
+    RunResult result =
+        new SampleRun(60 * SECONDS, 60 * SECONDS)
+            .leader("n1", 1, SECONDS, 20 * SECONDS)
+            .leader("n2", 4, 20 * SECONDS, 50 * SECONDS)
+            .leader("n3", 4, 55 * SECONDS, 60 * SECONDS)
+            .result();
+    Lanes lanes =
+        new RunAnnotations(result, TimeScale.of(result), List.of(), NodeNames.NONE).lanes();
+    assertThat(lanes.bars())
+        .extracting(bar -> bar.span().type(), Lanes.Bar::text)
+        .containsExactly(
+            tuple(SpanType.LEADER, "n1 (1)"),
+            tuple(SpanType.LEADER, "n2 (4)"),
+            tuple(SpanType.SECOND_LEADER, "n3 (4)"));
+  }
+
+  @Test
+  void aLevelStandsBesideItsNameAndGreatestValue() {
+    RunResult result =
+        new SampleRun(60 * SECONDS, 120 * SECONDS)
+            .leader("n1", 1, SECONDS, 20 * SECONDS)
+            .level(
+                "inDoubt",
+                10 * SECONDS,
+                1,
+                10 * SECONDS + 1,
+                4,
+                10 * SECONDS + 2,
+                1,
+                20 * SECONDS,
+                0,
+                80 * SECONDS,
+                8)
+            .violation("no-doubt", 50 * SECONDS)
+            .result();
+    Lanes lanes =
+        new RunAnnotations(result, TimeScale.of(result), List.of(), NodeNames.NONE).lanes();
+
+    assertThat(lanes.names())
+        .containsExactly("", "leader (term)", "inDoubt", "(max 4)", "violations");
+    assertThat(lanes.levels()).singleElement().extracting(Lanes.Gauge::lane).isEqualTo(2);
+    assertThat(lanes.levels().getFirst().curve().steps())
+        .as("the peak of a moment has a column; what the recovery adds is cut off at the top")
+        .containsExactly(
+            new GaugeLane.Step(90, 91, 1),
+            new GaugeLane.Step(91, 180, 0.25),
+            new GaugeLane.Step(720, Style.PLOT_WIDTH, 1));
+  }
+
+  @Test
+  void ofManyLevelsTheLastAreOnlyCounted() {
+    SampleRun run = new SampleRun(60 * SECONDS, 60 * SECONDS);
+    for (int i = 1; i <= 7; i++) {
+      run.level("level" + i, 0, i);
+    }
+    Lanes lanes =
+        new RunAnnotations(run.result(), TimeScale.until(60 * SECONDS), List.of(), NodeNames.NONE)
+            .lanes();
+
+    assertThat(lanes.levels()).hasSize(5);
+    assertThat(lanes.names()).endsWith("level4", "level5", "+ 2 gauges");
+    assertThat(lanes.levels()).allMatch(Lanes.Gauge::isCompact);
+  }
+
+  @Test
+  void theTwoLinesOfALevelsLabelStandTogether() {
+    SampleRun run = new SampleRun(60 * SECONDS, 60 * SECONDS).level("a", 0, 1).level("b", 0, 2);
+    Lanes lanes =
+        new RunAnnotations(run.result(), TimeScale.until(60 * SECONDS), List.of(), NodeNames.NONE)
+            .lanes();
+
+    int first = lanes.levels().getFirst().lane();
+    assertThat(lanes.nameCentre(first + 1) - lanes.nameCentre(first))
+        .isLessThan(lanes.nameCentre(first + 2) - lanes.nameCentre(first + 1));
+  }
+}
