@@ -690,6 +690,7 @@
               <execution>
                 <id>default-cli</id>
                 <configuration>
+                  <skippedModules>mirror,microraft-guest,kafka-raft-guest</skippedModules>
                   <overview>${maven.multiModuleProjectDirectory}/config/javadoc-overview.html</overview>
                   <outputDirectory>${maven.multiModuleProjectDirectory}/target</outputDirectory>
                 </configuration>

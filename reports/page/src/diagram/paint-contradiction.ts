@@ -63,10 +63,7 @@ export function paintContradiction(pen: Pen, { rings, ends, lines, words, box }:
   write(canvas, words, box.x + 5, box.y + 10.5, { colour: colours.alarm, size: 13, bold: true });
 }
 
-/**
- * Finds what a single culprit contradicts: the last earlier fact with another value, preferably on
- * the same node.
- */
+/** Finds the last earlier fact with another value than the culprit's, on its node if possible. */
 function opposite(facts: MarkBox[]): Box[] {
   const culprit = facts.find(({ mark }) => mark.culprit);
   const others = facts.filter(

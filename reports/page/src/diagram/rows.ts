@@ -37,10 +37,7 @@ export function allRows({ data, steps }: Run, vertical = false): Row[] {
   return clients.length === 0 ? rows : [{ name: 'clients', nodes: clients }, ...rows];
 }
 
-/**
- * If there are too many servers, only those in the story or in faults, and the first few, get their
- * own lane.
- */
+/** Of too many servers, those in the story or in faults get their own lanes first. */
 function serverRows({ nodes, story, faults }: RunData, servers: number[], most: number): Row[] {
   const rowOf = (node: number) => ({ name: nodes[node].name, nodes: [node] });
   if (servers.length <= most) return servers.map(rowOf);

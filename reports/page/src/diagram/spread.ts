@@ -1,7 +1,4 @@
-/**
- * Moves positions apart to a minimum distance, each as little as possible, and keeps them within
- * the range.
- */
+/** Moves positions apart to a minimum distance, as little as possible and within the range. */
 export function spread(places: number[], apart: number, [start, end]: [number, number]): number[] {
   const order = places.map((_, index) => index).sort((a, b) => places[a] - places[b] || a - b);
   // Positions that collide form a cluster, centred on the mean of their preferred positions.

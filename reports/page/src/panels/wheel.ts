@@ -4,10 +4,7 @@ import { useEffect } from 'preact/hooks';
 /** The pixels per unit for each `WheelEvent.deltaMode`: pixels and lines. */
 const UNITS = [1, 18];
 
-/**
- * Makes the wheel scroll the page instead of the list, until a click gives the list's section the
- * focus.
- */
+/** Makes the wheel scroll the page instead of the list, unless the list's section has the focus. */
 export function useWheelPassThrough(list: RefObject<HTMLElement | null>): void {
   useEffect(() => {
     const element = list.current;

@@ -9,10 +9,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
-/**
- * Offered load, attempts and goodput over time: a small chart for each compared point, all on one
- * scale.
- */
+/** Charts offered load, attempts and goodput for each compared point, all on one scale. */
 final class SweepGoodput {
   private static final int TOP = SweepLayout.TOP + 16;
   private static final int HEIGHT = 180;

@@ -6,9 +6,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 
-/**
- * The load of each server over time: a small heat map for each compared point, all on one scale.
- */
+/** Draws a small heat map of server load for each compared point, all on one scale. */
 final class SweepServers {
   private static final int MAPS_TOP = SweepLayout.TOP + HeatMap.KEY_HEIGHT;
   private static final int MAP_HEIGHT = 200;
