@@ -10,14 +10,15 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** What the documentation points at is there, and what is there is in the documentation. */
+/** Checks that links resolve, that the documentation is complete, and that overviews stay short. */
 class ReferencesTest {
   private static final Pattern LINK = Pattern.compile("\\[[^\\]]*\\]\\(([^)\\s]+)\\)");
   private static final Pattern ARTIFACT = Pattern.compile("<artifactId>([^<]+)</artifactId>");
@@ -27,22 +28,55 @@ class ReferencesTest {
   void links() throws IOException {
     List<String> broken = new ArrayList<>();
     for (Page page : Page.all()) {
-      for (String line : page.prose()) {
-        Matcher link = LINK.matcher(line);
-        while (link.find()) {
-          if (!link.group(1).startsWith("https://") && !leadsSomewhere(page, link.group(1))) {
-            broken.add(page.name() + ": " + link.group(1));
-          }
+      for (String link : localLinks(page)) {
+        if (!leadsSomewhere(page, link)) {
+          broken.add(page.name() + ": " + link);
         }
       }
     }
     assertThat(broken).isEmpty();
   }
 
+  @Test
+  @DisplayName("docs/README.md links every page of the manual")
+  void index() throws IOException {
+    Page index = Page.read(Page.ROOT.resolve("docs/README.md"));
+    List<Path> pages =
+        Page.all().stream()
+            .map(Page::file)
+            .filter(
+                file -> file.startsWith(Page.ROOT.resolve("docs")) && !file.equals(index.file()))
+            .toList();
+    assertThat(pages).isNotEmpty();
+    assertThat(localLinks(index).stream().map(link -> target(index, link))).containsAll(pages);
+  }
+
+  @ParameterizedTest(name = "{0} has at most {1} lines")
+  @CsvSource({"README.md, 120", "ARCHITECTURE.md, 250"})
+  @DisplayName("the overview pages stay short")
+  void length(String name, int limit) throws IOException {
+    int lines = Page.read(Page.ROOT.resolve(name)).lines().size();
+    assertThat(lines)
+        .as("lines of %s; move details to a linked page", name)
+        .isLessThanOrEqualTo(limit);
+  }
+
+  private static List<String> localLinks(Page page) {
+    return page.prose().stream()
+        .flatMap(line -> LINK.matcher(line).results())
+        .map(link -> link.group(1))
+        .filter(link -> !link.startsWith("https://"))
+        .toList();
+  }
+
+  private static Path target(Page page, String link) {
+    String file = link.split("#", 2)[0];
+    return file.isEmpty() ? page.file() : page.file().resolveSibling(file).normalize();
+  }
+
   private static boolean leadsSomewhere(Page page, String link) throws IOException {
     String[] parts = link.split("#", 2);
-    Path target =
-        parts[0].isEmpty() ? page.file() : page.file().resolveSibling(parts[0]).normalize();
+    Path target = target(page, link);
     if (!Files.exists(target)) {
       return false;
     }
