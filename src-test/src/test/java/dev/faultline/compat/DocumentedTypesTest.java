@@ -71,12 +71,13 @@ class DocumentedTypesTest {
         import dev.faultline.node.Node;
         import dev.faultline.node.Missing;
         import dev.faultline.reports.*;
+        class Own extends Units {} // Flow in a comment
         """;
     assertThat(internalInCode(code))
         .containsExactly(
             "dev.faultline.reports.Charts",
             "dev.faultline.node.Missing",
-            "dev.faultline.reports.*");
+            "dev.faultline.reports.Units");
   }
 
   @Test
@@ -106,14 +107,23 @@ class DocumentedTypesTest {
     assertThat(found).withFailMessage(() -> "Not stable:\n" + String.join("\n", found)).isEmpty();
   }
 
-  /** Returns the qualified names that are not those of stable types. Wildcards count as such. */
-  private static List<String> internalInCode(String code) {
-    return groups(QUALIFIED, code).filter(name -> !isStable(name)).distinct().toList();
+  /** Returns the imported or qualified names that are not those of stable types. */
+  private static List<String> internalInCode(String source) {
+    String code = COMMENT_OR_STRING.matcher(source).replaceAll(" ");
+    return groups(QUALIFIED, source)
+        .flatMap(name -> name.endsWith("*") ? usedThrough(name, code) : Stream.of(name))
+        .filter(name -> !isStable(name))
+        .distinct()
+        .toList();
   }
 
-  /**
-   * A block may omit imports or use wildcards, so a name that only internal types have counts too.
-   */
+  private static Stream<String> usedThrough(String wildcard, String code) {
+    return groups(SIMPLE_NAME, code)
+        .map(name -> wildcard.replace("*", name))
+        .filter(name -> DeclaredApi.find(name).filter(Signatures::isVisible).isPresent());
+  }
+
+  /** A block may omit its imports, so a name that only internal types have counts too. */
   private static List<String> internalInPage(String page, Set<String> ownTypes) {
     String blocks = groups(JAVA_BLOCK, page).collect(Collectors.joining());
     String code = COMMENT_OR_STRING.matcher(blocks).replaceAll(" ");
@@ -124,8 +134,7 @@ class DocumentedTypesTest {
         groups(SIMPLE_NAME, code)
             .filter(name -> TOP_LEVEL_NAMES.contains(name) && !STABLE_NAMES.contains(name))
             .filter(name -> !declared.contains(name) && !ownTypes.contains(name));
-    Stream<String> qualified = internalInCode(code).stream().filter(name -> !name.endsWith("*"));
-    return Stream.of(linked, qualified, unqualified)
+    return Stream.of(linked, internalInCode(code).stream(), unqualified)
         .flatMap(Function.identity())
         .distinct()
         .toList();
