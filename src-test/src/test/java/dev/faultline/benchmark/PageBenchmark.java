@@ -32,8 +32,7 @@ public final class PageBenchmark {
     long start = System.nanoTime();
     CompletedRun run = execution.run(Progress.NONE);
     long ran = System.nanoTime();
-    Recording recording = new Recording();
-    execution.recordTo(recording, Progress.NONE);
+    Recording recording = execution.record(Progress.NONE).recording();
     long recorded = System.nanoTime();
     Path folder = Files.createTempDirectory("faultline-page-");
     PageRun page = PageRuns.of(run, recording, protocols, "benchmark", "");

@@ -1,5 +1,7 @@
 package dev.faultline.cli;
 
+import dev.faultline.cli.support.CliEnvironment;
+import dev.faultline.cli.support.Interruption;
 import dev.faultline.cli.terminal.Ink;
 import java.io.ByteArrayInputStream;
 import java.io.PrintWriter;
@@ -48,7 +50,7 @@ public final class InProcess {
 
   private static Faultline program(Path library, String input, StringWriter output) {
     return new Faultline(
-        new Surroundings(
+        new CliEnvironment(
             new ByteArrayInputStream(input.getBytes(StandardCharsets.UTF_8)),
             new PrintWriter(output),
             new PrintWriter(output),
@@ -57,7 +59,7 @@ public final class InProcess {
             Optional.of(library),
             Path.of("").toAbsolutePath(),
             "./faultline",
-            Version.current(),
+            Version.current().toString(),
             System.getenv(),
             new Uninterrupted()));
   }

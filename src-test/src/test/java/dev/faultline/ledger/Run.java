@@ -6,6 +6,7 @@ import dev.faultline.execution.CompletedRun;
 import dev.faultline.execution.Execution;
 import dev.faultline.execution.Execution.Witness;
 import dev.faultline.execution.Progress;
+import dev.faultline.execution.RunRequest;
 import dev.faultline.fault.FaultSpan;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
@@ -34,7 +35,7 @@ record Run(CompletedRun completed, JsonNode json) {
             facts.add(fact);
           }
         };
-    return of(execution(drawn, true).runWitnessed(witness, Progress.NONE));
+    return of(execution(drawn, true).run(RunRequest.witnessedBy(witness), Progress.NONE));
   }
 
   static Run summarised(Case drawn) {

@@ -35,8 +35,7 @@ public final class Campaign {
 
   private final Groups groups = new Groups();
   private final Sample sample = new Sample();
-  private final CoverageCount coverage;
-  private SeedCounts counts = SeedCounts.NONE;
+  private final SeedTally tally;
   private long clientBusy;
   private long events;
   private long simulatedNanos;
@@ -58,7 +57,7 @@ public final class Campaign {
     this.runner = runner;
     this.watcher = watcher;
     this.crew = crew;
-    this.coverage = new CoverageCount(facts);
+    this.tally = new SeedTally(facts);
   }
 
   /**
@@ -83,14 +82,14 @@ public final class Campaign {
       try {
         generation(settings.seeds().slice(from, GENERATION).toArray());
       } catch (OutOfMemoryError full) {
-        end = new CampaignEnd.Broke(settings.seeds().first() + counts.total(), full);
+        end = new CampaignEnd.Broke(settings.seeds().first() + tally.counts().total(), full);
       }
     }
     return new CampaignResult(
         end == null ? new CampaignEnd.AllSeeds() : end,
-        counts,
+        tally.counts(),
         groups.all(),
-        coverage.coverage(),
+        tally.coverage(),
         sample.runs(),
         events,
         simulatedNanos,
@@ -145,7 +144,7 @@ public final class Campaign {
 
   /**
    * There is no memory left. Runs that go on come to their end, so that none takes the reserve too;
-   * the first in which the system was out of memory, and not the simulation, counts.
+   * the first in which the system was out of memory, and not the simulation, tally.counts().
    */
   private void breakOff(Collection<Pending> pending) {
     crew.dismiss();
@@ -179,8 +178,7 @@ public final class Campaign {
   private void count(long seed, Trial trial, SeedRun run) {
     strategy.learn(trial, run);
     sample.offer(seed, run);
-    coverage.add(run);
-    counts = counts.plus(run.outcome());
+    tally.add(run);
     events += run.result().events();
     simulatedNanos += run.result().end();
     clientBusy += run.result().clientBusy();
@@ -189,10 +187,10 @@ public final class Campaign {
     if (added.isPresent() && added.get().smallest()) {
       keep(added.get().group());
     }
-    watcher.counted(counts, groups.size(), simulatedNanos);
+    watcher.counted(tally.counts(), groups.size(), simulatedNanos);
     if (end == null
         && settings.stopAfter().isPresent()
-        && counts.failed() >= settings.stopAfter().getAsLong()) {
+        && tally.counts().failed() >= settings.stopAfter().getAsLong()) {
       end = new CampaignEnd.EnoughFailures();
     }
   }

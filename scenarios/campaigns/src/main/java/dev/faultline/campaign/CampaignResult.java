@@ -1,5 +1,6 @@
 package dev.faultline.campaign;
 
+import dev.faultline.execution.Reserve;
 import java.util.List;
 
 /**
@@ -30,6 +31,19 @@ public record CampaignResult(
   public CampaignResult {
     groups = List.copyOf(groups);
     sample = List.copyOf(sample);
+  }
+
+  /** Returns false if a thread may have been abandoned, or the machine is at its limits. */
+  public boolean endedNormally() {
+    return end instanceof CampaignEnd.AllSeeds
+        || end instanceof CampaignEnd.TimeUp
+        || end instanceof CampaignEnd.EnoughFailures;
+  }
+
+  /** Returns whether a seed could not be run, unless the system under test exhausted the memory. */
+  public boolean hasInternalError() {
+    return end instanceof CampaignEnd.Broke
+        && groups.stream().noneMatch(group -> Reserve.isNeededAfter(group.smallest().result()));
   }
 
   /** A result of clients that had time for everything. */

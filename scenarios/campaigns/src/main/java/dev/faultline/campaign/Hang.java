@@ -1,6 +1,7 @@
 package dev.faultline.campaign;
 
 import dev.faultline.scenario.Scenario;
+import dev.faultline.values.Durations;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -17,6 +18,9 @@ import java.util.stream.Collectors;
  */
 public record Hang(
     Scenario scenario, Code code, Cause cause, long event, Duration time, String stack) {
+  /** The option that sets the timeout after which code counts as hanging. */
+  public static final String TIMEOUT_OPTION = "--hang-after";
+
   private static final String NODES = "dev.faultline.node.";
   private static final String SIMULATION = "dev.faultline.simulation.";
   private static final String SET_UP = "dev.faultline.simulation.Guarded";
@@ -44,6 +48,36 @@ public record Hang(
   /** Code that works on and on. */
   public Hang(Scenario scenario, Code code, long event, Duration time, String stack) {
     this(scenario, code, Cause.WORKS, event, time, stack);
+  }
+
+  /** Describes the hang in one sentence that names {@link #TIMEOUT_OPTION}. */
+  public String describe() {
+    return describe(TIMEOUT_OPTION);
+  }
+
+  /**
+   * Describes the hang in one sentence.
+   *
+   * @param limit the name of the timeout that was exceeded
+   */
+  public String describe(String limit) {
+    String kind =
+        switch (code) {
+          case HANDLER -> "a handler";
+          case CHECK -> "a check";
+          case OTHER -> "the code";
+        };
+    String when =
+        event == 0
+            ? "at the start"
+            : "after event " + event + " at " + Durations.format(time.toNanos());
+    String who = kind + " of seed " + scenario.seed();
+    return switch (cause) {
+      case WORKS -> who + " never returned, " + when + ": it worked for longer than " + limit;
+      case WAITS ->
+          who + " never returned, " + when + ": it slept or waited for longer than " + limit;
+      case EXITS -> who + " called System.exit" + (event == 0 ? "" : ", " + when);
+    };
   }
 
   /** A hang, told by the stack of the thread: below the code there is what called it. */

@@ -37,7 +37,7 @@ public final class Canary implements AutoCloseable {
 
   /** The fingerprint of a run with everything that messages say, in text. */
   public static String fingerprint(Execution execution) {
-    CompletedRun run = execution.runWithContents(Progress.NONE);
+    CompletedRun run = execution.run(RunRequest.withContents(), Progress.NONE);
     return Fingerprints.text(run.result().fingerprint());
   }
 

@@ -66,118 +66,114 @@ public final class Execution {
     return protocols;
   }
 
-  /** Runs the scenario. */
+  /** Runs the scenario, observed as the request says. */
+  public CompletedRun run(RunRequest request, Progress progress) {
+    return execute(request, () -> false, progress).orElseThrow().run();
+  }
+
+  /** Runs the scenario with {@link RunRequest#plain}. */
   public CompletedRun run(Progress progress) {
-    return run(Options.DEFAULT, null, progress);
-  }
-
-  /** Runs the scenario with everything that messages say in the fingerprint. */
-  public CompletedRun runWithContents(Progress progress) {
-    return run(Options.DEFAULT.withContents(true), null, progress);
-  }
-
-  /** Like {@link #runWithContents}, with somebody who sees every step. */
-  public CompletedRun runWitnessed(Witness witness, Progress progress) {
-    Watcher watcher = new Watcher(witness);
-    return run(Options.DEFAULT.withContents(true).tracing(watcher), watcher, progress);
-  }
-
-  /** Runs the scenario up to its first violation and shows every step to somebody. */
-  public void runToViolation(Consumer<TraceEntry> trace, Progress progress) {
-    traceTo(trace, progress);
-  }
-
-  /** Like {@link #runToViolation}, and returns the run. */
-  public CompletedRun traceTo(Consumer<TraceEntry> trace, Progress progress) {
-    return new Execution(scenario, protocols, false, vigil)
-        .run(Options.DEFAULT.tracing(trace), null, progress);
+    return run(RunRequest.plain(), progress);
   }
 
   /**
-   * Runs the scenario up to its first violation; a recording keeps everything that happens. Of a
-   * run without a history it keeps the end, which a first run has to find.
+   * Traces the scenario up to its first violation, or up to a checkpoint at which that is enough.
    */
-  public CompletedRun recordTo(Recording recording, Progress progress) {
-    return scenario.retention() == Retention.FULL
-        ? tape(recording, progress)
-        : recordAgain(run(progress).result(), recording, progress);
-  }
-
-  /** The same where the result of a run is at hand. */
-  public CompletedRun recordAgain(RunResult known, Recording recording, Progress progress) {
-    if (!known.hasHistory()) {
-      recording.keepOnlyEndOf(
-          known.violations().stream()
-              .mapToLong(Violation::event)
-              .filter(event -> event != Violation.AT_THE_END)
-              .findFirst()
-              .orElse(known.events()),
-          scenario.system().nodes().size());
-    }
-    return tape(recording, progress);
-  }
-
-  /** Like {@link #runToViolation}, but ends soon after somebody has seen enough. */
   public void runUntil(BooleanSupplier enough, Consumer<TraceEntry> trace, Progress progress) {
-    try {
-      runToViolation(
-          trace,
-          share -> {
-            if (enough.getAsBoolean()) {
-              throw new Enough();
-            }
-            progress.at(share);
-          });
-    } catch (Enough seen) {
-      // Thrown at a checkpoint, between two events: nothing is half done.
-    }
+    execute(RunRequest.tracedTo(trace), enough, progress);
   }
 
-  private static final class Enough extends RuntimeException {
-    private static final long serialVersionUID = 1;
+  /**
+   * Runs the scenario up to its first violation and records everything that happens. Of a run
+   * without a history only the end is recorded, which takes an additional run to find.
+   */
+  public RunRecording record(Progress progress) {
+    return record(Optional.empty(), new Recording(), progress);
   }
 
-  private CompletedRun tape(Recording recording, Progress progress) {
-    return new Execution(scenario, protocols, false, vigil)
-        .run(Options.DEFAULT.taping(recording), null, progress);
+  /**
+   * @param known the result of an earlier run, which saves the additional run
+   */
+  RunRecording record(Optional<RunResult> known, Recording recording, Progress progress) {
+    known
+        .or(() ->
+            scenario.retention() == Retention.FULL
+                ? Optional.empty()
+                : Optional.of(run(progress).result()))
+        .filter(result -> !result.hasHistory())
+        .ifPresent(
+            result -> recording.keepOnlyEndOf(lastEvent(result), scenario.system().nodes().size()));
+    RunRequest request = new RunRequest(Options.DEFAULT.taping(recording), true, Optional.empty());
+    Outcome outcome = execute(request, () -> false, progress).orElseThrow();
+    return new RunRecording(outcome.run(), recording, outcome.prepared(), protocols);
   }
 
-  private CompletedRun run(Options options, @Nullable Watcher watcher, Progress progress) {
+  private static long lastEvent(RunResult result) {
+    return result.violations().stream()
+        .mapToLong(Violation::event)
+        .filter(event -> event != Violation.AT_THE_END)
+        .findFirst()
+        .orElse(result.events());
+  }
+
+  /**
+   * @deprecated Use {@link RunRequest#withContents}.
+   */
+  @Deprecated
+  public CompletedRun runWithContents(Progress progress) {
+    return run(RunRequest.withContents(), progress);
+  }
+
+  /**
+   * @deprecated Use {@link RunRequest#witnessedBy}.
+   */
+  @Deprecated
+  public CompletedRun runWitnessed(Witness witness, Progress progress) {
+    return run(RunRequest.witnessedBy(witness), progress);
+  }
+
+  /**
+   * @deprecated Use {@link RunRequest#tracedTo}.
+   */
+  @Deprecated
+  public void runToViolation(Consumer<TraceEntry> trace, Progress progress) {
+    run(RunRequest.tracedTo(trace), progress);
+  }
+
+  /**
+   * @deprecated Use {@link #record(Progress)}.
+   */
+  @Deprecated
+  public CompletedRun recordTo(Recording recording, Progress progress) {
+    return record(Optional.empty(), recording, progress).run();
+  }
+
+  /**
+   * @deprecated Use {@link Repetition#of}.
+   */
+  @Deprecated
+  public CompletedRun recordAgain(RunResult known, Recording recording, Progress progress) {
+    return record(Optional.of(known), recording, progress).run();
+  }
+
+  private record Outcome(CompletedRun run, PreparedRun prepared) {}
+
+  /** Returns empty if the run was abandoned at a checkpoint. */
+  private Optional<Outcome> execute(
+      RunRequest request, BooleanSupplier abandon, Progress progress) {
     long began = System.nanoTime();
-    vigil.sees(scenario, Optional.empty());
-    PreparedRun prepared = scenario.prepare(protocols);
-    return Reserve.during(() -> run(prepared, options, watcher, progress, began));
+    RunSetup setup = new RunSetup(scenario, protocols, vigil);
+    return Reserve.during(() -> simulate(setup, request, abandon, progress, began));
   }
 
-  private CompletedRun run(
-      PreparedRun prepared,
-      Options options,
-      @Nullable Watcher watcher,
-      Progress progress,
-      long began) {
-    Simulation simulation =
-        new Simulation(
-            prepared.deployment(),
-            prepared.settings(),
-            prepared.watching(options).keepGoing(keepGoing));
-    vigil.sees(scenario, Optional.of(simulation));
-    if (watcher != null) {
-      watcher.watch(simulation);
-    }
-    List<Checkpoint> checkpoints = runFaultPhase(simulation, progress);
-    RunResult result = simulation.run();
-    checkpoints.add(new Checkpoint(result.end(), result.events(), result.fingerprint()));
-    return new CompletedRun(
-        scenario,
-        result,
-        checkpoints,
-        keepGoing,
-        System.nanoTime() - began,
-        prepared.deployment().names());
-  }
-
-  /** Goes in steps of virtual time: a stop on the way changes nothing of a run. */
-  private List<Checkpoint> runFaultPhase(Simulation simulation, Progress progress) {
+  private Optional<Outcome> simulate(
+      RunSetup setup, RunRequest request, BooleanSupplier abandon, Progress progress, long began) {
+    boolean goesOn = keepGoing && !request.stopsAtViolation();
+    Options options = request.options().keepGoing(goesOn);
+    Optional<Watcher> watcher = request.witness().map(Watcher::new);
+    Simulation simulation = setup.start(watcher.map(options::tracing).orElse(options));
+    watcher.ifPresent(each -> each.watch(simulation));
+    // The fault phase advances in steps of virtual time; pausing does not change a run.
     List<Checkpoint> checkpoints = new ArrayList<>();
     long step = scenario.duration().toNanos() / CHECKPOINTS;
     for (int i = 1; i < CHECKPOINTS; i++) {
@@ -185,10 +181,24 @@ public final class Execution {
       if (simulation.isStopped()) {
         break;
       }
+      if (abandon.getAsBoolean()) {
+        return Optional.empty();
+      }
       checkpoints.add(new Checkpoint(step * i, simulation.events(), simulation.fingerprint()));
       progress.at((double) i / CHECKPOINTS);
     }
-    return checkpoints;
+    RunResult result = simulation.run();
+    checkpoints.add(new Checkpoint(result.end(), result.events(), result.fingerprint()));
+    PreparedRun prepared = setup.prepared();
+    CompletedRun run =
+        new CompletedRun(
+            scenario,
+            result,
+            checkpoints,
+            goesOn,
+            System.nanoTime() - began,
+            prepared.deployment().names());
+    return Optional.of(new Outcome(run, prepared));
   }
 
   /** Adds the fingerprint to what a trace tells. */

@@ -1,6 +1,5 @@
 package dev.faultline.execution;
 
-import dev.faultline.scenario.PreparedRun;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.simulation.Options;
@@ -68,9 +67,9 @@ public record FirstDifference(long event, long time, String first, String second
     private final long end;
 
     Walk(Scenario scenario, boolean keepGoing, Protocols protocols) {
-      PreparedRun prepared = scenario.prepare(protocols);
-      Options options = prepared.watching(Options.DEFAULT.tracing(steps::add)).keepGoing(keepGoing);
-      this.simulation = new Simulation(prepared.deployment(), prepared.settings(), options);
+      this.simulation =
+          new RunSetup(scenario, protocols, Vigil.NONE)
+              .start(Options.DEFAULT.tracing(steps::add).keepGoing(keepGoing));
       this.end = scenario.duration().toNanos();
     }
 

@@ -15,8 +15,13 @@ import java.util.regex.Pattern;
  * This program once more, in a JVM whose hash codes, locale, time zone, collector and heap are
  * others: what must not show in a run.
  */
-final class SecondJvm implements AutoCloseable {
-  private static final String MAIN = "dev.faultline.cli.Main";
+public final class SecondJvm implements AutoCloseable {
+  /**
+   * The main class of the command line. It is a string because that module depends on this one; the
+   * class is stable API, and the second JVM needs it on the class path.
+   */
+  public static final String MAIN = "dev.faultline.cli.Main";
+
   private static final long MEGABYTE = 1024 * 1024;
   private static final List<String> OTHER_SETTINGS =
       List.of(

@@ -89,7 +89,7 @@ public final class Verification {
    */
   public Finding verify(Progress progress) throws IOException {
     try (SecondJvm second = SecondJvm.start(twin)) {
-      CompletedRun run = execution.runWithContents(progress);
+      CompletedRun run = execution.run(RunRequest.withContents(), progress);
       String mine = report(run, result.apply(run));
       String theirs = new String(second.output().readAllBytes(), StandardCharsets.UTF_8);
       second.requireSuccess();
@@ -106,7 +106,7 @@ public final class Verification {
         BufferedReader steps =
             new BufferedReader(new InputStreamReader(second.output(), StandardCharsets.UTF_8))) {
       Comparison comparison = new Comparison(steps);
-      CompletedRun run = execution.runWitnessed(comparison, progress);
+      CompletedRun run = execution.run(RunRequest.witnessedBy(comparison), progress);
       Optional<Comparison.Difference> found = comparison.difference(run.result().end());
       return found
           .<Finding>map(

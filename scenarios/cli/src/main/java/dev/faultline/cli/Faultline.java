@@ -1,5 +1,31 @@
 package dev.faultline.cli;
 
+import dev.faultline.campaign.HangException;
+import dev.faultline.cli.command.find.BisectCommand;
+import dev.faultline.cli.command.find.BisectStepCommand;
+import dev.faultline.cli.command.find.CanaryCommand;
+import dev.faultline.cli.command.find.FuzzCommand;
+import dev.faultline.cli.command.find.ScoreCommand;
+import dev.faultline.cli.command.find.ShrinkCommand;
+import dev.faultline.cli.command.find.ToleratesCommand;
+import dev.faultline.cli.command.inspect.DebugCommand;
+import dev.faultline.cli.command.inspect.ExplainCommand;
+import dev.faultline.cli.command.inspect.ListCommand;
+import dev.faultline.cli.command.inspect.ShowCommand;
+import dev.faultline.cli.command.inspect.TraceCommand;
+import dev.faultline.cli.command.inspect.ValidateCommand;
+import dev.faultline.cli.command.reference.CompletionCommand;
+import dev.faultline.cli.command.reference.NewCommand;
+import dev.faultline.cli.command.reference.SchemaCommand;
+import dev.faultline.cli.command.run.CompareCommand;
+import dev.faultline.cli.command.run.ReplayCommand;
+import dev.faultline.cli.command.run.RunCommand;
+import dev.faultline.cli.command.run.SweepCommand;
+import dev.faultline.cli.command.run.TwinCommand;
+import dev.faultline.cli.fuzz.FailureText;
+import dev.faultline.cli.support.CliEnvironment;
+import dev.faultline.cli.support.ExitCode;
+import dev.faultline.cli.support.FileErrors;
 import dev.faultline.scenario.ScenarioException;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -14,10 +40,10 @@ import picocli.CommandLine.ParameterException;
 
 /** The command line, from arguments to an exit code. Nothing in it ends the process. */
 public final class Faultline {
-  private final Surroundings surroundings;
+  private final CliEnvironment environment;
 
-  Faultline(Surroundings surroundings) {
-    this.surroundings = surroundings;
+  Faultline(CliEnvironment environment) {
+    this.environment = environment;
   }
 
   /**
@@ -27,11 +53,11 @@ public final class Faultline {
    */
   int run(String... arguments) {
     int code = execute(arguments);
-    boolean lost = surroundings.out().checkError();
+    boolean lost = environment.out().checkError();
     if (lost) {
-      surroundings.complain("faultline: not all output could be written");
+      environment.complain("faultline: not all output could be written");
     }
-    surroundings.err().flush();
+    environment.err().flush();
     return lost ? ExitCode.INTERNAL_ERROR : code;
   }
 
@@ -48,64 +74,64 @@ public final class Faultline {
     CommandLine root = new CommandLine(new RootCommand());
     List<Object> commands =
         List.of(
-            new RunCommand(surroundings),
-            new FuzzCommand(surroundings),
-            new ReplayCommand(surroundings),
-            new CompareCommand(surroundings),
-            new SweepCommand(surroundings),
-            new ShrinkCommand(surroundings),
-            new BisectCommand(surroundings),
-            new ToleratesCommand(surroundings),
-            new ScoreCommand(surroundings),
-            new ListCommand(surroundings),
-            new ValidateCommand(surroundings),
-            new ShowCommand(surroundings),
-            new ExplainCommand(surroundings),
-            new TraceCommand(surroundings),
-            new DebugCommand(surroundings),
-            new NewCommand(surroundings),
-            new SchemaCommand(surroundings),
-            new CompletionCommand(surroundings),
-            new TwinCommand(surroundings),
-            new CanaryCommand(surroundings),
-            new BisectStepCommand(surroundings));
+            new RunCommand(environment),
+            new FuzzCommand(environment),
+            new ReplayCommand(environment),
+            new CompareCommand(environment),
+            new SweepCommand(environment),
+            new ShrinkCommand(environment),
+            new BisectCommand(environment),
+            new ToleratesCommand(environment),
+            new ScoreCommand(environment),
+            new ListCommand(environment),
+            new ValidateCommand(environment),
+            new ShowCommand(environment),
+            new ExplainCommand(environment),
+            new TraceCommand(environment),
+            new DebugCommand(environment),
+            new NewCommand(environment),
+            new SchemaCommand(environment),
+            new CompletionCommand(environment),
+            new TwinCommand(environment),
+            new CanaryCommand(environment),
+            new BisectStepCommand(environment));
     commands.forEach(root::addSubcommand);
     root.setCaseInsensitiveEnumValuesAllowed(true);
-    HelpLayout.apply(root, surroundings.version());
+    HelpLayout.apply(root, environment.version());
     root.setColorScheme(
-        CommandLine.Help.defaultColorScheme(surroundings.ink().colours() ? Ansi.ON : Ansi.OFF));
-    root.setOut(surroundings.out());
-    root.setErr(surroundings.err());
+        CommandLine.Help.defaultColorScheme(environment.ink().colours() ? Ansi.ON : Ansi.OFF));
+    root.setOut(environment.out());
+    root.setErr(environment.err());
     root.setParameterExceptionHandler((exception, words) -> misused(exception));
     root.setExecutionExceptionHandler((exception, failed, result) -> failed(exception));
     return root;
   }
 
   private int misused(ParameterException exception) {
-    surroundings.complain(Misuse.explain(exception, surroundings.command()));
+    environment.complain(UsageErrorHandler.explain(exception, environment.command()));
     return ExitCode.BAD_INPUT;
   }
 
   private int failed(Throwable exception) {
     if (exception instanceof ScenarioException) {
-      surroundings.complain(exception.getMessage());
+      environment.complain(exception.getMessage());
       return ExitCode.BAD_INPUT;
     }
-    if (exception instanceof NeverReturned) {
-      surroundings.complain("faultline: " + exception.getMessage());
+    if (exception instanceof HangException hung) {
+      environment.complain("faultline: " + FailureText.of(hung.hang()).strip());
       return ExitCode.NOT_AS_EXPECTED;
     }
     if (exception instanceof IOException file) {
-      surroundings.complain("faultline: " + FileTrouble.explain(file));
+      environment.complain("faultline: " + FileErrors.explain(file));
       return ExitCode.INTERNAL_ERROR;
     }
     if (exception instanceof OutOfMemoryError) {
-      surroundings.complain(
+      environment.complain(
           "faultline: out of memory; FAULTLINE_JAVA_OPTS=-Xmx4g gives it more, and so does"
               + " less work at once (--jobs)");
       return ExitCode.INTERNAL_ERROR;
     }
-    surroundings.complain(
+    environment.complain(
         "faultline: internal error: " + inOneLine(exception) + whereTheStackIs(exception));
     return ExitCode.INTERNAL_ERROR;
   }

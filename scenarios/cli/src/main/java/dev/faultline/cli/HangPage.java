@@ -1,125 +1,24 @@
 package dev.faultline.cli;
 
 import dev.faultline.campaign.Hang;
-import dev.faultline.check.Verdict;
-import dev.faultline.check.Violation;
-import dev.faultline.cli.fuzz.FailureText;
+import dev.faultline.campaign.HangReplay;
 import dev.faultline.cli.record.PageRuns;
-import dev.faultline.execution.CompletedRun;
-import dev.faultline.recording.Recording;
 import dev.faultline.reports.page.PageRun;
-import dev.faultline.reports.story.Storyteller;
-import dev.faultline.scenario.PreparedRun;
 import dev.faultline.scenario.Protocols;
-import dev.faultline.scenario.Scenario;
-import dev.faultline.simulation.Options;
-import dev.faultline.simulation.Retention;
-import dev.faultline.simulation.RunResult;
-import dev.faultline.simulation.Simulation;
-import dev.faultline.trace.EventKind;
-import dev.faultline.trace.TypeName;
-import dev.faultline.values.NodeId;
-import java.util.List;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
-/** What the page shows of a run whose code never returned: everything up to that event. */
+/**
+ * The report page of a run whose code never returned.
+ *
+ * @deprecated Use {@link HangReplay} and {@link PageRuns}.
+ */
+@Deprecated
 public final class HangPage {
   private HangPage() {}
 
-  /**
-   * Runs the scenario again, twice, and stops before the code that never returns.
-   *
-   * @param version of this program
-   * @param replay the command that runs it again
-   * @return empty when the run had not begun
-   */
+  /** Returns the page, or empty if the run had not begun. */
   public static Optional<PageRun> of(
       Hang hang, Protocols protocols, String version, String replay) {
-    if (hang.event() == 0) {
-      return Optional.empty();
-    }
-    Scenario scenario = hang.scenario();
-    UntilEvent recording = new UntilEvent(hang.event());
-    if (scenario.retention() == Retention.SUMMARY) {
-      recording.keepOnlyEndOf(hang.event(), scenario.system().nodes().size());
-    }
-    try {
-      simulation(scenario, protocols, Options.DEFAULT.taping(recording))
-          .runUntilEvent(hang.event());
-    } catch (Reached reached) {
-      // The event is on the tape, and its code has not begun.
-    }
-    Simulation before = simulation(scenario, protocols, Options.DEFAULT);
-    before.runUntilEvent(hang.event() - 1);
-    CompletedRun run =
-        new CompletedRun(scenario, blaming(before.finish(), hang), List.of(), false, 0);
-    return Optional.of(PageRuns.of(run, recording, protocols, version, replay));
-  }
-
-  private static Simulation simulation(Scenario scenario, Protocols protocols, Options options) {
-    PreparedRun prepared = scenario.prepare(protocols);
-    return new Simulation(prepared.deployment(), prepared.settings(), prepared.watching(options));
-  }
-
-  private static RunResult blaming(RunResult result, Hang hang) {
-    Violation violation =
-        new Violation(
-            Storyteller.HANG,
-            FailureText.message(hang),
-            hang.time().toNanos(),
-            hang.event(),
-            List.of(),
-            Optional.of(hang.stack()));
-    return new RunResult(
-        result.seed(),
-        Verdict.VIOLATION,
-        List.of(violation),
-        List.of(),
-        List.of(),
-        result.history(),
-        result.faults(),
-        result.fingerprint(),
-        result.duration(),
-        result.end(),
-        hang.event(),
-        result.messages(),
-        result.syncs(),
-        result.actions(),
-        result.operations(),
-        List.of(),
-        result.leaders(),
-        result.levels(),
-        result.readings());
-  }
-
-  private static final class Reached extends RuntimeException {
-    private static final long serialVersionUID = 1;
-  }
-
-  /** Ends the run when an event has been recorded, before its handler runs. */
-  private static final class UntilEvent extends Recording {
-    private final long last;
-
-    UntilEvent(long last) {
-      this.last = last;
-    }
-
-    @Override
-    public void handled(
-        long event,
-        long time,
-        EventKind kind,
-        NodeId node,
-        @Nullable NodeId peer,
-        TypeName type,
-        @Nullable Object content,
-        long cause,
-        long message) {
-      super.handled(event, time, kind, node, peer, type, content, cause, message);
-      if (event == last) {
-        throw new Reached();
-      }
-    }
+    return HangReplay.record(hang, protocols).map(run -> PageRuns.of(run, version, replay));
   }
 }

@@ -1,5 +1,6 @@
 package dev.faultline.cli;
 
+import dev.faultline.cli.support.ExitCode;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -29,7 +30,7 @@ final class HelpLayout {
   }
 
   /** Applies the layout to a command and all below it. */
-  static void apply(CommandLine command, Version version) {
+  static void apply(CommandLine command, String version) {
     CommandSpec spec = command.getCommandSpec();
     spec.mixinStandardHelpOptions(true);
     spec.version("faultline " + version);

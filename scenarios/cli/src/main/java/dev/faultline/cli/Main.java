@@ -1,5 +1,8 @@
 package dev.faultline.cli;
 
+import dev.faultline.cli.command.run.TwinCommand;
+import dev.faultline.cli.support.CliEnvironment;
+import dev.faultline.cli.support.ShutdownHandler;
 import org.apiguardian.api.API;
 
 /** The front door of the program. */
@@ -9,12 +12,13 @@ public final class Main {
 
   /** Runs a command and ends the process with its exit code. */
   public static void main(String[] arguments) {
-    CtrlC interruption = new CtrlC();
+    ShutdownHandler interruption = new ShutdownHandler();
     // The first JVM compares what its twin prints with its own text, character by character.
     boolean verbatim = arguments.length > 0 && arguments[0].equals(TwinCommand.NAME);
-    Surroundings surroundings = Surroundings.ofProcess(interruption, verbatim);
+    CliEnvironment environment =
+        CliEnvironment.ofProcess(Version.current().toString(), interruption, verbatim);
     // What a system under test prints is for people who debug it, not part of a result.
     System.setOut(System.err);
-    interruption.exit(new Faultline(surroundings).run(arguments));
+    interruption.exit(new Faultline(environment).run(arguments));
   }
 }

@@ -1,4 +1,6 @@
-/** The command line: parse, delegate, print. */
+/**
+ * The entry point of the command line. The commands are in the packages below {@code cli.command}.
+ */
 @API(status = API.Status.INTERNAL)
 @NullMarked
 package dev.faultline.cli;

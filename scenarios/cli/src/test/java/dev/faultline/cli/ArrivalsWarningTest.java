@@ -2,6 +2,7 @@ package dev.faultline.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.faultline.execution.ScenarioWarnings;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioLoader;
@@ -33,7 +34,7 @@ class ArrivalsWarningTest {
                 "listed",
                 List.of(override));
 
-    assertThat(ScenarioSource.warnings(scenario, protocols))
+    assertThat(ScenarioWarnings.of(scenario, protocols))
         .hasSize(warning == null ? 0 : 1)
         .allSatisfy(line -> assertThat(line).contains(warning));
   }

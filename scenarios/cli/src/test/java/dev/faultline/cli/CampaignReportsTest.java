@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.faultline.cli.Shell.Answer;
 import dev.faultline.cli.fuzz.CampaignFolder;
 import dev.faultline.cli.record.WholeFolder;
+import dev.faultline.cli.support.Interruption;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -7,6 +7,7 @@ import static dev.faultline.testkit.ProbeProtocol.Behaviour.THROWING;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.cli.Shell.Answer;
+import dev.faultline.cli.support.Interruption;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;

@@ -1,5 +1,6 @@
 package dev.faultline.cli;
 
+import dev.faultline.cli.support.Interruption;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** Somebody who presses Ctrl-C when a command that listens has looked for that so many times. */

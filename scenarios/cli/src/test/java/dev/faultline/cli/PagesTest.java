@@ -14,8 +14,6 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /** Which commands leave a page, and which runs are on it. */
 class PagesTest extends Fuzzing {
@@ -81,12 +79,5 @@ class PagesTest extends Fuzzing {
 
     assertThat(page("sound/comparison-seed-1").labels())
         .containsExactly("sound", "with network.latency=9ms");
-  }
-
-  @ParameterizedTest
-  @CsvSource({"Linux, xdg-open", "FreeBSD, xdg-open", "Mac OS X, open", "Windows 11, rundll32"})
-  @DisplayName("each system has its own program that opens a page")
-  void openers(String system, String program) {
-    assertThat(Browser.opener(system)).first().isEqualTo(program);
   }
 }

@@ -1,5 +1,7 @@
 package dev.faultline.cli;
 
+import dev.faultline.cli.support.CliEnvironment;
+import dev.faultline.cli.support.Interruption;
 import dev.faultline.cli.terminal.Ink;
 import dev.faultline.testkit.ProbeProtocol;
 import java.io.ByteArrayInputStream;
@@ -109,8 +111,8 @@ final class Shell {
   Answer run(String... arguments) {
     StringWriter out = new StringWriter();
     StringWriter err = new StringWriter();
-    Surroundings surroundings =
-        new Surroundings(
+    CliEnvironment surroundings =
+        new CliEnvironment(
             new ByteArrayInputStream(typed.getBytes(StandardCharsets.UTF_8)),
             new PrintWriter(out),
             new PrintWriter(err),
@@ -119,7 +121,7 @@ final class Shell {
             Optional.of(folder.resolve("library")),
             place,
             "./faultline",
-            version,
+            version.toString(),
             environment,
             interruption);
     int code = new Faultline(surroundings).run(arguments);

@@ -2,6 +2,10 @@ package dev.faultline.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.faultline.cli.support.CliEnvironment;
+import dev.faultline.cli.support.ExitCode;
+import dev.faultline.cli.support.ShutdownHandler;
+import dev.faultline.cli.support.StandardOutput;
 import dev.faultline.cli.terminal.Ink;
 import java.io.IOException;
 import java.io.InputStream;
@@ -44,8 +48,8 @@ class StandardOutputTest {
             throw new IOException(trouble);
           }
         };
-    Surroundings surroundings =
-        new Surroundings(
+    CliEnvironment surroundings =
+        new CliEnvironment(
             InputStream.nullInputStream(),
             new PrintWriter(new StandardOutput(full), false, StandardCharsets.UTF_8),
             new PrintWriter(err),
@@ -54,9 +58,9 @@ class StandardOutputTest {
             Optional.empty(),
             folder,
             "./faultline",
-            new Version("9.9", "abc1234"),
+            "9.9+abc1234",
             Map.of(),
-            new CtrlC());
+            new ShutdownHandler());
     return new Faultline(surroundings).run("schema");
   }
 }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.within;
 import dev.faultline.cli.Shell.Answer;
 import dev.faultline.cli.record.FolderLock;
 import dev.faultline.cli.record.WholeFolder;
+import dev.faultline.cli.support.ExitCode;
 import dev.faultline.testkit.ProbeProtocol.Behaviour;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -3,6 +3,7 @@ package dev.faultline.cli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.faultline.cli.support.CliEnvironment;
 import dev.faultline.cli.terminal.Ink;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintWriter;
@@ -21,7 +22,7 @@ class TerminalOutputTest {
 
   private static String printed(String text, boolean colours) {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-    try (PrintWriter writer = Surroundings.writer(bytes, UTF_8, colours)) {
+    try (PrintWriter writer = CliEnvironment.writer(bytes, UTF_8, colours)) {
       writer.print(text);
     }
     return bytes.toString(UTF_8);

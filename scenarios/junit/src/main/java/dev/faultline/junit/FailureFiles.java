@@ -1,12 +1,14 @@
 package dev.faultline.junit;
 
 import dev.faultline.campaign.Hang;
-import dev.faultline.cli.CommandText;
-import dev.faultline.cli.HangPage;
+import dev.faultline.campaign.HangReplay;
 import dev.faultline.cli.Main;
 import dev.faultline.cli.Version;
 import dev.faultline.cli.fuzz.CampaignFolder;
+import dev.faultline.cli.record.PageRuns;
 import dev.faultline.cli.record.RunFolder;
+import dev.faultline.cli.support.RunRecorder;
+import dev.faultline.cli.support.ShellCommand;
 import dev.faultline.execution.CompletedRun;
 import dev.faultline.execution.Execution;
 import dev.faultline.execution.Progress;
@@ -72,7 +74,7 @@ final class FailureFiles {
     String version = Version.current().toString();
     String replay = replay(folder.path());
     RunFolder.Contents contents =
-        RunFolder.Contents.of(run, execution, false, version, replay, Progress.NONE);
+        RunRecorder.record(run, execution, false, version, replay, Progress.NONE);
     contents.nondeterminism().ifPresent(nondeterminism);
     // Charts would double the time that a failure takes; a replay by `run` draws them.
     folder.write(contents, place -> {});
@@ -91,7 +93,9 @@ final class FailureFiles {
     RunFolder folder = new RunFolder(out, scenario.name(), scenario.seed());
     folder.writeUnended(
         new ScenarioWriter(protocols).print(scenario, Optional.empty()),
-        HangPage.of(hang, protocols, Version.current().toString(), run(folder.path())));
+        HangReplay.record(hang, protocols)
+            .map(recorded ->
+                PageRuns.of(recorded, Version.current().toString(), run(folder.path()))));
     writeStarter();
     return folder.path();
   }
@@ -115,7 +119,7 @@ final class FailureFiles {
   private String command(String... arguments) {
     Path java = Path.of(System.getProperty("java.home"), "bin", "java");
     return Stream.concat(Stream.of(java.toString(), "@" + starter()), Arrays.stream(arguments))
-        .map(CommandText::quoted)
+        .map(ShellCommand::quoted)
         .collect(Collectors.joining(" "));
   }
 

@@ -1,13 +1,13 @@
 package dev.faultline.junit;
 
 import dev.faultline.campaign.CampaignVerdict;
-import dev.faultline.campaign.CoverageCount;
-import dev.faultline.campaign.Crew;
 import dev.faultline.campaign.Hang;
 import dev.faultline.campaign.ProgramExit;
-import dev.faultline.campaign.SeedCounts;
+import dev.faultline.campaign.SeedTally;
 import dev.faultline.campaign.Seeds;
 import dev.faultline.campaign.Shift;
+import dev.faultline.campaign.WatchedCall;
+import dev.faultline.campaign.fuzz.FuzzPlan;
 import dev.faultline.campaign.run.SeedRun;
 import dev.faultline.campaign.run.SeedRunner;
 import dev.faultline.check.Verdict;
@@ -19,7 +19,6 @@ import dev.faultline.scenario.Found;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.simulation.RunResult;
-import dev.faultline.values.Share;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,8 +32,6 @@ import java.util.stream.Stream;
 
 /** Runs seeds as findings are asked for, and keeps no more of a run than what the report needs. */
 final class Findings extends AbstractSpliterator<Finding> {
-  private static final Share MAX_UNDECIDED = Share.parse("1%");
-
   private final Seeds seeds;
   private final int stopAfter;
   private final LongFunction<Scenario> scenarios;
@@ -49,8 +46,7 @@ final class Findings extends AbstractSpliterator<Finding> {
   private volatile Thread thread = Thread.currentThread();
 
   private final List<Long> failed = new ArrayList<>();
-  private final CoverageCount coverage = new CoverageCount(List.of());
-  private SeedCounts counts = SeedCounts.NONE;
+  private final SeedTally tally = new SeedTally(List.of());
   private List<String> doubtsOfFirst = List.of();
   private boolean expectsPass = true;
   private boolean over;
@@ -91,8 +87,8 @@ final class Findings extends AbstractSpliterator<Finding> {
   }
 
   private Optional<Finding> nextFailure() {
-    while (counts.total() < seeds.count() && failed.size() < stopAfter) {
-      long seed = seeds.first() + counts.total();
+    while (tally.counts().total() < seeds.count() && failed.size() < stopAfter) {
+      long seed = seeds.first() + tally.counts().total();
       Scenario scenario = scenarios.apply(seed);
       Optional<String> problem = problem(scenario);
       if (problem.isPresent()) {
@@ -124,12 +120,11 @@ final class Findings extends AbstractSpliterator<Finding> {
       over = true;
       reserve.release();
     }
-    if (counts.total() == 0) {
+    if (tally.counts().total() == 0) {
       doubtsOfFirst =
           Stream.concat(doubts(run.result()).stream(), unchecked(run).stream()).toList();
     }
-    counts = counts.plus(run.outcome());
-    coverage.add(run);
+    tally.add(run);
     expectsPass = run.scenario().expect() instanceof Expectation.Pass;
     return failed(run) ? Optional.of(text.of(run)) : Optional.empty();
   }
@@ -154,9 +149,7 @@ final class Findings extends AbstractSpliterator<Finding> {
    * of findings need not be read to its end.
    */
   private Shift.End<SeedRun> end(Scenario scenario) {
-    try (Crew crew = new Crew(1)) {
-      return crew.submit(vigil -> run(scenario, vigil)).await(patience, () -> false);
-    }
+    return WatchedCall.end(patience, vigil -> run(scenario, vigil));
   }
 
   /** Where a scenario expects anything but a pass, every other end is a failure. */
@@ -168,12 +161,12 @@ final class Findings extends AbstractSpliterator<Finding> {
 
   private Finding allSeeds() {
     over = true;
-    SimulationReport report = new SimulationReport(counts, failed, coverage.coverage());
+    SimulationReport report = new SimulationReport(tally.counts(), failed, tally.coverage());
     return new Finding.AllSeeds(title(), report, doubts(report));
   }
 
   private String title() {
-    long run = counts.total();
+    long run = tally.counts().total();
     String all = run == 1 ? "seed " + seeds.first() : run + " seeds from " + seeds.first();
     return failed.isEmpty() ? all : all + ", " + failed.size() + " failed";
   }
@@ -205,7 +198,8 @@ final class Findings extends AbstractSpliterator<Finding> {
     List<String> doubts =
         regression
             ? doubtsOfFirst
-            : CampaignVerdict.doubts(report.counts(), report.coverage(), MAX_UNDECIDED);
+            : CampaignVerdict.doubts(
+                report.counts(), report.coverage(), FuzzPlan.DEFAULT_MAX_UNDECIDED);
     return doubts.isEmpty() || !failed.isEmpty() || !expectsPass
         ? Optional.empty()
         : Optional.of("undecided: " + String.join("; ", doubts));

@@ -1,13 +1,13 @@
 package dev.faultline.campaign.run;
 
 import dev.faultline.check.FactObserver;
+import dev.faultline.execution.RunSetup;
 import dev.faultline.execution.Vigil;
-import dev.faultline.scenario.PreparedRun;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.simulation.Options;
-import dev.faultline.simulation.Simulation;
-import java.util.Optional;
+import java.util.ArrayList;
+import java.util.List;
 
 /** Runs scenarios, each by itself. It holds no state of any run: threads may share it. */
 public final class SeedRunner {
@@ -40,15 +40,10 @@ public final class SeedRunner {
    * @param observers see every fact, beside the census
    */
   public SeedRun run(Scenario scenario, FactObserver... observers) {
-    vigil.sees(scenario, Optional.empty());
-    PreparedRun prepared = scenario.prepare(protocols);
-    Census census = new Census(prepared.deployment().sometimes());
-    Options options = prepared.options().observing(census);
-    for (FactObserver observer : observers) {
-      options = options.observing(observer);
-    }
-    Simulation simulation = new Simulation(prepared.deployment(), prepared.settings(), options);
-    vigil.sees(scenario, Optional.of(simulation));
-    return new SeedRun(scenario, simulation.run(), census);
+    RunSetup setup = new RunSetup(scenario, protocols, vigil);
+    Census census = new Census(setup.prepared().deployment().sometimes());
+    List<FactObserver> all = new ArrayList<>(List.of(observers));
+    all.addFirst(census);
+    return new SeedRun(scenario, setup.start(Options.DEFAULT, all).run(), census);
   }
 }

@@ -1,9 +1,9 @@
 package dev.faultline.campaign.shrink;
 
 import dev.faultline.execution.Progress;
+import dev.faultline.execution.RunSetup;
 import dev.faultline.execution.Vigil;
 import dev.faultline.scenario.Check;
-import dev.faultline.scenario.PreparedRun;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.simulation.Options;
@@ -121,13 +121,8 @@ final class Lab {
 
   /** Empty when the parts of the scenario do not fit together. */
   private Optional<Simulation> simulation(Scenario scenario, Options options) {
-    vigil.sees(scenario, Optional.empty());
     try {
-      PreparedRun run = scenario.prepare(protocols);
-      Simulation simulation =
-          new Simulation(run.deployment(), run.settings(), run.watching(options));
-      vigil.sees(scenario, Optional.of(simulation));
-      return Optional.of(simulation);
+      return Optional.of(new RunSetup(scenario, protocols, vigil).start(options));
     } catch (IllegalArgumentException unfit) {
       return Optional.empty();
     }

@@ -3,8 +3,9 @@ package dev.faultline.cli.debug;
 import dev.faultline.campaign.Crew;
 import dev.faultline.campaign.Hang;
 import dev.faultline.campaign.Shift;
+import dev.faultline.campaign.WatchedCall;
+import dev.faultline.execution.RunSetup;
 import dev.faultline.execution.Vigil;
-import dev.faultline.scenario.PreparedRun;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.simulation.Options;
@@ -69,15 +70,12 @@ final class HeldRun implements AutoCloseable {
   // On the thread of the run.
 
   private RunResult live(Vigil vigil) {
-    vigil.sees(scenario, Optional.empty());
-    PreparedRun prepared = scenario.prepare(protocols);
-    Options options =
-        prepared
-            .watching(Options.DEFAULT.taping(log))
-            .observing((fact, node, at, event) -> stop.on(fact, node));
-    Simulation run = new Simulation(prepared.deployment(), prepared.settings(), options);
+    Simulation run =
+        new RunSetup(scenario, protocols, vigil)
+            .start(
+                Options.DEFAULT.taping(log),
+                List.of((fact, node, at, event) -> stop.on(fact, node)));
     simulation = run;
-    vigil.sees(scenario, Optional.of(run));
     run.beforeEach(next -> pass(run, next));
     note(run);
     stand();
@@ -187,20 +185,11 @@ final class HeldRun implements AutoCloseable {
       }
       case Shift.End.Threw<RunResult>(Throwable thrown) -> {
         close();
-        throw unchecked(thrown);
+        throw WatchedCall.unchecked(thrown);
       }
       case Shift.End.Done<RunResult> done -> answer.join();
       case Shift.End.Skipped<RunResult> skipped -> answer.join();
     };
-  }
-
-  private static RuntimeException unchecked(Throwable thrown) {
-    if (thrown instanceof Error error) {
-      throw error;
-    }
-    return thrown instanceof RuntimeException exception
-        ? exception
-        : new IllegalStateException(thrown);
   }
 
   /** How many events there were. */

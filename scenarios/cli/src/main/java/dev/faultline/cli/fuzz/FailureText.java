@@ -7,14 +7,13 @@ import dev.faultline.cli.terminal.Figures;
 import dev.faultline.cli.terminal.Ink;
 import dev.faultline.cli.terminal.Rows;
 import dev.faultline.cli.terminal.Violations;
-import dev.faultline.values.Durations;
 import java.util.List;
 import java.util.stream.Collectors;
 
 /** Failures in words. */
 public final class FailureText {
   /** The option that says how long code may take. */
-  public static final String HANG_AFTER = "--hang-after";
+  public static final String HANG_AFTER = Hang.TIMEOUT_OPTION;
 
   private static final Ink INK = new Ink(false, true);
 
@@ -55,23 +54,7 @@ public final class FailureText {
    * @param limit what says how long code may take
    */
   public static String message(Hang hang, String limit) {
-    String code =
-        switch (hang.code()) {
-          case HANDLER -> "a handler";
-          case CHECK -> "a check";
-          case OTHER -> "the code";
-        };
-    String when =
-        hang.event() == 0
-            ? "at the start"
-            : "after event " + hang.event() + " at " + Durations.format(hang.time().toNanos());
-    String who = code + " of seed " + hang.scenario().seed();
-    return switch (hang.cause()) {
-      case WORKS -> who + " never returned, " + when + ": it worked for longer than " + limit;
-      case WAITS ->
-          who + " never returned, " + when + ": it slept or waited for longer than " + limit;
-      case EXITS -> who + " called System.exit" + (hang.event() == 0 ? "" : ", " + when);
-    };
+    return hang.describe(limit);
   }
 
   /** The first seeds of a group, and how many more there are. */

@@ -1,6 +1,7 @@
 package dev.faultline.cli.record;
 
 import dev.faultline.execution.CompletedRun;
+import dev.faultline.execution.RunRecording;
 import dev.faultline.recording.Recording;
 import dev.faultline.reports.Thresholds;
 import dev.faultline.reports.page.PackedRun;
@@ -27,16 +28,16 @@ public final class PageRuns {
   private PageRuns() {}
 
   /**
-   * A run for the page.
+   * Returns the page of a recorded run.
    *
-   * @param recording of the same run
    * @param version of this program
    * @param replay the command that runs it again
    */
-  public static PageRun of(
-      CompletedRun run, Recording recording, Protocols protocols, String version, String replay) {
+  public static PageRun of(RunRecording recorded, String version, String replay) {
+    CompletedRun run = recorded.run();
     Scenario scenario = run.scenario();
-    Account account = account(scenario, protocols, run.result(), recording);
+    Protocols protocols = recorded.protocols();
+    Account account = recorded.account();
     return new PageRun(
         scenario.name(),
         "Faultline " + version,
@@ -48,7 +49,14 @@ public final class PageRuns {
         Storyteller.of(account),
         Thresholds.of(scenario.thresholds()),
         run.names(),
-        tiers(scenario.prepare(protocols).deployment().groups()));
+        tiers(recorded.prepared().deployment().groups()));
+  }
+
+  /** Returns the page of a run whose prepared form is not at hand, and prepares it again. */
+  public static PageRun of(
+      CompletedRun run, Recording recording, Protocols protocols, String version, String replay) {
+    PreparedRun prepared = run.scenario().prepare(protocols);
+    return of(new RunRecording(run, recording, prepared, protocols), version, replay);
   }
 
   /** The first group of each server; a single group would tell nothing apart. */
@@ -60,17 +68,14 @@ public final class PageRuns {
     return tiers;
   }
 
-  /** What stories need to know of a run. */
+  /**
+   * @deprecated Use {@link RunRecording#account}.
+   */
+  @Deprecated
   public static Account account(
       Scenario scenario, Protocols protocols, RunResult result, Recording recording) {
-    PreparedRun prepared = scenario.prepare(protocols);
-    return new Account(
-        result,
-        recording,
-        prepared.settings().servers(),
-        prepared.invariants(),
-        protocols.service(scenario),
-        scenario.found().isPresent());
+    CompletedRun run = new CompletedRun(scenario, result, List.of(), false, 0);
+    return new RunRecording(run, recording, scenario.prepare(protocols), protocols).account();
   }
 
   private static String expected(CompletedRun run) {

@@ -4,10 +4,11 @@ import dev.faultline.execution.CompletedRun;
 import dev.faultline.execution.Divergence;
 import dev.faultline.execution.Execution;
 import dev.faultline.execution.Progress;
-import dev.faultline.execution.Reserve;
-import dev.faultline.recording.Recording;
+import dev.faultline.execution.Repetition;
+import dev.faultline.execution.RunRecording;
 import dev.faultline.reports.page.PageRun;
 import dev.faultline.reports.page.ReportPage;
+import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioWriter;
 import dev.faultline.service.Service;
@@ -79,13 +80,39 @@ public final class RunFolder {
     }
 
     /**
-     * Everything that can be written about a run.
+     * Returns the files that need no recording.
      *
-     * @param execution that gave the run; it runs once more to be recorded
-     * @param traced is a trace wanted without a violation too?
      * @param version of this program
      * @param replay the command that runs it again
      */
+    public static Contents unrecorded(
+        CompletedRun run, Protocols protocols, String version, String replay) {
+      Scenario recording = run.scenario().recording(run.result(), version);
+      String yaml = new ScenarioWriter(protocols).print(recording, Optional.empty());
+      Optional<Service> service = protocols.service(run.scenario());
+      String json = ResultJson.of(run, version, replay);
+      return new Contents(run, json, yaml, service, Optional.empty(), Optional.empty());
+    }
+
+    /**
+     * Returns a copy with the page and the trace that a repetition of the run yields.
+     *
+     * @param wanted the fallback trace that the repetition was given
+     */
+    public Contents with(Repetition again, Optional<Trace> wanted, String version, String replay) {
+      Optional<RunRecording> recorded = again.recording();
+      Optional<PageRun> shown = recorded.map(each -> PageRuns.of(each, version, replay));
+      Optional<Trace> steps =
+          again.traced()
+              ? wanted
+              : recorded.flatMap(each -> wanted.map(kind -> kind.withStepsOf(each.recording())));
+      return new Contents(run, json, yaml, service, steps, shown, again.divergence());
+    }
+
+    /**
+     * @deprecated Use {@link #unrecorded}, {@link Repetition#of} and {@link #with}.
+     */
+    @Deprecated
     public static Contents of(
         CompletedRun run,
         Execution execution,
@@ -93,30 +120,9 @@ public final class RunFolder {
         String version,
         String replay,
         Progress progress) {
-      ScenarioWriter writer = new ScenarioWriter(execution.protocols());
-      Scenario recording = run.scenario().recording(run.result(), version);
-      String yaml = writer.print(recording, Optional.empty());
-      Optional<Service> service = execution.protocols().service(run.scenario());
-      String json = ResultJson.of(run, version, replay);
-      Contents plain = new Contents(run, json, yaml, service, Optional.empty(), Optional.empty());
-      if (Reserve.isNeededAfter(run.result())) {
-        return plain;
-      }
-      boolean violated = !run.result().violations().isEmpty();
-      Optional<String> end =
-          violated || traced ? Optional.of(violated ? "violation" : "end") : Optional.empty();
-      Optional<Repetition> recorded = recorded(run, execution, progress);
-      if (recorded.isEmpty()) {
-        return end.isEmpty() ? plain : plain.traced(new Trace(end.get()), execution, progress);
-      }
-      Optional<Divergence> divergence = Divergence.between(run, recorded.get().run());
-      if (divergence.isPresent()) {
-        return plain.diverged(divergence);
-      }
-      Recording all = recorded.get().recording();
-      PageRun page = PageRuns.of(run, all, execution.protocols(), version, replay);
-      return new Contents(
-          run, json, yaml, service, end.map(kept -> Trace.of(all, kept)), Optional.of(page));
+      Optional<Trace> trace = Trace.wantedFor(run.result(), traced);
+      return unrecorded(run, execution.protocols(), version, replay)
+          .with(Repetition.of(run, execution, trace, progress), trace, version, replay);
     }
 
     /** The same without the page and all that was recorded for it. */
@@ -137,38 +143,7 @@ public final class RunFolder {
               + where.different().events()
               + "; look for state that outlives a run, such as a static field");
     }
-
-    private Contents traced(Trace steps, Execution execution, Progress progress) {
-      CompletedRun again = execution.traceTo(steps, progress);
-      if (Reserve.isNeededAfter(again.result())) {
-        return this;
-      }
-      Optional<Divergence> found = Divergence.between(run, again);
-      return found.isPresent()
-          ? diverged(found)
-          : new Contents(run, json, yaml, service, Optional.of(steps), Optional.empty());
-    }
-
-    private Contents diverged(Optional<Divergence> found) {
-      return new Contents(run, json, yaml, service, Optional.empty(), Optional.empty(), found);
-    }
-
-    /** Empty when a run is too long for the memory: a trace needs little, and has to do then. */
-    private static Optional<Repetition> recorded(
-        CompletedRun run, Execution execution, Progress progress) {
-      Recording recording = new Recording();
-      try {
-        CompletedRun again = execution.recordAgain(run.result(), recording, progress);
-        return Reserve.isNeededAfter(again.result())
-            ? Optional.empty()
-            : Optional.of(new Repetition(again, recording));
-      } catch (OutOfMemoryError full) {
-        return Optional.empty();
-      }
-    }
   }
-
-  private record Repetition(CompletedRun run, Recording recording) {}
 
   /**
    * @param out the folder of all results

@@ -3,6 +3,7 @@ package dev.faultline.cli.record;
 import dev.faultline.recording.Happening;
 import dev.faultline.recording.Recording;
 import dev.faultline.reports.page.JsonValues;
+import dev.faultline.simulation.RunResult;
 import dev.faultline.trace.TraceEntry;
 import java.io.IOException;
 import java.io.StringWriter;
@@ -15,6 +16,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -69,6 +71,23 @@ public final class Trace implements Consumer<TraceEntry> {
     facts.subList(0, facts.size() - (int) factsAmongLast).forEach(trace::keepEarlier);
     last.forEach(happening -> trace.accept(happening.entry()));
     return trace;
+  }
+
+  /**
+   * Returns an empty trace if the files of a run are to include one.
+   *
+   * @param always whether a run without a violation gets a trace too
+   */
+  public static Optional<Trace> wantedFor(RunResult result, boolean always) {
+    if (!result.violations().isEmpty()) {
+      return Optional.of(new Trace());
+    }
+    return always ? Optional.of(new Trace("end")) : Optional.empty();
+  }
+
+  /** Returns a trace of the same kind with the steps of a recording. */
+  Trace withStepsOf(Recording recording) {
+    return of(recording, end);
   }
 
   private static boolean isFact(Happening happening) {

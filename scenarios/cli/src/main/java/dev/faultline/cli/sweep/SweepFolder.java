@@ -10,6 +10,7 @@ import dev.faultline.simulation.RunResult;
 import dev.faultline.sweep.Axis;
 import dev.faultline.sweep.RunSummary;
 import dev.faultline.sweep.Sweep;
+import dev.faultline.sweep.SweepStore;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,7 +23,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The files of a sweep: the journal that it goes on from, its tables and its charts. */
-public final class SweepFolder {
+public final class SweepFolder implements SweepStore {
   private static final int LONGEST_NAME = 60;
 
   private final Path path;
@@ -67,6 +68,7 @@ public final class SweepFolder {
    *
    * @return the runs of the sweep that are done, by their keys
    */
+  @Override
   public Map<String, RunSummary> open(Sweep sweep) throws IOException {
     Files.createDirectories(path);
     WholeFile.tryOut(path.resolve("sweep.csv"));
@@ -74,6 +76,7 @@ public final class SweepFolder {
   }
 
   /** The runs that are not done, or were done before a chart needed their values over time. */
+  @Override
   public List<Sweep.Run> left(Sweep sweep, Map<String, RunSummary> done) throws IOException {
     Set<String> mapped = loads.present(keys(sweep.runs().stream()));
     Set<String> charted = flows.present(keys(sweep.runs().stream()));
@@ -104,6 +107,7 @@ public final class SweepFolder {
   }
 
   /** Keeps a run that has just ended, on any thread. */
+  @Override
   public void keep(Sweep sweep, Sweep.Run run, RunSummary summary, RunResult result)
       throws IOException {
     if (needsMaps(sweep, run, summary)) {

@@ -1,6 +1,6 @@
 package dev.faultline.cli.terminal;
 
-import dev.faultline.execution.Progress;
+import dev.faultline.campaign.ProgressMonitor;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import me.tongfei.progressbar.ProgressBar;
@@ -9,7 +9,7 @@ import me.tongfei.progressbar.ProgressBarStyle;
 import org.jspecify.annotations.Nullable;
 
 /** A progress bar that appears when something takes over two seconds, and goes when it is done. */
-public final class LateBar implements Progress, AutoCloseable {
+public final class LateBar implements ProgressMonitor.Task {
   static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(2);
   private static final int STEPS = 1000;
   private static final int UPDATE_MILLIS = 150;

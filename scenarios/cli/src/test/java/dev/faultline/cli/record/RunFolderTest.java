@@ -2,6 +2,7 @@ package dev.faultline.cli.record;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.faultline.cli.support.RunRecorder;
 import dev.faultline.execution.Progress;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -32,7 +33,7 @@ class RunFolderTest {
   void tooLong() throws IOException {
     Told run = Told.library("raft/flaw-r01-commit-by-counting");
     RunFolder.Contents contents =
-        RunFolder.Contents.of(
+        RunRecorder.record(
             run.run(), run.again(), false, "9.9", "./faultline run it", new Exhausted());
     RunFolder folder = new RunFolder(out, "long", 1);
     folder.write(contents, place -> {});

@@ -4,6 +4,7 @@ import dev.faultline.check.Violation;
 import dev.faultline.execution.CompletedRun;
 import dev.faultline.execution.Execution;
 import dev.faultline.execution.Progress;
+import dev.faultline.execution.RunRecording;
 import dev.faultline.recording.Recording;
 import dev.faultline.reports.page.PageRun;
 import dev.faultline.reports.story.Story;
@@ -40,11 +41,9 @@ record Told(CompletedRun run, Recording recording, PageRun page) {
   }
 
   private static Told of(Path file) {
-    Execution execution = execution(file);
-    Recording recording = new Recording();
-    CompletedRun run = execution.recordTo(recording, Progress.NONE);
+    RunRecording recorded = execution(file).record(Progress.NONE);
     return new Told(
-        run, recording, PageRuns.of(run, recording, PROTOCOLS, "9.9", "./faultline run it"));
+        recorded.run(), recorded.recording(), PageRuns.of(recorded, "9.9", "./faultline run it"));
   }
 
   private static Execution execution(Path file) {

@@ -3,6 +3,7 @@ package dev.faultline.cli.record;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.execution.Progress;
+import dev.faultline.execution.RunRequest;
 import dev.faultline.trace.EventKind;
 import dev.faultline.trace.Fact;
 import dev.faultline.trace.TraceEntry;
@@ -134,7 +135,7 @@ class TraceTest {
             """);
     for (Told run : List.of(failure, longRun)) {
       Trace seen = new Trace("violation");
-      run.again().runToViolation(seen, Progress.NONE);
+      run.again().run(RunRequest.tracedTo(seen), Progress.NONE);
 
       assertThat(written(Trace.of(run.recording(), "violation")))
           .containsExactlyElementsOf(written(seen));

@@ -1,0 +1,122 @@
+package dev.faultline.campaign;
+
+import dev.faultline.execution.Progress;
+import dev.faultline.execution.Vigil;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+
+/**
+ * Runs long tasks in parallel. After cancellation no task starts, and the running ones get a grace
+ * period to finish. Results that are complete by then are kept.
+ */
+public final class CancellableTasks {
+  /** For work that comes to an end by itself after Ctrl-C; the process waits longer. */
+  public static final Duration LONG_GRACE = Duration.ofSeconds(15);
+
+  /** For work that may just be done. */
+  public static final Duration SHORT_GRACE = Duration.ofSeconds(2);
+
+  private final BooleanSupplier cancelled;
+  private final int jobs;
+  private final Duration patience;
+  private final Duration grace;
+
+  /**
+   * @param jobs how many are done at once
+   * @param patience how long a run may work or wait without an event
+   * @param grace how long those that have begun may go on after Ctrl-C
+   */
+  public CancellableTasks(BooleanSupplier cancelled, int jobs, Duration patience, Duration grace) {
+    this.cancelled = cancelled;
+    this.jobs = jobs;
+    this.patience = patience;
+    this.grace = grace;
+  }
+
+  /** Does one piece; empty when it was interrupted. */
+  public <T> Optional<T> one(Function<Vigil, T> work) {
+    return all(List.of(work), Progress.NONE).getFirst();
+  }
+
+  /**
+   * Does pieces.
+   *
+   * @return what each gave, in their order; empty for those that were interrupted
+   * @throws HangException when a run never ends
+   */
+  public <T> List<Optional<T>> all(List<Function<Vigil, T>> work, Progress progress) {
+    return all(work, progress, CancellableTasks::result);
+  }
+
+  /**
+   * Does pieces, and tells how each ended, in their order. One that never ends keeps a processor
+   * busy: when there are as many as jobs, those that have not begun are skipped.
+   */
+  public <T> List<Shift.End<T>> ends(List<Function<Vigil, T>> work, Progress progress) {
+    return all(work, progress, end -> end);
+  }
+
+  /**
+   * @param outcome of a piece; what it throws ends all the others
+   */
+  private <T, R> List<R> all(
+      List<Function<Vigil, T>> work, Progress progress, Function<Shift.End<T>, R> outcome) {
+    List<R> outcomes = new ArrayList<>();
+    BooleanSupplier abandoned = graceIsOver();
+    int stuck = 0;
+    try (Crew crew = new Crew(jobs)) {
+      List<Shift<Optional<T>>> shifts =
+          work.stream().map(piece -> crew.submit(unlessInterrupted(piece))).toList();
+      for (Shift<Optional<T>> shift : shifts) {
+        Shift.End<Optional<T>> end = shift.await(patience, abandoned);
+        if (end instanceof Shift.End.Stuck<Optional<T>>) {
+          if (++stuck >= jobs) {
+            crew.dismiss();
+          }
+          crew.replaceOne();
+        }
+        outcomes.add(outcome.apply(begun(end)));
+        progress.at((double) outcomes.size() / shifts.size());
+      }
+    }
+    return outcomes;
+  }
+
+  private <T> Function<Vigil, Optional<T>> unlessInterrupted(Function<Vigil, T> piece) {
+    return vigil -> cancelled.getAsBoolean() ? Optional.empty() : Optional.of(piece.apply(vigil));
+  }
+
+  private BooleanSupplier graceIsOver() {
+    return new BooleanSupplier() {
+      private long since;
+
+      @Override
+      public boolean getAsBoolean() {
+        if (since == 0 && cancelled.getAsBoolean()) {
+          since = System.nanoTime();
+        }
+        return since != 0 && System.nanoTime() - since > grace.toNanos();
+      }
+    };
+  }
+
+  private static <T> Shift.End<T> begun(Shift.End<Optional<T>> end) {
+    return switch (end) {
+      case Shift.End.Done<Optional<T>>(Optional<T> result) ->
+          result.<Shift.End<T>>map(Shift.End.Done::new).orElseGet(Shift.End.Skipped::new);
+      case Shift.End.Skipped<Optional<T>> skipped -> new Shift.End.Skipped<>();
+      case Shift.End.Threw<Optional<T>>(Throwable thrown) -> new Shift.End.Threw<>(thrown);
+      case Shift.End.Stuck<Optional<T>>(Hang hang) -> new Shift.End.Stuck<>(hang);
+    };
+  }
+
+  private static <T> Optional<T> result(Shift.End<T> end) {
+    return end instanceof Shift.End.Skipped<T>
+        ? Optional.empty()
+        : Optional.of(WatchedCall.result(end));
+  }
+}

@@ -1,0 +1,53 @@
+package dev.faultline.campaign.fuzz;
+
+import dev.faultline.campaign.CampaignResult;
+import dev.faultline.campaign.CampaignSettings;
+import dev.faultline.campaign.CampaignWatcher;
+import dev.faultline.campaign.Hang;
+import dev.faultline.campaign.ProgressMonitor;
+import java.io.IOException;
+import java.util.List;
+
+/**
+ * Follows a {@link FuzzCampaign}, and can cancel it. The campaign writes no results itself: a
+ * listener that stores them as they arrive loses nothing if the process is killed later.
+ */
+public interface FuzzListener extends CampaignWatcher, ProgressMonitor {
+  /** Receives a warning about the plan, before the search starts. */
+  default void warning(String warning) {}
+
+  /** Receives a sentence that belongs into the report but does not affect the verdict. */
+  default void note(String note) {}
+
+  /**
+   * Is called when the first seed is about to run.
+   *
+   * @param settings with the time that the regression corpus has left over
+   */
+  default void searchStarted(CampaignSettings settings) {}
+
+  /** Is called when the search is over, even if it threw. */
+  default void searchEnded() {}
+
+  /**
+   * Receives the failures in their final form, before the determinism canary runs.
+   *
+   * @param hangs the candidates that hung during shrinking
+   */
+  default void failuresReady(CampaignResult search, List<FuzzFailure> failures, List<Hang> hangs) {}
+
+  /**
+   * Receives a seed that ran differently when it was repeated.
+   *
+   * @throws IOException if it cannot be stored; the canary then counts as failed
+   */
+  default void nondeterminism(Nondeterminism found) throws IOException {}
+
+  /** Is called when the determinism canary could not compare the runs. */
+  default void canaryFailed(IOException cause) {}
+
+  @Override
+  default boolean interrupts() {
+    return isCancelled();
+  }
+}

@@ -1,0 +1,68 @@
+package dev.faultline.campaign.fuzz;
+
+import dev.faultline.campaign.CampaignSettings;
+import dev.faultline.campaign.Seeds;
+import dev.faultline.campaign.search.Search;
+import dev.faultline.campaign.shrink.Effort;
+import dev.faultline.campaign.swarm.CampaignPlan;
+import dev.faultline.scenario.Protocols;
+import dev.faultline.scenario.Scenario;
+import dev.faultline.values.Share;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.SequencedMap;
+
+/**
+ * The input of a {@link FuzzCampaign}.
+ *
+ * @param scenario the base from which the scenario of each seed is drawn
+ * @param settings the seeds, the number of threads and the limits
+ * @param beyondBudget whether drawn faults may exceed what the protocol tolerates
+ * @param maxUndecided the share of undecided seeds that a pass allows
+ * @param corpus the regression corpus: scenario files of earlier failures, which run first
+ * @param shrinking empty to keep failures as they were found
+ * @param canary empty to skip the comparison with a second JVM
+ */
+public record FuzzPlan(
+    Scenario scenario,
+    Protocols protocols,
+    CampaignSettings settings,
+    Search strategy,
+    boolean beyondBudget,
+    Share maxUndecided,
+    List<Path> corpus,
+    Optional<Shrinking> shrinking,
+    Optional<DeterminismCanary> canary) {
+  /** The default of {@link #maxUndecided}. */
+  public static final Share DEFAULT_MAX_UNDECIDED = Share.parse("1%");
+
+  /**
+   * The limits of shrinking.
+   *
+   * @param version of this program, which minimal scenarios record
+   * @param effort the limit for each failure
+   * @param budget the limit for all failures, which several campaigns may share
+   */
+  public record Shrinking(String version, Effort effort, ShrinkBudget budget) {}
+
+  public FuzzPlan {
+    corpus = List.copyOf(corpus);
+  }
+
+  /** Returns the seeds that a campaign must run to give one seed the same scenario again. */
+  public Seeds seedsLeadingTo(long seed) {
+    long first = strategy.learns() ? settings.seeds().first() : seed;
+    return new Seeds(first, seed - first + 1);
+  }
+
+  /** Describes what the first seeds keep, draw and check: sentences by their labels. */
+  public SequencedMap<String, String> describe(long seeds) {
+    SequencedMap<String, String> text =
+        CampaignPlan.of(scenario, protocols, settings.seeds().first(), seeds);
+    if (strategy != Search.RANDOM) {
+      text.put("strategy", strategy + " may change the scenario of any drawn seed");
+    }
+    return text;
+  }
+}

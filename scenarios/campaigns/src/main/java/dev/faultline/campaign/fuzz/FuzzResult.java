@@ -1,0 +1,27 @@
+package dev.faultline.campaign.fuzz;
+
+import dev.faultline.campaign.CampaignResult;
+import dev.faultline.campaign.CampaignVerdict;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The output of a {@link FuzzCampaign}.
+ *
+ * @param search the counts and the coverage of the seeds, and why the search ended
+ * @param failures one for each group of the search, in the same order
+ * @param regressions the scenarios of the regression corpus that still fail
+ * @param asExpected whether the campaign worked and ended as its scenario expects
+ */
+public record FuzzResult(
+    CampaignResult search,
+    List<FuzzFailure> failures,
+    List<Regression> regressions,
+    Optional<Nondeterminism> nondeterminism,
+    CampaignVerdict verdict,
+    boolean asExpected) {
+  public FuzzResult {
+    failures = List.copyOf(failures);
+    regressions = List.copyOf(regressions);
+  }
+}

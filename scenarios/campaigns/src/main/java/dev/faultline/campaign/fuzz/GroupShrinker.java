@@ -1,0 +1,209 @@
+package dev.faultline.campaign.fuzz;
+
+import dev.faultline.campaign.CampaignSettings;
+import dev.faultline.campaign.CancellableTasks;
+import dev.faultline.campaign.FailureGroup;
+import dev.faultline.campaign.Hang;
+import dev.faultline.campaign.ProgressMonitor;
+import dev.faultline.campaign.Shift;
+import dev.faultline.campaign.shrink.Effort;
+import dev.faultline.campaign.shrink.Minimal;
+import dev.faultline.campaign.shrink.ProcessorTime;
+import dev.faultline.campaign.shrink.Shrinker;
+import dev.faultline.execution.CombinedProgress;
+import dev.faultline.execution.Progress;
+import dev.faultline.execution.Vigil;
+import dev.faultline.scenario.Protocols;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+
+/**
+ * Makes the failures of a campaign small, several at once. Each gets a first try; then those go on
+ * that were cut short, the largest first, for as long as there is time.
+ */
+final class GroupShrinker {
+  /**
+   * A first try runs no more than so many scenarios, which makes most failures small, and no more
+   * than a quarter of those that a failure may take.
+   */
+  private static final long FIRST_RUNS = 8_000;
+
+  private static final Duration FIRST_TIME = Duration.ofSeconds(15);
+
+  /** In less time than this nothing comes of a try. */
+  private static final Duration LEAST_TIME = Duration.ofSeconds(1);
+
+  /** Makes one failure small. */
+  private interface Work {
+    Optional<Minimal> shrink(Vigil vigil, Progress progress);
+  }
+
+  private final FuzzListener listener;
+  private final Shrinker shrinker;
+  private final Effort each;
+  private final ShrinkBudget budget;
+  private final CancellableTasks tasks;
+  private final List<Hang> hangs = new ArrayList<>();
+
+  /** The smallest scenario of each group so far. */
+  private final SortedMap<Integer, Minimal> minimals = new TreeMap<>();
+
+  private final Set<Integer> givenUp = new TreeSet<>();
+
+  GroupShrinker(
+      FuzzListener listener,
+      Protocols protocols,
+      FuzzPlan.Shrinking limits,
+      CampaignSettings settings) {
+    this.listener = listener;
+    this.each = limits.effort();
+    this.budget = limits.budget();
+    this.shrinker = new Shrinker(protocols, limits.version(), each).until(listener::isCancelled);
+    this.tasks =
+        new CancellableTasks(
+            listener::isCancelled,
+            settings.jobs(),
+            settings.patience(),
+            CancellableTasks.LONG_GRACE);
+  }
+
+  /** Shrinks the groups, and returns a failure for each one. */
+  List<FuzzFailure> shrink(List<FailureGroup> groups) {
+    budget.next();
+    if (!groups.isEmpty()) {
+      tryAll(groups);
+    }
+    List<Integer> unfinished = unfinished();
+    while (!unfinished.isEmpty() && !listener.isCancelled()) {
+      goOn(unfinished, groups);
+      unfinished = unfinished();
+    }
+    return IntStream.range(0, groups.size())
+        .mapToObj(i -> new FuzzFailure(groups.get(i), Optional.ofNullable(minimals.get(i))))
+        .toList();
+  }
+
+  private void tryAll(List<FailureGroup> groups) {
+    int affordable = (int) Math.max(1, budget.among(1).dividedBy(LEAST_TIME));
+    List<FailureGroup> tried = groups.subList(0, Math.min(groups.size(), affordable));
+    Duration time = shorter(FIRST_TIME, budget.among(tried.size()));
+    Shrinker brief = shrinker.with(new Effort(Math.min(FIRST_RUNS, (each.runs() + 3) / 4), time));
+    List<Work> work = new ArrayList<>();
+    for (FailureGroup group : tried) {
+      work.add((vigil, progress) ->
+          brief.watchedBy(vigil).shrink(group.smallest().scenario(), progress));
+    }
+    List<Integer> all = IntStream.range(0, tried.size()).boxed().toList();
+    run(all, work, groups);
+    int others = groups.size() - tried.size();
+    if (others > 0) {
+      listener.note(
+          "not made small: "
+              + others
+              + " of "
+              + groups.size()
+              + " groups of failures; a longer --shrink-time does that, and so does 'shrink'");
+    }
+  }
+
+  private static Duration shorter(Duration one, Duration other) {
+    return one.compareTo(other) < 0 ? one : other;
+  }
+
+  /** Those with the most steps first. */
+  private List<Integer> unfinished() {
+    List<Integer> unfinished =
+        minimals.entrySet().stream()
+            .filter(entry -> entry.getValue().isCutShort())
+            .filter(entry -> entry.getValue().runs() < each.runs())
+            .filter(entry -> !givenUp.contains(entry.getKey()))
+            .sorted(Comparator.comparingInt(entry -> -entry.getValue().steps().size()))
+            .map(Map.Entry::getKey)
+            .toList();
+    int affordable = (int) budget.among(1).dividedBy(LEAST_TIME);
+    return unfinished.subList(0, Math.min(unfinished.size(), affordable));
+  }
+
+  private void goOn(List<Integer> unfinished, List<FailureGroup> groups) {
+    Duration time = budget.among(unfinished.size());
+    List<Work> work = new ArrayList<>();
+    for (int group : unfinished) {
+      Minimal cut = Objects.requireNonNull(minimals.get(group));
+      Shrinker rest = shrinker.with(new Effort(each.runs() - cut.runs(), time));
+      work.add((vigil, progress) -> Optional.of(rest.watchedBy(vigil).further(cut, progress)));
+    }
+    run(unfinished, work, groups);
+  }
+
+  /** Does a piece of work for each of some groups, and keeps what comes of it. */
+  private void run(List<Integer> numbers, List<Work> work, List<FailureGroup> groups) {
+    List<Shift.End<Optional<Minimal>>> ends;
+    try (ProgressMonitor.Task bar = listener.startTask("shrinking")) {
+      CombinedProgress shares = new CombinedProgress(bar, work.size());
+      ends =
+          tasks.ends(
+              IntStream.range(0, work.size())
+                  .mapToObj(i -> timed(work.get(i), shares.of(i)))
+                  .toList(),
+              Progress.NONE);
+    }
+    for (int i = 0; i < numbers.size(); i++) {
+      int group = numbers.get(i);
+      String name = groups.get(group).fileName();
+      settle(group, name, ends.get(i));
+    }
+  }
+
+  private Function<Vigil, Optional<Minimal>> timed(Work work, Progress progress) {
+    return vigil -> {
+      long began = ProcessorTime.ofThread();
+      try {
+        return work.shrink(vigil, progress);
+      } finally {
+        budget.spend(ProcessorTime.ofThread() - began);
+      }
+    };
+  }
+
+  /** What goes wrong here takes nothing away from what was found. */
+  private void settle(int group, String name, Shift.End<Optional<Minimal>> end) {
+    switch (end) {
+      case Shift.End.Done<Optional<Minimal>>(Optional<Minimal> minimal) ->
+          minimal.ifPresent(smaller -> minimals.put(group, smaller));
+      case Shift.End.Threw<Optional<Minimal>>(Throwable thrown) ->
+          giveUp(group, name, thrown.toString());
+      case Shift.End.Skipped<Optional<Minimal>> skipped ->
+          giveUp(
+              group,
+              name,
+              listener.isCancelled() ? "interrupted" : "smaller scenarios of others never end");
+      case Shift.End.Stuck<Optional<Minimal>>(Hang hang) -> {
+        hangs.add(hang);
+        giveUp(group, name, "in a smaller scenario, " + hang.describe());
+      }
+    }
+  }
+
+  private void giveUp(int group, String name, String why) {
+    givenUp.add(group);
+    String stays =
+        minimals.containsKey(group) ? " is made no smaller: " : " stays as it was found: ";
+    listener.note(name + stays + why);
+  }
+
+  /** Smaller scenarios that never ended. */
+  List<Hang> hangs() {
+    return hangs;
+  }
+}

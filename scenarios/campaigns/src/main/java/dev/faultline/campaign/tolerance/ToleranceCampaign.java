@@ -1,0 +1,136 @@
+package dev.faultline.campaign.tolerance;
+
+import dev.faultline.campaign.CancellableTasks;
+import dev.faultline.campaign.HangException;
+import dev.faultline.campaign.ProgressMonitor;
+import dev.faultline.campaign.shrink.Effort;
+import dev.faultline.campaign.shrink.Minimal;
+import dev.faultline.campaign.shrink.Shrinker;
+import dev.faultline.check.Violation;
+import dev.faultline.execution.Vigil;
+import dev.faultline.scenario.Protocols;
+import dev.faultline.scenario.Scenario;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** Runs the conditions of a fault budget in parallel, and shrinks the scenarios that fail. */
+public final class ToleranceCampaign {
+  private final ProgressMonitor monitor;
+  private final int jobs;
+  private final Duration patience;
+
+  /**
+   * A scenario that shows what breaks under a condition.
+   *
+   * @param title the condition in words
+   * @param trial the scenario as it was tried
+   * @param broken what breaks in the trial
+   * @param minimal how it was made small, if it was
+   */
+  public record Example(String title, Scenario trial, Violation broken, Optional<Minimal> minimal) {
+    /** A name for its file. */
+    public String fileName() {
+      return title.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]+", "-").replaceAll("-$", "")
+          + ".yaml";
+    }
+
+    private Example with(Optional<Minimal> smaller) {
+      return new Example(title, trial, broken, smaller);
+    }
+
+    /** What breaks. */
+    public Violation violation() {
+      return minimal.map(Minimal::violation).orElse(broken);
+    }
+  }
+
+  public ToleranceCampaign(ProgressMonitor monitor, int jobs, Duration patience) {
+    this.monitor = monitor;
+    this.jobs = jobs;
+    this.patience = patience;
+  }
+
+  /**
+   * Tries everything.
+   *
+   * @return what became of each assumption; without those that were interrupted
+   * @throws HangException when a run never ends
+   */
+  public List<Row> rows(Trials trials) {
+    List<Assumption> assumptions = trials.assumptions();
+    List<Function<Vigil, Cell>> work = new ArrayList<>();
+    for (Assumption each : assumptions) {
+      for (Condition condition : conditions(each)) {
+        work.add(vigil -> trials.attempt(condition, vigil));
+      }
+    }
+    Iterator<Optional<Cell>> cells = all("trying", work, CancellableTasks.SHORT_GRACE).iterator();
+    List<Row> rows = new ArrayList<>();
+    for (Assumption each : assumptions) {
+      Optional<Cell> inside = each.inside().flatMap(condition -> cells.next());
+      Optional<Cell> beyond = each.beyond().flatMap(condition -> cells.next());
+      if (inside.isPresent() == each.inside().isPresent()
+          && beyond.isPresent() == each.beyond().isPresent()) {
+        rows.add(new Row(each, inside, beyond));
+      }
+    }
+    return rows;
+  }
+
+  private static List<Condition> conditions(Assumption assumption) {
+    return Stream.concat(assumption.inside().stream(), assumption.beyond().stream()).toList();
+  }
+
+  /**
+   * A scenario for each cell in which something broke. Where service did, the trial is the smallest
+   * that says why: it has no more than the faults of the condition. A search for less would end at
+   * one operation that nobody can serve yet, fault or not. One whose search was interrupted stays
+   * as it was tried, too.
+   */
+  public List<Example> examples(
+      List<Row> rows, Protocols protocols, String version, Effort effort) {
+    Shrinker shrinker = new Shrinker(protocols, version, effort).until(monitor::isCancelled);
+    List<Example> examples = new ArrayList<>();
+    List<Function<Vigil, Optional<Minimal>>> work = new ArrayList<>();
+    for (Row row : rows) {
+      row.inside().ifPresent(cell -> add(row, "inside", cell, examples, work, shrinker));
+      row.beyond().ifPresent(cell -> add(row, "beyond", cell, examples, work, shrinker));
+    }
+    Iterator<Optional<Optional<Minimal>>> minimals =
+        all("shrinking", work, CancellableTasks.LONG_GRACE).iterator();
+    return examples.stream()
+        .map(example -> example.with(minimals.next().flatMap(minimal -> minimal)))
+        .toList();
+  }
+
+  private static void add(
+      Row row,
+      String side,
+      Cell cell,
+      List<Example> examples,
+      List<Function<Vigil, Optional<Minimal>>> work,
+      Shrinker shrinker) {
+    if (cell.violation().isPresent()) {
+      String title = row.assumption().name() + ", " + side + ", " + cell.condition().words();
+      Scenario trial = cell.counterexample().orElseThrow().scenario();
+      Scenario showing = cell.showing().orElseThrow();
+      examples.add(new Example(title, trial, cell.violation().get(), Optional.empty()));
+      work.add(
+          cell.isOfService()
+              ? vigil -> Optional.empty()
+              : vigil -> shrinker.watchedBy(vigil).shrink(showing));
+    }
+  }
+
+  private <T> List<Optional<T>> all(String task, List<Function<Vigil, T>> work, Duration grace) {
+    try (ProgressMonitor.Task bar = monitor.startTask(task)) {
+      return new CancellableTasks(monitor::isCancelled, jobs, patience, grace).all(work, bar);
+    }
+  }
+}

@@ -1,0 +1,145 @@
+package dev.faultline.comparison;
+
+import dev.faultline.scenario.ProtocolChange;
+import dev.faultline.scenario.Protocols;
+import dev.faultline.scenario.Scenario;
+import dev.faultline.scenario.ScenarioException;
+import dev.faultline.scenario.ScenarioLoader;
+import dev.faultline.scenario.tree.InputException;
+import dev.faultline.scenario.tree.Place;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.SequencedMap;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Loads the scenarios of a comparison, and names them for tables and charts. */
+public final class ComparedScenarios {
+  /** Before the next setting of one option, which a path begins. */
+  private static final Pattern BETWEEN_SETTINGS =
+      Pattern.compile("\\s+(?=[A-Za-z][A-Za-z0-9_.\\[\\]]*=)");
+
+  private final Function<String, Path> finder;
+  private final ScenarioLoader loader;
+  private final Protocols protocols;
+  private final Consumer<String> warn;
+
+  /**
+   * @param finder returns the file of a scenario, given its name as the user typed it
+   * @param remarks receives the loader's notes on data files
+   * @param warn receives warnings
+   */
+  public ComparedScenarios(
+      Function<String, Path> finder,
+      Protocols protocols,
+      Consumer<String> remarks,
+      Consumer<String> warn) {
+    this.finder = finder;
+    this.loader = new ScenarioLoader(protocols, remarks);
+    this.protocols = protocols;
+    this.warn = warn;
+  }
+
+  /**
+   * Loads them: the scenarios, then the variants of the first one. Warns of the settings that a
+   * variant with another protocol runs without.
+   *
+   * @param names as they were typed
+   * @param settings that replace those of all scenarios
+   * @param variants the settings of each variant, separated by spaces
+   * @throws ScenarioException when one cannot be used
+   */
+  public SequencedMap<String, Scenario> load(
+      List<String> names, List<String> settings, List<String> variants) {
+    SequencedMap<String, Scenario> scenarios = new LinkedHashMap<>();
+    List<Scenario> loaded = new ArrayList<>();
+    Set<String> called = new LinkedHashSet<>();
+    for (String name : names) {
+      Scenario scenario = loader.load(finder.apply(name), settings);
+      loaded.add(scenario);
+      called.add(scenario.name());
+    }
+    boolean distinct = called.size() == loaded.size();
+    for (int i = 0; i < loaded.size(); i++) {
+      put(distinct ? loaded.get(i).name() : names.get(i), loaded.get(i), scenarios);
+    }
+    Path first = finder.apply(names.getFirst());
+    List<String> warnings = new ArrayList<>();
+    for (String variant : variants) {
+      Scenario changed = variant(first, settings, variant, loaded.getFirst(), warnings);
+      requireSameCircumstances(loaded.getFirst(), changed, variant);
+      put(shortened(variant), changed, scenarios);
+    }
+    warnings.forEach(warn);
+    return scenarios;
+  }
+
+  private static void put(String name, Scenario scenario, SequencedMap<String, Scenario> all) {
+    if (all.put(name, scenario) != null) {
+      throw new ScenarioException("'" + name + "' is there twice; nothing to compare");
+    }
+  }
+
+  private static String shortened(String variant) {
+    return "with " + variant.replaceAll("(?<![^\\s])system\\.(config\\.)?", "");
+  }
+
+  private Scenario variant(
+      Path file, List<String> settings, String variant, Scenario original, List<String> warnings) {
+    List<String> own = List.of(BETWEEN_SETTINGS.split(variant.strip()));
+    List<String> added = new ArrayList<>(own);
+    try {
+      ProtocolChange change = ProtocolChange.of(file, settings, original, own, protocols);
+      added.addAll(0, change.overrides());
+      if (!change.dropped().isEmpty()) {
+        warnings.add(
+            shortened(variant)
+                + ": runs without "
+                + String.join(", ", change.dropped())
+                + " of the first scenario; --with can set its own");
+      }
+      return loader.load(file, Stream.concat(settings.stream(), added.stream()).toList());
+    } catch (ScenarioException e) {
+      throw blamed(variant, added, String.valueOf(e.getMessage()));
+    }
+  }
+
+  /**
+   * The scenario loads without the variant, so the variant is the cause. The loader takes every
+   * override for a {@code --set}.
+   */
+  private static ScenarioException blamed(String variant, List<String> added, String message) {
+    String problem =
+        added.stream()
+            .map(setting -> new InputException(Place.whole("--set " + setting), "").line())
+            .filter(message::startsWith)
+            .findFirst()
+            .map(place -> message.substring(place.length()))
+            .orElse(message);
+    return new ScenarioException(
+        new InputException(Place.whole("--with " + variant), "").line() + problem);
+  }
+
+  private static void requireSameCircumstances(
+      Scenario original, Scenario changed, String variant) {
+    boolean same =
+        original.seed() == changed.seed()
+            && original.duration().equals(changed.duration())
+            && original.workload().equals(changed.workload())
+            && original.operations().equals(changed.operations())
+            && original.faults().equals(changed.faults());
+    if (!same) {
+      throw new ScenarioException(
+          "--with "
+              + variant
+              + ": expected settings of the system, network, disk, clocks or checks; seed, length,"
+              + " operations and faults are the same for all");
+    }
+  }
+}

@@ -1,0 +1,71 @@
+package dev.faultline.execution;
+
+import dev.faultline.recording.Recording;
+import dev.faultline.trace.TraceEntry;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/**
+ * The outcome of running a completed run again to record it. The first run records nothing, which
+ * keeps it fast.
+ *
+ * @param recording the first run with the events of the second; empty if memory ran out or the runs
+ *     differ
+ * @param traced whether the fallback trace holds the steps of the run
+ * @param divergence where the second run differed from the first
+ */
+public record Repetition(
+    Optional<RunRecording> recording, boolean traced, Optional<Divergence> divergence) {
+  /**
+   * Repeats a run, and compares the repetition with it.
+   *
+   * @param fallback receives the steps of one more run if the recording does not fit into memory
+   */
+  public static Repetition of(
+      CompletedRun first,
+      Execution execution,
+      Optional<? extends Consumer<TraceEntry>> fallback,
+      Progress progress) {
+    if (Reserve.isNeededAfter(first.result())) {
+      return unrecorded(Optional.empty());
+    }
+    Optional<RunRecording> recorded = recordIfItFits(first, execution, progress);
+    if (recorded.isEmpty()) {
+      return fallback.isEmpty()
+          ? unrecorded(Optional.empty())
+          : trace(first, execution, fallback.get(), progress);
+    }
+    RunRecording again = recorded.get();
+    Optional<Divergence> divergence = Divergence.between(first, again.run());
+    if (divergence.isPresent()) {
+      return unrecorded(divergence);
+    }
+    RunRecording joined =
+        new RunRecording(first, again.recording(), again.prepared(), again.protocols());
+    return new Repetition(Optional.of(joined), false, Optional.empty());
+  }
+
+  private static Optional<RunRecording> recordIfItFits(
+      CompletedRun first, Execution execution, Progress progress) {
+    try {
+      return Optional.of(execution.record(Optional.of(first.result()), new Recording(), progress))
+          .filter(again -> !Reserve.isNeededAfter(again.run().result()));
+    } catch (OutOfMemoryError full) {
+      return Optional.empty();
+    }
+  }
+
+  private static Repetition trace(
+      CompletedRun first, Execution execution, Consumer<TraceEntry> trace, Progress progress) {
+    CompletedRun again = execution.run(RunRequest.tracedTo(trace), progress);
+    if (Reserve.isNeededAfter(again.result())) {
+      return unrecorded(Optional.empty());
+    }
+    Optional<Divergence> divergence = Divergence.between(first, again);
+    return new Repetition(Optional.empty(), divergence.isEmpty(), divergence);
+  }
+
+  private static Repetition unrecorded(Optional<Divergence> divergence) {
+    return new Repetition(Optional.empty(), false, divergence);
+  }
+}

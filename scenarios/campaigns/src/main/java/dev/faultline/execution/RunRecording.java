@@ -1,0 +1,27 @@
+package dev.faultline.execution;
+
+import dev.faultline.recording.Recording;
+import dev.faultline.reports.story.Account;
+import dev.faultline.scenario.PreparedRun;
+import dev.faultline.scenario.Protocols;
+import dev.faultline.scenario.Scenario;
+
+/**
+ * A run together with everything that happened in it: the input of reports and explanations.
+ *
+ * @param prepared the deployment, the settings and the checks of the recorded run
+ */
+public record RunRecording(
+    CompletedRun run, Recording recording, PreparedRun prepared, Protocols protocols) {
+  /** Returns what a story needs to know about the run. */
+  public Account account() {
+    Scenario scenario = run.scenario();
+    return new Account(
+        run.result(),
+        recording,
+        prepared.settings().servers(),
+        prepared.invariants(),
+        protocols.service(scenario),
+        scenario.found().isPresent());
+  }
+}

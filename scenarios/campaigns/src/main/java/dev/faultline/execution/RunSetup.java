@@ -1,0 +1,57 @@
+package dev.faultline.execution;
+
+import dev.faultline.check.FactObserver;
+import dev.faultline.scenario.PreparedRun;
+import dev.faultline.scenario.Protocols;
+import dev.faultline.scenario.Scenario;
+import dev.faultline.simulation.Options;
+import dev.faultline.simulation.Simulation;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Turns a scenario into a simulation. Single runs, campaigns, the shrinker and the debugger all
+ * start here. The checks hold state, so a setup starts one simulation only.
+ */
+public final class RunSetup {
+  private final Scenario scenario;
+  private final Vigil vigil;
+  private final PreparedRun prepared;
+
+  /**
+   * Prepares the scenario.
+   *
+   * @param vigil is notified before the preparation, and again when the simulation exists
+   */
+  public RunSetup(Scenario scenario, Protocols protocols, Vigil vigil) {
+    this.scenario = scenario;
+    this.vigil = vigil;
+    vigil.sees(scenario, Optional.empty());
+    this.prepared = scenario.prepare(protocols);
+  }
+
+  /** Returns the deployment, the settings and the checks of the run. */
+  public PreparedRun prepared() {
+    return prepared;
+  }
+
+  /**
+   * Creates the simulation with the scenario's checks, which starts its nodes.
+   *
+   * @param observers see every fact, after the scenario's own observers
+   */
+  public Simulation start(Options options, List<FactObserver> observers) {
+    Options all = prepared.watching(options);
+    for (FactObserver observer : observers) {
+      all = all.observing(observer);
+    }
+    Simulation simulation = new Simulation(prepared.deployment(), prepared.settings(), all);
+    vigil.sees(scenario, Optional.of(simulation));
+    return simulation;
+  }
+
+  /** Creates the simulation without additional observers. */
+  public Simulation start(Options options) {
+    return start(options, List.of());
+  }
+}

@@ -1,0 +1,58 @@
+package dev.faultline.campaign;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.faultline.execution.Progress;
+import dev.faultline.execution.Vigil;
+import dev.faultline.scenario.Protocols;
+import dev.faultline.scenario.Scenario;
+import dev.faultline.scenario.ScenarioLoader;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
+import org.junit.jupiter.api.Test;
+
+class CancellableTasksTest {
+  private final CancellableTasks pieces =
+      new CancellableTasks(() -> false, 1, Duration.ofMillis(200), CancellableTasks.SHORT_GRACE);
+
+  @Test
+  void theFirstThatGoesWrongEndsAll() {
+    Function<Vigil, String> wrong =
+        vigil -> {
+          throw new ArithmeticException("one");
+        };
+    List<Double> progress = new ArrayList<>();
+
+    assertThatThrownBy(() -> pieces.all(List.of(wrong, vigil -> "two"), progress::add))
+        .hasMessage("one");
+    assertThat(progress).as("nobody waited for the others").isEmpty();
+  }
+
+  @Test
+  void nothingBeginsBesideThoseThatNeverEnd() {
+    AtomicBoolean over = new AtomicBoolean();
+    Scenario scenario =
+        new ScenarioLoader(Protocols.installed())
+            .parse("system: { protocol: raft }", "raft", List.of());
+    Function<Vigil, String> endless =
+        vigil -> {
+          vigil.sees(scenario, Optional.empty());
+          while (!over.get()) {
+            Thread.onSpinWait();
+          }
+          return "one";
+        };
+
+    List<Shift.End<String>> ends =
+        pieces.ends(List.of(endless, vigil -> "two", vigil -> "three"), Progress.NONE);
+    over.set(true);
+
+    assertThat(ends.getFirst()).isInstanceOf(Shift.End.Stuck.class);
+    assertThat(ends.subList(1, 3)).hasOnlyElementsOfType(Shift.End.Skipped.class);
+  }
+}

@@ -1,0 +1,168 @@
+package dev.faultline.campaign.fuzz;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.faultline.campaign.CampaignEnd;
+import dev.faultline.campaign.CampaignResult;
+import dev.faultline.campaign.CampaignSettings;
+import dev.faultline.campaign.CampaignVerdict;
+import dev.faultline.campaign.FailureGroup;
+import dev.faultline.campaign.Hang;
+import dev.faultline.campaign.Seeds;
+import dev.faultline.campaign.run.SeedRunner;
+import dev.faultline.campaign.search.Search;
+import dev.faultline.campaign.shrink.Effort;
+import dev.faultline.check.Verdict;
+import dev.faultline.scenario.Protocols;
+import dev.faultline.scenario.Scenario;
+import dev.faultline.scenario.ScenarioLoader;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** A campaign as a library call, without a command line. */
+@Tag("system")
+class FuzzCampaignTest {
+  private static final Protocols PROTOCOLS = Protocols.installed();
+  private static final Path FLAWED = Path.of("../library/raft/flaw-r04-forgotten-vote.yaml");
+  private static final ScenarioLoader LOADER = new ScenarioLoader(PROTOCOLS);
+  private static final Scenario CORRECT =
+      LOADER.parse(
+          "duration: 2s\nsystem: { protocol: raft, nodes: 3 }\nworkload: {}", "correct", List.of());
+
+  private final Log log = new Log();
+
+  /** Notes the calls that a campaign makes. */
+  private static final class Log implements FuzzListener {
+    final List<String> calls = new ArrayList<>();
+    final List<String> notes = new ArrayList<>();
+    volatile boolean cancelled;
+
+    @Override
+    public void searchStarted(CampaignSettings settings) {
+      calls.add("search");
+    }
+
+    @Override
+    public void searchEnded() {
+      calls.add("searched");
+    }
+
+    @Override
+    public void found(FailureGroup group) {
+      calls.add("found");
+    }
+
+    @Override
+    public Task startTask(String name) {
+      calls.add(name);
+      return share -> {};
+    }
+
+    @Override
+    public void failuresReady(CampaignResult search, List<FuzzFailure> failures, List<Hang> hangs) {
+      calls.add(failures.size() + " ready");
+    }
+
+    @Override
+    public void canaryFailed(IOException cause) {
+      calls.add("canary failed");
+    }
+
+    @Override
+    public void note(String note) {
+      notes.add(note);
+    }
+
+    @Override
+    public boolean isCancelled() {
+      return cancelled;
+    }
+  }
+
+  private FuzzResult run(
+      Scenario scenario, long seeds, List<Path> corpus, Optional<DeterminismCanary> canary) {
+    Duration ample = Duration.ofMinutes(10);
+    FuzzPlan.Shrinking shrinking =
+        new FuzzPlan.Shrinking("9.9", new Effort(100, ample), new ShrinkBudget(ample, 1, 1));
+    return FuzzCampaign.run(
+        new FuzzPlan(
+            scenario,
+            PROTOCOLS,
+            CampaignSettings.of(new Seeds(1, seeds)).stoppingAfter(1),
+            Search.RANDOM,
+            false,
+            FuzzPlan.DEFAULT_MAX_UNDECIDED,
+            corpus,
+            Optional.of(shrinking),
+            canary),
+        log);
+  }
+
+  @Test
+  void aCorrectProtocolPasses() {
+    FuzzResult result = run(CORRECT, 20, List.of(), Optional.empty());
+
+    assertThat(result.verdict()).isEqualTo(new CampaignVerdict(Verdict.PASS, List.of()));
+    assertThat(result.asExpected()).isTrue();
+    assertThat(result.search().counts().total()).isEqualTo(20);
+    assertThat(log.calls).containsExactly("search", "searched", "0 ready");
+  }
+
+  @Test
+  void aFailureIsReportedWhenFoundAndAgainWhenShrunk() {
+    FuzzResult result = run(LOADER.load(FLAWED, List.of()), 2000, List.of(), Optional.empty());
+
+    assertThat(result.verdict().verdict()).isEqualTo(Verdict.VIOLATION);
+    assertThat(result.failures())
+        .singleElement()
+        .satisfies(failure -> {
+          assertThat(failure.minimal()).isPresent();
+          assertThat(new SeedRunner(PROTOCOLS).run(failure.scenario()).failed()).isTrue();
+        });
+    assertThat(log.calls)
+        .startsWith("search", "found", "searched", "shrinking")
+        .endsWith("1 ready");
+  }
+
+  @Test
+  void aRegressionFailsTheCampaignThoughAllSeedsPass() {
+    FuzzResult result =
+        run(CORRECT, 2, List.of(FLAWED, Path.of("../library/raft/calm.yaml")), Optional.empty());
+
+    assertThat(result.failures()).isEmpty();
+    assertThat(result.regressions()).extracting(Regression::file).containsExactly(FLAWED);
+    assertThat(result.verdict().verdict()).isEqualTo(Verdict.VIOLATION);
+    assertThat(result.asExpected()).isFalse();
+    assertThat(log.notes).contains("graveyard: 1 of 2 no longer fail");
+  }
+
+  @Test
+  void aCanaryThatCannotRunLeavesTheCampaignUndecided() {
+    DeterminismCanary canary =
+        new DeterminismCanary(PROTOCOLS, List.of("no-such-command"), List.of(), run -> "");
+
+    FuzzResult result = run(CORRECT, 2, List.of(), Optional.of(canary));
+
+    assertThat(result.verdict().verdict()).isEqualTo(Verdict.UNDECIDED);
+    assertThat(result.verdict().doubts())
+        .contains("the runs could not be compared with a second JVM");
+    assertThat(log.calls).endsWith("0 ready", "comparing", "canary failed");
+  }
+
+  @Test
+  void aCancelledCampaignIsUndecided() {
+    log.cancelled = true;
+
+    FuzzResult result = run(CORRECT, 100_000, List.of(), Optional.empty());
+
+    assertThat(result.search().end()).isEqualTo(new CampaignEnd.Interrupted());
+    assertThat(result.verdict().verdict()).isEqualTo(Verdict.UNDECIDED);
+    assertThat(result.asExpected()).isFalse();
+  }
+}

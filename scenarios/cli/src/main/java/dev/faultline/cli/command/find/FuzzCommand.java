@@ -1,0 +1,299 @@
+package dev.faultline.cli.command.find;
+
+import dev.faultline.campaign.CampaignEnd;
+import dev.faultline.campaign.CampaignSettings;
+import dev.faultline.campaign.fuzz.CampaignBudget;
+import dev.faultline.campaign.fuzz.DeterminismCanary;
+import dev.faultline.campaign.fuzz.FuzzCampaign;
+import dev.faultline.campaign.fuzz.FuzzPlan;
+import dev.faultline.campaign.fuzz.ShrinkBudget;
+import dev.faultline.campaign.publish.CampaignReport;
+import dev.faultline.campaign.publish.GitHubText;
+import dev.faultline.campaign.publish.JUnitXml;
+import dev.faultline.campaign.swarm.Swarm;
+import dev.faultline.cli.command.run.RunVerifier;
+import dev.faultline.cli.command.run.TwinCommand;
+import dev.faultline.cli.fuzz.CampaignFolder;
+import dev.faultline.cli.fuzz.CampaignFolders;
+import dev.faultline.cli.fuzz.CampaignJson;
+import dev.faultline.cli.fuzz.CampaignSummary;
+import dev.faultline.cli.fuzz.OverrideOutlook;
+import dev.faultline.cli.record.WholeFile;
+import dev.faultline.cli.support.CliEnvironment;
+import dev.faultline.cli.support.ExitCode;
+import dev.faultline.cli.support.FileErrors;
+import dev.faultline.cli.support.ScenarioFinder;
+import dev.faultline.scenario.Protocols;
+import dev.faultline.scenario.Scenario;
+import dev.faultline.scenario.ScenarioException;
+import dev.faultline.scenario.ScenarioLoader;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/** Runs scenarios under many seeds. */
+@Command(
+    name = "fuzz",
+    description = "Runs scenarios under many seeds; makes small what fails.",
+    footer = {
+      "",
+      "Examples:",
+      "  faultline fuzz raft/chaotic-network",
+      "  faultline fuzz my-scenarios/*.yaml --time 10m --stop-after 1 --junit-xml fuzz.xml"
+    })
+public final class FuzzCommand implements Callable<Integer> {
+  private final CliEnvironment environment;
+  private final List<CampaignReport> reports = new ArrayList<>();
+  private final List<Integer> codes = new ArrayList<>();
+
+  @Mixin private FuzzOptions options;
+
+  @Spec private CommandSpec spec;
+
+  public FuzzCommand(CliEnvironment environment) {
+    this.environment = environment;
+  }
+
+  @Override
+  public Integer call() throws IOException {
+    CampaignSettings settings = settings();
+    Protocols protocols = options.classPath().protocols();
+    Map<String, Scenario> scenarios = load(protocols);
+    try (CampaignFolders folders = open(scenarios.values())) {
+      if (options.junitXml().isPresent()) {
+        tryOut(options.junitXml().get());
+      }
+      environment.interruption().listen();
+      try {
+        fuzz(scenarios, settings, protocols, folders);
+      } catch (IOException | RuntimeException | Error e) {
+        publishDespite(e);
+        throw e;
+      }
+      publish();
+    }
+    return ExitCode.gravest(codes);
+  }
+
+  /** Everything that the options say is looked at before anything is done. */
+  private CampaignSettings settings() {
+    try {
+      options.time();
+      options.maxUndecided();
+      options.effort();
+      return options.settings();
+    } catch (IllegalArgumentException e) {
+      throw new ParameterException(spec.commandLine(), e.getMessage(), e);
+    }
+  }
+
+  /** The scenarios by what a person calls them. */
+  private Map<String, Scenario> load(Protocols protocols) {
+    ScenarioLoader loader = new ScenarioLoader(protocols, environment::remark);
+    ScenarioFinder finder = new ScenarioFinder(environment.library());
+    Map<String, Scenario> scenarios = new LinkedHashMap<>();
+    Map<String, String> argumentOfName = new TreeMap<>();
+    for (String argument : options.scenarios()) {
+      Path file = finder.find(argument);
+      Scenario scenario = loader.load(file, options.overrides());
+      if (scenario.recorded().isPresent()) {
+        throw new ScenarioException(
+            argument + ": expected a scenario, got a recorded run, which is always the same");
+      }
+      String other = argumentOfName.putIfAbsent(scenario.name(), argument);
+      if (other != null) {
+        throw new ScenarioException(
+            argument + ": the name '" + scenario.name() + "' is also that of " + other);
+      }
+      scenarios.put(argument, scenario);
+      warnOfVainOverrides(argument, file, scenario, loader, new Swarm(protocols));
+    }
+    return scenarios;
+  }
+
+  /** What is drawn for each seed replaces what is set, and nobody would notice. */
+  private void warnOfVainOverrides(
+      String argument, Path file, Scenario scenario, ScenarioLoader loader, Swarm swarm) {
+    for (int i = 0; i < options.overrides().size(); i++) {
+      List<String> others = new ArrayList<>(options.overrides());
+      String override = others.remove(i);
+      OverrideOutlook.warning(override, argument, () -> loader.load(file, others), scenario, swarm)
+          .ifPresent(environment::warn);
+    }
+  }
+
+  private void fuzz(
+      Map<String, Scenario> scenarios,
+      CampaignSettings settings,
+      Protocols protocols,
+      CampaignFolders folders)
+      throws IOException {
+    CampaignBudget allowance = new CampaignBudget(settings, options.time(), scenarios.size());
+    Optional<FuzzPlan.Shrinking> shrinking = shrinking(settings.jobs(), scenarios.size());
+    for (Map.Entry<String, Scenario> entry : scenarios.entrySet()) {
+      if (allowance.isSpent() || environment.isCancelled()) {
+        environment.complain("faultline: " + entry.getKey() + " was not begun");
+        codes.add(ExitCode.UNDECIDED);
+        continue;
+      }
+      Scenario scenario = entry.getValue();
+      CampaignSettings share = allowance.settings();
+      CampaignFolder folder = folders.of(scenario.name());
+      folder.buryEarlierFindings();
+      FuzzPlan plan =
+          new FuzzPlan(
+              scenario,
+              protocols,
+              share,
+              options.strategy(),
+              options.beyondBudget(),
+              options.maxUndecided(),
+              folder.graveyard().scenarios(),
+              shrinking,
+              canary(protocols));
+      FuzzReporter reporter =
+          new FuzzReporter(
+              environment,
+              options.classPath(),
+              plan,
+              folder,
+              seeds -> options.again(environment.command(), entry.getKey(), seeds));
+      CampaignReport report = reporter.report(FuzzCampaign.run(plan, reporter));
+      allowance.spend(report.result().counts().failed());
+      codes.add(reporter.exitCode(report));
+      tell(report);
+    }
+  }
+
+  private Optional<FuzzPlan.Shrinking> shrinking(int jobs, int campaigns) {
+    int processors = Math.min(jobs, Runtime.getRuntime().availableProcessors());
+    ShrinkBudget budget = new ShrinkBudget(options.effort().time(), processors, campaigns);
+    return options.keepsFailuresAsFound()
+        ? Optional.empty()
+        : Optional.of(new FuzzPlan.Shrinking(environment.version(), options.effort(), budget));
+  }
+
+  private Optional<DeterminismCanary> canary(Protocols protocols) {
+    return options.canary()
+        ? Optional.of(
+            new DeterminismCanary(
+                protocols,
+                arguments(CanaryCommand.NAME),
+                arguments(TwinCommand.NAME),
+                RunVerifier::comparable))
+        : Optional.empty();
+  }
+
+  /** Returns the arguments that start a hidden command in a second JVM. */
+  private List<String> arguments(String command) {
+    return options
+        .classPath()
+        .path()
+        .map(path -> List.of(command, "--classpath", path))
+        .orElse(List.of(command));
+  }
+
+  private CampaignFolders open(Collection<Scenario> scenarios) throws IOException {
+    try {
+      return CampaignFolders.open(options.out(), scenarios.stream().map(Scenario::name).toList());
+    } catch (FileSystemException e) {
+      throw FileErrors.cannotWrite(options.out(), e);
+    }
+  }
+
+  private void tell(CampaignReport report) throws IOException {
+    reports.add(report);
+    if (options.junitXml().isPresent()) {
+      writeJUnitXml(options.junitXml().get(), JUnitXml.of(reports));
+    }
+    if (!options.json()) {
+      environment.out().print(CampaignSummary.of(report, environment.ink()));
+      environment.out().flush();
+    }
+    if (report.result().end() instanceof CampaignEnd.Broke broke
+        && report.result().hasInternalError()) {
+      explain(broke);
+    }
+  }
+
+  private static void explain(CampaignEnd.Broke broke) {
+    if (broke.thrown() instanceof OutOfMemoryError full) {
+      throw full;
+    }
+    throw new IllegalStateException(
+        "seed " + broke.seed() + " could not be run: " + broke.thrown(), broke.thrown());
+  }
+
+  // For build servers.
+
+  /**
+   * Fails now rather than when hours of work are to be reported. No report is left: neither an
+   * empty one nor that of an earlier campaign speaks for one that is killed.
+   */
+  private static void tryOut(Path file) throws IOException {
+    try {
+      Path real = Files.exists(file) ? file.toRealPath() : file;
+      WholeFile.tryOut(real);
+      if (Files.isRegularFile(real)) {
+        Files.delete(real);
+      }
+    } catch (FileSystemException e) {
+      throw FileErrors.cannotWrite(file, e);
+    }
+  }
+
+  private static void writeJUnitXml(Path file, String text) throws IOException {
+    try {
+      WholeFile.write(file, text);
+    } catch (FileSystemException e) {
+      throw FileErrors.cannotWrite(file, e);
+    }
+  }
+
+  /** Why the campaigns ended matters more than what goes wrong here. */
+  private void publishDespite(Throwable trouble) {
+    try {
+      publish();
+    } catch (IOException e) {
+      trouble.addSuppressed(e);
+    }
+  }
+
+  private void publish() throws IOException {
+    if (options.json()) {
+      environment.out().print(CampaignJson.of(reports));
+    }
+    if ("true".equals(environment.variables().get("GITHUB_ACTIONS"))) {
+      GitHubText.annotations(reports).forEach(environment::complain);
+      summarizeForGitHub();
+    }
+  }
+
+  private void summarizeForGitHub() throws IOException {
+    String file = environment.variables().get("GITHUB_STEP_SUMMARY");
+    if (file != null && !file.isEmpty()) {
+      Files.writeString(
+          Path.of(file),
+          GitHubText.summary(reports),
+          StandardCharsets.UTF_8,
+          StandardOpenOption.CREATE,
+          StandardOpenOption.APPEND);
+    }
+  }
+}

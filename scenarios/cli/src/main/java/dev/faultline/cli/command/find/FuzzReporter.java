@@ -1,0 +1,233 @@
+package dev.faultline.cli.command.find;
+
+import dev.faultline.campaign.CampaignEnd;
+import dev.faultline.campaign.CampaignResult;
+import dev.faultline.campaign.CampaignSettings;
+import dev.faultline.campaign.FailureGroup;
+import dev.faultline.campaign.Hang;
+import dev.faultline.campaign.HangException;
+import dev.faultline.campaign.SeedCounts;
+import dev.faultline.campaign.Seeds;
+import dev.faultline.campaign.fuzz.FuzzFailure;
+import dev.faultline.campaign.fuzz.FuzzListener;
+import dev.faultline.campaign.fuzz.FuzzPlan;
+import dev.faultline.campaign.fuzz.FuzzResult;
+import dev.faultline.campaign.fuzz.Nondeterminism;
+import dev.faultline.campaign.publish.CampaignReport;
+import dev.faultline.campaign.publish.Finding;
+import dev.faultline.check.Verdict;
+import dev.faultline.cli.fuzz.CampaignFolder;
+import dev.faultline.cli.fuzz.FailureText;
+import dev.faultline.cli.support.ClassPathOption;
+import dev.faultline.cli.support.CliEnvironment;
+import dev.faultline.cli.support.ExitCode;
+import dev.faultline.cli.support.FileErrors;
+import dev.faultline.cli.terminal.CampaignBar;
+import dev.faultline.reports.page.ReportPage;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * Follows a fuzz campaign for the command line: shows progress, writes files, builds the report.
+ */
+final class FuzzReporter implements FuzzListener {
+  private final CliEnvironment environment;
+  private final FuzzPlan plan;
+  private final CampaignFolder folder;
+  private final Function<Seeds, String> rerun;
+  private final FindingWriter writer;
+  private final List<Finding> findings = new ArrayList<>();
+  private final List<String> notes = new ArrayList<>();
+  private final List<Integer> codes = new ArrayList<>();
+  private Optional<CampaignBar> bar = Optional.empty();
+
+  /**
+   * @param folder where everything is written
+   * @param rerun returns the command that runs seeds again
+   */
+  FuzzReporter(
+      CliEnvironment environment,
+      ClassPathOption classPath,
+      FuzzPlan plan,
+      CampaignFolder folder,
+      Function<Seeds, String> rerun) {
+    this.environment = environment;
+    this.plan = plan;
+    this.folder = folder;
+    this.rerun = rerun;
+    this.writer =
+        new FindingWriter(
+            environment,
+            classPath,
+            plan.protocols(),
+            folder,
+            seed -> rerun.apply(plan.seedsLeadingTo(seed)));
+  }
+
+  /** Returns the report of the finished campaign. */
+  CampaignReport report(FuzzResult result) {
+    List<Finding> all = new ArrayList<>(findings);
+    result.regressions().forEach(regression -> all.add(writer.describe(regression)));
+    Seeds seeds = plan.settings().seeds();
+    long count = Math.max(1, result.search().counts().total());
+    return new CampaignReport(
+        plan.scenario().name(),
+        environment.version(),
+        plan.strategy().toString(),
+        seeds,
+        result.search(),
+        result.verdict(),
+        codes.isEmpty() && result.asExpected(),
+        all,
+        notes,
+        rerun.apply(seeds.first(count)),
+        plan.describe(count));
+  }
+
+  /** Returns the exit code of the finished campaign. */
+  int exitCode(CampaignReport report) {
+    List<Integer> all = new ArrayList<>(codes);
+    if (!report.asExpected()) {
+      all.add(
+          report.verdict().verdict() == Verdict.UNDECIDED
+              ? ExitCode.UNDECIDED
+              : ExitCode.NOT_AS_EXPECTED);
+    }
+    return ExitCode.gravest(all);
+  }
+
+  @Override
+  public Task startTask(String name) {
+    return environment.startTask(name);
+  }
+
+  @Override
+  public boolean isCancelled() {
+    return environment.isCancelled();
+  }
+
+  @Override
+  public void warning(String warning) {
+    environment.warn(warning);
+  }
+
+  @Override
+  public void note(String note) {
+    notes.add(note);
+  }
+
+  @Override
+  public void searchStarted(CampaignSettings settings) {
+    bar = Optional.of(environment.bar(settings));
+  }
+
+  @Override
+  public void counted(SeedCounts counts, int groups, long simulatedNanos) {
+    bar.ifPresent(shown -> shown.at(counts, groups, simulatedNanos));
+  }
+
+  @Override
+  public void searchEnded() {
+    bar.ifPresent(CampaignBar::close);
+  }
+
+  @Override
+  public void found(FailureGroup group) throws IOException {
+    writer.write(group, Optional.empty());
+  }
+
+  @Override
+  public void failuresReady(CampaignResult search, List<FuzzFailure> failures, List<Hang> hangs) {
+    hangs.forEach(this::write);
+    // After these ends the disk or the memory was full a moment ago.
+    boolean mayWrite =
+        !(search.end() instanceof CampaignEnd.CannotWrite
+            || search.end() instanceof CampaignEnd.Broke);
+    List<Reported> reported = new ArrayList<>();
+    for (FuzzFailure failure : failures) {
+      reported.add(
+          new Reported(mayWrite ? write(failure) : writer.finding(failure.group()), failure));
+    }
+    // The sort is stable, and the groups arrive with the smallest run first.
+    reported.sort(
+        Comparator.comparingInt(each -> each.finding().steps().orElse(Integer.MAX_VALUE)));
+    findings.addAll(0, reported.stream().map(Reported::finding).toList());
+    if (search.endedNormally()) {
+      writePage(reported);
+    } else if (search.end() instanceof CampaignEnd.Stuck(Hang hang)) {
+      write(hang);
+    } else if (search.end() instanceof CampaignEnd.CannotWrite(IOException cause)) {
+      cannotWrite(cause);
+    } else if (search.hasInternalError()) {
+      codes.add(ExitCode.INTERNAL_ERROR);
+    }
+  }
+
+  @Override
+  public void nondeterminism(Nondeterminism found) throws IOException {
+    findings.addFirst(writer.write(found));
+    codes.add(ExitCode.NONDETERMINISM);
+  }
+
+  @Override
+  public void canaryFailed(IOException cause) {
+    environment.complain(
+        "faultline: cannot compare with a second JVM: " + FileErrors.explain(cause));
+    codes.add(ExitCode.INTERNAL_ERROR);
+  }
+
+  private record Reported(Finding finding, FuzzFailure failure) {}
+
+  private void writePage(List<Reported> reported) {
+    CampaignPage page =
+        new CampaignPage(
+            plan.protocols(), environment.version(), reported.size(), plan.settings().patience());
+    try {
+      reported.forEach(
+          each -> page.add(each.finding().name(), each.failure(), each.finding().replay()));
+      page.diverged().forEach(this::reportDivergence);
+      page.write(folder.path(), "fuzz " + plan.scenario().name());
+    } catch (HangException stuck) {
+      notes.add("no report.html: " + FailureText.of(stuck.hang()).strip());
+    } catch (IOException e) {
+      cannotWrite(e);
+    }
+  }
+
+  private void reportDivergence(String finding) {
+    environment.complain(
+        "faultline: nondeterminism: "
+            + finding
+            + " gave another run when it was repeated for "
+            + ReportPage.FILE
+            + ", so it is left out; look for state that outlives a run, such as a static field");
+    codes.add(ExitCode.NONDETERMINISM);
+  }
+
+  private Finding write(FuzzFailure failure) {
+    try {
+      return writer.write(failure.group(), failure.minimal());
+    } catch (IOException e) {
+      cannotWrite(e);
+      return writer.finding(failure.group());
+    }
+  }
+
+  private void write(Hang hang) {
+    try {
+      findings.addFirst(writer.write(hang));
+    } catch (IOException e) {
+      cannotWrite(e);
+    }
+  }
+
+  private void cannotWrite(IOException cause) {
+    environment.complain(
+        "faultline: cannot write to " + folder.path() + ": " + FileErrors.reason(cause));
+    codes.add(ExitCode.INTERNAL_ERROR);
+  }
+}

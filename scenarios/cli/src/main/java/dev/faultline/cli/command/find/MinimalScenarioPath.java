@@ -1,0 +1,87 @@
+package dev.faultline.cli.command.find;
+
+import dev.faultline.campaign.shrink.Minimal;
+import dev.faultline.cli.fuzz.CampaignFolder;
+import dev.faultline.cli.record.RunFolder;
+import dev.faultline.cli.support.ScenarioSource;
+import dev.faultline.scenario.Found;
+import dev.faultline.scenario.Protocols;
+import dev.faultline.scenario.Scenario;
+import dev.faultline.scenario.ScenarioException;
+import dev.faultline.scenario.ScenarioLoader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Where a minimal scenario goes when nobody says so. */
+final class MinimalScenarioPath {
+  /** A scenario of this name lies in the folder of a run or a failure, where its results belong. */
+  private static final Set<String> IN_FOLDERS =
+      Set.of(RunFolder.SCENARIO, CampaignFolder.FOUND, CampaignFolder.MINIMAL);
+
+  private final Path here;
+  private final Protocols protocols;
+  private final Scenario minimal;
+
+  private MinimalScenarioPath(Path here, Protocols protocols, Scenario minimal) {
+    this.here = here;
+    this.protocols = protocols;
+    this.minimal = minimal;
+  }
+
+  /** {@code minimal.yaml}, in the folder of the failure if it has one. */
+  static Path usual(ScenarioSource source) {
+    Path name = Path.of(CampaignFolder.MINIMAL);
+    return isInFolder(source) ? source.file().resolveSibling(name) : name;
+  }
+
+  private static boolean isInFolder(ScenarioSource source) {
+    return IN_FOLDERS.contains(source.file().getFileName().toString());
+  }
+
+  /**
+   * A file: {@code minimal.yaml}, or if another failure has that, one with the scenario's name.
+   *
+   * @param here the folder in which the program was started
+   */
+  static Path of(ScenarioSource source, Minimal minimal, Path here) {
+    Path name = usual(source);
+    if (isInFolder(source)) {
+      return name;
+    }
+    String own = source.file().getFileName().toString().replaceAll("\\.ya?ml$", "") + "-minimal";
+    MinimalScenarioPath place =
+        new MinimalScenarioPath(here, source.protocols(), minimal.scenario());
+    Stream<String> numbered = IntStream.iterate(2, i -> i + 1).mapToObj(i -> own + "-" + i);
+    return Stream.concat(
+            Stream.of(name), Stream.concat(Stream.of(own), numbered).map(x -> Path.of(x + ".yaml")))
+        .filter(place::isFree)
+        .findFirst()
+        .orElseThrow();
+  }
+
+  /** There is nothing, or the same failure as it was made small before. */
+  private boolean isFree(Path file) {
+    Path present = here.resolve(file);
+    return !Files.exists(present) || isAbout(present);
+  }
+
+  private boolean isAbout(Path present) {
+    try {
+      Scenario other = new ScenarioLoader(protocols).load(present, List.of());
+      return other.name().equals(minimal.name())
+          && other.system().flaw().equals(minimal.system().flaw())
+          && check(other).equals(check(minimal));
+    } catch (ScenarioException unreadable) {
+      return false;
+    }
+  }
+
+  private static Optional<String> check(Scenario scenario) {
+    return scenario.found().map(Found::check);
+  }
+}

@@ -1,0 +1,241 @@
+package dev.faultline.cli.command.find;
+
+import dev.faultline.campaign.run.SeedRunner;
+import dev.faultline.campaign.score.Bases;
+import dev.faultline.campaign.score.DefaultCampaigns;
+import dev.faultline.campaign.score.DefaultPlan;
+import dev.faultline.campaign.score.DefaultScore;
+import dev.faultline.campaign.score.Score;
+import dev.faultline.campaign.score.ScoreBases;
+import dev.faultline.campaign.score.ScoreJson;
+import dev.faultline.campaign.score.ScorePlan;
+import dev.faultline.campaign.score.ScoreRequest;
+import dev.faultline.campaign.score.ScoreTable;
+import dev.faultline.campaign.score.Scorer;
+import dev.faultline.campaign.search.Search;
+import dev.faultline.campaign.swarm.Swarm;
+import dev.faultline.cli.record.WholeFile;
+import dev.faultline.cli.support.ClassPathOption;
+import dev.faultline.cli.support.CliEnvironment;
+import dev.faultline.cli.support.ExitCode;
+import dev.faultline.cli.support.ScenarioFinder;
+import dev.faultline.cli.support.ShellCommand;
+import dev.faultline.cli.terminal.LateBar;
+import dev.faultline.scenario.Protocols;
+import dev.faultline.simulation.Protocol;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.Callable;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** Measures how soon known bugs are found. */
+@Command(
+    name = "score",
+    description = {
+      "Measures how soon the known bugs of a protocol are found.",
+      "First by the default campaign: what fuzz finds when it starts from an ordinary scenario.",
+      "Then in circumstances of their own: a bug whose library scenario has a section fuzz is",
+      "looked for in those which that keeps, and half of the correct protocol's seeds are spent in",
+      "those that it tolerates. Exits 1 when a campaign misses a bug in the circumstances that it",
+      "needs, or at a false alarm."
+    },
+    footer = {
+      "",
+      "Examples:",
+      "  faultline score raft --short",
+      "  faultline score raft --default-only",
+      "  faultline score raft --flaws R01,R04 --strategies random,pct --clean-seeds 0",
+      "  faultline score raft --out docs/reference/score"
+    })
+public final class ScoreCommand implements Callable<Integer> {
+  private final CliEnvironment environment;
+
+  @Spec private CommandSpec spec;
+
+  @Parameters(
+      index = "0",
+      arity = "0..1",
+      paramLabel = "PROTOCOL",
+      defaultValue = "raft",
+      description = "the protocol to score (default: raft)")
+  private String protocol;
+
+  @Option(
+      names = "--flaws",
+      paramLabel = "ID",
+      split = ",",
+      description = "only these bugs (default: all that the protocol lists)")
+  private List<String> flaws = List.of();
+
+  @Option(
+      names = "--strategies",
+      paramLabel = "NAME",
+      split = ",",
+      description = "only these: random, pct, coverage (default: all; --short: random)")
+  private List<Search> strategies = List.of();
+
+  @Option(
+      names = "--campaigns",
+      paramLabel = "N",
+      description = {
+        "campaigns of each strategy against each bug",
+        "(default: 20, and 5 default campaigns; --short: 3, and 1)"
+      })
+  private @Nullable Integer campaigns;
+
+  @Option(
+      names = "--seeds",
+      paramLabel = "N",
+      description =
+          "a campaign gives up after so many (default: 2000; --short: 200 in the default campaign)")
+  private @Nullable Integer seeds;
+
+  @Option(
+      names = "--clean-seeds",
+      paramLabel = "N",
+      description = "seeds of the correct protocol (default: 20000; --short: 1000)")
+  private @Nullable Integer cleanSeeds;
+
+  @Option(
+      names = "--base-seed",
+      paramLabel = "N",
+      description = {
+        "the first seed (default: 1000000; --short: 1); those below",
+        "1000000 are for tuning, and a table that uses them says so"
+      })
+  private @Nullable Long baseSeed;
+
+  @Option(names = "--default-only", description = "only the default campaign")
+  private boolean defaultOnly;
+
+  @Option(
+      names = "--jobs",
+      paramLabel = "N",
+      description = "campaigns at once (default: the number of processors)")
+  private int jobs = Runtime.getRuntime().availableProcessors();
+
+  @Option(
+      names = "--short",
+      description = "few campaigns and seeds and no shrinking, for every build")
+  private boolean brief;
+
+  @Option(names = "--no-shrink", description = "makes no failure small to count its steps")
+  private boolean noShrink;
+
+  @Option(
+      names = "--out",
+      paramLabel = "DIR",
+      description = "writes DIR/PROTOCOL.md and DIR/PROTOCOL.json")
+  private @Nullable Path out;
+
+  @Option(names = "--json", description = "prints JSON instead of Markdown")
+  private boolean json;
+
+  @Mixin private ClassPathOption classPath;
+
+  public ScoreCommand(CliEnvironment environment) {
+    this.environment = environment;
+  }
+
+  @Override
+  public Integer call() throws IOException {
+    Protocols protocols = classPath.protocols();
+    Protocol<?> scored = protocols.guarded(protocol);
+    ScoreBases bases = new ScoreBases(new ScenarioFinder(environment.library()).files(), protocols);
+    Bases own = bases.of(protocol);
+    ScoreRequest request =
+        new ScoreRequest(
+            protocol,
+            flaws,
+            strategies,
+            campaigns,
+            seeds,
+            cleanSeeds,
+            baseSeed,
+            jobs,
+            brief,
+            defaultOnly,
+            noShrink);
+    ScorePlan plan = request.plan(scored, own);
+    DefaultPlan ordinary = request.defaultPlan(scored, bases.ordinary(protocol));
+    if (out != null) {
+      // Fails now rather than when hours of work are to be written.
+      Files.createDirectories(out);
+    }
+    BooleanSupplier interruption = environment::isCancelled;
+    environment.interruption().listen();
+    DefaultScore first;
+    try (LateBar bar = environment.startTask("default campaign")) {
+      first =
+          new DefaultCampaigns(
+                  ordinary, new Swarm(protocols)::draw, new SeedRunner(protocols), interruption)
+              .score(bar);
+    }
+    Score score;
+    try (LateBar bar = environment.startTask("scoring")) {
+      score =
+          new Scorer(
+                  plan,
+                  new Swarm(protocols)::draw,
+                  new SeedRunner(protocols),
+                  request.shrinking(protocols, environment.version(), interruption),
+                  interruption)
+              .score(bar);
+    }
+    boolean whole = !interruption.getAsBoolean();
+    publish(first, score, whole);
+    if (first.isWanting(flaw -> own.profile(flaw).isPresent()) || score.isWanting()) {
+      return ExitCode.NOT_AS_EXPECTED;
+    }
+    return whole ? ExitCode.AS_EXPECTED : ExitCode.UNDECIDED;
+  }
+
+  /**
+   * @param whole is everything in it? Otherwise files keep the last score that was
+   */
+  private void publish(DefaultScore first, Score score, boolean whole) throws IOException {
+    String version = environment.version();
+    String table = ScoreTable.of(first, score, version, command(), machine());
+    String data = ScoreJson.of(first, score, version, command(), machine());
+    environment.out().print(json ? data : table);
+    if (!whole) {
+      environment.complain(
+          "faultline: interrupted: the score has what was done by then"
+              + (out == null ? "" : "; " + out + " stays as it was"));
+    } else if (out != null) {
+      WholeFile.write(out.resolve(protocol + ".md"), table);
+      WholeFile.write(out.resolve(protocol + ".json"), data);
+    }
+  }
+
+  /** As it was typed, so that it makes the same table again. */
+  private String command() {
+    return Stream.concat(
+            Stream.of(environment.command()),
+            spec.commandLine().getParent().getParseResult().originalArgs().stream())
+        .map(ShellCommand::quoted)
+        .collect(Collectors.joining(" "));
+  }
+
+  private static String machine() {
+    return String.format(
+        Locale.ROOT,
+        "%s %s, %d processors, JDK %d",
+        System.getProperty("os.name"),
+        System.getProperty("os.arch"),
+        Runtime.getRuntime().availableProcessors(),
+        Runtime.version().feature());
+  }
+}

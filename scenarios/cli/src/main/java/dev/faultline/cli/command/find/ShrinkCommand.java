@@ -1,0 +1,137 @@
+package dev.faultline.cli.command.find;
+
+import dev.faultline.campaign.CancellableTasks;
+import dev.faultline.campaign.HangException;
+import dev.faultline.campaign.shrink.Effort;
+import dev.faultline.campaign.shrink.Minimal;
+import dev.faultline.campaign.shrink.MinimalText;
+import dev.faultline.campaign.shrink.Shrinker;
+import dev.faultline.cli.record.WholeFile;
+import dev.faultline.cli.support.CliEnvironment;
+import dev.faultline.cli.support.ExitCode;
+import dev.faultline.cli.support.FileErrors;
+import dev.faultline.cli.support.HangTimeoutOption;
+import dev.faultline.cli.support.ScenarioOptions;
+import dev.faultline.cli.support.ScenarioSource;
+import dev.faultline.cli.support.ShellCommand;
+import dev.faultline.cli.terminal.LateBar;
+import dev.faultline.cli.terminal.ShrinkSummary;
+import java.io.IOException;
+import java.nio.file.FileSystemException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** Makes a failure small. */
+@Command(
+    name = "shrink",
+    description = {
+      "Writes the smallest scenario that breaks the same check.",
+      "A minimal scenario that no longer gets as far as it did is looked for anew."
+    },
+    footer = {
+      "",
+      "Examples:",
+      "  faultline shrink raft/flaw-r04-forgotten-vote",
+      "  faultline shrink faultline-out/my-scenario/seed-7 --shrink-runs 100000"
+    })
+public final class ShrinkCommand implements Callable<Integer> {
+  private final CliEnvironment environment;
+
+  @Mixin private ScenarioOptions options;
+
+  @Mixin private HangTimeoutOption patience;
+
+  @Mixin private ShrinkOptions smallness;
+
+  @Option(
+      names = "--out",
+      paramLabel = "FILE",
+      description = {
+        "the file to write (default: minimal.yaml, in the folder of the failure",
+        "if it has one; <scenario>-minimal.yaml where another failure has that)"
+      })
+  private @Nullable Path out;
+
+  public ShrinkCommand(CliEnvironment environment) {
+    this.environment = environment;
+  }
+
+  @Override
+  public Integer call() throws IOException {
+    Effort effort = smallness.effort();
+    ScenarioSource source = new ScenarioSource(environment, options);
+    tryOut(out != null ? out : MinimalScenarioPath.usual(source));
+    environment.interruption().listen();
+    Optional<Minimal> found = shrink(source, effort);
+    if (found.isEmpty()) {
+      return nothingFound(source);
+    }
+    Minimal minimal = found.get();
+    Path file = out != null ? out : MinimalScenarioPath.of(source, minimal, environment.folder());
+    String replay = command("replay", file);
+    Optional<String> goOn =
+        minimal.isCutShort() ? Optional.of(command("shrink", file)) : Optional.empty();
+    WholeFile.write(
+        environment.folder().resolve(file),
+        MinimalText.of(minimal, source.protocols(), replay, goOn));
+    boolean interrupted = minimal.isCutShort() && environment.isCancelled();
+    environment
+        .out()
+        .print(ShrinkSummary.of(minimal, file, replay, goOn, interrupted, environment.ink()));
+    return interrupted ? ExitCode.UNDECIDED : ExitCode.AS_EXPECTED;
+  }
+
+  /** Hours of work are not to be lost for a place that cannot be written. */
+  private void tryOut(Path file) throws IOException {
+    try {
+      WholeFile.tryOut(environment.folder().resolve(file));
+    } catch (FileSystemException e) {
+      throw FileErrors.cannotWrite(file, e);
+    }
+  }
+
+  private String command(String name, Path file) {
+    return ShellCommand.of(
+        environment.command(), options.classPath(), List.of(name, file.toString()));
+  }
+
+  private Optional<Minimal> shrink(ScenarioSource source, Effort effort) {
+    Shrinker shrinker =
+        new Shrinker(source.protocols(), environment.version(), effort)
+            .until(environment::isCancelled);
+    CancellableTasks pieces =
+        new CancellableTasks(
+            environment::isCancelled, 1, patience.duration(), CancellableTasks.LONG_GRACE);
+    try (LateBar bar = environment.startTask("shrinking")) {
+      return pieces
+          .one(vigil -> shrinker.watchedBy(vigil).shrink(source.scenario(), bar))
+          .flatMap(minimal -> minimal);
+    } catch (HangException hang) {
+      environment.complain(
+          "faultline: " + options.scenario() + " stays as it is: a run that was tried never ended");
+      throw hang;
+    }
+  }
+
+  private int nothingFound(ScenarioSource source) {
+    boolean interrupted = environment.isCancelled();
+    environment.complain(
+        "faultline: "
+            + options.scenario()
+            + ": "
+            + (interrupted ? "interrupted before anything smaller was found" : nothing(source)));
+    return interrupted ? ExitCode.UNDECIDED : ExitCode.NOTHING_MATCHED;
+  }
+
+  private static String nothing(ScenarioSource source) {
+    return source.scenario().found().isPresent()
+        ? "breaks no check any more, under no other seed and at no other times that were tried"
+        : "breaks no check, so there is nothing to make small";
+  }
+}

@@ -1,0 +1,215 @@
+package dev.faultline.cli.command.find;
+
+import dev.faultline.campaign.shrink.Effort;
+import dev.faultline.campaign.shrink.MinimalText;
+import dev.faultline.campaign.tolerance.Row;
+import dev.faultline.campaign.tolerance.ToleranceCampaign;
+import dev.faultline.campaign.tolerance.Trials;
+import dev.faultline.cli.record.WholeFile;
+import dev.faultline.cli.support.ClassPathOption;
+import dev.faultline.cli.support.CliEnvironment;
+import dev.faultline.cli.support.ExitCode;
+import dev.faultline.cli.support.HangTimeoutOption;
+import dev.faultline.cli.support.ShellCommand;
+import dev.faultline.cli.terminal.Figures;
+import dev.faultline.cli.terminal.Ink;
+import dev.faultline.cli.terminal.Rows;
+import dev.faultline.cli.terminal.ToleranceMatrix;
+import dev.faultline.scenario.Expectation;
+import dev.faultline.scenario.Protocols;
+import dev.faultline.scenario.Scenario;
+import dev.faultline.scenario.ScenarioWriter;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** Tries what a protocol says it tolerates, and a little more. */
+@Command(
+    name = "tolerates",
+    description = {
+      "Tries each assumption of a protocol just inside its bound and beyond.",
+      "Safe means that no rule was broken and every answer fits one copy of the service. Available",
+      "is the share of operations that succeeded, over all seeds; NO means that under some seed",
+      "fewer than half did, where the protocol promises service, or that service never came back.",
+      "? counts seeds of which nobody knows: a bound of the run was hit, or a check gave up.",
+      "What is broken inside the bound is a failure; beyond, it shows what the bound is good for.",
+      "Each broken cell leaves a scenario that shows it, as small as it was found."
+    },
+    footer = {
+      "",
+      "Examples:",
+      "  faultline tolerates raft",
+      "  faultline tolerates raft --nodes 3 --set system.config.heartbeat=20ms --seeds 200"
+    })
+public final class ToleratesCommand implements Callable<Integer> {
+  private static final Effort EFFORT = new Effort(20_000, Duration.ofSeconds(8));
+  private static final int MOST_NODES = 99;
+
+  private final CliEnvironment environment;
+
+  @Spec private CommandSpec spec;
+
+  @Parameters(paramLabel = "PROTOCOL", description = "a protocol on the class path")
+  private String protocol;
+
+  @Option(names = "--nodes", paramLabel = "N", description = "servers (default: 5)")
+  private int nodes = 5;
+
+  @Option(
+      names = "--set",
+      paramLabel = "PATH=VALUE",
+      description = "a setting of the system, the network and so on; can be repeated")
+  private List<String> settings = List.of();
+
+  @Option(
+      names = "--seeds",
+      paramLabel = "N",
+      description = "seeds of each condition (default: 20)")
+  private int seeds = 20;
+
+  @Option(
+      names = "--jobs",
+      paramLabel = "N",
+      description = "conditions at once (default: the number of processors)")
+  private int jobs = Runtime.getRuntime().availableProcessors();
+
+  @Option(
+      names = "--shrink-runs",
+      paramLabel = "N",
+      description = "smaller scenarios that are run for each broken cell at most (default: 20000)")
+  private long shrinkRuns = EFFORT.runs();
+
+  @Option(
+      names = "--out",
+      paramLabel = "DIR",
+      description = "writes to DIR/tolerates-<protocol>/ (default: faultline-out)")
+  private Path out = Path.of("faultline-out");
+
+  @Option(names = "--no-files", description = "looks for no minimal scenarios, writes nothing")
+  private boolean noFiles;
+
+  @Mixin private HangTimeoutOption patience;
+
+  @Mixin private ClassPathOption classPath;
+
+  public ToleratesCommand(CliEnvironment environment) {
+    this.environment = environment;
+  }
+
+  @Override
+  public Integer call() throws IOException {
+    require("--nodes", nodes, MOST_NODES);
+    require("--seeds", seeds, 1_000_000);
+    require("--jobs", jobs, 1000);
+    require("--shrink-runs", shrinkRuns, Integer.MAX_VALUE);
+    long began = System.nanoTime();
+    Protocols protocols = classPath.protocols();
+    Trials trials = new Trials(protocol, nodes, settings, protocols, seeds);
+    environment.interruption().listen();
+    ToleranceCampaign work = new ToleranceCampaign(environment, jobs, patience.duration());
+    List<Row> rows = work.rows(trials);
+    List<ToleranceCampaign.Example> examples =
+        noFiles
+            ? List.of()
+            : work.examples(rows, protocols, environment.version(), EFFORT.withRuns(shrinkRuns));
+    print(headline(trials.calm(), rows, System.nanoTime() - began) + "\n");
+    print(ToleranceMatrix.of(rows, environment.ink()));
+    if (environment.isCancelled()) {
+      int all = trials.assumptions().size();
+      print("\n  interrupted: " + rows.size() + " of " + all + " assumptions were tried\n");
+    }
+    print(write(examples, protocols));
+    return code(rows);
+  }
+
+  private void require(String option, long value, long most) {
+    if (value < 1 || value > most) {
+      throw new ParameterException(
+          spec.commandLine(), option + ": expected a number from 1 to " + most + ", got " + value);
+    }
+  }
+
+  private String headline(Scenario calm, List<Row> rows, long nanos) {
+    return String.format(
+        Locale.ROOT,
+        "%s  %s  %s in %s · %s of %s for each condition\n",
+        word(rows),
+        environment.ink().strong(protocol),
+        Figures.count(calm.system().nodes().size(), "server"),
+        Figures.duration(nanos),
+        Figures.count(seeds, "seed"),
+        Figures.duration(calm.duration().toNanos()));
+  }
+
+  private String word(List<Row> rows) {
+    Ink ink = environment.ink();
+    return switch (code(rows)) {
+      case ExitCode.NOT_AS_EXPECTED -> ink.bad("BROKEN INSIDE ITS BUDGET");
+      case ExitCode.UNDECIDED -> ink.doubtful("UNDECIDED");
+      default -> ink.good("AS DECLARED");
+    };
+  }
+
+  private static long brokenInside(List<Row> rows) {
+    return rows.stream().flatMap(row -> row.inside().stream()).filter(c -> c.isBroken()).count();
+  }
+
+  /** Writes the minimal scenarios and tells of them. */
+  private String write(List<ToleranceCampaign.Example> examples, Protocols protocols)
+      throws IOException {
+    Rows told = new Rows(environment.ink());
+    for (ToleranceCampaign.Example example : examples) {
+      Path file = out.resolve("tolerates-" + protocol).resolve(example.fileName());
+      String verb = example.minimal().isPresent() ? "replay" : "run";
+      String command =
+          ShellCommand.of(environment.command(), classPath, List.of(verb, file.toString()));
+      WholeFile.write(file, text(example, command, protocols));
+      told.gap();
+      told.line(2, example.title() + ": " + example.violation().check());
+      told.line(4, example.violation().message());
+      told.line(4, command);
+    }
+    return told.toString();
+  }
+
+  private static String text(
+      ToleranceCampaign.Example example, String command, Protocols protocols) {
+    if (example.minimal().isPresent()) {
+      return MinimalText.of(example.minimal().get(), protocols, command);
+    }
+    String check = example.violation().check();
+    Scenario trial =
+        example
+            .trial()
+            .edited(draft -> {
+              draft.about = example.title();
+              draft.expect = new Expectation.Broken(Optional.of(check));
+            });
+    return "# Run it: " + command + "\n" + new ScenarioWriter(protocols).printBriefly(trial);
+  }
+
+  private int code(List<Row> rows) {
+    if (brokenInside(rows) > 0) {
+      return ExitCode.NOT_AS_EXPECTED;
+    }
+    boolean undecided =
+        rows.stream().flatMap(row -> row.inside().stream()).anyMatch(cell -> cell.undecided() > 0);
+    return undecided || environment.isCancelled() ? ExitCode.UNDECIDED : ExitCode.AS_EXPECTED;
+  }
+
+  private void print(String text) {
+    environment.out().print(environment.ink().legible(text));
+    environment.out().flush();
+  }
+}

@@ -1,0 +1,104 @@
+package dev.faultline.cli.command.inspect;
+
+import dev.faultline.campaign.HangException;
+import dev.faultline.cli.debug.Keyboard;
+import dev.faultline.cli.debug.Lines;
+import dev.faultline.cli.debug.Prompt;
+import dev.faultline.cli.debug.Screen;
+import dev.faultline.cli.debug.Session;
+import dev.faultline.cli.debug.Stuck;
+import dev.faultline.cli.record.WholeFile;
+import dev.faultline.cli.support.CliEnvironment;
+import dev.faultline.cli.support.ExitCode;
+import dev.faultline.cli.support.FileErrors;
+import dev.faultline.cli.support.HangTimeoutOption;
+import dev.faultline.cli.support.ScenarioOptions;
+import dev.faultline.cli.support.ScenarioSource;
+import dev.faultline.cli.support.ShellCommand;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.nio.charset.Charset;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.function.IntSupplier;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+/** Goes through a run event by event. */
+@Command(
+    name = "debug",
+    description = {
+      "Goes through a run event by event, forward and back.",
+      "Messages can be delivered and lost by hand, and nodes crashed; what comes of it can be",
+      "saved as a scenario. 'help' lists the commands, which may come from a pipe too."
+    },
+    footer = {
+      "",
+      "Examples:",
+      "  faultline debug raft/minority-partition --seed 7",
+      "  echo 'next violation' | faultline debug raft/flaw-r01-commit-by-counting"
+    })
+public final class DebugCommand implements Callable<Integer> {
+  private static final int USUAL_WIDTH = 96;
+
+  private final CliEnvironment environment;
+  private final Set<Path> saved = new HashSet<>();
+
+  @Mixin private ScenarioOptions options;
+
+  @Mixin private HangTimeoutOption patience;
+
+  public DebugCommand(CliEnvironment environment) {
+    this.environment = environment;
+  }
+
+  @Override
+  public Integer call() {
+    ScenarioSource source = new ScenarioSource(environment, options);
+    BufferedReader in =
+        new BufferedReader(new InputStreamReader(environment.in(), Charset.defaultCharset()));
+    boolean typed = environment.in() == System.in && Keyboard.isThere();
+    Lines lines = new Lines(in, environment.out(), !typed);
+    if (typed) {
+      try (Keyboard keyboard = Keyboard.ofProcess(lines)) {
+        talk(source, keyboard, keyboard::width);
+      }
+    } else {
+      talk(source, lines, () -> USUAL_WIDTH);
+    }
+    return ExitCode.AS_EXPECTED;
+  }
+
+  private void talk(ScenarioSource source, Prompt prompt, IntSupplier width) {
+    Screen screen = new Screen(environment.out(), environment.ink(), width);
+    try (Session session =
+        new Session(
+            source.scenario(), source.protocols(), patience.duration(), screen, this::save)) {
+      session.talk(prompt);
+    } catch (Stuck atTheStart) {
+      throw new HangException(atTheStart.hang());
+    }
+  }
+
+  /** Takes the place of what this session wrote, and of nothing else. */
+  private String save(String name, String text) throws IOException {
+    Path file = Path.of(name);
+    try {
+      WholeFile.tryOut(file);
+      if (Files.exists(file) && !saved.contains(file)) {
+        throw new FileSystemException(name, null, "it is already there");
+      }
+      WholeFile.write(file, text);
+    } catch (IOException e) {
+      throw FileErrors.cannotWrite(file, e);
+    }
+    saved.add(file);
+    return ShellCommand.of(environment.command(), options.classPath(), List.of("run", name));
+  }
+}

@@ -1,0 +1,73 @@
+package dev.faultline.cli.command.inspect;
+
+import dev.faultline.campaign.HangException;
+import dev.faultline.campaign.HangReplay;
+import dev.faultline.campaign.WatchedCall;
+import dev.faultline.cli.support.CliEnvironment;
+import dev.faultline.cli.support.ExitCode;
+import dev.faultline.cli.support.HangTimeoutOption;
+import dev.faultline.cli.support.ScenarioOptions;
+import dev.faultline.cli.support.ScenarioSource;
+import dev.faultline.cli.support.ShellCommand;
+import dev.faultline.cli.terminal.LateBar;
+import dev.faultline.cli.terminal.Rows;
+import dev.faultline.cli.terminal.StoryText;
+import dev.faultline.execution.CompletedRun;
+import dev.faultline.execution.Execution;
+import dev.faultline.execution.RunRecording;
+import dev.faultline.reports.story.Account;
+import dev.faultline.reports.story.Storyteller;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+/** Tells what led to a violation. */
+@Command(
+    name = "explain",
+    description = {
+      "Tells in a few sentences what led to a violation.",
+      "Runs the scenario again; the page report.html of a run has the same story with a picture."
+    },
+    footer = {
+      "",
+      "Examples:",
+      "  faultline explain raft/flaw-r01-commit-by-counting",
+      "  faultline explain faultline-out/my-scenario/latest"
+    })
+public final class ExplainCommand implements Callable<Integer> {
+  private final CliEnvironment environment;
+
+  @Mixin private ScenarioOptions options;
+
+  @Mixin private HangTimeoutOption patience;
+
+  public ExplainCommand(CliEnvironment environment) {
+    this.environment = environment;
+  }
+
+  @Override
+  public Integer call() {
+    ScenarioSource source = new ScenarioSource(environment, options);
+
+    String replay =
+        ShellCommand.run(environment.command(), options, source.scenario().seed(), false);
+    String told;
+    try (LateBar bar = environment.startTask("running")) {
+      Execution execution = new Execution(source.scenario(), source.protocols(), false);
+      RunRecording recorded =
+          WatchedCall.call(patience.duration(), vigil -> execution.watchedBy(vigil).record(bar));
+      CompletedRun run = recorded.run();
+      told =
+          StoryText.of(
+              Storyteller.of(recorded.account()), run.result(), run.names(), environment.ink());
+    } catch (HangException stuck) {
+      Account upTo =
+          HangReplay.record(stuck.hang(), source.protocols()).orElseThrow(() -> stuck).account();
+      told = StoryText.of(Storyteller.of(upTo), upTo.result(), environment.ink());
+    }
+    environment.out().print(told);
+    environment.out().print(new Rows(environment.ink()).gap().whole("replay", replay));
+    environment.out().flush();
+    return ExitCode.AS_EXPECTED;
+  }
+}

@@ -1,0 +1,174 @@
+package dev.faultline.cli.command.inspect;
+
+import dev.faultline.campaign.WatchedCall;
+import dev.faultline.cli.record.TraceFormat;
+import dev.faultline.cli.support.CliEnvironment;
+import dev.faultline.cli.support.ExitCode;
+import dev.faultline.cli.support.HangTimeoutOption;
+import dev.faultline.cli.support.ScenarioOptions;
+import dev.faultline.cli.support.ScenarioSource;
+import dev.faultline.cli.terminal.Figures;
+import dev.faultline.cli.terminal.LateBar;
+import dev.faultline.execution.Execution;
+import dev.faultline.trace.TraceEntry;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.OptionalInt;
+import java.util.concurrent.Callable;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/** Prints the steps of a run. */
+@Command(
+    name = "trace",
+    description = {
+      "Prints the steps of a run, for people or for tools that draw them.",
+      "Runs the scenario again, up to a violation if there is one."
+    },
+    footer = {
+      "",
+      "Formats:",
+      "  text      a step a line",
+      "  jsonl     a JSON object a line, as in trace.jsonl",
+      "  mermaid   a sequence diagram, for Markdown pages and mermaid.live",
+      "  shiviz    a log with vector clocks, for bestchai.bitbucket.io/shiviz",
+      "  perfetto  a timeline, for ui.perfetto.dev",
+      "",
+      "Examples:",
+      "  faultline trace raft/minority-partition --from 10s --to 10.2s --without Heartbeat",
+      "  faultline trace raft/minority-partition --to 1s --format perfetto > run.json",
+      "  faultline trace raft/flaw-r04-forgotten-vote --story --format mermaid"
+    })
+public final class TraceCommand implements Callable<Integer> {
+  /** A tool that draws more takes minutes, and people read less. */
+  private static final int MOST = 500_000;
+
+  private final CliEnvironment environment;
+
+  @Mixin private ScenarioOptions options;
+
+  @Mixin private HangTimeoutOption patience;
+
+  @Option(
+      names = "--format",
+      paramLabel = "NAME",
+      description = "text, jsonl, mermaid, shiviz or perfetto (default: text)")
+  private TraceFormat.Name format = TraceFormat.Name.TEXT;
+
+  @Option(
+      names = "--from",
+      paramLabel = "T",
+      converter = VirtualTimeConverter.class,
+      description = "only steps from this time on")
+  private @Nullable Duration from;
+
+  @Option(
+      names = "--to",
+      paramLabel = "T",
+      converter = VirtualTimeConverter.class,
+      description = "only steps before this time")
+  private @Nullable Duration to;
+
+  @Option(
+      names = "--node",
+      paramLabel = "NODE",
+      description = "only steps of this node, or with it; can be repeated")
+  private List<String> nodes = List.of();
+
+  @Option(
+      names = "--type",
+      paramLabel = "NAME",
+      description = "only messages, timers and facts of this type; can be repeated")
+  private List<String> types = List.of();
+
+  @Option(
+      names = "--without",
+      paramLabel = "NAME",
+      description = "no messages, timers and facts of this type; can be repeated")
+  private List<String> hidden = List.of();
+
+  @Option(
+      names = "--story",
+      description = "only what led to the violation, as explain and the page report.html tell it")
+  private boolean story;
+
+  @Spec private CommandSpec spec;
+
+  public TraceCommand(CliEnvironment environment) {
+    this.environment = environment;
+  }
+
+  @Override
+  public Integer call() throws IOException {
+    ScenarioSource source = new ScenarioSource(environment, options);
+    TraceFilter filter = new TraceFilter(from, to, nodes, types, hidden);
+    List<TraceEntry> entries = new ArrayList<>();
+    try (LateBar bar = environment.startTask("running")) {
+      WatchedCall.call(
+          patience.duration(),
+          vigil -> {
+            Execution execution =
+                new Execution(source.scenario(), source.protocols(), false).watchedBy(vigil);
+            Consumer<TraceEntry> sink =
+                entry -> {
+                  if (filter.keeps(entry) && entries.size() <= MOST) {
+                    entries.add(entry);
+                  }
+                };
+            if (story) {
+              StorySteps.of(execution, bar).forEach(sink);
+            } else {
+              execution.runUntil(() -> entries.size() > MOST || filter.isDone(), sink, bar);
+            }
+            return entries.size();
+          });
+    }
+    if (entries.size() > MOST) {
+      throw new ParameterException(
+          spec.commandLine(),
+          "more than " + MOST + " steps: choose some with --from, --to and --node");
+    }
+    if (filter.unseen().isPresent()) {
+      environment.complain("faultline: " + filter.unseen().get());
+      return ExitCode.NOTHING_MATCHED;
+    }
+    if (story && entries.isEmpty()) {
+      environment.complain(
+          "faultline: no step shows the story of this run; explain tells it in words");
+    }
+    print(entries);
+    environment.out().flush();
+    return ExitCode.AS_EXPECTED;
+  }
+
+  private void print(List<TraceEntry> entries) throws IOException {
+    TraceFormat writer = format.format();
+    OptionalInt most = writer.mostCharacters();
+    if (most.isEmpty()) {
+      writer.write(entries, environment.out());
+      return;
+    }
+    StringBuilder text = new StringBuilder();
+    writer.write(entries, text);
+    environment.out().append(text);
+    if (text.length() > most.getAsInt()) {
+      environment.complain(
+          "faultline: warning: the diagram has "
+              + Figures.count(text.length(), "character")
+              + ", and "
+              + format.name().toLowerCase(Locale.ROOT)
+              + " refuses more than "
+              + Figures.count(most.getAsInt())
+              + " by default; choose fewer steps with --story, --from, --to, --node or --without");
+    }
+  }
+}

@@ -1,0 +1,88 @@
+package dev.faultline.cli.command.inspect;
+
+import dev.faultline.cli.record.TraceNodes;
+import dev.faultline.scenario.tree.Spelling;
+import dev.faultline.trace.TraceEntry;
+import dev.faultline.values.NodeId;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Which steps of a run somebody wants to see. Notes what there was, to answer misspelt names. */
+final class TraceFilter {
+  private final long from;
+  private final long to;
+  private final List<String> nodes;
+  private final List<String> types;
+  private final List<String> hidden;
+  private final Set<String> seenNodes = new TreeSet<>();
+  private final Set<String> seenTypes = new TreeSet<>();
+  private long seenUntil;
+
+  /**
+   * @param nodes only steps with one of them; empty for all
+   * @param types only steps of one of them; empty for all
+   * @param hidden none of these types
+   */
+  TraceFilter(
+      @Nullable Duration from,
+      @Nullable Duration to,
+      List<String> nodes,
+      List<String> types,
+      List<String> hidden) {
+    this.from = from == null ? 0 : from.toNanos();
+    this.to = to == null ? Long.MAX_VALUE : to.toNanos();
+    this.nodes = nodes;
+    this.types = types;
+    this.hidden = hidden;
+  }
+
+  boolean keeps(TraceEntry entry) {
+    String type = type(entry);
+    List<String> with = TraceNodes.of(entry).stream().map(NodeId::name).toList();
+    seenUntil = entry.time();
+    seenTypes.add(type);
+    seenNodes.addAll(with);
+    return entry.time() >= from
+        && entry.time() < to
+        && (types.isEmpty() || types.contains(type))
+        && !hidden.contains(type)
+        && (nodes.isEmpty() || with.stream().anyMatch(nodes::contains));
+  }
+
+  /** Can no later step be wanted, or change what is said about a name? */
+  boolean isDone() {
+    return seenUntil >= to && unseen().isEmpty();
+  }
+
+  /** A node or type that was asked for and never seen, with the nearest that was. */
+  Optional<String> unseen() {
+    return Stream.concat(
+            unseen("no node is called", nodes, seenNodes),
+            unseen(
+                "no step is of the type",
+                Stream.concat(types.stream(), hidden.stream()).toList(),
+                seenTypes))
+        .findFirst();
+  }
+
+  private static Stream<String> unseen(String what, List<String> asked, Collection<String> seen) {
+    return asked.stream()
+        .filter(name -> !seen.contains(name))
+        .map(name -> what + " '" + name + "'" + Spelling.hint(name, seen));
+  }
+
+  private static String type(TraceEntry entry) {
+    return switch (entry) {
+      case TraceEntry.Handled handled -> handled.type();
+      case TraceEntry.Reported reported -> reported.fact().getClass().getSimpleName();
+      case TraceEntry.Sent sent -> sent.type();
+      case TraceEntry.Lost lost -> lost.type();
+    };
+  }
+}

@@ -1,0 +1,63 @@
+package dev.faultline.cli.command.inspect;
+
+import dev.faultline.cli.support.ClassPathOption;
+import dev.faultline.cli.support.CliEnvironment;
+import dev.faultline.cli.support.ExitCode;
+import dev.faultline.cli.support.ScenarioFinder;
+import dev.faultline.execution.ScenarioWarnings;
+import dev.faultline.scenario.Protocols;
+import dev.faultline.scenario.Scenario;
+import dev.faultline.scenario.ScenarioException;
+import dev.faultline.scenario.ScenarioLoader;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+/** Checks scenarios without running them. */
+@Command(
+    name = "validate",
+    description = "Checks scenarios without running them.",
+    footer = {"", "Example:", "  faultline validate my-scenarios/*.yaml"})
+public final class ValidateCommand implements Callable<Integer> {
+  private final CliEnvironment environment;
+
+  @Parameters(
+      arity = "1..*",
+      paramLabel = "SCENARIO",
+      description = "scenario files, recorded runs, or names of library scenarios")
+  private List<String> scenarios = List.of();
+
+  @Mixin private ClassPathOption classPath;
+
+  public ValidateCommand(CliEnvironment environment) {
+    this.environment = environment;
+  }
+
+  @Override
+  public Integer call() {
+    Protocols protocols = classPath.protocols();
+    List<Integer> codes = new ArrayList<>();
+    scenarios.forEach(scenario -> codes.add(validate(scenario, protocols)));
+    return ExitCode.gravest(codes);
+  }
+
+  private int validate(String argument, Protocols protocols) {
+    try {
+      Path file = new ScenarioFinder(environment.library()).find(argument);
+      Scenario scenario =
+          new ScenarioLoader(protocols, remark -> environment.complain(argument + ": " + remark))
+              .load(file, List.of());
+      ScenarioWarnings.of(scenario, protocols)
+          .forEach(warning -> environment.complain(argument + ": warning: " + warning));
+      environment.out().println("ok  " + argument + "  (" + scenario.name() + ")");
+      return ExitCode.AS_EXPECTED;
+    } catch (ScenarioException e) {
+      environment.complain(e.getMessage());
+      return ExitCode.BAD_INPUT;
+    }
+  }
+}

@@ -1,0 +1,18 @@
+package dev.faultline.cli.command.inspect;
+
+import dev.faultline.values.Durations;
+import java.time.Duration;
+import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.TypeConversionException;
+
+/** Reads a moment of virtual time as scenarios write it: {@code 12.4s}. */
+final class VirtualTimeConverter implements ITypeConverter<Duration> {
+  @Override
+  public Duration convert(String text) {
+    try {
+      return Durations.parse(text);
+    } catch (IllegalArgumentException unreadable) {
+      throw new TypeConversionException(unreadable.getMessage());
+    }
+  }
+}

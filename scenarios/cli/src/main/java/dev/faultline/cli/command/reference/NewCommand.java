@@ -1,0 +1,178 @@
+package dev.faultline.cli.command.reference;
+
+import dev.faultline.cli.support.CliEnvironment;
+import dev.faultline.cli.support.ExitCode;
+import dev.faultline.cli.support.ShellCommand;
+import dev.faultline.cli.terminal.Rows;
+import dev.faultline.scenario.Protocols;
+import dev.faultline.scenario.ScenarioException;
+import dev.faultline.simulation.Protocol;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+
+/** Writes a small start of a scenario or a protocol. */
+@Command(
+    name = "new",
+    description = "Writes a small commented start of a scenario or a protocol.",
+    footer = {
+      "",
+      "Examples:",
+      "  faultline new scenario my-partition     writes my-partition.yaml",
+      "  faultline new protocol my-register      writes the folder my-register"
+    })
+public final class NewCommand implements Callable<Integer> {
+  private static final Pattern NAME = Pattern.compile("[a-z][a-z0-9]*(-[a-z0-9]+)*");
+  private static final Pattern PLACE = Pattern.compile("\\$\\{([a-z]+)\\}");
+
+  private static final Set<String> VALUES = Set.of("true", "false", "null");
+
+  private final CliEnvironment environment;
+
+  @Parameters(index = "0", paramLabel = "KIND", description = "scenario or protocol")
+  private Kind kind;
+
+  @Parameters(
+      index = "1",
+      paramLabel = "NAME",
+      description = "words in lower case, joined with '-'; with a folder in front if you like")
+  private String target;
+
+  /** What can be begun; written in lower case. */
+  enum Kind {
+    SCENARIO,
+    PROTOCOL;
+
+    @Override
+    public String toString() {
+      return name().toLowerCase(Locale.ROOT);
+    }
+  }
+
+  public NewCommand(CliEnvironment environment) {
+    this.environment = environment;
+  }
+
+  @Override
+  public Integer call() throws IOException {
+    Path path = Path.of(target);
+    String name = path.getFileName() == null ? "" : path.getFileName().toString();
+    if (!NAME.matcher(name).matches()) {
+      throw new ScenarioException(
+          "expected a name of words in lower case, joined with '-', got '" + name + "'");
+    }
+    if (VALUES.contains(name)) {
+      throw new ScenarioException("'" + name + "' is a value in YAML; choose another name");
+    }
+    switch (kind) {
+      case SCENARIO -> scenario(path.resolveSibling(name + ".yaml"), name);
+      case PROTOCOL -> protocol(path, name);
+    }
+    return ExitCode.AS_EXPECTED;
+  }
+
+  private void scenario(Path file, String name) throws IOException {
+    requireNew(file);
+    Map<String, String> words =
+        Map.of("name", name, "file", file.toString(), "command", environment.command());
+    write(file, template("scenario.yaml"), words);
+    tell("wrote", file.toString());
+    tell("run it", environment.command() + " run " + ShellCommand.quoted(file.toString()));
+  }
+
+  private void protocol(Path folder, String name) throws IOException {
+    if (Protocols.installed().find(name).isPresent()) {
+      throw new ScenarioException(
+          "there is a protocol '" + name + "' already; choose another name");
+    }
+    requireNew(folder);
+    String template = template("Protocol.java.txt");
+    JavaNames names = JavaNames.of(name, template);
+    Path source =
+        folder.resolve("src").resolve(names.packageName()).resolve(names.className() + ".java");
+    Path scenario = folder.resolve(name + ".yaml");
+    Path classes = folder.resolve("classes");
+    String compile =
+        new JavaCompiler(Path.of(System.getProperty("java.home")), environment.variables())
+            .command(source, classes);
+    String run =
+        ShellCommand.of(
+            environment.command(),
+            List.of("run", scenario.toString(), "--classpath", classes.toString()));
+    Map<String, String> words =
+        Map.of(
+            "name",
+            name,
+            "package",
+            names.packageName(),
+            "class",
+            names.className(),
+            "compile",
+            inComment(compile),
+            "run",
+            inComment(run));
+    write(source, template, words);
+    write(scenario, template("protocol.yaml"), words);
+    Path services = classes.resolve("META-INF").resolve("services");
+    Files.createDirectories(services);
+    Files.writeString(
+        services.resolve(Protocol.class.getName()),
+        names.packageName() + "." + names.className() + "\n");
+    tell("wrote", folder.toString());
+    tell("compile it", compile);
+    tell("run it", run);
+  }
+
+  /** In Java, a backslash before a 'u' begins a character even in a comment: C:\\users. */
+  private static String inComment(String command) {
+    return command.replace("\\u", "\\\\u").replace("*/", "*&#47;");
+  }
+
+  private static void requireNew(Path path) {
+    if (Files.exists(path)) {
+      throw new ScenarioException(path + " is already there; nothing was written");
+    }
+  }
+
+  private static void write(Path file, String template, Map<String, String> words)
+      throws IOException {
+    Path folder = file.getParent();
+    if (folder != null) {
+      Files.createDirectories(folder);
+    }
+    Files.writeString(
+        file, fill(template, words), StandardCharsets.UTF_8, StandardOpenOption.CREATE_NEW);
+  }
+
+  private static String template(String name) throws IOException {
+    try (InputStream text =
+        NewCommand.class.getResourceAsStream("/dev/faultline/cli/new/" + name)) {
+      if (text == null) {
+        throw new IllegalStateException("the template " + name + " is missing");
+      }
+      return new String(text.readAllBytes(), StandardCharsets.UTF_8);
+    }
+  }
+
+  private static String fill(String template, Map<String, String> words) {
+    return PLACE
+        .matcher(template)
+        .replaceAll(place -> Matcher.quoteReplacement(words.getOrDefault(place.group(1), "")));
+  }
+
+  private void tell(String name, String value) {
+    environment.out().print(new Rows(environment.ink()).whole(name, value));
+  }
+}

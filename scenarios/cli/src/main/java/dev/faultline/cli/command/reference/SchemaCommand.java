@@ -1,0 +1,30 @@
+package dev.faultline.cli.command.reference;
+
+import dev.faultline.cli.support.ClassPathOption;
+import dev.faultline.cli.support.CliEnvironment;
+import dev.faultline.cli.support.ExitCode;
+import dev.faultline.scenario.ScenarioSchema;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+/** Prints the schema of scenarios. */
+@Command(
+    name = "schema",
+    description = "Prints the JSON Schema of scenarios, for editors.",
+    footer = {"", "Example:", "  faultline schema > scenario.schema.json"})
+public final class SchemaCommand implements Callable<Integer> {
+  private final CliEnvironment environment;
+
+  @Mixin private ClassPathOption classPath;
+
+  public SchemaCommand(CliEnvironment environment) {
+    this.environment = environment;
+  }
+
+  @Override
+  public Integer call() {
+    environment.out().print(ScenarioSchema.generate(classPath.protocols()));
+    return ExitCode.AS_EXPECTED;
+  }
+}

@@ -1,0 +1,240 @@
+package dev.faultline.cli.command.run;
+
+import dev.faultline.campaign.CancellableTasks;
+import dev.faultline.cli.record.ComparisonJson;
+import dev.faultline.cli.record.RunFolder;
+import dev.faultline.cli.support.ClassPathOption;
+import dev.faultline.cli.support.CliEnvironment;
+import dev.faultline.cli.support.ExitCode;
+import dev.faultline.cli.support.HangTimeoutOption;
+import dev.faultline.cli.support.ScenarioFinder;
+import dev.faultline.cli.support.ShellCommand;
+import dev.faultline.cli.terminal.ComparisonSummary;
+import dev.faultline.cli.terminal.LateBar;
+import dev.faultline.cli.terminal.Rows;
+import dev.faultline.comparison.Circumstances;
+import dev.faultline.comparison.ComparedScenarios;
+import dev.faultline.comparison.Measures;
+import dev.faultline.comparison.Side;
+import dev.faultline.execution.CompletedRun;
+import dev.faultline.execution.Execution;
+import dev.faultline.execution.ScenarioWarnings;
+import dev.faultline.reports.Charts;
+import dev.faultline.scenario.Protocols;
+import dev.faultline.scenario.Scenario;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** Runs several systems under the same circumstances. */
+@Command(
+    name = "compare",
+    description = {
+      "Runs several systems through the same faults; one table, one chart.",
+      "The first scenario runs as it is. What happened to it is written down: each operation with",
+      "the time at which it was due, each fault with its time and its servers. The others run with",
+      "exactly these operations and faults, with the same seed and length, and with the first's",
+      "clients. Their system, network, disk, clocks, checks and expectation are their own. A run",
+      "goes on after a violation, so that all are measured over the same time. Latency is that of",
+      "operations that succeeded: a system that gives up the slow ones has less. A fault hits the",
+      "server that it hit in the first run, whatever part that server plays in the others. One",
+      "seed is one example: look at several before you call a system better."
+    },
+    footer = {
+      "",
+      "Examples:",
+      "  faultline compare raft/leader-crashes --with system.config.heartbeat=20ms",
+      "  faultline compare raft/calm raft/slow-disk --seed 7",
+      "  faultline compare raft/calm --with disk.sync=5ms --with 'disk.sync=5ms network.loss=2%%'"
+    })
+public final class CompareCommand implements Callable<Integer> {
+  private final CliEnvironment environment;
+
+  @Spec private CommandSpec spec;
+
+  @Parameters(
+      arity = "1..*",
+      paramLabel = "SCENARIO",
+      description = {
+        "scenario files, recorded runs, or names of library scenarios;",
+        "faults and operations are those of the first"
+      })
+  private List<String> scenarios;
+
+  @Option(
+      names = "--with",
+      paramLabel = "SETTINGS",
+      description = {
+        "one more system: the first scenario with this PATH=VALUE, or with",
+        "several, separated by spaces; can be repeated. With another",
+        "system.protocol, its config, flaw, checks and expect are that protocol's",
+        "defaults, and a warning names what was left out. The steps of a saga",
+        "are kept; a protocol that cannot run them is refused"
+      })
+  private List<String> variants = List.of();
+
+  @Option(
+      names = "--seed",
+      paramLabel = "N",
+      description = "the seed of all runs (default: the first scenario's)")
+  private @Nullable Long seed;
+
+  @Option(
+      names = "--set",
+      paramLabel = "PATH=VALUE",
+      description = "overrides a setting of every scenario; can be repeated")
+  private List<String> settings = List.of();
+
+  @Option(
+      names = "--out",
+      paramLabel = "DIR",
+      description = "writes to DIR/<name>/comparison-seed-<n>/ (default: faultline-out)")
+  private Path out = Path.of("faultline-out");
+
+  @Option(names = "--no-files", description = "writes nothing")
+  private boolean noFiles;
+
+  @Option(names = "--json", description = "prints the result as one JSON object")
+  private boolean json;
+
+  @Mixin private HangTimeoutOption patience;
+
+  @Mixin private ClassPathOption classPath;
+
+  public CompareCommand(CliEnvironment environment) {
+    this.environment = environment;
+  }
+
+  @Override
+  public Integer call() {
+    int count = scenarios.size() + variants.size();
+    if (count < 2 || count > Charts.MOST_COMPARED) {
+      throw new ParameterException(
+          spec.commandLine(),
+          "expected 2 to " + Charts.MOST_COMPARED + " scenarios and variants, got " + count);
+    }
+    Protocols protocols = classPath.protocols();
+    SequencedMap<String, Scenario> contestants =
+        new ComparedScenarios(
+                new ScenarioFinder(environment.library())::find,
+                protocols,
+                environment::remark,
+                environment::warn)
+            .load(scenarios, settings, variants);
+    environment.interruption().listen();
+    List<String> notes = new ArrayList<>();
+    List<Side> sides = run(contestants, notes, protocols);
+    if (sides.isEmpty()) {
+      environment.complain("faultline: interrupted before anything could be compared");
+      return ExitCode.UNDECIDED;
+    }
+    String command = ShellCommand.of(environment.command(), classPath, words(sides));
+    String result = ComparisonJson.of(sides, Optional.empty(), environment.version(), command);
+    print(json ? result : ComparisonSummary.of(sides, notes, environment.ink()));
+    return ExitCode.gravest(codes(sides, result, command, protocols));
+  }
+
+  private List<Side> run(
+      SequencedMap<String, Scenario> contestants, List<String> notes, Protocols protocols) {
+    List<Side> sides = new ArrayList<>();
+    String first = contestants.firstEntry().getKey();
+    Scenario original = contestants.firstEntry().getValue();
+    Scenario seeded = seed == null ? original : original.withSeed(seed);
+    Optional<CompletedRun> run = run(first, seeded, protocols);
+    if (run.isEmpty()) {
+      return sides;
+    }
+    sides.add(new Side(first, run.get(), Measures.of(run.get(), protocols)));
+    Circumstances same = Circumstances.of(first, run.get(), environment.version());
+    for (Map.Entry<String, Scenario> other : contestants.entrySet()) {
+      if (!other.getKey().equals(first)) {
+        Scenario scenario = same.around(other.getValue(), other.getKey(), protocols);
+        Optional<CompletedRun> next = run(other.getKey(), scenario, protocols);
+        if (next.isEmpty()) {
+          notes.add(other.getKey() + ": not run; interrupted");
+          continue;
+        }
+        List<String> own = same.ownSections(scenario);
+        if (!own.isEmpty()) {
+          notes.add(other.getKey() + ": its own " + String.join(", ", own));
+        }
+        sides.add(new Side(other.getKey(), next.get(), Measures.of(next.get(), protocols)));
+      }
+    }
+    return sides;
+  }
+
+  /** Empty when it was interrupted. */
+  private Optional<CompletedRun> run(String name, Scenario scenario, Protocols protocols) {
+    for (String warning : ScenarioWarnings.of(scenario, protocols)) {
+      environment.complain("faultline: warning: " + name + ": " + warning);
+    }
+    Execution execution = new Execution(scenario, protocols, true);
+    CancellableTasks pieces =
+        new CancellableTasks(
+            environment::isCancelled, 1, patience.duration(), CancellableTasks.SHORT_GRACE);
+    try (LateBar bar = environment.startTask("running " + name)) {
+      return pieces.one(vigil -> execution.watchedBy(vigil).run(bar));
+    }
+  }
+
+  /** Of the runs, and of what was written about them. */
+  private List<Integer> codes(
+      List<Side> sides, String result, String command, Protocols protocols) {
+    List<Integer> codes = new ArrayList<>();
+    sides.forEach(side -> codes.add(ExitCode.of(side.run())));
+    if (sides.size() < scenarios.size() + variants.size()) {
+      codes.add(ExitCode.UNDECIDED);
+    }
+    Rows rows = new Rows(environment.ink());
+    if (!noFiles) {
+      CompletedRun first = sides.getFirst().run();
+      Path folder =
+          RunFolder.ofScenario(out, first.scenario().name())
+              .resolve("comparison-seed-" + first.result().seed());
+      codes.add(
+          new ComparisonFiles(environment, classPath, protocols, rows)
+              .write(folder, title(sides), sides, result));
+    }
+    if (!json) {
+      print(rows.whole("replay", command).toString());
+    }
+    return codes;
+  }
+
+  /** A name that only adds to the first is shortened to what it adds. */
+  private static String title(List<Side> sides) {
+    String stem = sides.getFirst().name() + "-";
+    return sides.stream()
+        .map(Side::name)
+        .map(name -> name.startsWith(stem) ? name.substring(stem.length()) : name)
+        .collect(Collectors.joining(" · "));
+  }
+
+  private List<String> words(List<Side> sides) {
+    List<String> words = new ArrayList<>(List.of("compare"));
+    words.addAll(scenarios);
+    words.addAll(List.of("--seed", Long.toString(sides.getFirst().run().result().seed())));
+    settings.forEach(each -> words.addAll(List.of("--set", each)));
+    variants.forEach(each -> words.addAll(List.of("--with", each)));
+    return words;
+  }
+
+  private void print(String text) {
+    environment.out().print(text);
+    environment.out().flush();
+  }
+}

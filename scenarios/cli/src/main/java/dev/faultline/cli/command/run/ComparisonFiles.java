@@ -1,0 +1,117 @@
+package dev.faultline.cli.command.run;
+
+import dev.faultline.cli.record.ComparisonFolder;
+import dev.faultline.cli.record.RunFolder;
+import dev.faultline.cli.support.ClassPathOption;
+import dev.faultline.cli.support.CliEnvironment;
+import dev.faultline.cli.support.ExitCode;
+import dev.faultline.cli.support.FileErrors;
+import dev.faultline.cli.support.RunRecorder;
+import dev.faultline.cli.support.ShellCommand;
+import dev.faultline.cli.terminal.LateBar;
+import dev.faultline.cli.terminal.Rows;
+import dev.faultline.comparison.Side;
+import dev.faultline.execution.CompletedRun;
+import dev.faultline.execution.Execution;
+import dev.faultline.reports.Charts;
+import dev.faultline.reports.ReportException;
+import dev.faultline.reports.Subject;
+import dev.faultline.reports.Thresholds;
+import dev.faultline.reports.page.PackedRun;
+import dev.faultline.reports.page.ReportPage;
+import dev.faultline.scenario.Protocols;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.SequencedMap;
+
+/** Writes the files of runs that were compared and says so. It changes no verdict. */
+final class ComparisonFiles {
+  private final CliEnvironment environment;
+  private final ClassPathOption classPath;
+  private final Protocols protocols;
+  private final Rows rows;
+
+  /**
+   * @param rows where the files are told
+   */
+  ComparisonFiles(
+      CliEnvironment environment, ClassPathOption classPath, Protocols protocols, Rows rows) {
+    this.environment = environment;
+    this.classPath = classPath;
+    this.protocols = protocols;
+    this.rows = rows;
+  }
+
+  /**
+   * Writes the files.
+   *
+   * @param title of the chart
+   * @param json the contents of {@code comparison.json}
+   * @return an exit code
+   */
+  int write(Path folder, String title, List<Side> sides, String json) {
+    SequencedMap<Path, RunFolder.Contents> runs = new LinkedHashMap<>();
+    List<PackedRun> pages = new ArrayList<>();
+    List<String> divergences = new ArrayList<>();
+    try (LateBar bar = environment.startTask("recording")) {
+      for (Side side : sides) {
+        Path place = ComparisonFolder.ofRun(folder, runs.size() + 1, side.name());
+        RunFolder.Contents contents = contents(side.run(), place, bar);
+        contents
+            .page()
+            .ifPresent(page -> pages.add(PackedRun.of(page.labelled(side.name()), sides.size())));
+        contents.nondeterminism().ifPresent(words -> divergences.add(side.name() + ": " + words));
+        runs.put(place, contents.withoutPage());
+      }
+    }
+    divergences.forEach(words -> environment.complain("faultline: nondeterminism: " + words));
+    try {
+      ComparisonFolder.write(
+          folder,
+          json,
+          runs,
+          fresh -> {
+            draw(title, sides, fresh);
+            if (!pages.isEmpty()) {
+              ReportPage.write(fresh.resolve(ReportPage.FILE), title, pages);
+            }
+          });
+    } catch (IOException e) {
+      environment.complain("faultline: cannot write " + folder + ": " + FileErrors.reason(e));
+      return ExitCode.INTERNAL_ERROR;
+    }
+    rows.whole("files", folder.toString());
+    return divergences.isEmpty() ? ExitCode.AS_EXPECTED : ExitCode.NONDETERMINISM;
+  }
+
+  private RunFolder.Contents contents(CompletedRun run, Path place, LateBar bar) {
+    String version = environment.version();
+    String replay =
+        ShellCommand.of(environment.command(), classPath, List.of("replay", place.toString()));
+    Execution execution = new Execution(run.scenario(), protocols, run.keepGoing());
+    return RunRecorder.record(run, execution, false, version, replay, bar);
+  }
+
+  /** Drawing may fail for many reasons of the machine; the runs stand without their chart. */
+  private void draw(String title, List<Side> sides, Path fresh) throws IOException {
+    try {
+      List<Subject> subjects =
+          sides.stream().map(side -> new Subject(side.name(), side.run().result())).toList();
+      CompletedRun first = sides.getFirst().run();
+      Charts.compare(
+          title,
+          subjects,
+          Thresholds.of(first.scenario().thresholds()),
+          Side.commonNames(sides),
+          fresh);
+    } catch (ReportException e) {
+      if (e.getCause() instanceof IOException full) {
+        throw full;
+      }
+      environment.complain("faultline: " + e.getMessage());
+    }
+  }
+}

@@ -1,0 +1,75 @@
+package dev.faultline.cli.command.run;
+
+import dev.faultline.campaign.HangException;
+import dev.faultline.campaign.HangReplay;
+import dev.faultline.cli.fuzz.FailureText;
+import dev.faultline.cli.record.PageRuns;
+import dev.faultline.cli.record.RunFolder;
+import dev.faultline.cli.support.ClassPathOption;
+import dev.faultline.cli.support.CliEnvironment;
+import dev.faultline.cli.support.ExitCode;
+import dev.faultline.cli.support.FileErrors;
+import dev.faultline.cli.support.ShellCommand;
+import dev.faultline.cli.terminal.Rows;
+import dev.faultline.reports.page.PageRun;
+import dev.faultline.reports.page.ReportPage;
+import dev.faultline.scenario.Protocols;
+import dev.faultline.scenario.Scenario;
+import dev.faultline.scenario.ScenarioWriter;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/** Reports a run in which code of the system hung, and writes the files that reproduce it. */
+final class HungRunReporter {
+  private final CliEnvironment environment;
+  private final Protocols protocols;
+  private final ClassPathOption classPath;
+
+  /**
+   * @param classPath where the protocol was found
+   */
+  HungRunReporter(CliEnvironment environment, Protocols protocols, ClassPathOption classPath) {
+    this.environment = environment;
+    this.protocols = protocols;
+    this.classPath = classPath;
+  }
+
+  /**
+   * Does both.
+   *
+   * @param out the folder of all results, if any are written
+   * @return an exit code
+   */
+  int tell(HangException stuck, Optional<Path> out) {
+    Scenario scenario = stuck.hang().scenario();
+    String text = "faultline: " + FailureText.of(stuck.hang()).strip();
+    if (out.isEmpty()) {
+      environment.complain(text);
+      return ExitCode.NOT_AS_EXPECTED;
+    }
+    RunFolder folder = new RunFolder(out.get(), scenario.name(), scenario.seed());
+    Path file = folder.path().resolve(RunFolder.SCENARIO);
+    String replay =
+        ShellCommand.of(environment.command(), classPath, List.of("run", file.toString()));
+    Optional<PageRun> page =
+        HangReplay.record(stuck.hang(), protocols)
+            .map(run -> PageRuns.of(run, environment.version(), replay));
+    try {
+      folder.writeUnended(new ScenarioWriter(protocols).print(scenario, Optional.empty()), page);
+    } catch (IOException e) {
+      environment.complain(text);
+      environment.complain(
+          "faultline: cannot write " + folder.path() + ": " + FileErrors.reason(e));
+      return ExitCode.INTERNAL_ERROR;
+    }
+    Rows rows = new Rows(environment.ink());
+    page.ifPresent(
+        shown -> rows.whole("report", folder.path().resolve(ReportPage.FILE).toString()));
+    rows.whole("files", folder.path().toString());
+    rows.whole("replay", replay);
+    environment.complain(text + "\n\n" + rows.toString().stripTrailing());
+    return ExitCode.NOT_AS_EXPECTED;
+  }
+}

@@ -1,0 +1,156 @@
+package dev.faultline.cli.command.run;
+
+import dev.faultline.campaign.HangException;
+import dev.faultline.campaign.WatchedCall;
+import dev.faultline.cli.record.ResultJson;
+import dev.faultline.cli.record.RunFolder;
+import dev.faultline.cli.support.CliEnvironment;
+import dev.faultline.cli.support.ExitCode;
+import dev.faultline.cli.support.HangTimeoutOption;
+import dev.faultline.cli.support.RunRecorder;
+import dev.faultline.cli.support.ScenarioOptions;
+import dev.faultline.cli.support.ScenarioSource;
+import dev.faultline.cli.support.ShellCommand;
+import dev.faultline.cli.terminal.Clients;
+import dev.faultline.cli.terminal.LateBar;
+import dev.faultline.cli.terminal.Rows;
+import dev.faultline.cli.terminal.SessionPools;
+import dev.faultline.cli.terminal.Summary;
+import dev.faultline.execution.CompletedRun;
+import dev.faultline.execution.Execution;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/** Runs a scenario. */
+@Command(
+    name = "run",
+    description = "Runs a scenario, judges it, draws its charts.",
+    footer = {
+      "",
+      "Examples:",
+      "  faultline run scenarios/library/raft/minority-partition.yaml",
+      "  faultline run raft/minority-partition --seed 7 --set network.loss=2%% --no-files",
+      "  faultline run raft/minority-partition --seed 7 --swarm"
+    })
+public final class RunCommand implements Callable<Integer> {
+  private static final Path OUT = Path.of("faultline-out");
+
+  private final CliEnvironment environment;
+
+  @Mixin private ScenarioOptions options;
+
+  @Mixin private HangTimeoutOption patience;
+
+  @Option(
+      names = "--out",
+      paramLabel = "DIR",
+      description = "writes to DIR/<name>/seed-<n>/ (default: faultline-out)")
+  private Path out = OUT;
+
+  @Option(names = "--no-files", description = "writes nothing")
+  private boolean noFiles;
+
+  @Option(
+      names = "--trace",
+      description = "writes trace.jsonl, the last steps, also after a run without violation")
+  private boolean trace;
+
+  @Option(names = "--open", description = "opens the page report.html in the browser")
+  private boolean open;
+
+  @Option(names = "--json", description = "prints the result as one JSON object")
+  private boolean json;
+
+  @Option(
+      names = "--verify",
+      description = "runs again in a second JVM with other settings and compares every event")
+  private boolean verify;
+
+  @Option(names = "--keep-going", description = "goes on after a violation")
+  private boolean keepGoing;
+
+  @Spec private CommandSpec spec;
+
+  public RunCommand(CliEnvironment environment) {
+    this.environment = environment;
+  }
+
+  @Override
+  public Integer call() {
+    checkOptions();
+    ScenarioSource source = new ScenarioSource(environment, options);
+    Execution execution = source.execution(keepGoing);
+    CompletedRun run;
+    try {
+      run = run(execution);
+    } catch (HangException stuck) {
+      return new HungRunReporter(environment, execution.protocols(), options.classPath())
+          .tell(stuck, noFiles ? Optional.empty() : Optional.of(out));
+    }
+    String replay =
+        ShellCommand.run(environment.command(), options, run.result().seed(), keepGoing);
+    printResult(run, replay);
+    List<Integer> codes = new ArrayList<>(List.of(ExitCode.of(run)));
+    Rows rows = new Rows(environment.ink());
+    if (verify) {
+      codes.add(
+          new RunVerifier(environment, rows).verify(execution, source.file(), options, keepGoing));
+    }
+    if (!noFiles) {
+      RunFolder.Contents contents = record(run, execution, replay);
+      codes.add(new RunFiles(environment, rows, open).write(contents, out));
+    }
+    if (!json) {
+      StaleReproHint.row(run.result(), environment, options.scenario(), options.classPath(), rows);
+      print(rows.whole("replay", replay).toString());
+    }
+    return ExitCode.gravest(codes);
+  }
+
+  private void checkOptions() {
+    if (trace && noFiles) {
+      throw new ParameterException(
+          spec.commandLine(), "--trace writes a file, which --no-files forbids");
+    }
+    if (open && noFiles) {
+      throw new ParameterException(
+          spec.commandLine(), "--open shows a file, which --no-files forbids");
+    }
+  }
+
+  private CompletedRun run(Execution execution) {
+    try (LateBar bar = environment.startTask("running")) {
+      return WatchedCall.call(patience.duration(), vigil -> execution.watchedBy(vigil).run(bar));
+    }
+  }
+
+  private RunFolder.Contents record(CompletedRun run, Execution execution, String replay) {
+    try (LateBar bar = environment.startTask("recording")) {
+      return RunRecorder.record(run, execution, trace, environment.version(), replay, bar);
+    }
+  }
+
+  private void printResult(CompletedRun run, String replay) {
+    if (json) {
+      print(ResultJson.of(run, environment.version(), replay));
+      SessionPools.warning(run.result()).ifPresent(environment::warn);
+      Clients.warning(run.result()).ifPresent(environment::warn);
+    } else {
+      print(Summary.of(run, environment.ink()));
+    }
+  }
+
+  private void print(String text) {
+    environment.out().print(text);
+    environment.out().flush();
+  }
+}

@@ -1,0 +1,116 @@
+package dev.faultline.cli.command.run;
+
+import dev.faultline.cli.record.RunFolder;
+import dev.faultline.cli.support.CliEnvironment;
+import dev.faultline.cli.support.ExitCode;
+import dev.faultline.cli.support.FileErrors;
+import dev.faultline.cli.terminal.Rows;
+import dev.faultline.execution.CompletedRun;
+import dev.faultline.execution.Reserve;
+import dev.faultline.reports.Charts;
+import dev.faultline.reports.ReportException;
+import dev.faultline.reports.Thresholds;
+import dev.faultline.reports.page.ReportPage;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+/** Writes the files of a run and says so. What goes wrong here changes no verdict. */
+final class RunFiles {
+  private final CliEnvironment environment;
+  private final Rows rows;
+
+  private final boolean opened;
+
+  /**
+   * @param rows where the files are listed
+   * @param opened whether the page is opened in the browser
+   */
+  RunFiles(CliEnvironment environment, Rows rows, boolean opened) {
+    this.environment = environment;
+    this.rows = rows;
+    this.opened = opened;
+  }
+
+  /**
+   * Writes the files.
+   *
+   * @param out the folder of all results
+   * @return an exit code
+   */
+  int write(RunFolder.Contents contents, Path out) {
+    CompletedRun run = contents.run();
+    RunFolder folder = new RunFolder(out, run.scenario().name(), run.result().seed());
+    contents
+        .nondeterminism()
+        .ifPresent(words -> environment.complain("faultline: nondeterminism: " + words));
+    boolean diverged = contents.divergence().isPresent();
+    // Noted before the folder is in its place, where another command may be replacing it.
+    AtomicBoolean pageWritten = new AtomicBoolean();
+    try {
+      folder.write(
+          contents,
+          place -> {
+            pageWritten.set(Files.exists(place.resolve(ReportPage.FILE)));
+            draw(run, place);
+          });
+    } catch (IOException e) {
+      environment.complain(
+          "faultline: cannot write " + folder.path() + ": " + FileErrors.reason(e));
+      return ExitCode.INTERNAL_ERROR;
+    }
+    Path page = folder.path().resolve(ReportPage.FILE);
+    boolean hasPage = pageWritten.get();
+    if (hasPage) {
+      rows.whole("report", page.toString());
+    } else if (!diverged) {
+      environment.complain(
+          "faultline: no "
+              + ReportPage.FILE
+              + ": out of memory; FAULTLINE_JAVA_OPTS=-Xmx4g gives it more");
+    }
+    rows.whole("files", folder.path().toString());
+    contents.trace().ifPresent(kept -> rows.row("", RunFolder.TRACE + " has " + kept.about()));
+    if (!run.result().hasHistory()) {
+      rows.row(
+          "",
+          "no "
+              + RunFolder.HISTORY
+              + ": operations were only counted; --set history=full keeps them");
+    }
+    if (opened && hasPage) {
+      open(page);
+    }
+    return diverged ? ExitCode.NONDETERMINISM : ExitCode.AS_EXPECTED;
+  }
+
+  private void open(Path page) {
+    try {
+      Browser.open(page);
+    } catch (IOException e) {
+      environment.complain(
+          "faultline: found nothing to open a page with; open it by hand: " + page);
+    }
+  }
+
+  /** Drawing may fail for many reasons of the machine; the run stands without its charts. */
+  private void draw(CompletedRun run, Path place) throws IOException {
+    if (Reserve.isNeededAfter(run.result())) {
+      return;
+    }
+    try {
+      Charts.write(
+          run.result(),
+          run.scenario().name(),
+          Thresholds.of(run.scenario().thresholds()),
+          run.names(),
+          place);
+    } catch (ReportException e) {
+      if (e.getCause() instanceof IOException full) {
+        throw full;
+      }
+      environment.complain("faultline: " + e.getMessage());
+    }
+  }
+}

@@ -1,0 +1,252 @@
+package dev.faultline.cli.command.run;
+
+import dev.faultline.cli.fuzz.FailureText;
+import dev.faultline.cli.record.FolderLock;
+import dev.faultline.cli.support.CliEnvironment;
+import dev.faultline.cli.support.ExitCode;
+import dev.faultline.cli.support.FileErrors;
+import dev.faultline.cli.support.HangTimeoutOption;
+import dev.faultline.cli.sweep.SweepFolder;
+import dev.faultline.cli.sweep.SweepJson;
+import dev.faultline.cli.sweep.SweepReport;
+import dev.faultline.cli.sweep.SweepSummary;
+import dev.faultline.cli.terminal.Figures;
+import dev.faultline.cli.terminal.Rows;
+import dev.faultline.execution.ScenarioWarnings;
+import dev.faultline.scenario.Protocols;
+import dev.faultline.sweep.Axis;
+import dev.faultline.sweep.Point;
+import dev.faultline.sweep.Standing;
+import dev.faultline.sweep.Sweep;
+import dev.faultline.sweep.SweepResult;
+import dev.faultline.sweep.SweepRunner;
+import dev.faultline.sweep.SweepStore;
+import dev.faultline.workload.WorkloadSettings;
+import java.io.IOException;
+import java.nio.file.FileSystemException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/** Runs a scenario over a grid of settings. */
+@Command(
+    name = "sweep",
+    description = {
+      "Runs a scenario over a grid of settings; tables, charts, a ranking.",
+      "Every combination of the values runs under the same seeds; without --vary, the scenario as",
+      "it is. For each line, such as a policy, it says where all checks hold: up to which load, or",
+      "from how many servers. A broken rule exits with 1. A missed threshold is an answer and exits",
+      "with 0, unless --fail-on-miss is given. An undecided run exits with 2, and so does Ctrl-C;",
+      "the same command goes on from there, also with more values or seeds."
+    },
+    footer = {
+      "",
+      "Examples:",
+      "  faultline sweep balancer/hundred-servers --vary system.config.policy=random,round-robin,p2c",
+      "  faultline sweep balancer/hundred-servers --vary system.config.policy=random,p2c \\",
+      "      --vary workload.rate=100/s..900/s:9 --seeds 10",
+      "  faultline sweep raft/leader-crashes --vary system.config.electionTimeout=150ms..300ms,1s..2s",
+      "  faultline sweep raft/leader-crashes --seeds 20 --fail-on-miss"
+    })
+public final class SweepCommand implements Callable<Integer> {
+  private static final int MOST_JOBS = 1000;
+  private static final int MOST_WARNINGS = 5;
+  private static final List<String> SERVICE_PATHS = List.of("workload", "workload.service");
+
+  /** Scripts often read both streams as one, so a short sweep prints nothing beside its JSON. */
+  private static final Duration QUIET_FOR_JSON = Duration.ofSeconds(10);
+
+  private final CliEnvironment environment;
+
+  @Spec private CommandSpec spec;
+  @Mixin private SweepOptions options;
+
+  @Option(
+      names = "--jobs",
+      paramLabel = "J",
+      description = "runs at once; changes no result (default: one for each core)")
+  private int jobs = Runtime.getRuntime().availableProcessors();
+
+  @Option(
+      names = "--out",
+      paramLabel = "DIR",
+      description = "writes to DIR/<name>/sweep-<settings>/ (default: faultline-out)")
+  private Path out = Path.of("faultline-out");
+
+  @Option(names = "--no-files", description = "writes nothing, and reuses nothing")
+  private boolean noFiles;
+
+  @Option(names = "--json", description = "prints the result as one JSON object")
+  private boolean json;
+
+  @Option(
+      names = "--fail-on-miss",
+      description = "exits with 1 when any run misses a threshold, as run does; for CI")
+  private boolean failOnMiss;
+
+  @Mixin private HangTimeoutOption patience;
+
+  public SweepCommand(CliEnvironment environment) {
+    this.environment = environment;
+  }
+
+  @Override
+  public Integer call() throws IOException {
+    if (jobs < 1 || jobs > MOST_JOBS) {
+      throw new ParameterException(
+          spec.commandLine(), "--jobs: expected a number from 1 to " + MOST_JOBS + ", got " + jobs);
+    }
+    Duration hangAfter = patience.duration();
+    Protocols protocols = options.protocols();
+    Sweep sweep = options.sweep(environment, protocols, out);
+    warn(sweep, protocols);
+    warnOfServices(sweep);
+    Optional<SweepFolder> folder =
+        noFiles ? Optional.empty() : Optional.of(new SweepFolder(out, sweep));
+    SweepRunner work =
+        new SweepRunner(
+            protocols,
+            folder.isPresent() ? folder.get() : SweepStore.NONE,
+            new SweepLog(environment, json ? QUIET_FOR_JSON : Duration.ZERO));
+    Optional<FolderLock> lock =
+        folder.isPresent() ? Optional.of(lock(folder.get())) : Optional.empty();
+    try {
+      environment.interruption().listen();
+      SweepResult result = work.run(sweep, jobs, hangAfter);
+      tell(result, work, folder);
+      work.rethrow();
+      return work.unended().isPresent() ? ExitCode.NOT_AS_EXPECTED : code(result);
+    } catch (IOException e) {
+      throw FileErrors.cannotWrite(folder.map(SweepFolder::path).orElse(out), e);
+    } finally {
+      if (lock.isPresent()) {
+        lock.get().close();
+      }
+    }
+  }
+
+  private static FolderLock lock(SweepFolder folder) throws IOException {
+    try {
+      return folder.lock();
+    } catch (FileSystemException e) {
+      throw FileErrors.cannotWrite(folder.path(), e);
+    }
+  }
+
+  /** Each warning once; unless it is about all points, with the first that it is about. */
+  private void warn(Sweep sweep, Protocols protocols) {
+    Map<String, List<Point>> concerned = new LinkedHashMap<>();
+    for (Point point : sweep.points()) {
+      for (String warning : new LinkedHashSet<>(ScenarioWarnings.of(point.scenario(), protocols))) {
+        concerned.computeIfAbsent(warning, unused -> new ArrayList<>()).add(point);
+      }
+    }
+    concerned.entrySet().stream()
+        .limit(MOST_WARNINGS)
+        .map(each -> where(each.getValue(), sweep) + each.getKey())
+        .forEach(environment::warn);
+  }
+
+  private static String where(List<Point> concerned, Sweep sweep) {
+    if (concerned.size() == sweep.points().size()) {
+      return "";
+    }
+    List<Axis> axes = sweep.grid().axes();
+    List<String> values = concerned.getFirst().values();
+    int others = concerned.size() - 1;
+    return "with "
+        + IntStream.range(0, axes.size())
+            .mapToObj(i -> sweep.grid().name(axes.get(i)) + "=" + values.get(i))
+            .collect(Collectors.joining(", "))
+        + (others == 0 ? "" : " and at " + others + (others == 1 ? " more point" : " more points"))
+        + ": ";
+  }
+
+  /** A scenario that names no service gets the first one of each protocol. */
+  private void warnOfServices(Sweep sweep) {
+    List<String> services =
+        sweep.points().stream()
+            .flatMap(point -> point.scenario().workload().stream())
+            .map(WorkloadSettings::service)
+            .distinct()
+            .toList();
+    boolean asked = sweep.grid().axes().stream().map(Axis::path).anyMatch(SERVICE_PATHS::contains);
+    if (services.size() > 1 && !asked) {
+      environment.complain(
+          "faultline: warning: the points run different services ("
+              + String.join(", ", services)
+              + "); set workload.service to compare them under one");
+    }
+  }
+
+  private void tell(SweepResult result, SweepRunner work, Optional<SweepFolder> folder)
+      throws IOException {
+    SweepReport report =
+        new SweepReport(
+            result, environment.version(), options.command(environment.command()), this::replay);
+    print(
+        json
+            ? SweepJson.of(report)
+            : SweepSummary.of(report, environment.ink(), failOnMiss).toString());
+    if (folder.isPresent()) {
+      String files = write(report, work, folder.get());
+      print(json ? "" : files);
+    }
+    work.unended()
+        .ifPresent(stuck ->
+            environment.complain(
+                "faultline: "
+                    + FailureText.of(stuck.hang()).strip()
+                    + "\n\n  replay  "
+                    + replay(stuck.run())));
+  }
+
+  /** Writes the files, and gives the rows that tell of them. */
+  private String write(SweepReport report, SweepRunner work, SweepFolder folder)
+      throws IOException {
+    Rows rows = new Rows(environment.ink());
+    if (work.reused() > 0) {
+      rows.row("reused", Figures.count(work.reused(), "run") + " from before");
+    }
+    if (environment.isCancelled()) {
+      rows.row("interrupted", "the same command goes on from here");
+    }
+    folder
+        .write(report, environment::complain)
+        .ifPresent(picture -> rows.whole("picture", picture.toString()));
+    folder.goodput().ifPresent(picture -> rows.whole("over time", picture.toString()));
+    return rows.whole("files", folder.path().toString()).toString();
+  }
+
+  private String replay(Sweep.Run run) {
+    return options.replay(environment.command(), run);
+  }
+
+  private int code(SweepResult result) {
+    if (result.hasUnexpected(Standing.BROKEN) || (failOnMiss && result.failures() > 0)) {
+      return ExitCode.NOT_AS_EXPECTED;
+    }
+    return result.isComplete() && !result.hasUnexpected(Standing.UNDECIDED)
+        ? ExitCode.AS_EXPECTED
+        : ExitCode.UNDECIDED;
+  }
+
+  private void print(String text) {
+    environment.out().print(text);
+    environment.out().flush();
+  }
+}

@@ -1,0 +1,70 @@
+package dev.faultline.cli.command.run;
+
+import dev.faultline.cli.support.CliEnvironment;
+import dev.faultline.cli.terminal.Figures;
+import dev.faultline.cli.terminal.LateBar;
+import dev.faultline.sweep.Axis;
+import dev.faultline.sweep.RunSummary;
+import dev.faultline.sweep.Sweep;
+import dev.faultline.sweep.SweepRunner;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/** Shows the progress of a sweep: as a bar on a terminal, and as plain lines in a pipe or a log. */
+final class SweepLog implements SweepRunner.Listener {
+  private static final String PREFIX = "faultline: progress: ";
+
+  /** A larger sweep has a line for each of so many equal parts, and not for each run. */
+  private static final int MOST_LINES = 100;
+
+  private final CliEnvironment environment;
+  private final Duration quiet;
+  private final long began = System.nanoTime();
+  private long total;
+  private long done;
+
+  /**
+   * @param quiet how long nothing is printed at first
+   */
+  SweepLog(CliEnvironment environment, Duration quiet) {
+    this.environment = environment;
+    this.quiet = quiet;
+  }
+
+  @Override
+  public synchronized LateBar started(int runs) {
+    total += runs;
+    if (runs > 0) {
+      print("");
+    }
+    return environment.startTask(Figures.count(runs, "run"));
+  }
+
+  @Override
+  public boolean isCancelled() {
+    return environment.isCancelled();
+  }
+
+  @Override
+  public synchronized void finished(Sweep sweep, Sweep.Run run, RunSummary summary) {
+    done++;
+    if (done * MOST_LINES / total > (done - 1) * MOST_LINES / total) {
+      print("; " + settings(sweep, run) + "seed " + run.seed() + ": " + summary.standing().word());
+    }
+  }
+
+  private static String settings(Sweep sweep, Sweep.Run run) {
+    List<Axis> axes = sweep.grid().axes();
+    return IntStream.range(0, axes.size())
+        .mapToObj(i -> sweep.grid().name(axes.get(i)) + " " + run.point().values().get(i) + ", ")
+        .collect(Collectors.joining());
+  }
+
+  private void print(String detail) {
+    if (!environment.interactive() && System.nanoTime() - began >= quiet.toNanos()) {
+      environment.complain(PREFIX + done + " of " + Figures.count(total, "run") + detail);
+    }
+  }
+}

@@ -1,0 +1,159 @@
+package dev.faultline.cli.command.run;
+
+import dev.faultline.campaign.Seeds;
+import dev.faultline.cli.fuzz.SeedsOption;
+import dev.faultline.cli.support.ClassPathOption;
+import dev.faultline.cli.support.CliEnvironment;
+import dev.faultline.cli.support.ScenarioFinder;
+import dev.faultline.cli.support.ShellCommand;
+import dev.faultline.cli.sweep.CodeDigest;
+import dev.faultline.cli.terminal.Figures;
+import dev.faultline.scenario.Protocols;
+import dev.faultline.scenario.ScenarioException;
+import dev.faultline.scenario.tree.InputException;
+import dev.faultline.sweep.Grid;
+import dev.faultline.sweep.Point;
+import dev.faultline.sweep.Points;
+import dev.faultline.sweep.Sweep;
+import dev.faultline.sweep.Variation;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** The options that say what a sweep runs. */
+final class SweepOptions {
+  private static final int MOST_UNASKED = 10_000;
+  private static final int MOST_RUNS = 100_000;
+
+  @Parameters(
+      index = "0",
+      paramLabel = "SCENARIO",
+      description = "a scenario file, or the name of a library scenario")
+  private String scenario;
+
+  @Option(
+      names = "--vary",
+      paramLabel = "PATH=VALUES",
+      description = {
+        "a setting and its values: a,b,c, or FROM..TO:N for N evenly",
+        "spaced ones; can be repeated, and every combination runs",
+        "(default: the scenario as it is)"
+      })
+  private List<String> varied = List.of();
+
+  @Option(
+      names = "--seeds",
+      paramLabel = "N",
+      description = "seeds of each point, from the scenario's on; or A..B (default: 1)")
+  private String seeds = "1";
+
+  @Option(
+      names = "--at",
+      paramLabel = "VALUE",
+      description = {
+        "the load, or other number, at which lines are ranked",
+        "(default: the highest at which the checks of any line hold)"
+      })
+  private @Nullable String at;
+
+  @Option(
+      names = "--set",
+      paramLabel = "PATH=VALUE",
+      description = "overrides a setting of every point; can be repeated")
+  private List<String> settings = List.of();
+
+  @Option(names = "--yes", description = "allows more than 10 000 runs, up to 100 000")
+  private boolean yes;
+
+  @Mixin private ClassPathOption classPath;
+
+  @Spec(Spec.Target.MIXEE)
+  private CommandSpec spec;
+
+  Protocols protocols() {
+    return classPath.protocols();
+  }
+
+  /**
+   * What is to be run, with every point checked.
+   *
+   * @param out where results go
+   */
+  Sweep sweep(CliEnvironment environment, Protocols protocols, Path out) throws IOException {
+    try {
+      List<Variation> variations = varied.stream().map(Variation::new).toList();
+      requireModerate(Grid.size(variations).multiply(BigInteger.valueOf(seeds(1).count())));
+      Grid grid = new Grid(variations);
+      Optional<Integer> place = Optional.ofNullable(at).map(grid::place);
+      Path file = new ScenarioFinder(environment.library()).find(scenario);
+      String code = CodeDigest.of(environment.version(), classPath.path(), out);
+      // Bad input gets one line, so notes on data files wait until all is read.
+      Set<String> remarks = new LinkedHashSet<>();
+      List<Point> points = new Points(protocols, code, remarks::add).load(file, settings, grid);
+      Sweep sweep = new Sweep(grid, points, seeds(points.getFirst().scenario().seed()), place);
+      remarks.forEach(environment::remark);
+      return sweep;
+    } catch (InputException e) {
+      throw new ScenarioException(e.line());
+    }
+  }
+
+  private Seeds seeds(long first) {
+    try {
+      return SeedsOption.parse(
+          seeds, seeds.contains("..") ? Optional.empty() : Optional.of(Long.toString(first)));
+    } catch (IllegalArgumentException e) {
+      throw new ParameterException(spec.commandLine(), e.getMessage(), e);
+    }
+  }
+
+  private void requireModerate(BigInteger runs) {
+    if (runs.compareTo(BigInteger.valueOf(yes ? MOST_RUNS : MOST_UNASKED)) > 0) {
+      String count = runs.bitLength() < Long.SIZE ? Figures.count(runs.longValue()) : "over 10^18";
+      throw new ParameterException(
+          spec.commandLine(),
+          "this sweep has "
+              + count
+              + " runs; expected at most "
+              + Figures.count(MOST_UNASKED)
+              + ", or "
+              + Figures.count(MOST_RUNS)
+              + " with --yes");
+    }
+  }
+
+  /** The command of this sweep, without what changes no result. */
+  String command(String program) {
+    List<String> words = new ArrayList<>(List.of("sweep", scenario));
+    varied.forEach(each -> words.addAll(List.of("--vary", each)));
+    settings.forEach(each -> words.addAll(List.of("--set", each)));
+    words.addAll(List.of("--seeds", seeds));
+    if (at != null) {
+      words.addAll(List.of("--at", at));
+    }
+    if (yes) {
+      words.add("--yes");
+    }
+    return ShellCommand.of(program, classPath, words);
+  }
+
+  /** The command of one of its runs. */
+  String replay(String program, Sweep.Run run) {
+    List<String> words =
+        new ArrayList<>(List.of("run", scenario, "--seed", Long.toString(run.seed())));
+    run.point().overrides().forEach(each -> words.addAll(List.of("--set", each)));
+    return ShellCommand.of(program, classPath, words);
+  }
+}

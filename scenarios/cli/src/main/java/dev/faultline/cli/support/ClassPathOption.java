@@ -1,0 +1,109 @@
+package dev.faultline.cli.support;
+
+import dev.faultline.outside.WatchingLoader;
+import dev.faultline.scenario.Protocols;
+import dev.faultline.scenario.ScenarioException;
+import dev.faultline.simulation.Extensible;
+import dev.faultline.simulation.Protocol;
+import java.io.File;
+import java.io.IOException;
+import java.net.MalformedURLException;
+import java.net.URL;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import java.util.zip.ZipFile;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** The option that adds protocols to our own. */
+public final class ClassPathOption {
+
+  @Option(
+      names = {"--classpath", "-cp"},
+      paramLabel = "PATH",
+      description = "jars and folders with protocols or policies that are not ours")
+  private @Nullable String path;
+
+  /** The path as it was given. */
+  public Optional<String> path() {
+    return Optional.ofNullable(path);
+  }
+
+  /**
+   * Our own protocols, and those of the path.
+   *
+   * @throws ScenarioException when a part of the path is not there or cannot be used, or the whole
+   *     announces neither a protocol nor anything that extends one
+   */
+  public Protocols protocols() {
+    if (path == null) {
+      return Protocols.installed();
+    }
+    try {
+      // Never closed: a run loads classes until the program ends.
+      WatchingLoader loader =
+          new WatchingLoader(urls(path), ClassPathOption.class.getClassLoader());
+      List<String> announcements = announcements();
+      if (announcements.stream().allMatch(file -> loader.findResource(file) == null)) {
+        throw new ScenarioException(
+            "--classpath "
+                + path
+                + ": gives no protocol, for it has no file "
+                + String.join(" or ", announcements));
+      }
+      return Protocols.visibleTo(loader);
+    } catch (LinkageError e) {
+      throw new ScenarioException("--classpath " + path + ": " + e);
+    }
+  }
+
+  private static List<String> announcements() {
+    return Stream.concat(
+            Stream.of(Protocol.class),
+            Protocols.installed().all().stream()
+                .filter(Extensible.class::isInstance)
+                .map(ours -> ((Extensible<?>) ours).extensionPoint()))
+        .map(type -> "META-INF/services/" + type.getName())
+        .toList();
+  }
+
+  private static URL[] urls(String path) {
+    List<URL> urls = new ArrayList<>();
+    for (String part : path.split(Pattern.quote(File.pathSeparator), -1)) {
+      urls.add(url(part));
+    }
+    return urls.toArray(URL[]::new);
+  }
+
+  private static URL url(String part) {
+    try {
+      Path file = Path.of(part);
+      if (!part.isEmpty() && Files.exists(file)) {
+        checkReadable(file);
+        return file.toUri().toURL();
+      }
+    } catch (InvalidPathException | MalformedURLException e) {
+      throw new ScenarioException("--classpath: '" + part + "' is not the name of a file");
+    }
+    throw new ScenarioException("--classpath: there is no file '" + part + "'");
+  }
+
+  /** A class loader would pass over a jar that it cannot read. */
+  private static void checkReadable(Path file) {
+    if (Files.isDirectory(file)) {
+      return;
+    }
+    try (ZipFile jar = new ZipFile(file.toFile())) {
+      jar.size();
+    } catch (IOException e) {
+      throw new ScenarioException(
+          "--classpath: '" + file + "' is neither a folder nor a jar that can be read");
+    }
+  }
+}

@@ -1,0 +1,61 @@
+package dev.faultline.cli.support;
+
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** How a command names one scenario. */
+public final class ScenarioOptions {
+  @Parameters(
+      index = "0",
+      paramLabel = "SCENARIO",
+      description = {
+        "a scenario file, a recorded run (its folder or a file in it),",
+        "or the name of a library scenario: raft/minority-partition"
+      })
+  private String scenario;
+
+  @Option(
+      names = "--seed",
+      paramLabel = "N",
+      converter = SeedConverter.class,
+      description = "the seed of every random decision (default: the scenario's)")
+  private @Nullable Long seed;
+
+  @Option(
+      names = "--set",
+      paramLabel = "PATH=VALUE",
+      description = "overrides a setting: --set network.loss=2%%; can be repeated")
+  private List<String> overrides = List.of();
+
+  @Option(
+      names = "--swarm",
+      description =
+          "draws the scenario of the seed, as campaigns do; its section fuzz says from what")
+  private boolean swarm;
+
+  @Mixin private ClassPathOption classPath;
+
+  public String scenario() {
+    return scenario;
+  }
+
+  public Optional<Long> seed() {
+    return Optional.ofNullable(seed);
+  }
+
+  public List<String> overrides() {
+    return overrides;
+  }
+
+  public boolean swarm() {
+    return swarm;
+  }
+
+  public ClassPathOption classPath() {
+    return classPath;
+  }
+}

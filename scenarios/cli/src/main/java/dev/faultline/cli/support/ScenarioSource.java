@@ -1,0 +1,59 @@
+package dev.faultline.cli.support;
+
+import dev.faultline.campaign.swarm.AsWritten;
+import dev.faultline.campaign.swarm.Swarm;
+import dev.faultline.execution.Execution;
+import dev.faultline.execution.ScenarioWarnings;
+import dev.faultline.scenario.Protocols;
+import dev.faultline.scenario.Scenario;
+import dev.faultline.scenario.ScenarioLoader;
+import java.nio.file.Path;
+
+/** Loads the scenario that the options of a command name. */
+public final class ScenarioSource {
+  private final CliEnvironment environment;
+  private final Protocols protocols;
+  private final Scenario scenario;
+  private final Path file;
+  private final boolean drawn;
+
+  /**
+   * Finds and reads it.
+   *
+   * @throws dev.faultline.scenario.ScenarioException when there is none, or it cannot be used
+   */
+  public ScenarioSource(CliEnvironment environment, ScenarioOptions options) {
+    this.environment = environment;
+    this.protocols = options.classPath().protocols();
+    this.file = new ScenarioFinder(environment.library()).find(options.scenario());
+    Scenario loaded =
+        new ScenarioLoader(protocols, environment::remark).load(file, options.overrides());
+    Scenario seeded = options.seed().map(loaded::withSeed).orElse(loaded);
+    this.drawn = options.swarm() && !AsWritten.includes(seeded, seeded.seed());
+    this.scenario = options.swarm() ? new Swarm(protocols).scenario(seeded, seeded.seed()) : seeded;
+  }
+
+  public Protocols protocols() {
+    return protocols;
+  }
+
+  public Scenario scenario() {
+    return scenario;
+  }
+
+  /** The scenario's file. */
+  public Path file() {
+    return file;
+  }
+
+  /**
+   * Everything that a run needs, with a word about faults beyond what the protocol tolerates; what
+   * is drawn may stop service for a while, but breaks no promise.
+   */
+  public Execution execution(boolean keepGoing) {
+    if (!drawn) {
+      ScenarioWarnings.of(scenario, protocols).forEach(environment::warn);
+    }
+    return new Execution(scenario, protocols, keepGoing);
+  }
+}

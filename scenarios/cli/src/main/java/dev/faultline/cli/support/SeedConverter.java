@@ -1,0 +1,17 @@
+package dev.faultline.cli.support;
+
+import dev.faultline.values.SeedText;
+import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.TypeConversionException;
+
+/** Reads the seed of an option. */
+final class SeedConverter implements ITypeConverter<Long> {
+  @Override
+  public Long convert(String text) {
+    try {
+      return SeedText.parse(text);
+    } catch (NumberFormatException e) {
+      throw new TypeConversionException("expected a whole number of 64 bits, got '" + text + "'");
+    }
+  }
+}

@@ -1,0 +1,9 @@
+/**
+ * What all commands share: the process environment, exit codes, common options and scenario lookup.
+ */
+@API(status = API.Status.INTERNAL)
+@NullMarked
+package dev.faultline.cli.support;
+
+import org.apiguardian.api.API;
+import org.jspecify.annotations.NullMarked;
