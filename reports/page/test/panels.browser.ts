@@ -70,7 +70,7 @@ test('an event tells what held it back, what came of it, and what never arrived'
     assert.match(await chosen.innerText(), /Held back\s+150 ms: the link was clogged/);
     assert.match(await chosen.innerText(), /Operation\s+Put.*\s+ok after 15\d ms/);
     await search(page, 'AppendEntries to n3 got lost');
-    assert.match(await chosen.innerText(), /Effects\s+AppendEntries to n3 got lost\s*by chance/);
+    assert.match(await chosen.innerText(), /Effects\s+AppendEntries to n3 got lost\s*at random/);
     await chosen
       .getByRole('button', { name: /AppendEntries from n1$/ })
       .first()
@@ -239,7 +239,7 @@ test('partitions are named, and lost messages are counted by why in full words',
     const names = await heads.allInnerTexts();
     assert.deepEqual(names.sort(), [
       'arrived',
-      'lost: by chance',
+      'lost: at random',
       'lost: the link was cut',
       'lost: the receiver was down',
     ]);

@@ -91,7 +91,7 @@ export function lostMessage(run: Run, index: number): string {
 const SIGNALS = ['stop signal', 'connection refused', 'connection lost'];
 
 const WHY_LOST: Record<string, string> = {
-  lost: 'random loss',
+  lost: 'at random',
   dropped: 'a fault dropped it',
   cut: 'the link was cut',
   down: 'the receiver was down',
