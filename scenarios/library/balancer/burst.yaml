@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: balancer-burst
-about: For a second, ten servers with short queues get as much as they can serve. The more evenly it is spread, the less is rejected.
+about: For one second, ten servers with short queues run at 100% load. The more evenly requests are spread, the fewer are rejected.
 seed: 1
 duration: 5s
 system: { protocol: balancer, nodes: 10, config: { policy: least-requests, queue: 3 } }

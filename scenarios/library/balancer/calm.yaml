@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: balancer-calm
-about: A balancer hands requests to five servers in turn. They are busy 40% of the time, and nothing fails.
+about: A balancer sends requests round robin to five servers at 40% utilisation, with no faults.
 seed: 1
 duration: 20s
 system: { protocol: balancer, nodes: 5, config: { policy: round-robin } }

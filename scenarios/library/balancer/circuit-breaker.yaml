@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: balancer-circuit-breaker
-about: All servers are ten times slower for six seconds. The breaker fails requests at once, so no backlog grows that would outlast the fault.
+about: All servers are ten times slower for six seconds. The circuit breaker fails requests immediately, so no backlog outlasts the fault.
 seed: 1
 duration: 15s
 system:

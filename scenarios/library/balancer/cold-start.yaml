@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: balancer-cold-start
-about: A server is restarted, and takes ten seconds to get from a tenth of its speed to all of it. Its full share would bury it.
+about: A restarted server takes ten seconds to go from 10% to full speed. A full share of the requests would overload it.
 seed: 1
 duration: 22s
 system: { protocol: balancer, nodes: 5, config: { policy: p2c, coldStart: 10s, coldSpeed: 10% } }

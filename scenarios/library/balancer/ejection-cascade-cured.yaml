@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: balancer-ejection-cascade-cured
-about: The ejection cascade with the limits that Envoy has by default. One server of ten is ejected at most, and the outage ends with its cause.
+about: The ejection cascade with Envoy's default limits. At most one server in ten is ejected, and the outage ends with its cause.
 seed: 1
 duration: 30s
 system:

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: balancer-ejection-cascade
-about: Three servers of ten are down for two seconds at 80% load. The others overflow and are ejected for it, and so is each that returns. The outage outlasts its cause.
+about: Three of ten servers are down for two seconds at 80% load. The others are overloaded and ejected, as is each server that returns. The outage outlasts its cause.
 seed: 1
 duration: 30s
 system:

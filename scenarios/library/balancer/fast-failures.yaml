@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: balancer-fast-failures
-about: One server of ten answers with an error in 1ms, where work takes 20ms. It looks like the best, and gets far more than its tenth.
+about: One of ten servers returns errors in 1ms, while real work takes 20ms. It looks fastest and gets far more than a tenth of the requests.
 seed: 1
 duration: 15s
 system:

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: balancer-flaw-b07-leaked-count
-about: The answer of a server is lost, and its request counts as active for good (SkyPilot issue 10444).
+about: A server's response is lost, and the request is counted as active forever (SkyPilot issue 10444).
 seed: 1
 duration: 2s
 system: { protocol: balancer, nodes: { servers: 2, balancers: 0 }, flaw: B07, config: { policy: least-requests } }

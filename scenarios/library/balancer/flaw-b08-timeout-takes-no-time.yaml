@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: balancer-flaw-b08-timeout-takes-no-time
-about: The answer of a server is lost, and the wait for it counts as no time at all (suspected in ingress-nginx issue 5540).
+about: A server's response is lost, and the timeout is recorded as a latency of zero (suspected in ingress-nginx issue 5540).
 seed: 1
 duration: 2s
 system: { protocol: balancer, nodes: { servers: 2, balancers: 0 }, flaw: B08, config: { policy: peak-ewma } }

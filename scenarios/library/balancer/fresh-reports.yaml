@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: balancer-fresh-reports
-about: Eight clients balance long requests by themselves. Servers report five times in a service time, which tells more than a client can count.
+about: Eight clients balance long requests themselves. Servers report their load five times per service time, which is more accurate than a client's own counts.
 seed: 1
 duration: 300s
 system:

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: balancer-health-checks
-about: One server of five is down for six seconds. Round robin would send it every fifth request; probes take it out within 700ms.
+about: One of five servers is down for six seconds. Round robin would send it every fifth request, but health checks remove it within 700ms.
 seed: 1
 duration: 12s
 system:

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: balancer-hedged-requests
-about: Servers pause now and then. A second attempt after 30ms cuts the tail, at the price of a few requests executed twice.
+about: Servers pause occasionally. A hedged attempt after 30ms cuts the tail latency, at the cost of executing a few requests twice.
 seed: 1
 duration: 10s
 system:

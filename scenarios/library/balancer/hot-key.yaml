@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: balancer-hot-key
-about: One key of twenty gets 28% of the requests, more than a server can do. Bounded loads pass the excess on along the ring.
+about: One of twenty keys gets 28% of the requests, more than one server can handle. Bounded loads pass the excess to the next servers on the ring.
 seed: 1
 duration: 8s
 system:

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: balancer-hundred-servers
-about: A hundred equal servers at 90% load. Every policy meets the same requests at the same times.
+about: A hundred identical servers run at 90% load. Every policy gets the same requests at the same times.
 seed: 1
 duration: 220s
 system: { protocol: balancer, nodes: 100, config: { policy: p2c } }

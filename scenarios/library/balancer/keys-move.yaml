@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: balancer-keys-move
-about: One caching server of ten dies. On a ring only its own keys move; with the policy modulo nine in ten do, and every cache is cold at once.
+about: One of ten caching servers crashes. On a hash ring only its own keys move; with the modulo policy nine in ten do, and every cache goes cold at once.
 seed: 1
 duration: 12s
 system:

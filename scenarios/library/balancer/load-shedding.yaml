@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: balancer-load-shedding
-about: Servers get half as much again as they can do. They shed background requests first, and serve every critical one.
+about: Servers get 150% of their capacity. They shed background requests first and serve every critical one.
 seed: 1
 duration: 10s
 system:

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: balancer-lying-weights
-about: The weights say that two servers of six are three times as fast as the others. They are not, and their queues grow without end.
+about: The weights claim that two of six servers are three times as fast as the others. They are not, so their queues grow without bound.
 seed: 1
 duration: 15s
 system:

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: balancer-many-balancers
-about: Ten balancers share fifty servers. Each sees a tenth of the requests, so its own counts say little; idle servers know better.
+about: Ten balancers share fifty servers. Each sees only a tenth of the requests, so idle notices from the servers work better than its own counts.
 seed: 1
 duration: 15s
 system:

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: balancer-nearest-region
-about: Users in Europe are served there. A peak spills over to the next region, and so does everything while the servers in Europe are down.
+about: Users in Europe are served locally. A peak spills over to the next region, as does all traffic while the European servers are down.
 seed: 1
 duration: 20s
 system:

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: balancer-one-slow-server
-about: One server of ten becomes twenty times as slow. A balancer that measures latency soon avoids it.
+about: One of ten servers becomes twenty times slower. A latency-aware balancer soon avoids it.
 seed: 1
 duration: 15s
 system: { protocol: balancer, nodes: 10, config: { policy: peak-ewma, workers: 4 } }

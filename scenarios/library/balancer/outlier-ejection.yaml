@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: balancer-outlier-ejection
-about: One server of five answers its probes and fails most of its requests. Only the requests show it; each ejection lasts longer than the last.
+about: One of five servers passes its health checks but fails most requests. Only outlier detection notices, and each ejection lasts longer than the previous one.
 seed: 1
 duration: 20s
 system:

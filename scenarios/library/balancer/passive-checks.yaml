@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: balancer-passive-checks
-about: Three servers of ten are killed behind a balancer with nginx's defaults. One failure takes each out, and retries hide it from the clients.
+about: Three of ten servers are killed behind a balancer with nginx's defaults. One failure marks each unavailable, and retries hide the failures from clients.
 seed: 1
 duration: 20s
 system:

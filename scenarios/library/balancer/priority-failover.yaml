@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: balancer-priority-failover
-about: Four servers work and four stand by. The standbys get nothing when one dies, 30% of the requests when two are dead, and all when all are.
+about: Four servers are active and four are standbys. The standbys get no requests with one server down, 30% with two down, and all with four down.
 seed: 1
 duration: 20s
 system:

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: balancer-retries-hide-errors
-about: One server of five answers only with errors. A retry goes to another, so no client notices.
+about: One of five servers returns only errors. Retries go to another server, so no client notices.
 seed: 1
 duration: 10s
 system:

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: balancer-retry-storm-budget
-about: The same stall with retries limited to 10% of the requests. The load stays below capacity, so the backlog shrinks.
+about: The stall of retry-storm, with a retry budget of 10% of the requests. The load stays below capacity, so the backlog shrinks.
 seed: 1
 duration: 35s
 system:

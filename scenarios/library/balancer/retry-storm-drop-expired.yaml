@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: balancer-retry-storm-drop-expired
-about: The same stall at a server that drops what it cannot answer in time. All its work is goodput, so the retries die down.
+about: The stall of retry-storm, at a server that drops expired requests. All its work is goodput, so the retries subside.
 seed: 1
 duration: 35s
 system:

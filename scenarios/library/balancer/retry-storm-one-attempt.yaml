@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: balancer-retry-storm-one-attempt
-about: The same stall without retries. The server works off its backlog in vain, for twice as long as it stalled, and goodput is back.
+about: The stall of retry-storm, without retries. The server wastes twice the length of the stall on expired requests, and then goodput recovers.
 seed: 1
 duration: 35s
 system:

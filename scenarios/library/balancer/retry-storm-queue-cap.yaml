@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: balancer-retry-storm-queue-cap
-about: The same stall with a queue of 500. Whatever the server accepts it answers within the timeout, and rejecting is cheap.
+about: The stall of retry-storm, with the queue limited to 500. The server answers every accepted request within the timeout, and rejections are cheap.
 seed: 1
 duration: 35s
 system:

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: balancer-retry-storm
-about: A server at 70% load stalls for five seconds. Retries triple the load, every answer comes too late, and goodput never comes back.
+about: A server at 70% load stalls for five seconds. Retries triple the load, every response arrives too late, and goodput never recovers.
 seed: 1
 duration: 35s
 system:

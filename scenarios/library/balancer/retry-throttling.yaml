@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: balancer-retry-throttling
-about: Servers fail nine requests of ten, and both clients and balancer retry. That would be six attempts a request; throttled, it is one.
+about: Servers fail nine requests in ten, and both the clients and the balancer retry. Throttling reduces six attempts per request to one.
 seed: 1
 duration: 10s
 system:

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: balancer-server-killed
-about: The process of one server of five is dead for five seconds. It refuses connections at once, so it looks idle and least-requests prefers it.
+about: The process of one of five servers is down for five seconds. It refuses connections immediately, so it looks idle and least-requests prefers it.
 seed: 1
 duration: 12s
 system: { protocol: balancer, nodes: 5, config: { policy: least-requests, recoverWithin: 2s } }

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: balancer-server-restarts
-about: The machine of one server of five is down and silent for five seconds, and nothing checks its health. Its unanswered requests keep a balancer that counts them away.
+about: The machine of one of five servers is down and silent for five seconds, with no health checks. Its unanswered requests stay active, so least-requests avoids it.
 seed: 1
 duration: 12s
 system: { protocol: balancer, nodes: 5, config: { policy: least-requests, recoverWithin: 2s } }

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: balancer-slow-start
-about: A restarted server takes ten seconds to reach its speed. Slow start lets its share grow as slowly, so that round robin does not bury it.
+about: A restarted server takes ten seconds to reach full speed. Slow start ramps up its traffic at the same pace, so round robin does not overload it.
 seed: 1
 duration: 26s
 system:

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: balancer-stale-reports
-about: Servers report their load once in ten service times. All requests herd to those that looked idle, which is worse than picking at random.
+about: Servers report their load once per ten service times. All requests herd to the servers that looked idle, which is worse than picking at random.
 seed: 1
 duration: 30s
 system: { protocol: balancer, nodes: 100, config: { policy: least-loaded, reportPeriod: 1s } }

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: balancer-sticky-sessions
-about: Each client has a session that takes 100ms to load. One server of four keeps crashing. Sticky sessions leave it once; hashed ones return to it each time.
+about: Each client has a session that takes 100ms to load, and one of four servers keeps crashing. Sticky sessions leave it once; hashed sessions return to it each time.
 seed: 1
 duration: 15s
 system:

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: balancer-unequal-servers
-about: Two servers of six are three times as fast as the others, and their weights say so.
+about: Two of six servers are three times as fast as the others, and their weights match.
 seed: 1
 duration: 10s
 system:

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: balancer-warm-caches
-about: Each of five servers can cache a third of the keys. Four balancers hash alike without talking to each other, so nearly every request is a hit.
+about: Each of five servers can cache a third of the keys. Four balancers hash identically without coordination, so nearly every request is a cache hit.
 seed: 1
 duration: 12s
 system:

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: balancer-zone-dies-at-peak
-about: One zone of three dies with its balancer and its servers, at a peak of 60% load. Clients turn to the other two, which run at 90%.
+about: One of three zones fails with its balancer and servers, at a peak of 60% load. Clients fail over to the other two, which run at 90%.
 seed: 1
 duration: 24s
 system:

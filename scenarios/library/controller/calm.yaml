@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: controller-calm
-about: With nothing going wrong, one of two controllers is elected and brings each release to the fleet; the other waits.
+about: With no faults, one of two controllers is elected and rolls out each release to the fleet, while the other stands by.
 seed: 1
 duration: 10s
 system: { protocol: controller, nodes: { servers: 3, controllers: 2, workers: 3 } }

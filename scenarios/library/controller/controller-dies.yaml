@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: controller-controller-dies
-about: The controller crashes. Releases wait in the tree until its session has ended and the other has taken over, and none is lost.
+about: The controller crashes. Releases wait in the coordination service until its session expires and the standby takes over, and none is lost.
 seed: 1
 duration: 8s
 system: { protocol: controller, nodes: { servers: 3, controllers: 2, workers: 3 } }

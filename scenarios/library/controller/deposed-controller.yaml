@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: controller-deposed-controller
-about: A controller is cut off from the service and from one worker, which lacks its last order. When it reaches that worker again it has been replaced, and its order is refused.
+about: A controller is partitioned from the service and from one worker, which misses its last command. When it reaches that worker again it has been replaced, and the command is rejected.
 seed: 1
 duration: 7s
 system: { protocol: controller, nodes: { servers: 3, controllers: 2, workers: 3 } }

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: controller-flaw-f20-no-epochs
-about: The same cut, and workers that obey anybody. The deposed controller rolls one of them back, and its successor never learns of it.
+about: The partition of deposed-controller, with workers that do not check epochs. The deposed controller rolls one back, and its successor never notices.
 seed: 1
 duration: 7s
 system: { protocol: controller, nodes: { servers: 3, controllers: 2, workers: 3 }, flaw: F20 }

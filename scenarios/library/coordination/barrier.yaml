@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: coordination-barrier
-about: A barrier waits for three. One who waits dies and counts no more once its session has ended, so it takes a fourth to open it.
+about: A barrier waits for three clients. One waiter crashes and stops counting when its session expires, so a fourth is needed to open the barrier.
 seed: 1
 duration: 6s
 system: { protocol: coordination, nodes: 3 }

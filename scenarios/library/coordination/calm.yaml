@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: coordination-calm
-about: With nothing going wrong, clients make, read and watch entries, win elections and join groups, each in one session.
+about: With no faults, clients create, read and watch entries, win elections and join groups, each in one session.
 seed: 1
 duration: 10s
 system: { protocol: coordination, nodes: 3 }

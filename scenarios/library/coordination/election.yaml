@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: coordination-election
-about: The leader of an election is cut off. It stops by its own clock before its session can end, and only then the next in line takes over.
+about: An elected leader is partitioned. It steps down by its own clock before its session can expire, and only then does the next candidate take over.
 seed: 1
 duration: 6s
 system: { protocol: coordination, nodes: 3 }

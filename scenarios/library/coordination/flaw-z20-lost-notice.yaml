@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: coordination-flaw-z20-lost-notice
-about: A notice that is sent once is lost with one message. The client goes on with the old address, and nothing will ever tell it.
+about: A watch notification is sent only once and is lost. The client keeps using the old address and is never notified.
 seed: 1
 duration: 3s
 system: { protocol: coordination, nodes: 3, flaw: Z20 }

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: coordination-flaw-z21-notices-overtake
-about: A new address is written before the flag that says it is ready. The first notice is slow, and the client hears of the flag first.
+about: A new address is written before its ready flag. The first watch notification is delayed, so the client sees the flag first.
 seed: 1
 duration: 3s
 system: { protocol: coordination, nodes: 3, flaw: Z21 }

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: coordination-flaw-z22-two-leaders
-about: The leader of an election is cut off and waits to be told that its session has ended. Nobody can tell it, so it goes on beside its successor.
+about: An elected leader is partitioned and waits for notice that its session has expired. The notice cannot reach it, so it keeps leading alongside its successor.
 seed: 1
 duration: 6s
 system: { protocol: coordination, nodes: 3, flaw: Z22 }

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: coordination-group-membership
-about: Three clients join a group. One crashes and is gone a lease later. One stands still, is taken for dead just the same, and joins again when it wakes.
+about: Three clients join a group. One crashes and is removed when its lease expires. Another pauses, is removed too, and rejoins when it resumes.
 seed: 1
 duration: 6s
 system: { protocol: coordination, nodes: 3 }

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: coordination-watches-outlast-the-leader
-about: A watch is set, the leader crashes, the entry changes, and the notice is lost on its way. The next heartbeat brings it, before the client sees anything newer.
+about: A watch is set, the leader crashes, the entry changes, and the notification is lost. The next heartbeat delivers it before the client sees anything newer.
 seed: 1
 duration: 5s
 system: { protocol: coordination, nodes: 3 }

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: counter-calm
-about: With nothing going wrong, a counter on a replicated log gives each increment a number of its own, after a round trip to a majority.
+about: With no faults, a counter on a replicated log gives each increment a unique value after one round trip to a majority.
 seed: 1
 duration: 10s
 system: { protocol: counter, nodes: 3 }

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: counter-flaw-n20-read-modify-write
-about: Consensus does not help a client that reads, adds and writes back. Two read the same value, and one increment is gone.
+about: Consensus does not protect a client's read-modify-write. Two clients read the same value, and one increment is lost.
 seed: 1
 duration: 2s
 system: { protocol: counter, nodes: 3, flaw: N20 }

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: counter-flaw-n21-no-lock
-about: A single server without a lock reads the counter for a second client while it writes it for the first.
+about: A single server without a lock reads the counter for a second client while it is still writing it for the first.
 seed: 1
 duration: 2s
 system: { protocol: counter, nodes: 1, flaw: N21, config: { kind: single } }

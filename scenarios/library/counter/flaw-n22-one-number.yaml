@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: counter-flaw-n22-one-number
-about: Servers that gossip one number and take the greater do converge, on too little. Convergence alone proves nothing.
+about: Servers gossip a single number and keep the maximum. They converge, but on too low a value, so convergence alone proves nothing.
 seed: 1
 duration: 2s
 system: { protocol: counter, nodes: 3, flaw: N22, config: { kind: g-counter } }

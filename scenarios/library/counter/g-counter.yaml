@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: counter-g-counter
-about: Both sides of a partition go on counting, and each reads too little. After it gossip adds them up, and no increment is lost.
+about: Both sides of a partition keep counting, and each reads too low a value. After it heals, gossip merges the counts and no increment is lost.
 seed: 1
 duration: 10s
 system: { protocol: counter, nodes: 5, config: { kind: g-counter } }

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: counter-partition
-about: A replicated counter stays exact through a partition, and the clients beside the minority pay for that. Compare it with kind g-counter.
+about: A replicated counter stays exact during a partition, but is unavailable to clients on the minority side. Compare it with kind g-counter.
 seed: 1
 duration: 10s
 system: { protocol: counter, nodes: 5 }

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: counter-pn-counter
-about: Sixteen servers count up and down over a network that loses, doubles and reorders, and crash now and then. Merging does not care, and all end at the same value.
+about: Sixteen servers increment and decrement despite crashes and lost, duplicated and reordered messages. Merging tolerates all of these, and the servers converge.
 seed: 1
 duration: 10s
 system: { protocol: counter, nodes: 16, config: { kind: pn-counter, fanOut: 2, detector: phi } }

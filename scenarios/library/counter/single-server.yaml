@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: counter-single-server
-about: One server with a lock is the fastest counter that is exact. While it is down nobody counts, and what it confirmed is on its disk when it is back.
+about: A single server with a lock is the fastest exact counter. It is unavailable while it is down, but acknowledged increments survive on its disk.
 seed: 1
 duration: 10s
 system: { protocol: counter, nodes: 1, config: { kind: single } }

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: discovery-calm
-about: With nothing going wrong, each client asks the registry once in a time to live, and calls instances from its cache in between.
+about: With no faults, each client queries the registry once per TTL and calls instances from its cache in between.
 seed: 1
 duration: 10s
 system: { protocol: discovery, nodes: { servers: 3, instances: 3 } }

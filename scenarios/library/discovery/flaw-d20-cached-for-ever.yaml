@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: discovery-flaw-d20-cached-for-ever
-about: A client that never asks again calls an instance long after it has died and left the registry.
+about: A client that never refreshes its cache calls an instance long after it has crashed and left the registry.
 seed: 1
 duration: 6s
 system: { protocol: discovery, nodes: { servers: 3, instances: 3 }, flaw: D20 }

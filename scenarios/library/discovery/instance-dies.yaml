@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: discovery-instance-dies
-about: An instance crashes. A third of the calls fail until its session has ended and the caches have run out, a lease and a time to live at most.
+about: An instance crashes. A third of the calls fail until its session and the caches expire, which takes at most one lease plus one TTL.
 seed: 1
 duration: 12s
 system: { protocol: discovery, nodes: { servers: 3, instances: 3 }, config: { ttl: 2s, callTimeout: 20ms } }

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: discovery-registry-down
-about: The registry loses its majority while all instances are well. Caches bridge one time to live, and then calls stop, which is the price of never serving a stale endpoint.
+about: The registry loses its majority while all instances are healthy. Caches last for one TTL and then calls stop, which is the cost of never using a stale endpoint.
 seed: 1
 duration: 12s
 system: { protocol: discovery, nodes: { servers: 3, instances: 3 }, config: { ttl: 2s } }

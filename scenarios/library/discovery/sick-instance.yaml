@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: discovery-sick-instance
-about: An instance whose disk fails still has its session, so only its health check takes it out. Clients that watch the registry stop calling it at once.
+about: An instance with a failing disk keeps its session, so only its health check deregisters it. Clients that watch the registry stop calling it immediately.
 seed: 1
 duration: 12s
 system: { protocol: discovery, nodes: { servers: 3, instances: 3 }, config: { ttl: 2s, watch: true } }

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: file-lock-calm
-about: With nothing going wrong, a file with an owner and a time in it is a lock as good as any.
+about: With no faults, a file that holds an owner and a timestamp works as a lock.
 seed: 1
 duration: 10s
 system: { protocol: file-lock, nodes: 1 }

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: file-lock-flaw-l05-no-owner-check
-about: A release is held up until its lock has run out and another client has taken it. It deletes that one's file, and a third walks in.
+about: A release is delayed until the lock has expired and a second client holds it. The release deletes that client's file, and a third client acquires the lock.
 seed: 1
 duration: 4s
 system: { protocol: file-lock, nodes: 1, flaw: L05 }

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: file-lock-flaw-l20-never-released
-about: The sketch that articles print writes the time into the file, and deletes it only if that time is the present. The first client gets the lock, and nobody ever again.
+about: A widely published sketch writes a timestamp into the file and deletes the file only if it equals the current time. The first client gets the lock, and it is never released.
 seed: 1
 duration: 2s
 system: { protocol: file-lock, nodes: 1, flaw: L20 }

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: lock-calm
-about: With nothing going wrong, taking a free lock costs two commands in the log, and releasing it a third.
+about: With no faults, acquiring a free lock takes two commands in the log, and releasing it takes a third.
 seed: 1
 duration: 10s
 system: { protocol: lock, nodes: 3 }

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: lock-flaw-l01-no-fencing
-about: The same pause at a resource that checks no token. The lock service did everything right, and a write is lost all the same (Kleppmann, 2016).
+about: The pause of paused-holder, with a resource that checks no fencing token. The lock service is correct, but a write is still lost (Kleppmann, 2016).
 seed: 1
 duration: 4s
 system: { protocol: lock, nodes: 3, flaw: L01 }

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: lock-flaw-l04-expired-waiter
-about: A waiter is cut off until its session ends. When the holder releases, it finds nobody ahead and takes the lock without looking whether it is still in line (etcd issue 9921).
+about: A waiter is partitioned until its session expires. After the holder releases, the waiter sees no predecessor and takes the lock without checking that it is still queued (etcd issue 9921).
 seed: 1
 duration: 5s
 system: { protocol: lock, nodes: 3, flaw: L04 }

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: lock-holder-dies
-about: A holder crashes. Everybody who wants its lock waits until its session ends, so the lease is the length of the outage.
+about: A lock holder crashes. All waiters block until its session expires, so the outage lasts as long as the lease.
 seed: 1
 duration: 8s
 system: { protocol: lock, nodes: 3 }

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: lock-leader-dies
-about: The leader of the log crashes while a lock is held for three leases. Sessions and the queue are in the log, so the holder keeps the lock and the waiters their order.
+about: The log's leader crashes while a lock is held for three lease periods. Sessions and the queue are in the log, so the holder keeps the lock and the waiters keep their order.
 seed: 1
 duration: 6s
 system: { protocol: lock, nodes: 3 }

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: lock-paused-holder
-about: A holder stands still for two seconds and loses its lease. When it wakes and writes, the resource has seen a greater token and refuses it.
+about: A lock holder pauses for two seconds and loses its lease. When it resumes and writes, the resource has seen a higher fencing token and rejects the write.
 seed: 1
 duration: 4s
 system: { protocol: lock, nodes: 3 }

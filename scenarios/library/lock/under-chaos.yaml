@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: lock-under-chaos
-about: Holders freeze, servers crash and the network splits and loses messages. At times two clients believe that they hold the lock, and only one of them gets through.
+about: Holders pause, servers crash, and the network partitions and loses messages. At times two clients believe that they hold the lock, but fencing admits only one.
 seed: 1
 duration: 30s
 system: { protocol: lock, nodes: 5, config: { log: multi-paxos } }

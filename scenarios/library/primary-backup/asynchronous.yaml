@@ -1,12 +1,12 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: primary-backup-asynchronous
-about: The primary waits for no backup. When it crashes, writes that it acknowledged are lost, but no more than its lag.
+about: The primary does not wait for its backups. When it crashes, acknowledged writes are lost, but no more than the replication lag.
 seed: 1
 duration: 9s
 system: { protocol: primary-backup, nodes: 3, config: { mode: asynchronous } }
 network:
   latency: 500us
-  fifo: true # connections: what is on its way is lost with the primary
+  fifo: true # connections: messages in flight are lost with the primary
   links:
     - { from: [n1], to: [n2], latency: 20ms }
     - { from: [n2], to: [n1], latency: 20ms }

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: primary-backup-calm
-about: With nothing going wrong, the primary answers once both backups have confirmed.
+about: With no faults, the primary responds once both backups have acknowledged.
 seed: 1
 duration: 10s
 system: { protocol: primary-backup, nodes: { servers: 3, monitors: 3 } }

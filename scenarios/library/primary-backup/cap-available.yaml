@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: primary-backup-cap-available
-about: Two regions are cut apart. Both go on serving their clients, diverge, and converge when the link is back.
+about: Two regions are partitioned. Both keep serving their clients, diverge, and converge when the partition heals.
 seed: 1
 duration: 35s
 system: { protocol: primary-backup, nodes: 3, config: { whenUnreachable: diverge } }

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: primary-backup-cap-consistent
-about: Two regions are cut apart. Clients in the one without the primary are refused, and the store stays linearizable.
+about: Two regions are partitioned. The region without the primary rejects its clients' requests, and the store stays linearizable.
 seed: 1
 duration: 35s
 system: { protocol: primary-backup, nodes: 3, config: { whenUnreachable: refuse } }

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: primary-backup-cluster
-about: Three groups share the keys. While one is dead the others stand in for it, and hand its writes back when it returns.
+about: The keys are sharded over three groups. While one is down the others accept its writes, and hand them off when it returns.
 seed: 1
 duration: 15s
 system: { protocol: primary-backup, nodes: 9, config: { groups: 3, whenUnreachable: diverge } }

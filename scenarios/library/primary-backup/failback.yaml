@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: primary-backup-failback
-about: A backup takes over; the old primary returns, catches up and gets its place back.
+about: A backup takes over. The old primary returns, catches up and becomes primary again.
 seed: 1
 duration: 12s
 system: { protocol: primary-backup, nodes: 3, config: { failback: { after: 3s } } }

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: primary-backup-flaw-a01-isolated-primary
-about: A primary that is cut off with a client goes on acknowledging after the failover, and more is lost than the lag (Jepsen on Redis, 2013).
+about: A primary that is partitioned with a client keeps acknowledging writes after the failover, so more than the replication lag is lost (Jepsen on Redis, 2013).
 seed: 1
 duration: 6s
 system: { protocol: primary-backup, nodes: 3, flaw: A01, config: { mode: asynchronous } }

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: primary-backup-flaw-a02-no-fencing
-about: After a short cut nothing stops the old primary. Two take writes, and each has some that the other lacks.
+about: After a short partition, nothing fences the old primary. Two primaries accept writes, and each has some that the other lacks.
 seed: 2
 duration: 6s
 system: { protocol: primary-backup, nodes: 3, flaw: A02, config: { mode: asynchronous } }

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: primary-backup-flaw-a20-no-takeover
-about: The backups have every write, but nobody promotes them. The store is down for as long as its primary is.
+about: The backups have every write but are never promoted. The store is down for as long as its primary is.
 seed: 1
 duration: 3s
 system: { protocol: primary-backup, nodes: 3, flaw: A20 }

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: primary-backup-narrow-link
-about: Writes come faster than the links to the backups carry them. The lag grows, and a crash of the primary loses nearly all of it.
+about: Writes arrive faster than the links to the backups can carry them. The replication lag grows, and a crash of the primary loses nearly all unreplicated writes.
 seed: 1
 duration: 12s
 system: { protocol: primary-backup, nodes: 3, config: { mode: asynchronous, writeBytes: 10000, batch: 16 } }

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: primary-backup-phi-accrual
-about: Heartbeats reach the monitors with much jitter. Phi accrual learns to wait for them, where a fixed limit deposes a healthy primary again and again.
+about: Heartbeats reach the monitors with high jitter. The phi accrual detector adapts, whereas a fixed timeout repeatedly deposes a healthy primary.
 seed: 1
 duration: 30s
 system: { protocol: primary-backup, nodes: { servers: 3, monitors: 1 }, config: { detector: phi, silence: 200ms } }

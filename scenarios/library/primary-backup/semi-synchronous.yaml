@@ -1,12 +1,12 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: primary-backup-semi-synchronous
-about: The primary waits for the nearer of two backups. When it crashes, the one with the later log takes over and nothing is lost.
+about: The primary waits for the nearer of two backups. When it crashes, the most up-to-date backup takes over and nothing is lost.
 seed: 1
 duration: 9s
 system: { protocol: primary-backup, nodes: 3, config: { mode: semi-synchronous } }
 network:
   latency: 500us
-  fifo: true # connections: what is on its way is lost with the primary
+  fifo: true # connections: messages in flight are lost with the primary
   links:
     - { from: [n1], to: [n2], latency: 20ms }
     - { from: [n2], to: [n1], latency: 20ms }

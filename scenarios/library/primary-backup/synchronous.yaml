@@ -6,7 +6,7 @@ duration: 9s
 system: { protocol: primary-backup, nodes: 3, config: { mode: synchronous } }
 network:
   latency: 500us
-  fifo: true # connections: what is on its way is lost with the primary
+  fifo: true # connections: messages in flight are lost with the primary
   links:
     - { from: [n1], to: [n2], latency: 20ms }
     - { from: [n2], to: [n1], latency: 20ms }

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: redlock-calm
-about: With nothing going wrong, Redlock takes one round trip and no disk, which is why people like it.
+about: With no faults, Redlock needs one round trip and no disk write, which is why it is popular.
 seed: 1
 duration: 10s
 system: { protocol: redlock, nodes: 5 }

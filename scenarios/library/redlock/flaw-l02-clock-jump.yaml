@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: redlock-flaw-l02-clock-jump
-about: Two clients reach three servers each, and share n3. Its wall clock jumps, its key expires early, and both have a majority (Kleppmann, 2016).
+about: Two clients reach three servers each and share n3. Its wall clock jumps and its key expires early, so both clients get a majority (Kleppmann, 2016).
 seed: 1
 duration: 3s
 system: { protocol: redlock, nodes: 5, flaw: L02 }

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: redlock-flaw-l05-no-owner-check
-about: A client that did not get the lock unlocks all servers, as Redlock says. Without the owner check that frees the holder's lock, and its next attempt succeeds.
+about: A client that failed to acquire the lock unlocks all servers, as Redlock specifies. Without the owner check this frees the holder's lock, and the client's next attempt succeeds.
 seed: 1
 duration: 2s
 system: { protocol: redlock, nodes: 5, flaw: L05 }

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: redlock-flaw-l21-forgetful-restart
-about: Two clients reach three servers each, and share n3. It restarts without its keys and serves at once, so both have a majority.
+about: Two clients reach three servers each and share n3. It restarts without its keys and serves immediately, so both clients get a majority.
 seed: 1
 duration: 3s
 system: { protocol: redlock, nodes: 5, flaw: L21 }

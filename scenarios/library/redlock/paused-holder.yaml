@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: redlock-paused-holder
-about: Redlock without any bug, and a holder that stands still for two seconds. It has no token that the resource could check, so a write is lost (Kleppmann, 2016).
+about: A holder of a correctly implemented Redlock pauses for two seconds. The resource has no fencing token to check, so a write is lost (Kleppmann, 2016).
 seed: 1
 duration: 4s
 system: { protocol: redlock, nodes: 5 }

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: saga-by-events-broker-dies
-about: The broker dies, and no service hears of the others. What they have to tell waits in their outboxes, and every order is completed or undone once the broker is back.
+about: The broker crashes, so no events are delivered. They wait in the services' outboxes, and every order is completed or compensated once the broker is back.
 seed: 1
 duration: 20s
 system: { protocol: saga-by-events, nodes: 5 }

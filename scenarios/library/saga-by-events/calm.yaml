@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: saga-by-events-calm
-about: Four services do orders step by step, and nobody tells them to. Each hears through the broker what the others did, and does what comes next.
+about: Four services process orders by choreography, without an orchestrator. Each receives the others' events through the broker and performs the next step.
 seed: 1
 duration: 30s
 system: { protocol: saga-by-events, nodes: 5 }

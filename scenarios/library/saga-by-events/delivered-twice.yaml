@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: saga-by-events-delivered-twice
-about: Many receipts are lost, and the broker delivers events again that have arrived. Services recognise them, and nobody pays twice.
+about: Many acknowledgements are lost, so the broker redelivers events. The services deduplicate them, and no customer pays twice.
 seed: 1
 duration: 20s
 system: { protocol: saga-by-events, nodes: 5 }

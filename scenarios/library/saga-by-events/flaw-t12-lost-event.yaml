@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: saga-by-events-flaw-t12-lost-event
-about: A service dies when it has shipped the goods, and has not written down yet that the others have to hear of it. They never do.
+about: A service crashes after shipping the goods but before persisting the event for it. The other services never receive the event.
 seed: 1
 duration: 2s
 system: { protocol: saga-by-events, nodes: 5, flaw: T12 }

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: saga-by-events-flaw-t13-charged-twice
-about: A receipt is lost, and the broker delivers an order again that is long over. The service does not recognise it, and the customer pays again.
+about: An acknowledgement is lost, and the broker redelivers an event of a finished order. The service does not deduplicate it, and the customer pays again.
 seed: 1
 duration: 2s
 system: { protocol: saga-by-events, nodes: 5, flaw: T13 }

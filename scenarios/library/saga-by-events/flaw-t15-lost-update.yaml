@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: saga-by-events-flaw-t15-lost-update
-about: A customer orders two things at once. One is sold out, and undoing that order writes the old balance back, as if the other had cost nothing.
+about: A customer places two concurrent orders. One is sold out, and its compensation restores the old balance, which erases the other order's charge.
 seed: 1
 duration: 2s
 system:

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: saga-by-events-service-dies
-about: The service that has the stock dies. Orders are given up after a while, but customers get their money back only when it is back, for nobody else can say that nothing was reserved.
+about: The stock service crashes. Orders time out, but customers are refunded only after it restarts, because only it can confirm that nothing was reserved.
 seed: 1
 duration: 20s
 system: { protocol: saga-by-events, nodes: 5 }

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: saga-behind-the-pivot
-about: What has been shipped cannot be called back. While the service is down that closes orders, these wait, and are closed once it is back.
+about: Shipping is the pivot step and cannot be compensated. While the service that closes orders is down, shipped orders wait, and they are closed once it is back.
 seed: 1
 duration: 15s
 system:

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: saga-book-a-trip
-about: A business of its own, written in this file. A flight and a hotel are booked side by side; when one of them is refused, the other one is cancelled.
+about: A custom workflow, defined in this file. A flight and a hotel are booked in parallel; if one booking is refused, the other is cancelled.
 seed: 1
 duration: 20s
 system:

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: saga-calm
-about: Orders are done step by step at four services. Each is completed, or refused with nothing left of it.
+about: Orders run step by step at four services. Each order is either completed, or refused and fully compensated.
 seed: 1
 duration: 30s
 system: { protocol: saga, nodes: 5 }

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: saga-far-apart
-about: Services are 10 ms apart, and many orders want the same items. Nobody waits for a lock, because there is none.
+about: Services are 10 ms apart, and many orders compete for the same items. No order waits for a lock, because sagas take none.
 seed: 1
 duration: 20s
 system: { protocol: saga, nodes: 5 }

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: saga-flaw-t09-empty-undo
-about: The request to charge is lost, and the order given up. The service gives money back that it never took.
+about: The charge request is lost and the order is aborted. The service refunds money that it never charged.
 seed: 1
 duration: 2s
 system: { protocol: saga, nodes: 5, flaw: T09, config: { patience: 100ms, retry: 500ms } }

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: saga-flaw-t10-late-step
-about: The request to charge takes longer than anybody waits. It comes after its undoing, and is carried out.
+about: The charge request is delayed beyond the timeout. It arrives after its compensation and is still executed.
 seed: 1
 duration: 2s
 system: { protocol: saga, nodes: 5, flaw: T10, config: { patience: 100ms, retry: 500ms } }

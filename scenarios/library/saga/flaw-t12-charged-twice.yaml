@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: saga-flaw-t12-charged-twice
-about: The orchestrator dies before it knows that a customer has paid. When it is back it asks again, and the customer pays again.
+about: The orchestrator crashes before it learns that a customer has paid. After its restart it retries, and the customer pays again.
 seed: 1
 duration: 2s
 system: { protocol: saga, nodes: 5, flaw: T12 }

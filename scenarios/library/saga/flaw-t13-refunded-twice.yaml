@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: saga-flaw-t13-refunded-twice
-about: The orchestrator dies before it knows that a customer has the money back. When it is back it asks again, and the customer gets it again.
+about: The orchestrator crashes before it learns that a customer was refunded. After its restart it retries, and the customer is refunded again.
 seed: 1
 duration: 2s
 system:

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: saga-flaw-t25-undoes-everything
-about: An order is refused for want of money. The orchestrator undoes all steps there are, also those that it never asked for.
+about: An order is refused for insufficient funds. The orchestrator compensates every step, including those that it never requested.
 seed: 1
 duration: 2s
 system: { protocol: saga, nodes: 5, flaw: T25, config: { opening: 5 } }

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: saga-no-isolation
-about: Nothing is done about orders that see each other half done. One that is undone writes the old number back, and with it what others took meanwhile.
+about: Concurrent orders are not isolated from each other. A compensation restores an old value, which erases what other orders took in the meantime.
 seed: 1
 duration: 20s
 system:

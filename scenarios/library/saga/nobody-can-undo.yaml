@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: saga-nobody-can-undo
-about: Money cannot be given back for some orders. These are named and set aside, until somebody has mended it and resumes them.
+about: The refund fails for some orders. They are reported and set aside as dead letters until an operator fixes the cause and resumes them.
 seed: 1
 duration: 20s
 system:

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: saga-orchestrator-dies
-about: The orchestrator dies in the middle of many orders. When it is back it goes on with each where it was, and nothing happens twice.
+about: The orchestrator crashes with many orders in progress. After its restart it resumes each where it stopped, and no step takes effect twice.
 seed: 1
 duration: 20s
 system: { protocol: saga, nodes: 5 }

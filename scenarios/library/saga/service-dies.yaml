@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: saga-service-dies
-about: The service that has the stock dies. Orders that wait for it are given up after a while, and undone once it is back and says what it has done.
+about: The stock service crashes. Orders that wait for it time out, and are compensated once it restarts and reports what it has done.
 seed: 1
 duration: 20s
 system: { protocol: saga, nodes: 5 }

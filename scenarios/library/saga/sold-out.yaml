@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: saga-sold-out
-about: Many customers want the last pieces. Who finds none, because an order has them that may still fail, waits for the end of that one.
+about: Many customers compete for the last items. An order that finds them reserved by another order, which may still fail, waits for that order to finish.
 seed: 1
 duration: 20s
 system:

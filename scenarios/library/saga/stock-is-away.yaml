@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: saga-stock-is-away
-about: One service of a shop is down for three seconds. Made to be compared with the other ways to run an order.
+about: One service of a shop is down for three seconds. Use this scenario to compare the protocols that process orders.
 seed: 1
 duration: 20s
 system: { protocol: saga, nodes: 5 }

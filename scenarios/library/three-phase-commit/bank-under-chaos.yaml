@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: three-phase-commit-bank-under-chaos
-about: Servers crash while money moves. Messages are slow but arrive in time, and what audits see is always what one bank would hold.
+about: Servers crash during bank transfers. Messages are slow but arrive within the timeout, and audits always see a consistent state.
 seed: 1
 duration: 60s
 system: { protocol: three-phase-commit, nodes: 5 }

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: three-phase-commit-calm
-about: With nothing going wrong, a transaction takes five messages for each participant, and four of them come before its client hears of it.
+about: With no faults, a transaction takes five messages per participant, four of them before the client gets its response.
 seed: 1
 duration: 30s
 system: { protocol: three-phase-commit, nodes: 4 }

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: three-phase-commit-coordinator-dies-halfway
-about: The coordinator dies when it has told one participant that all voted for the transaction, and not yet the other. The first takes over, tells the other, and only then commits.
+about: The coordinator crashes after its pre-commit has reached only one of two participants. That one takes over, pre-commits the other, and only then commits.
 seed: 1
 duration: 3s
 system: { protocol: three-phase-commit, nodes: 3 }

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: three-phase-commit-coordinator-dies
-about: The coordinator dies after all have voted. Participants notice, one takes over, and clients go on with another server. In two-phase commit they wait until the coordinator is back.
+about: The coordinator crashes after all participants have voted. One of them takes over, and clients switch to another server. In two-phase commit they block until the coordinator is back.
 seed: 1
 duration: 20s
 system: { protocol: three-phase-commit, nodes: 4 }

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: three-phase-commit-flaw-t21-own-decision
-about: Without a coordinator each participant decides by itself, commits when it has pre-committed and aborts when it has not, as many descriptions have it. One crash is enough.
+about: Without a coordinator, each participant commits if it has pre-committed and aborts otherwise, as many descriptions suggest. One crash is enough to split the outcome.
 seed: 1
 duration: 1s
 system: { protocol: three-phase-commit, flaw: T21 }

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: three-phase-commit-flaw-t22-forgotten-pre-commit
-about: A pre-commit is acknowledged and never reaches the disk. All servers fail, and what the client was told is forgotten (anaptyxis/ThreePC).
+about: A pre-commit is acknowledged but never persisted. All servers crash, and the outcome that the client received is lost (anaptyxis/ThreePC).
 seed: 1
 duration: 2s
 system: { protocol: three-phase-commit, flaw: T22 }

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: three-phase-commit-flaw-t23-too-soon
-about: A participant takes over and commits while another one is uncertain. If it died now, the other would abort.
+about: A participant takes over and commits while another is still uncertain. If the first crashed now, the other would abort.
 seed: 1
 duration: 1s
 system: { protocol: three-phase-commit, flaw: T23 }

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: three-phase-commit-partition-splits
-about: A partition between phase 1 and phase 2. One side has heard that all voted for the transaction, and commits. The other has not, takes everybody else for dead, and aborts.
+about: The network partitions between phases 1 and 2. One side has received the pre-commit and commits. The other has not, suspects all other nodes, and aborts.
 seed: 1
 duration: 1s
 system: { protocol: three-phase-commit, nodes: 3 }

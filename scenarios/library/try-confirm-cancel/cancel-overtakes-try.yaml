@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: try-confirm-cancel-cancel-overtakes-try
-about: The request to reserve a piece takes longer than anybody waits. The cancel comes first and gives nothing back, and the request that follows it is refused.
+about: A try request is delayed beyond the timeout. The cancel arrives first and releases nothing, and the late try is rejected.
 seed: 1
 duration: 2s
 system: { protocol: try-confirm-cancel, nodes: 5, config: { patience: 100ms, retry: 500ms } }

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: try-confirm-cancel-coordinator-dies
-about: The coordinator dies in the middle of many orders. When it is back, those that it had decided are confirmed, and what was reserved for the others is given back.
+about: The coordinator crashes with many orders in progress. After its restart, decided orders are confirmed and the reservations of the others are released.
 seed: 1
 duration: 20s
 system: { protocol: try-confirm-cancel, nodes: 5 }

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: try-confirm-cancel-flaw-t09-empty-cancel
-about: The request to reserve a piece is lost, and the order cancelled. The service gives back a piece that it never reserved (Seata issue 2711).
+about: A try request is lost and the order is cancelled. The service releases an item that it never reserved (Seata issue 2711).
 seed: 1
 duration: 2s
 system: { protocol: try-confirm-cancel, nodes: 5, flaw: T09, config: { patience: 100ms, retry: 500ms } }

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: try-confirm-cancel-flaw-t10-late-try
-about: The request to reserve a piece comes after its cancel, and the service reserves the piece all the same (tcc-transaction issue 299).
+about: A try request arrives after its cancel, and the service still reserves the item (tcc-transaction issue 299).
 seed: 1
 duration: 2s
 system: { protocol: try-confirm-cancel, nodes: 5, flaw: T10, config: { patience: 100ms, retry: 500ms } }

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: try-confirm-cancel-flaw-t24-gives-back-alone
-about: A service is cut off when an order is decided. It gives the customer's money back without asking, while the others confirm (hmily issue 109).
+about: A service is partitioned when an order is decided. It releases the customer's money unilaterally, while the others confirm (hmily issue 109).
 seed: 1
 duration: 5s
 system: { protocol: try-confirm-cancel, nodes: 5, flaw: T24 }

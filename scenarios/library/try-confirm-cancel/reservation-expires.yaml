@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: try-confirm-cancel-reservation-expires
-about: The coordinator dies when everything is reserved and nothing decided, and forgets the order. After two seconds the services ask how it ended, and give back what they reserved.
+about: The coordinator crashes after all reservations but before its decision, and loses the order. After two seconds the services query the outcome and release their reservations.
 seed: 1
 duration: 5s
 system: { protocol: try-confirm-cancel, nodes: 5, config: { clientRetry: 10s } }

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: two-phase-commit-bank-under-chaos
-about: Servers crash and messages get lost while money moves. What audits see is always what one bank would hold.
+about: Servers crash and messages are lost during bank transfers. Audits always see a consistent state.
 seed: 1
 duration: 60s
 system: { protocol: two-phase-commit, nodes: 5 }

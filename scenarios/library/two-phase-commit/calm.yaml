@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: two-phase-commit-calm
-about: With nothing going wrong, transactions over several servers are strictly serializable, and take four messages for each participant.
+about: With no faults, transactions across several servers are strictly serializable and take four messages per participant.
 seed: 1
 duration: 30s
 system: { protocol: two-phase-commit, nodes: 4 }

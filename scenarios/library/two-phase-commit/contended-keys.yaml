@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: two-phase-commit-contended-keys
-about: Twenty clients want the same few keys. Older transactions wait for younger ones, younger ones give way, and nobody waits in a circle.
+about: Twenty clients contend for a few keys. Older transactions wait for younger ones and younger ones abort (wait-die), so there is no deadlock.
 seed: 1
 duration: 20s
 system: { protocol: two-phase-commit, nodes: 4 }

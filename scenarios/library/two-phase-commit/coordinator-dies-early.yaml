@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: two-phase-commit-coordinator-dies-early
-about: The coordinator dies before anybody has voted. Participants that never voted free their keys by themselves.
+about: The coordinator crashes before any participant has voted. Participants that have not voted release their locks unilaterally.
 seed: 1
 duration: 10s
 system: { protocol: two-phase-commit, nodes: 3 }

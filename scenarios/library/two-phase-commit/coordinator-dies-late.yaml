@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: two-phase-commit-coordinator-dies-late
-about: The coordinator dies when one participant knows of the decision, and has gone on to the next transaction. The other one hears it from that one, and its keys are free at once.
+about: The coordinator crashes when only one participant knows the decision and has moved on to the next transaction. The other learns the decision from it and releases its locks promptly.
 seed: 1
 duration: 10s
 system: { protocol: two-phase-commit, nodes: 3 }

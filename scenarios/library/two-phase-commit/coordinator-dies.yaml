@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: two-phase-commit-coordinator-dies
-about: The coordinator dies after all have voted. Until it is back, nobody may commit or abort, and whoever wants the same keys waits.
+about: The coordinator crashes after all participants have voted. Until it is back they can neither commit nor abort, and transactions on the same keys block.
 seed: 1
 duration: 20s
 system: { protocol: two-phase-commit, nodes: 4 }

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: two-phase-commit-flaw-t02-told-early
-about: The coordinator tells its decision before it is on the disk, forgets it in a crash, and tells a participant in doubt the opposite (infinispan issue 18143).
+about: The coordinator announces its decision before persisting it, loses it in a crash, and gives an in-doubt participant the opposite one (infinispan issue 18143).
 seed: 1
 duration: 1s
 system: { protocol: two-phase-commit, flaw: T02 }

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: two-phase-commit-flaw-t03-impatient
-about: A participant that voted for a transaction aborts it when it hears nothing, although others have committed (CUBRID pull request 7919).
+about: A participant that voted yes aborts on a timeout, although others have committed (CUBRID pull request 7919).
 seed: 1
 duration: 1s
 system: { protocol: two-phase-commit, flaw: T03 }

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: two-phase-commit-flaw-t04-abandoned
-about: The coordinator forgets a transaction in a crash, and a participant that voted for it holds its keys for ever (horizontal-scaling-convex issue 158).
+about: The coordinator loses a transaction in a crash, and a participant that voted yes holds its locks forever (horizontal-scaling-convex issue 158).
 seed: 1
 duration: 1s
 system: { protocol: two-phase-commit, flaw: T04 }

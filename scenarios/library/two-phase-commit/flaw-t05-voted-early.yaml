@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: two-phase-commit-flaw-t05-voted-early
-about: A participant votes before its part is on the disk, forgets it in a crash, and a committed write is gone (Gray 1978).
+about: A participant votes before persisting its writes and loses them in a crash, so a committed write disappears (Gray 1978).
 seed: 4
 duration: 1s
 system: { protocol: two-phase-commit, flaw: T05 }

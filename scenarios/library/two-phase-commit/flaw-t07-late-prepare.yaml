@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: two-phase-commit-flaw-t07-late-prepare
-about: A request to prepare comes twice, the second time when the transaction is over, and opens it again.
+about: A duplicate prepare request arrives after the transaction has finished, and reopens it.
 seed: 1
 duration: 1s
 system: { protocol: two-phase-commit, flaw: T07 }

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: two-phase-commit-flaw-t20-uncounted-votes
-about: The coordinator never counts the votes and commits after the first one, as many a sketch of two-phase commit does.
+about: The coordinator commits after the first vote instead of counting all votes, as many sketches of two-phase commit do.
 seed: 1
 duration: 1s
 system: { protocol: two-phase-commit, flaw: T20 }

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: two-phase-commit-lost-decision
-about: Decisions are lost again and again. The coordinator repeats those that nobody acknowledged, and participants in doubt ask.
+about: Decision messages are lost repeatedly. The coordinator resends unacknowledged decisions, and in-doubt participants query the outcome.
 seed: 1
 duration: 20s
 system: { protocol: two-phase-commit, nodes: 4 }

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: two-phase-commit-on-multi-paxos
-about: The coordinator dies after all have voted, as in coordinator-dies. But its decisions are in a log that three servers keep, so that nobody is in doubt for long.
+about: The coordinator crashes after all participants have voted, as in coordinator-dies. Its decisions are replicated on three servers, so no participant stays in doubt for long.
 seed: 1
 duration: 20s
 system: { protocol: two-phase-commit, nodes: 6, config: { coordinator: multi-paxos } }

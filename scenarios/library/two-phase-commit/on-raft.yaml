@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: two-phase-commit-on-raft
-about: Three servers keep the coordinator's decisions by Raft. The one that coordinates, n1 with this seed, crashes for ten seconds, and another goes on after half a second.
+about: Three servers replicate the coordinator's decisions with Raft. The coordinator, n1 with this seed, is down for ten seconds, and another takes over after half a second.
 seed: 3
 duration: 30s
 system: { protocol: two-phase-commit, nodes: 6, config: { coordinator: raft } }

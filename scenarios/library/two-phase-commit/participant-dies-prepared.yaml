@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: two-phase-commit-participant-dies-prepared
-about: A participant dies after its vote. It comes back in doubt, still holds the keys, and hears how the transaction ended.
+about: A participant crashes after voting. It restarts in doubt, still holds its locks, and learns the outcome of the transaction.
 seed: 1
 duration: 20s
 system: { protocol: two-phase-commit, nodes: 4 }

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: two-phase-commit-partition
-about: Participants cannot hear the coordinator for a while. Those that voted wait for its decision; nothing is half done.
+about: Participants are partitioned from the coordinator for a while. Those that voted wait for its decision, and no transaction is partially applied.
 seed: 1
 duration: 20s
 system: { protocol: two-phase-commit, nodes: 5 }

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: two-phase-commit-refused-business
-about: A transfer from an account with too little is a vote against it, not an error. The client is told, and no money moves.
+about: A transfer with insufficient funds is a no vote, not an error. The client gets a refusal, and no money moves.
 seed: 1
 duration: 5s
 system: { protocol: two-phase-commit, nodes: 3 }

@@ -3,16 +3,16 @@ package dev.faultline.protocols.balancer;
 import dev.faultline.protocols.balancer.calls.RetryPolicy.Failure;
 import dev.faultline.protocols.balancer.policy.Status;
 
-/** How a call ended, and why. */
+/** The result code of a call. */
 public enum Answer {
   SERVED(Status.OK),
   QUEUE_FULL(Status.REJECTED),
   BREAKER_OPEN(Status.REJECTED),
   NO_HOST(Status.REJECTED),
   ERROR(Status.ERROR),
-  /** An attempt was not answered, and no more are made. The request may have been executed. */
+  /** An attempt got no response and is not retried. The request may have been executed. */
   GAVE_UP(Status.TIMED_OUT),
-  /** Nobody waits any more, so nobody is told. */
+  /** The deadline has passed, so no response is sent. */
   NONE(Status.TIMED_OUT),
   /** The host's process is down or shutting down. */
   REFUSED(Status.REJECTED),
@@ -25,12 +25,12 @@ public enum Answer {
     this.status = status;
   }
 
-  /** What policies make of it. */
+  /** Returns the status that policies see. */
   Status status() {
     return status;
   }
 
-  /** What settings call it; not for {@link #SERVED}. */
+  /** Returns the kind of failure as settings name it; throws for {@link #SERVED}. */
   Failure failure() {
     return switch (this) {
       case SERVED -> throw new IllegalStateException("a served call has not failed");

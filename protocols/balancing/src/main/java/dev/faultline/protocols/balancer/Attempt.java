@@ -3,7 +3,7 @@ package dev.faultline.protocols.balancer;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** A call that was sent. Times are on the sender's clock. */
+/** One attempt of a request that has been sent. Times are on the sender's clock. */
 final class Attempt {
   final Upstream upstream;
   final long sequence;
@@ -11,13 +11,13 @@ final class Attempt {
   final long deadlineNanos;
   final Consumer<Answer> done;
 
-  /** The one before it of the same request. */
+  /** The previous attempt of the same request. */
   final @Nullable Attempt earlier;
 
-  // Its place in Deadlines.
+  // Whether the attempt is in the linked list of {@link Deadlines}.
   boolean isListed;
-  @Nullable Attempt sooner;
-  @Nullable Attempt later;
+  @Nullable Attempt previous;
+  @Nullable Attempt next;
 
   Attempt(
       Upstream upstream,
@@ -34,12 +34,12 @@ final class Attempt {
     this.earlier = earlier;
   }
 
-  /** Is it neither answered nor given up? */
+  /** Returns whether the attempt still awaits its response. */
   boolean isOpen() {
     return upstream.find(sequence) != null;
   }
 
-  /** Did it go there, or one before it? */
+  /** Returns whether this attempt or an earlier one went to the host. */
   boolean hasTried(Upstream host) {
     return upstream == host || (earlier != null && earlier.hasTried(host));
   }

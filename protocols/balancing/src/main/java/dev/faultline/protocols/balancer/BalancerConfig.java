@@ -20,78 +20,79 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** How servers work, and how one of them is picked. Settings of other policies get a warning. */
+/** The settings of servers and balancing. Settings that the policy ignores cause a warning. */
 public record BalancerConfig(
     @About(
-            "Who gets a request: random, round-robin, weighted-random, weighted-round-robin,"
-                + " least-requests, p2c, random-two, join-idle-queue, least-loaded, peak-ewma,"
-                + " ring, maglev, rendezvous, bounded-loads, modulo, sticky, or a policy of the"
-                + " class path.")
+            "The load balancing policy: random, round-robin, weighted-random, "
+                + "weighted-round-robin, least-requests, p2c, random-two, join-idle-queue, "
+                + "least-loaded, peak-ewma, ring, maglev, rendezvous, bounded-loads, modulo, sticky, "
+                + "or a custom policy on the class path.")
         PolicyName policy,
     @About(
-            "The weights of servers, 0 to 1000000; 1 for those left out. A server of weight 0 gets"
-                + " nothing under any policy.")
+            "The weight of each server, 0 to 1000000; 1 if omitted. A server of weight 0 gets "
+                + "no requests under any policy.")
         SortedMap<NodeId, Integer> weights,
-    @About("How many servers p2c draws and compares, 1 to 10000.") int choices,
+    @About("How many servers p2c samples and compares, 1 to 10000.") int choices,
     @About(
-            "Where weights differ, least-requests goes by weight / (active requests + 1)^bias; 0 to"
-                + " 10.")
+            "If weights differ, least-requests uses the effective weight weight / (active "
+                + "requests + 1)^bias; 0 to 10.")
         double activeRequestBias,
-    @About("The time in which peak-ewma lets a latency fade to 37%; above 0, at most 24h.")
+    @About(
+            "The decay time of peak-ewma, after which a latency sample counts 37%; above 0, at most 24h.")
         Duration decay,
-    @About("The least latency that peak-ewma counts a failure as; at most 24h.")
+    @About("The minimum latency that peak-ewma records for a failure; at most 24h.")
         Duration failurePenalty,
     @About(
-            "How often servers report to least-loaded, and repeat to join-idle-queue that they are"
-                + " idle; at most 24h. With 0s no server reports.")
+            "How often servers send load reports for least-loaded, or repeat idle notices for "
+                + "join-idle-queue; at most 24h. 0s disables both.")
         Duration reportPeriod,
     @About("How old a load report is when it is sent; at most 24h.") Duration reportDelay,
     @About(
-            "What servers report as their load: the requests that they hold for each worker, or the"
-                + " utilisation of their workers since the last report.")
+            "The metric of load reports: active and queued requests per worker, or worker "
+                + "utilisation since the last report.")
         Metric reportMetric,
-    @About("How many servers least-loaded draws and compares, 1 to 10000; unlimited for all.")
+    @About("How many servers least-loaded samples and compares, 1 to 10000; unlimited for all.")
         Capacity reportChoices,
-    @About("How many requests a server works on at once, 1 to 1000000.") int workers,
-    @About("How many more may wait there.") Capacity queue,
+    @About("How many requests a server processes concurrently, 1 to 1000000.") int workers,
+    @About("How many requests may wait in a server's queue.") Capacity queue,
     @About("Which request a free worker takes, and which one a full queue sheds.")
         QueuePolicy queuePolicy,
-    @About("How fast servers work, 0.001 to 1000; 1 for those left out.")
+    @About("The relative speed of each server, 0.001 to 1000; 1 if omitted.")
         SortedMap<NodeId, Double> speeds,
-    @About("How long a server takes to reach its speed after each start; at most 24h.")
+    @About("How long a server takes to reach full speed after each start; at most 24h.")
         Duration coldStart,
-    @About("The share of its speed with which a cold start begins; above 0%.") Share coldSpeed,
-    @About("The share of requests that servers answer with an error; 0% for those left out.")
-        SortedMap<NodeId, Share> errors,
-    @About("How long a worker takes for an error; at most 24h.") Duration errorTime,
+    @About("The share of full speed at the beginning of a cold start; above 0%.") Share coldSpeed,
+    @About("The error rate of each server; 0% if omitted.") SortedMap<NodeId, Share> errors,
+    @About("How long a worker takes to return an error; at most 24h.") Duration errorTime,
     @About(
-            "How soon after the faults goodput has to be back; above 0, at most 24h. Left out,"
-                + " servers get the time that they need to work off their queues.")
+            "How soon after the faults goodput must recover; above 0, at most 24h. If omitted, "
+                + "servers get the time that they need to drain their queues.")
         Optional<Duration> recoverWithin,
-    @About("The settings of the policies that go by keys.") Optional<HashSettings> hashing,
-    @About("Health checks, outlier ejection and slow start; none when left out.")
+    @About("The settings of the hash-based and sticky policies.") Optional<HashSettings> hashing,
+    @About("Health checks, outlier ejection and slow start; disabled if omitted.")
         Optional<HealthSettings> health,
-    @About("Priority levels, localities and subsets; all servers are alike when left out.")
+    @About("Priority levels, locality-aware routing and subsetting; disabled if omitted.")
         Optional<RoutingSettings> routing,
     @About(
-            "How clients call: retries, hedging, what restrains them, and deadlines. Left out, once.")
+            "Retries, hedging, their limits, and deadlines for the calls of clients. If omitted, each request is sent once.")
         Optional<CallSettings> clients,
-    @About("The same for the calls of balancers to servers.") Optional<CallSettings> balancers,
-    @About("Servers reject requests of low priority before their queue is full.")
+    @About("Retries, hedging, their limits, and deadlines for calls from balancers to servers.")
+        Optional<CallSettings> balancers,
+    @About("Load shedding: servers reject low-priority requests before their queue is full.")
         Optional<Shedding> shedding,
     @About(
-            "Servers remember keys, and take longer for others. A request without a key has its client as one.")
+            "An LRU cache on each server; a miss takes longer. A request without a key uses its client's name as the key.")
         Optional<Cache.Settings> cache,
-    @About("The sizes of requests and answers; left out, a bandwidth does not hold them up.")
+    @About("The sizes of requests and responses; if omitted, bandwidth limits do not delay them.")
         Optional<Sizes> bytes,
-    @About("The share of health probes that servers answer with an error; 0% for those left out.")
+    @About("The share of health probes that each server fails; 0% if omitted.")
         SortedMap<NodeId, Share> probeErrors,
     @About(
-            "Work that is drawn anew for each attempt and added to the request's own, which is the same in all its attempts; none when left out.")
+            "Extra work that is drawn for each attempt. It adds to the request's own work, which is the same in all attempts; none if omitted.")
         Optional<Distribution> attemptWork)
     implements PolicySettings {
-  private static final int MOST = 1_000_000;
-  private static final int MOST_CHOICES = 10_000;
+  private static final int MAX_COUNT = 1_000_000;
+  private static final int MAX_CHOICES = 10_000;
 
   public static final BalancerConfig DEFAULT =
       new BalancerConfig(
@@ -123,7 +124,7 @@ public record BalancerConfig(
           /* cache= */ Optional.empty(),
           /* bytes= */ Optional.empty());
 
-  /** What a server reports as its load. */
+  /** The metric that a server reports as its load. */
   public enum Metric {
     REQUESTS,
     UTILISATION
@@ -134,13 +135,13 @@ public record BalancerConfig(
     speeds = Collections.unmodifiableSortedMap(new TreeMap<>(speeds));
     errors = Collections.unmodifiableSortedMap(new TreeMap<>(errors));
     probeErrors = Collections.unmodifiableSortedMap(new TreeMap<>(probeErrors));
-    weights.forEach((server, weight) -> Require.between("weights." + server, weight, 0, MOST));
+    weights.forEach((server, weight) -> Require.between("weights." + server, weight, 0, MAX_COUNT));
     speeds.forEach((server, speed) -> Require.between("speeds." + server, speed, 0.001, 1000));
-    Require.between("choices", choices, 1, MOST_CHOICES);
+    Require.between("choices", choices, 1, MAX_CHOICES);
     Require.between("activeRequestBias", activeRequestBias, 0, 10);
-    Require.between("workers", workers, 1, MOST);
+    Require.between("workers", workers, 1, MAX_COUNT);
     if (!reportChoices.isUnlimited()) {
-      Require.between("reportChoices", reportChoices.most(), 1, MOST_CHOICES);
+      Require.between("reportChoices", reportChoices.most(), 1, MAX_CHOICES);
     }
     if (coldSpeed.value() == 0) {
       throw new IllegalArgumentException("coldSpeed is above 0%, got 0%");
@@ -158,7 +159,7 @@ public record BalancerConfig(
     }
   }
 
-  /** Without errors of probes and work for each attempt. */
+  /** Creates a configuration without {@code probeErrors} and {@code attemptWork}. */
   public BalancerConfig(
       PolicyName policy,
       SortedMap<NodeId, Integer> weights,

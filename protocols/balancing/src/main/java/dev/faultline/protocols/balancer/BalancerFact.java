@@ -6,9 +6,9 @@ import dev.faultline.values.Durations;
 import dev.faultline.values.Hash;
 import dev.faultline.values.NodeId;
 
-/** What the nodes of a balanced system report. Runs have millions of requests, so it is little. */
+/** The facts of load balancing. They are few and small, since runs have millions of requests. */
 public sealed interface BalancerFact extends Fact {
-  /** A policy that has cycles picked a server, in this session of the node. */
+  /** A round-robin policy picked a server in the given session of the node. */
   record Picked(NodeId server, int session) implements BalancerFact {
     @Override
     public String inWords() {
@@ -17,9 +17,9 @@ public sealed interface BalancerFact extends Fact {
   }
 
   /**
-   * A request was sent again: a retry or a hedge.
+   * A request was sent again as a retry or a hedge.
    *
-   * @param attempt from 2, on this hop
+   * @param attempt the attempt number on this hop, from 2
    */
   record Repeated(RequestId request, int attempt) implements BalancerFact {
     @Override
@@ -29,10 +29,10 @@ public sealed interface BalancerFact extends Fact {
   }
 
   /**
-   * A server has done the work of a request.
+   * A server has executed a request.
    *
-   * @param senderSession of the node that it came from, plus the number of the attempt
-   * @param serverSession tells the lives of the server apart
+   * @param senderSession the sender's session plus the attempt number
+   * @param serverSession identifies the server's incarnation
    */
   record Executed(RequestId request, int senderSession, int serverSession)
       implements BalancerFact, Effectuation {
@@ -49,11 +49,11 @@ public sealed interface BalancerFact extends Fact {
   }
 
   /**
-   * The requests that a node sent to another in this life, or got as a server.
+   * Counts the requests that this incarnation sent to one host, or received as a server.
    *
-   * @param at who got them
-   * @param failed those that timed out included
-   * @param inFlight as policies see it, or as the workers of a server have it
+   * @param at the receiver of the requests
+   * @param failed includes timeouts
+   * @param inFlight the count that policies see, or that a server's workers hold
    */
   record CountedRequests(NodeId at, long sent, long succeeded, long failed, int inFlight)
       implements BalancerFact {
@@ -74,11 +74,11 @@ public sealed interface BalancerFact extends Fact {
   }
 
   /**
-   * The time that the same requests took, on the node's clock.
+   * The timing of the requests in {@link CountedRequests}, on the node's clock.
    *
    * @param inFlightNanos the number in flight, integrated over time
-   * @param latencyNanos the latencies of those that ended, taken together
-   * @param ageNanos the ages of the others, taken together
+   * @param latencyNanos the total latency of the completed requests
+   * @param ageNanos the total age of the open requests
    */
   record TimedRequests(NodeId at, long inFlightNanos, long latencyNanos, long ageNanos)
       implements BalancerFact {

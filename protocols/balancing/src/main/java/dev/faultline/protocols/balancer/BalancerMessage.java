@@ -6,15 +6,15 @@ import dev.faultline.protocols.balancer.calls.CallSettings;
 import dev.faultline.protocols.balancer.health.HealthMessage;
 import dev.faultline.values.NodeId;
 
-/** What clients, balancers and servers send each other. */
+/** The messages between clients, balancers and servers. */
 public sealed interface BalancerMessage {
   /**
-   * A request on one hop of its way.
+   * One attempt of a request on one hop.
    *
-   * @param session tells the lives of the sender apart
-   * @param sequence from 1, among the calls of that session to this receiver
-   * @param attempt tells the attempts of a request apart, over all hops; 0 for the first
-   * @param patienceNanos how long the sender waits; no point in time, for clocks differ
+   * @param session identifies the sender's incarnation
+   * @param sequence numbers the session's calls to this receiver, from 1
+   * @param attempt identifies the attempt within its request, across all hops; 0 for the first
+   * @param patienceNanos the sender's timeout; it is relative because clocks differ
    */
   record Call(Demand demand, int session, long sequence, int attempt, long patienceNanos)
       implements BalancerMessage, Sized {
@@ -27,12 +27,12 @@ public sealed interface BalancerMessage {
       return new CallId(sender, session, sequence);
     }
 
-    /** The number of the first attempt that a balancer makes for this call. */
+    /** Returns the number of the first attempt that a balancer makes for this call. */
     int nextHop() {
       return attempt * CallSettings.MOST_ATTEMPTS;
     }
 
-    /** How many attempts the client and the balancer have made before the one with a number. */
+    /** Returns how many attempts the client and the balancer made before the given one. */
     static int attemptsBefore(int attempt) {
       return attempt / CallSettings.MOST_ATTEMPTS + attempt % CallSettings.MOST_ATTEMPTS;
     }
@@ -43,26 +43,25 @@ public sealed interface BalancerMessage {
     }
   }
 
-  /** How a call ended. */
+  /** The response to a call. */
   record Reply(int session, long sequence, Answer answer, long bytes)
       implements BalancerMessage, Sized {}
 
-  /** A call is not waited for any more: another attempt was faster. */
+  /** Cancels a call because another attempt finished first. */
   record Cancel(int session, long sequence) implements BalancerMessage {
     CallId id(NodeId sender) {
       return new CallId(sender, session, sequence);
     }
   }
 
-  /** Asks a server for its load reports or idle notices. */
+  /** Subscribes to a server's load reports or idle notices. */
   record Subscribe() implements BalancerMessage {}
 
-  /** The load of a server: 1 keeps all its workers busy. */
+  /** Reports a server's load, where 1 means that all its workers are busy. */
   record LoadReport(double load) implements BalancerMessage {}
 
   /** The server has a free worker. */
   record IdleNotice() implements BalancerMessage {}
 
-  /** Health checks and their answers. */
   record Health(HealthMessage content) implements BalancerMessage, Envelope {}
 }

@@ -15,16 +15,16 @@ import dev.faultline.protocols.balancer.calls.CallSettings;
 import dev.faultline.protocols.balancer.health.HealthEndpoint;
 import dev.faultline.values.NodeId;
 
-/** A proxy: passes each request on to a server, and the answer back. */
+/** A reverse proxy that forwards each request to a server and returns the response. */
 public final class BalancerNode
     implements Node<BalancerMessage>, ConnectionListener<BalancerMessage> {
   private final Context<BalancerMessage> context;
   private final BalancerRules rules;
   private final Dispatcher dispatcher;
   private final Caller caller;
-  private final Cancellable<Caller.Exchange> open;
+  private final CancellableCalls<Caller.Exchange> open;
   private final HealthEndpoint endpoint;
-  private final Duplicates duplicates = new Duplicates();
+  private final DuplicateFilter duplicates = new DuplicateFilter();
   private int requests;
 
   public BalancerNode(Context<BalancerMessage> context, Route route) {
@@ -34,7 +34,7 @@ public final class BalancerNode
     CallSettings calls = route.config().balancerCalls();
     this.dispatcher = new Dispatcher(context, route, calls);
     this.caller = new Caller(context, dispatcher, calls);
-    this.open = new Cancellable<>(route.config());
+    this.open = new CancellableCalls<>(route.config());
   }
 
   @Override
@@ -52,7 +52,7 @@ public final class BalancerNode
       case IdleNotice notice -> dispatcher.receive(from, notice);
       case Cancel cancel -> open.cancel(from, cancel).ifPresent(this::cancel);
       case Health health -> {
-        // A balancer is checked, and checks.
+        // A balancer both answers probes and sends its own.
         endpoint.receive(from, health.content());
         dispatcher.receive(from, health);
       }

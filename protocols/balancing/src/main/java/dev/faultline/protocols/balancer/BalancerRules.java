@@ -2,19 +2,19 @@ package dev.faultline.protocols.balancer;
 
 import dev.faultline.protocols.balancer.policy.Status;
 
-/** What the bookkeeping of requests rests on, one method each. A flawed variant overrides one. */
+/** The rules of request accounting, one per method. Each flaw overrides one of them. */
 public class BalancerRules {
-  /** A request stops counting as active however it ends. */
+  /** Returns whether a request with this status stops counting as active; it always should. */
   protected boolean releases(Status status) {
     return true;
   }
 
-  /** A request took as long as it was waited for, also if no answer came. */
+  /** Returns the latency to record: the time waited, even if no response arrived. */
   protected long latencyNanos(Status status, long waitedNanos) {
     return waitedNanos;
   }
 
-  /** Only the first copy of a call is taken: a second could be executed though the first failed. */
+  /** Accepts only the first copy of a call: a duplicate could execute after the first failed. */
   protected boolean takes(boolean firstCopy) {
     return firstCopy;
   }

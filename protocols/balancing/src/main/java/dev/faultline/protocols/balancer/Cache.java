@@ -7,15 +7,15 @@ import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.SequencedSet;
 
-/** The keys that one life of a server has worked on last. Any other key costs more work. */
+/** An LRU cache of keys for one incarnation of a server. A miss costs extra work. */
 public final class Cache {
   private final Settings settings;
   private final SequencedSet<Long> keys = new LinkedHashSet<>();
 
   public record Settings(
-      @About("How many keys it holds; the least recently used goes. 1 to 1000000.") int size,
-      @About("How much more work a key is that it does not hold; at most 24h.")
-          Duration missPenalty) {
+      @About("The capacity in keys; the least recently used key is evicted. 1 to 1000000.")
+          int size,
+      @About("The extra work for a cache miss; at most 24h.") Duration missPenalty) {
 
     @Defaults public static final Settings DEFAULT = new Settings(1000, Duration.ofMillis(10));
 
@@ -29,7 +29,7 @@ public final class Cache {
     this.settings = settings;
   }
 
-  /** Makes a key the latest, and says how much work that is, in nanoseconds. */
+  /** Marks a key as most recently used, and returns the extra work in nanoseconds. */
   long fetch(long key) {
     boolean hit = keys.contains(key);
     keys.addLast(key);

@@ -2,5 +2,5 @@ package dev.faultline.protocols.balancer;
 
 import dev.faultline.values.NodeId;
 
-/** Names a call among all that its receiver gets. */
+/** Identifies a call uniquely at its receiver. */
 record CallId(NodeId sender, int session, long sequence) {}

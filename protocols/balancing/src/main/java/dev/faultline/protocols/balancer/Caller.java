@@ -13,10 +13,7 @@ import java.time.Duration;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Sees each request through its attempts: retries or hedges them as in gRPC A6, within one
- * deadline.
- */
+/** Retries or hedges each request within one deadline, as specified in gRPC A6. */
 final class Caller {
   private final Context<?> context;
   private final Dispatcher dispatcher;
@@ -27,7 +24,7 @@ final class Caller {
   private final @Nullable CircuitBreaker breaker;
   private final Alarms<Exchange> nextAttempts;
 
-  /** How many requests wait for a retry or have one open. */
+  /** The number of requests that are backing off or have a retry in flight. */
   private int retrying;
 
   Caller(Context<?> context, Dispatcher dispatcher, CallSettings settings) {
@@ -36,29 +33,31 @@ final class Caller {
     this.retries = settings.retries().orElse(null);
     this.hedging = settings.hedging().orElse(null);
     this.budget =
-        settings.budget().map(its -> new RetryBudget(its, context.nanoTime())).orElse(null);
+        settings.budget().map(config -> new RetryBudget(config, context.nanoTime())).orElse(null);
     this.throttle = settings.throttle().map(RetryThrottle::new).orElse(null);
-    this.breaker = settings.breaker().map(its -> new CircuitBreaker(context, its)).orElse(null);
-    this.nextAttempts = new Alarms<>(context, hedging == null ? "backoff" : "hedge", Exchange::due);
+    this.breaker =
+        settings.breaker().map(config -> new CircuitBreaker(context, config)).orElse(null);
+    this.nextAttempts =
+        new Alarms<>(context, hedging == null ? "backoff" : "hedge", Exchange::onAttemptTimer);
   }
 
   /**
-   * A request that has not begun.
+   * Creates a request that has not started yet.
    *
-   * @param firstNumber that of its first attempt
-   * @param done hears once how it ended, by its deadline, unless it is cancelled
+   * @param firstNumber the number of its first attempt
+   * @param done receives the result once, by the deadline, unless the request is cancelled
    */
-  Exchange exchange(Demand demand, int firstNumber, long patienceNanos, Consumer<Answer> done) {
-    return new Exchange(demand, firstNumber, context.nanoTime() + patienceNanos, done);
+  Exchange exchange(Demand demand, int firstNumber, long timeoutNanos, Consumer<Answer> done) {
+    return new Exchange(demand, firstNumber, context.nanoTime() + timeoutNanos, done);
   }
 
-  /** Asks the throttle first, which costs nothing. */
-  private boolean affordsAnother() {
+  /** Checks the throttle before the budget, because only the budget check spends a token. */
+  private boolean acquireRetryPermit() {
     return (throttle == null || throttle.allowsRetry())
         && (budget == null || budget.withdraw(context.nanoTime()));
   }
 
-  /** One request on this hop; it hears how its attempts end. */
+  /** The state of one request on this hop. It receives the result of each attempt. */
   final class Exchange implements Consumer<Answer> {
     private final Demand demand;
     private final int firstNumber;
@@ -69,7 +68,7 @@ final class Caller {
     private int open;
     private int admittedIn;
     private long pauseNanos;
-    private boolean hasAlarm;
+    private boolean isScheduled;
     private boolean isRetrying;
     private boolean mayBeExecuted;
 
@@ -80,10 +79,10 @@ final class Caller {
       this.done = done;
     }
 
-    /** It may end before this returns. */
+    /** Starts the request, which may complete before this method returns. */
     void begin() {
       if (leftNanos() <= 0) {
-        // An attempt would time out at once, and count against a host that is not to blame.
+        // An attempt would time out at once and be counted against a healthy host.
         done.accept(Answer.NONE);
         return;
       }
@@ -112,7 +111,7 @@ final class Caller {
         context.report(new BalancerFact.Repeated(demand.request(), attempts));
       }
       if (hedging != null && attempts < hedging.attempts()) {
-        await(hedging.after());
+        scheduleAttempt(hedging.after());
       }
     }
 
@@ -135,28 +134,28 @@ final class Caller {
       if (retryable && throttle != null) {
         throttle.failed();
       }
-      boolean goesOn = retryable && (backOff() || hedge());
-      if (!goesOn && open == 0) {
-        // Whoever hears of a failure may rely on it that nothing was done.
-        end(mayBeExecuted ? unknown(answer) : answer);
+      boolean continues = retryable && (backOff() || hedge());
+      if (!continues && open == 0) {
+        // A definite failure promises the caller that the request was not executed.
+        end(mayBeExecuted ? indeterminateAnswer(answer) : answer);
       }
     }
 
-    /** Plans a retry, if one is allowed and can begin before the deadline. */
+    /** Schedules a retry, if one is allowed and can start before the deadline. */
     private boolean backOff() {
       if (retries == null || attempts == retries.attempts()) {
         return false;
       }
       pauseNanos = retries.pauseNanos(attempts, pauseNanos, context.random());
       boolean overflows = !isRetrying && retrying >= retries.maxConcurrent().most();
-      if (pauseNanos >= leftNanos() || overflows || !affordsAnother()) {
+      if (pauseNanos >= leftNanos() || overflows || !acquireRetryPermit()) {
         return false;
       }
       if (!isRetrying) {
         isRetrying = true;
         retrying++;
       }
-      await(Duration.ofNanos(pauseNanos));
+      scheduleAttempt(Duration.ofNanos(pauseNanos));
       return true;
     }
 
@@ -165,20 +164,20 @@ final class Caller {
       if (hedging == null
           || attempts == hedging.attempts()
           || leftNanos() <= 0
-          || !affordsAnother()) {
+          || !acquireRetryPermit()) {
         return false;
       }
       attempt();
       return true;
     }
 
-    private void await(Duration pause) {
-      hasAlarm = true;
+    private void scheduleAttempt(Duration pause) {
+      isScheduled = true;
       nextAttempts.set(this, pause);
     }
 
-    private void due() {
-      hasAlarm = false;
+    private void onAttemptTimer() {
+      isScheduled = false;
       if (hedging != null) {
         hedge();
       } else if (leftNanos() > 0) {
@@ -192,7 +191,7 @@ final class Caller {
       return deadlineNanos - context.nanoTime();
     }
 
-    private Answer unknown(Answer latest) {
+    private Answer indeterminateAnswer(Answer latest) {
       if (leftNanos() <= 0) {
         return Answer.NONE;
       }
@@ -207,13 +206,13 @@ final class Caller {
       done.accept(answer);
     }
 
-    /** Gives up what is open or planned. */
+    /** Cancels the open attempts and any scheduled one. */
     void cancel() {
       if (isRetrying) {
         isRetrying = false;
         retrying--;
       }
-      if (hasAlarm) {
+      if (isScheduled) {
         nextAttempts.cancel(this);
       }
       for (Attempt attempt = last; open > 0 && attempt != null; attempt = attempt.earlier) {

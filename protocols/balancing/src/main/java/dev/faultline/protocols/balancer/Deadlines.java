@@ -8,70 +8,70 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Watches the deadlines of all attempts with one timer, which moves on when it fires early. They
- * come almost in order, so a linked list keeps them sorted in constant time.
+ * Tracks the deadlines of all attempts with one timer, which is rearmed when it fires early.
+ * Deadlines arrive almost in order, so a linked list keeps them sorted in constant time.
  */
 final class Deadlines {
-  private static final int LONGEST_SEARCH = 32;
+  private static final int MAX_SEARCH_STEPS = 32;
 
   private final Context<?> context;
   private final Consumer<Attempt> expired;
   private final Timer timer;
 
-  /** Those that came far out of order, such as retries with little time left. */
-  private final Alarms<Attempt> stragglers;
+  /** The deadlines that arrived far out of order, such as retries with little time left. */
+  private final Alarms<Attempt> outOfOrder;
 
   private long firesNanos;
   private @Nullable Attempt first;
   private @Nullable Attempt last;
 
   /**
-   * @param expired hears of an attempt that was not removed in time, and is now
+   * @param expired receives each attempt whose deadline has passed, after its removal
    */
   Deadlines(Context<?> context, Consumer<Attempt> expired) {
     this.context = context;
     this.expired = expired;
     this.timer = context.timer("deadline", this::expire);
-    this.stragglers = new Alarms<>(context, "early deadline", expired);
+    this.outOfOrder = new Alarms<>(context, "early deadline", expired);
   }
 
   void add(Attempt attempt) {
-    Attempt sooner = last;
-    for (int steps = 0; sooner != null && sooner.deadlineNanos > attempt.deadlineNanos; steps++) {
-      if (steps == LONGEST_SEARCH) {
-        stragglers.set(attempt, Duration.ofNanos(attempt.deadlineNanos - context.nanoTime()));
+    Attempt previous = last;
+    for (int i = 0; previous != null && previous.deadlineNanos > attempt.deadlineNanos; i++) {
+      if (i == MAX_SEARCH_STEPS) {
+        outOfOrder.set(attempt, Duration.ofNanos(attempt.deadlineNanos - context.nanoTime()));
         return;
       }
-      sooner = sooner.sooner;
+      previous = previous.previous;
     }
-    link(attempt, sooner == null ? first : sooner.later);
-    link(sooner, attempt);
+    link(attempt, previous == null ? first : previous.next);
+    link(previous, attempt);
     attempt.isListed = true;
     if (!timer.isRunning() || attempt.deadlineNanos < firesNanos) {
-      await(attempt);
+      armTimer(attempt);
     }
   }
 
   void remove(Attempt attempt) {
     if (!attempt.isListed) {
-      stragglers.cancel(attempt);
+      outOfOrder.cancel(attempt);
       return;
     }
-    link(attempt.sooner, attempt.later);
-    attempt.sooner = null;
-    attempt.later = null;
+    link(attempt.previous, attempt.next);
+    attempt.previous = null;
+    attempt.next = null;
   }
 
-  private void link(@Nullable Attempt sooner, @Nullable Attempt later) {
-    if (sooner == null) {
-      first = later;
+  private void link(@Nullable Attempt previous, @Nullable Attempt next) {
+    if (previous == null) {
+      first = next;
     } else {
-      sooner.later = later;
+      previous.next = next;
     }
-    if (later == null) {
-      last = sooner;
+    if (next == null) {
+      last = previous;
     } else {
-      later.sooner = sooner;
+      next.previous = previous;
     }
   }
 
@@ -82,11 +82,11 @@ final class Deadlines {
       expired.accept(late);
     }
     if (first != null) {
-      await(first);
+      armTimer(first);
     }
   }
 
-  private void await(Attempt attempt) {
+  private void armTimer(Attempt attempt) {
     firesNanos = attempt.deadlineNanos;
     timer.restart(Math.max(0, firesNanos - context.nanoTime()));
   }

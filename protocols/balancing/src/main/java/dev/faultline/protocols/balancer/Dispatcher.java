@@ -26,11 +26,11 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends each request where a policy says, and tells the policy what comes back. Balancers have one,
- * and so have clients: for the servers, or to pick a balancer.
+ * Sends each attempt to the host that the policy picks, and passes the result to the policy. Each
+ * balancer has one, and so does each client, whose hosts are the balancers or the servers.
  */
 final class Dispatcher {
-  /** A recording keeps a view for each event, and there may be thousands of hosts. */
+  /** Limits the view: a recording stores one per event, and there may be thousands of hosts. */
   private static final int HOSTS_IN_VIEW = 16;
 
   private final Context<BalancerMessage> context;
@@ -46,7 +46,7 @@ final class Dispatcher {
   private final HostSet hostSet;
   private final Picker picker;
 
-  /** How many requests are active, and the first hosts that have some. */
+  /** The number of active requests, and the first few hosts that have any. */
   record View(int requests, List<Active> active) {}
 
   record Active(NodeId at, int requests) {}
@@ -57,7 +57,7 @@ final class Dispatcher {
     this.session = context.random().nextInt(Integer.MAX_VALUE);
     this.calls = calls;
     this.retriesAnywhere =
-        calls.retries().filter(its -> its.host() == RetryPolicy.Target.ANY).isPresent();
+        calls.retries().filter(retries -> retries.host() == RetryPolicy.Target.ANY).isPresent();
     List<Upstream> inOrder = new ArrayList<>();
     for (NodeId id : route.hostsOf(context.self())) {
       inOrder.add(
@@ -79,18 +79,18 @@ final class Dispatcher {
     }
   }
 
-  /** Tells this life of the node from its others. */
+  /** Returns the random id of this incarnation of the node. */
   int session() {
     return session;
   }
 
   /**
-   * Sends an attempt; null where no host may get it.
+   * Sends an attempt; returns null if no host is eligible.
    *
    * @param number see {@link Call#attempt}
-   * @param leftNanos until the deadline of the request
-   * @param earlier the last attempt of the request
-   * @param done hears once how it ended, by the deadline, unless it is cancelled
+   * @param leftNanos the time until the request's deadline
+   * @param earlier the previous attempt of the request
+   * @param done receives the result once, by the deadline, unless the attempt is cancelled
    */
   @Nullable Attempt dispatch(
       Demand demand, int number, long leftNanos, @Nullable Attempt earlier, Consumer<Answer> done) {
@@ -109,9 +109,7 @@ final class Dispatcher {
     return attempt;
   }
 
-  /**
-   * Gives an open attempt up. It says nothing of its host, so policy and health do not hear of it.
-   */
+  /** Cancels an open attempt. This is not the host's fault, so policy and health ignore it. */
   void cancel(Attempt attempt) {
     long now = context.nanoTime();
     deadlines.remove(attempt);
@@ -119,10 +117,9 @@ final class Dispatcher {
     context.send(attempt.upstream.id(), new Cancel(session, attempt.sequence));
   }
 
-  /** Takes what a host has sent. */
   void receive(NodeId from, BalancerMessage message) {
     switch (message) {
-      case Reply reply -> answered(heard(from), reply);
+      case Reply reply -> onReply(heard(from), reply);
       case LoadReport(double load) -> policy.reported(heard(from), load, context.nanoTime());
       case IdleNotice notice -> policy.idle(heard(from));
       case Health health -> hostSet.receive(from, health.content());
@@ -132,16 +129,16 @@ final class Dispatcher {
     }
   }
 
-  /** A message did not reach a process that is down. */
+  /** Handles a connection refused by a process that is down. */
   void refused(NodeId peer, BalancerMessage message) {
     if (message instanceof Call call) {
-      answered(Objects.requireNonNull(upstreams.get(peer)), call.reply(Answer.REFUSED));
+      onReply(Objects.requireNonNull(upstreams.get(peer)), call.reply(Answer.REFUSED));
     } else if (message instanceof Health(Probe(long round))) {
       hostSet.receive(peer, new ProbeFailed(round));
     }
   }
 
-  /** The connection with a peer broke; what is open there may have been executed. */
+  /** Handles a connection reset. The open attempts on it may have been executed. */
   void disconnected(NodeId peer) {
     Upstream upstream = upstreams.get(peer);
     if (upstream == null) {
@@ -162,7 +159,7 @@ final class Dispatcher {
     return upstream;
   }
 
-  private void answered(Upstream upstream, Reply reply) {
+  private void onReply(Upstream upstream, Reply reply) {
     Attempt attempt = upstream.find(reply.sequence());
     if (attempt != null && reply.session() == session) {
       deadlines.remove(attempt);

@@ -10,21 +10,21 @@ import java.util.function.Function;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/** Has the policy pick among the hosts that may get a request. */
+/** Asks the policy to pick one of the hosts that are eligible for a request. */
 final class Picker implements Pick {
-  /** So often the policy is asked again for a host that the request has not been at. */
-  private static final int MOST_REPICKS = 5;
+  /** The maximum number of extra picks to find a host that the request has not tried. */
+  private static final int MAX_REPICKS = 5;
 
   private final Context<?> context;
-  private final String word;
+  private final String policyName;
   private final Policy policy;
   private final HostSet hostSet;
   private final List<Host> known;
   private final boolean hasCycles;
   private final int session;
-  private final Function<List<Host>, Host> asking = this::ask;
+  private final Function<List<Host>, Host> policyPick = this::askPolicy;
 
-  // Of the pick that is being made.
+  // The inputs of the current pick.
   private List<Host> offered = List.of();
   private long key;
   private int attempt;
@@ -37,7 +37,7 @@ final class Picker implements Pick {
       List<Host> known,
       int session) {
     this.context = context;
-    this.word = route.policy().word();
+    this.policyName = route.policy().word();
     this.policy = policy;
     this.hostSet = hostSet;
     this.known = known;
@@ -46,27 +46,27 @@ final class Picker implements Pick {
   }
 
   /**
-   * The host for an attempt; null where none may get it.
+   * Returns the host for an attempt, or null if no host is eligible.
    *
-   * @param number of the attempt, 0 for the first
-   * @param earlier the last attempt of the same request
+   * @param number the attempt number, 0 for the first
+   * @param earlier the previous attempt of the same request
    */
   @Nullable Upstream pick(long requestKey, int number, @Nullable Attempt earlier) {
     key = requestKey;
     for (int repicks = 0; ; repicks++) {
       attempt = number + repicks;
-      Upstream picked = (Upstream) hostSet.pick(key, asking);
+      Upstream picked = (Upstream) hostSet.pick(key, policyPick);
       if (picked == null || earlier == null || !earlier.hasTried(picked) || known.size() == 1) {
         return picked;
       }
-      if (repicks == MOST_REPICKS) {
-        return untried(earlier, picked);
+      if (repicks == MAX_REPICKS) {
+        return pickUntried(earlier, picked);
       }
     }
   }
 
-  /** A policy may insist: to least-requests, a host that fails at once is always the best. */
-  private Upstream untried(Attempt earlier, Upstream otherwise) {
+  /** Bypasses a policy that repeats its pick, as least-requests does for a host that fails fast. */
+  private Upstream pickUntried(Attempt earlier, Upstream otherwise) {
     int first = random().nextInt(offered.size());
     for (int i = 0; i < offered.size(); i++) {
       Upstream host = (Upstream) offered.get((first + i) % offered.size());
@@ -78,7 +78,7 @@ final class Picker implements Pick {
         hostSet.elsewhere(host -> earlier.hasTried((Upstream) host)).orElse(otherwise);
   }
 
-  private Host ask(List<Host> hosts) {
+  private Host askPolicy(List<Host> hosts) {
     offered = hosts;
     Host picked = requireKnown(policy.pick(this));
     if (hasCycles) {
@@ -95,7 +95,7 @@ final class Picker implements Pick {
     }
     throw new IllegalStateException(
         "the policy "
-            + word
+            + policyName
             + " picked "
             + (picked == null ? "null" : picked.id())
             + ", which is none of the hosts that it was offered");

@@ -1,6 +1,6 @@
 package dev.faultline.protocols.balancer;
 
-/** Which requests a server sheds first: the last. */
+/** The priority of a request for load shedding, from highest to lowest. */
 public enum Priority {
   CRITICAL,
   NORMAL,

@@ -5,7 +5,7 @@ import dev.faultline.trace.SilentFact;
 /**
  * A client reported a request as failed, which promises that it had no effect.
  *
- * @param ageNanos since the request began, on the client's clock
+ * @param ageNanos the time since the request started, on the client's clock
  */
 public record RequestFailed(RequestId request, long ageNanos) implements SilentFact {
   @Override

@@ -3,10 +3,10 @@ package dev.faultline.protocols.balancer;
 import dev.faultline.values.NodeId;
 
 /**
- * Names a request from its client to its server.
+ * Identifies a request end to end.
  *
- * @param session tells the lives of the client apart
- * @param number from 1 in each session
+ * @param session identifies the client's incarnation
+ * @param number counts from 1 in each session
  */
 public record RequestId(NodeId client, int session, long number) {
   @Override

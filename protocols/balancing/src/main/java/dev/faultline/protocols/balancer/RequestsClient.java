@@ -49,10 +49,10 @@ public final class RequestsClient
   }
 
   @Override
-  public void invoke(Operation request, long patienceNanos, Consumer<Outcome<Served>> done) {
+  public void invoke(Operation request, long timeoutNanos, Consumer<Outcome<Served>> done) {
     Demand demand = demand(request);
     long began = context.nanoTime();
-    caller.exchange(demand, 0, patienceNanos, answer -> tell(answer, demand, began, done)).begin();
+    caller.exchange(demand, 0, timeoutNanos, answer -> end(answer, demand, began, done)).begin();
   }
 
   private Demand demand(Operation operation) {
@@ -68,7 +68,7 @@ public final class RequestsClient
     return new Demand(id, operation.work().toNanos(), key, priority, sizes);
   }
 
-  private void tell(Answer answer, Demand demand, long began, Consumer<Outcome<Served>> done) {
+  private void end(Answer answer, Demand demand, long began, Consumer<Outcome<Served>> done) {
     Outcome<Served> outcome = outcome(answer);
     if (outcome instanceof Outcome.Failed) {
       context.report(new RequestFailed(demand.request(), context.nanoTime() - began));
@@ -87,7 +87,7 @@ public final class RequestsClient
       case NO_HOST -> new Outcome.Failed<>("no server was healthy");
       case REFUSED -> new Outcome.Failed<>("the connection was refused");
       case GAVE_UP, RESET -> new Outcome.Unknown<>();
-      case NONE -> null; // the caller gives up by itself, on a clock that runs true
+      case NONE -> null; // the workload times out by itself, on a clock without drift
     };
   }
 

@@ -11,7 +11,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** The service {@code requests}: work that any server can do, and that leaves nothing behind. */
+/** The service {@code requests}: stateless work that any server can do. */
 public final class RequestsService implements Service {
   public static final String NAME = "requests";
 
@@ -29,13 +29,13 @@ public final class RequestsService implements Service {
           Kind.writing(
               "background", Background.class, Share.NONE, choose -> new Background(choose.work())));
 
-  /** What clients ask. */
+  /** A request that a client can send. */
   public sealed interface Operation {
     Duration work();
   }
 
-  @About("Keeps a worker of some server busy.")
-  public record Request(@About("for how long, on a server of speed 1") Duration work)
+  @About("A request that occupies one worker of a server.")
+  public record Request(@About("the service time on a server of speed 1") Duration work)
       implements Operation {
     @Override
     public String toString() {
@@ -43,10 +43,10 @@ public final class RequestsService implements Service {
     }
   }
 
-  @About("A request about a key, by which policies that hash pick its server.")
+  @About("A request with a key, which hash-based policies use to pick the server.")
   public record Lookup(
-      @Key @About("what it is about") String key,
-      @About("for how long it keeps a worker busy") Duration work)
+      @Key @About("the routing key") String key,
+      @About("the service time on a server of speed 1") Duration work)
       implements Operation {
     @Override
     public String toString() {
@@ -55,7 +55,7 @@ public final class RequestsService implements Service {
   }
 
   @About("A request that servers shed last.")
-  public record Critical(@About("for how long it keeps a worker busy") Duration work)
+  public record Critical(@About("the service time on a server of speed 1") Duration work)
       implements Operation {
     @Override
     public String toString() {
@@ -64,7 +64,7 @@ public final class RequestsService implements Service {
   }
 
   @About("A request that servers shed first.")
-  public record Background(@About("for how long it keeps a worker busy") Duration work)
+  public record Background(@About("the service time on a server of speed 1") Duration work)
       implements Operation {
     @Override
     public String toString() {
@@ -72,7 +72,7 @@ public final class RequestsService implements Service {
     }
   }
 
-  /** The only result. */
+  /** The result of every successful request. */
   public record Served() {}
 
   @Override

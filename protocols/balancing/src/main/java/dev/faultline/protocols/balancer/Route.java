@@ -16,10 +16,10 @@ import dev.faultline.values.Share;
 import java.util.List;
 
 /**
- * Where a node sends its requests, and how it picks.
+ * The hosts to which a node sends requests, and the policy that picks among them.
  *
- * @param hosts one at least, each of a weight above 0
- * @param balancers those of the system, who are either the hosts or those who send to them
+ * @param hosts at least one, each with a weight above 0
+ * @param balancers all balancers of the system; they are either the hosts or their callers
  */
 public record Route(
     List<NodeId> hosts,
@@ -32,13 +32,13 @@ public record Route(
     balancers = List.copyOf(balancers);
   }
 
-  /** From clients straight to servers. */
+  /** Creates a route from clients directly to servers. */
   public Route(
       List<NodeId> hosts, PolicyProvider policy, BalancerConfig config, BalancerRules rules) {
     this(hosts, policy, config, rules, List.of());
   }
 
-  /** Clients pick balancers at random, which leaves Poisson arrivals what they are. */
+  /** Returns the clients' route. They pick balancers at random, which keeps arrivals Poisson. */
   public Route ofClients() {
     return balancers.isEmpty()
         ? this
@@ -49,25 +49,25 @@ public record Route(
     return hosts.equals(balancers);
   }
 
-  /** What applies to these hosts. */
+  /** Returns the health settings that apply to these hosts. */
   public HealthSettings health() {
-    HealthSettings stated = config.health().orElse(HealthSettings.DEFAULT);
-    return leadsToBalancers() ? stated.ofBalancers() : stated;
+    HealthSettings configured = config.health().orElse(HealthSettings.DEFAULT);
+    return leadsToBalancers() ? configured.ofBalancers() : configured;
   }
 
-  /** What applies to these hosts. */
+  /** Returns the routing settings that apply to these hosts. */
   public RoutingSettings routing() {
-    RoutingSettings stated = config.routing().orElse(RoutingSettings.DEFAULT);
-    return leadsToBalancers() ? stated.ofBalancers() : stated;
+    RoutingSettings configured = config.routing().orElse(RoutingSettings.DEFAULT);
+    return leadsToBalancers() ? configured.ofBalancers() : configured;
   }
 
-  /** Nobody watches an only balancer: there is no other to turn to. */
+  /** A single balancer is not health-checked, because there is no other to fail over to. */
   private boolean offersAllHosts() {
     return (config.health().isEmpty() && config.routing().isEmpty())
         || (leadsToBalancers() && hosts.size() == 1);
   }
 
-  /** The hosts that one node knows. */
+  /** Returns the subset of hosts that a node uses. */
   List<NodeId> hostsOf(NodeId node) {
     return Subsets.of(node, hosts, routing());
   }
@@ -87,12 +87,12 @@ public record Route(
         context, health(), config.probeErrors().getOrDefault(context.self(), Share.NONE));
   }
 
-  /** How many requests of each cycle the policy promises a host. */
+  /** Returns how many requests of each round-robin cycle the policy guarantees a host. */
   public int turnsPerCycle(NodeId host) {
     return policy.turnsPerCycle(config.weight(host));
   }
 
-  /** Cycles are promised only over hosts that never change. */
+  /** Returns whether picks follow exact cycles, which requires a fixed set of hosts. */
   public boolean hasCycles() {
     return offersAllHosts() && turnsPerCycle(hosts.getFirst()) > 0;
   }

@@ -21,7 +21,7 @@ import dev.faultline.work.WorkerSettings;
 import dev.faultline.work.Workers;
 import org.jspecify.annotations.Nullable;
 
-/** Works on requests, as fast as its speed and its warmth allow, and answers them. */
+/** A backend server that processes requests at its configured speed, or slower in a cold start. */
 public final class ServerNode implements Node<BalancerMessage> {
   private final Context<BalancerMessage> context;
   private final BalancerConfig config;
@@ -30,13 +30,13 @@ public final class ServerNode implements Node<BalancerMessage> {
   private final long startedNanos;
   private final double speed;
   private final double errorShare;
-  private final Duplicates duplicates = new Duplicates();
-  private final Account account;
-  private final Cancellable<Job> open;
+  private final DuplicateFilter duplicates = new DuplicateFilter();
+  private final RequestStats stats;
+  private final CancellableCalls<Job> open;
   private final @Nullable Cache cache;
   private final @Nullable Sampler attemptWork;
   private final Workers<Job> workers;
-  private final Reporter reporter;
+  private final LoadReporter reporter;
   private final HealthEndpoint endpoint;
 
   private record Job(NodeId from, Call call, long arrivedNanos, boolean fails) {}
@@ -52,14 +52,14 @@ public final class ServerNode implements Node<BalancerMessage> {
     this.startedNanos = context.nanoTime();
     this.speed = config.speeds().getOrDefault(context.self(), 1.0);
     this.errorShare = config.errors().getOrDefault(context.self(), Share.NONE).value();
-    this.open = new Cancellable<>(config);
+    this.open = new CancellableCalls<>(config);
     this.cache = config.cache().map(Cache::new).orElse(null);
     this.attemptWork = config.attemptWork().map(Distribution::sampler).orElse(null);
-    this.account = new Account(context, context.self());
+    this.stats = new RequestStats(context, context.self());
     this.workers =
         context.workers(
             new WorkerSettings(config.workers(), config.queue(), config.queuePolicy()), new Work());
-    this.reporter = new Reporter(context, config, route.policy().feedback(), workers);
+    this.reporter = new LoadReporter(context, config, route.policy().feedback(), workers);
   }
 
   @Override
@@ -71,7 +71,7 @@ public final class ServerNode implements Node<BalancerMessage> {
   @Override
   public void receive(NodeId from, BalancerMessage message) {
     switch (message) {
-      case Call call -> take(from, call);
+      case Call call -> onCall(from, call);
       case Subscribe subscribe -> reporter.subscribe(from);
       case Health health -> endpoint.receive(from, health.content());
       case Cancel cancel -> open.cancel(from, cancel);
@@ -81,7 +81,7 @@ public final class ServerNode implements Node<BalancerMessage> {
     }
   }
 
-  private void take(NodeId from, Call call) {
+  private void onCall(NodeId from, Call call) {
     if (!rules.takes(duplicates.isFirstCopy(from, call))) {
       return;
     }
@@ -90,45 +90,45 @@ public final class ServerNode implements Node<BalancerMessage> {
     } else {
       long now = context.nanoTime();
       boolean fails = errorShare > 0 && context.random().nextDouble() < errorShare;
-      account.began(now);
+      stats.began(now);
       Job job = new Job(from, call, now, fails);
       open.add(from, call, job);
       workers.submit(job, call.patienceNanos());
       loadChanged(now);
-      // Whoever gets answers does not find the server silent, and would not ask again.
+      // A caller that gets responses never resubscribes, so a request counts as a subscription.
       reporter.subscribe(from);
     }
   }
 
   private void end(Job job, Answer answer, long now) {
     open.remove(job.from(), job.call());
-    account.ended(answer.status(), job.arrivedNanos(), now - job.arrivedNanos());
+    stats.ended(answer.status(), job.arrivedNanos(), now - job.arrivedNanos());
     if (answer != Answer.NONE) {
       context.send(job.from(), job.call().reply(answer));
     }
   }
 
   private void loadChanged(long now) {
-    account.gauge(workers.busy() + workers.waiting(), now);
-    account.reportIfDue();
+    stats.gauge(workers.busy() + workers.waiting(), now);
+    stats.reportIfDue();
     reporter.noticeIfIdle();
     endpoint.loadChanged(workers.busy() + workers.waiting());
   }
 
-  /** It rises in a straight line during the cold start. */
-  private double presentSpeed() {
+  /** Returns the current speed, which rises linearly during a cold start. */
+  private double currentSpeed() {
     if (config.coldStart().isZero()) {
       return speed;
     }
-    double warmth = (double) (context.nanoTime() - startedNanos) / config.coldStart().toNanos();
-    return warmth >= 1 ? speed : speed * (warmth + (1 - warmth) * config.coldSpeed().value());
+    double progress = (double) (context.nanoTime() - startedNanos) / config.coldStart().toNanos();
+    return progress >= 1 ? speed : speed * (progress + (1 - progress) * config.coldSpeed().value());
   }
 
   private final class Work implements Jobs<Job> {
     @Override
     public boolean mayWait(Job job, int waiting) {
       return config.shedding().isEmpty()
-          || config.shedding().get().letsWait(job.call().demand().priority(), waiting);
+          || config.shedding().get().mayQueue(job.call().demand().priority(), waiting);
     }
 
     @Override
@@ -146,7 +146,7 @@ public final class ServerNode implements Node<BalancerMessage> {
       if (attemptWork != null) {
         workNanos += attemptWork.sample(context.random().nextLong());
       }
-      return Math.clamp(Math.round(workNanos / presentSpeed()), 0, Distribution.MAX_NANOS);
+      return Math.clamp(Math.round(workNanos / currentSpeed()), 0, Distribution.MAX_NANOS);
     }
 
     @Override

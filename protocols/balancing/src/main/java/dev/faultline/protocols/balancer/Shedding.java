@@ -4,10 +4,11 @@ import dev.faultline.values.About;
 import dev.faultline.values.Capacity;
 import dev.faultline.values.Defaults;
 
-/** From which length of its queue a server rejects requests. Critical ones may fill all of it. */
+/** Load shedding: the queue lengths at which a server rejects non-critical requests. */
 public record Shedding(
-    @About("A background request is rejected where so many requests wait.") Capacity background,
-    @About("A request or lookup is rejected where so many wait; not fewer than for background.")
+    @About("The queue length at which background requests are rejected.") Capacity background,
+    @About(
+            "The queue length at which requests and lookups are rejected; at least that of background.")
         Capacity normal) {
 
   @Defaults
@@ -20,7 +21,7 @@ public record Shedding(
     }
   }
 
-  boolean letsWait(Priority priority, int waiting) {
+  boolean mayQueue(Priority priority, int waiting) {
     return switch (priority) {
       case CRITICAL -> true;
       case NORMAL -> waiting < normal.most();

@@ -9,7 +9,7 @@ import java.time.Duration;
 import java.util.BitSet;
 import java.util.List;
 
-/** Asks servers for feedback, and again those that fall silent: a restart makes them forget. */
+/** Subscribes to server feedback, and resubscribes to silent servers, which may have restarted. */
 final class Subscriptions {
   private final Context<BalancerMessage> context;
   private final List<Host> hosts;

@@ -10,15 +10,15 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** A node that a dispatcher sends calls to, with those that are open. */
+/** An upstream host of a dispatcher, with its open attempts. */
 final class Upstream implements Host {
   private final NodeId id;
   private final int index;
   private final int weight;
   private final BalancerRules rules;
-  private final Account account;
+  private final RequestStats stats;
 
-  /** By the low bits of their sequence numbers; it doubles when two would share a place. */
+  /** Indexed by the low bits of the sequence number. The table doubles on a collision. */
   private @Nullable Attempt[] open = new Attempt[4];
 
   private long sequence;
@@ -29,28 +29,28 @@ final class Upstream implements Host {
     this.index = index;
     this.weight = weight;
     this.rules = rules;
-    this.account = new Account(context, id);
+    this.stats = new RequestStats(context, id);
   }
 
-  Attempt begin(long now, long patienceNanos, Consumer<Answer> done, @Nullable Attempt earlier) {
-    Attempt attempt = new Attempt(this, ++sequence, now, now + patienceNanos, done, earlier);
-    if (open[place(sequence)] != null) {
+  Attempt begin(long now, long timeoutNanos, Consumer<Answer> done, @Nullable Attempt earlier) {
+    Attempt attempt = new Attempt(this, ++sequence, now, now + timeoutNanos, done, earlier);
+    if (open[slot(sequence)] != null) {
       grow();
     }
-    open[place(sequence)] = attempt;
+    open[slot(sequence)] = attempt;
     active++;
-    account.began(now);
-    account.gauge(active, now);
+    stats.began(now);
+    stats.gauge(active, now);
     return attempt;
   }
 
-  /** The attempt with that sequence number; null when it has ended. */
+  /** Returns the attempt with this sequence number, or null if it has ended. */
   @Nullable Attempt find(long number) {
-    Attempt attempt = open[place(number)];
+    Attempt attempt = open[slot(number)];
     return attempt != null && attempt.sequence == number ? attempt : null;
   }
 
-  /** The attempts that are open now, in the order of sending. */
+  /** Returns the open attempts in the order in which they were sent. */
   List<Attempt> openAttempts() {
     List<Attempt> attempts = new ArrayList<>();
     for (Attempt attempt : open) {
@@ -63,16 +63,16 @@ final class Upstream implements Host {
   }
 
   void end(Attempt attempt, Status status, long latencyNanos, long now) {
-    open[place(attempt.sequence)] = null;
+    open[slot(attempt.sequence)] = null;
     if (rules.releases(status)) {
       active--;
     }
-    account.ended(status, attempt.sentNanos, latencyNanos);
-    account.gauge(active, now);
-    account.reportIfDue();
+    stats.ended(status, attempt.sentNanos, latencyNanos);
+    stats.gauge(active, now);
+    stats.reportIfDue();
   }
 
-  private int place(long number) {
+  private int slot(long number) {
     return (int) number & (open.length - 1);
   }
 
@@ -81,7 +81,7 @@ final class Upstream implements Host {
     open = new Attempt[2 * before.length];
     for (Attempt attempt : before) {
       if (attempt != null) {
-        open[place(attempt.sequence)] = attempt;
+        open[slot(attempt.sequence)] = attempt;
       }
     }
   }

@@ -1,8 +1,7 @@
 /**
- * Load balancing: servers work on requests, and a policy picks the server for each, in a balancer
- * or in the client itself. A {@code Caller} sees a request through its attempts, a {@code
- * Dispatcher} sends each, and a {@code Picker} offers the policy the hosts that health and routing
- * allow.
+ * Load balancing: servers process requests, and a policy in a balancer or client picks the server
+ * for each. A {@code Caller} retries or hedges a request, a {@code Dispatcher} sends each attempt,
+ * and a {@code Picker} offers the policy the hosts that health and routing allow.
  */
 @API(status = API.Status.INTERNAL)
 @NullMarked

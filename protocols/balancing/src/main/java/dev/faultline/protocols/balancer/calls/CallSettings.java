@@ -11,33 +11,31 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * How clients, or balancers, make their calls. Each node has its own budget, throttle and breaker.
- */
+/** How clients or balancers make calls. Each node has its own budget, throttle and breaker. */
 public record CallSettings(
     @About(
-            "How long one attempt is waited for; above 0, at most 24h. Left out, until the request's deadline.")
+            "The timeout of one attempt; above 0, at most 24h. If omitted, an attempt waits until the request's deadline.")
         Optional<Duration> attemptTimeout,
-    @About("Tries again after an attempt has failed.") Optional<RetryPolicy> retries,
-    @About("Tries again while an attempt is still open; instead of retries.")
+    @About("The retry policy for failed attempts.") Optional<RetryPolicy> retries,
+    @About("Hedging: sends another attempt while one is still open. An alternative to retries.")
         Optional<HedgingPolicy> hedging,
-    @About("Limits retries and hedges to a share of the requests.")
+    @About("A retry budget: limits retries and hedges to a share of the requests.")
         Optional<RetryBudget.Settings> budget,
-    @About("Stops retries and hedges while many attempts fail, as gRPC does.")
+    @About("Retry throttling as in gRPC: stops retries and hedges while many attempts fail.")
         Optional<RetryThrottle.Settings> throttle,
-    @About("Fails requests at once while many fail anyway.")
+    @About("A circuit breaker: fails requests immediately while the failure rate is high.")
         Optional<CircuitBreaker.Settings> breaker,
-    @About("Does a call say how long it is waited for? Otherwise its receiver assumes 15s.")
+    @About("Whether a call carries its deadline. Otherwise the receiver assumes 15s.")
         boolean propagateDeadline,
     @About(
-            "So much earlier is the deadline that a call tells, to leave time for the work and the way back; at most 24h.")
+            "The time that is subtracted from the propagated deadline to allow for the work and the response; at most 24h.")
         Duration deadlineMargin)
     implements Varied {
 
-  /** Of one request on one hop. */
+  /** The maximum number of attempts of one request on one hop. */
   public static final int MOST_ATTEMPTS = 100;
 
-  private static final long ASSUMED_PATIENCE_NANOS = Duration.ofSeconds(15).toNanos();
+  private static final long DEFAULT_TIMEOUT_NANOS = Duration.ofSeconds(15).toNanos();
 
   /** Each request is sent once. */
   @Defaults
@@ -75,49 +73,49 @@ public record CallSettings(
     }
   }
 
-  /** How long an attempt is waited for, when its request has so long left. */
+  /** Returns the timeout of an attempt, given the time until the request's deadline. */
   public long patienceNanos(long leftNanos) {
     return attemptTimeout.isPresent()
         ? Math.min(attemptTimeout.get().toNanos(), leftNanos)
         : leftNanos;
   }
 
-  /** What the receiver of an attempt takes its patience to be. */
+  /** Returns the timeout that is propagated to the receiver of an attempt. */
   public long toldNanos(long patienceNanos) {
     return propagateDeadline
         ? Math.max(0, patienceNanos - deadlineMargin.toNanos())
-        : ASSUMED_PATIENCE_NANOS;
+        : DEFAULT_TIMEOUT_NANOS;
   }
 
-  /** For how long after the faults a caller may still refuse requests. */
+  /** Returns how long after the faults an open circuit breaker may still reject requests. */
   public Duration memory() {
     return breaker.map(CircuitBreaker.Settings::openFor).orElse(Duration.ZERO);
   }
 
   /**
-   * All with a budget and a throttle: without, a campaign would find the storm that it drew. The
-   * throttle fills fast, because on a lossy network a slow one may stay empty for good.
+   * Returns variants that all have a budget and a throttle, or a campaign would cause its own retry
+   * storm. The throttle refills fast, since on a lossy network a slow one may stay empty forever.
    */
   @Override
   public List<CallSettings> variants(List<NodeId> servers) {
     Optional<RetryPolicy> retrying = Optional.of(RetryPolicy.DEFAULT);
-    RetryPolicy usual = RetryPolicy.DEFAULT;
+    RetryPolicy defaults = RetryPolicy.DEFAULT;
     RetryPolicy capped =
         new RetryPolicy(
-            usual.attempts(),
-            usual.on(),
-            usual.backoff(),
-            usual.jitter(),
+            defaults.attempts(),
+            defaults.on(),
+            defaults.backoff(),
+            defaults.jitter(),
             new Capacity(3),
             RetryPolicy.Target.ANY);
     return List.of(
-        restrained(Optional.of(capped), Optional.empty(), Optional.empty()),
-        restrained(retrying, Optional.empty(), Optional.empty()),
-        restrained(retrying, Optional.empty(), Optional.of(CircuitBreaker.Settings.DEFAULT)),
-        restrained(Optional.empty(), Optional.of(HedgingPolicy.DEFAULT), Optional.empty()));
+        withRetryLimits(Optional.of(capped), Optional.empty(), Optional.empty()),
+        withRetryLimits(retrying, Optional.empty(), Optional.empty()),
+        withRetryLimits(retrying, Optional.empty(), Optional.of(CircuitBreaker.Settings.DEFAULT)),
+        withRetryLimits(Optional.empty(), Optional.of(HedgingPolicy.DEFAULT), Optional.empty()));
   }
 
-  private CallSettings restrained(
+  private CallSettings withRetryLimits(
       Optional<RetryPolicy> retrying,
       Optional<HedgingPolicy> hedged,
       Optional<CircuitBreaker.Settings> breaking) {

@@ -9,22 +9,22 @@ import dev.faultline.values.Share;
 import java.time.Duration;
 import java.util.BitSet;
 
-/** Fails requests at once while many fail anyway (Resilience4j's, with a window by count). */
+/** A circuit breaker with a count-based sliding window, as in Resilience4j. */
 public final class CircuitBreaker {
   private final Context<?> context;
   private final Settings settings;
 
-  /** Which of the latest requests failed, in a ring. */
+  /** A ring buffer that marks which of the latest requests failed. */
   private final BitSet failed = new BitSet();
 
   private State state = State.CLOSED;
 
-  /** When it opened, or last allowed trials. */
+  /** The time at which the breaker opened or last allowed trial requests. */
   private long sinceNanos;
 
   private int permits;
 
-  // Since the last change of state.
+  // The number of requests that have ended since the last state change.
   private long ended;
   private int failures;
 
@@ -32,12 +32,15 @@ public final class CircuitBreaker {
 
   public record Settings(
       @About(
-              "It opens when so many requests of the window, or of the trials, have failed; above 0%.")
+              "The failure rate, in the window or among the trial requests, at which the breaker opens; above 0%.")
           Share threshold,
-      @About("How many of the latest requests count; it never opens after fewer. 1 to 100000.")
+      @About(
+              "The size of the sliding window in requests; the breaker opens only once it is full. 1 to 100000.")
           int window,
-      @About("How long it refuses everything; above 0, at most 24h.") Duration openFor,
-      @About("How many requests it lets through then, to decide whether it closes; 1 to 100000.")
+      @About("How long the breaker stays open and rejects all requests; above 0, at most 24h.")
+          Duration openFor,
+      @About(
+              "How many trial requests the half-open breaker admits to decide whether it closes; 1 to 100000.")
           int trials) {
 
     @Defaults
@@ -62,7 +65,7 @@ public final class CircuitBreaker {
     HALF_OPEN
   }
 
-  /** The breaker of the node is in another state. */
+  /** The node's circuit breaker has changed state. */
   public record BreakerChanged(State state) implements Level {
     @Override
     public String level() {
@@ -89,7 +92,7 @@ public final class CircuitBreaker {
     this.settings = settings;
   }
 
-  /** Lets a request through, if one may go. */
+  /** Returns whether a request may pass. While half open, this uses up a trial permit. */
   public boolean admit() {
     if (state == State.CLOSED) {
       return true;
@@ -104,40 +107,40 @@ public final class CircuitBreaker {
     return true;
   }
 
-  /** Again and again while it is half open: a trial that is lost or cancelled decides nothing. */
+  /** Grants trial permits. This repeats while half open, since a trial may be lost or cancelled. */
   private void allowTrials() {
     if (state == State.OPEN) {
-      become(State.HALF_OPEN);
+      transitionTo(State.HALF_OPEN);
     }
     sinceNanos = context.nanoTime();
     permits = settings.trials();
   }
 
-  /** Counts the changes of state: a request of an earlier period says nothing about the present. */
+  /** Returns the number of state changes. Results from an earlier period are ignored. */
   public int period() {
     return period;
   }
 
-  /** A request has ended that was admitted in some {@link #period}. */
+  /** Records the result of a request that was admitted in the given {@link #period}. */
   public void ended(int admittedIn, boolean succeeded) {
     if (admittedIn != period) {
       return;
     }
     int size = state == State.CLOSED ? settings.window() : settings.trials();
-    int place = (int) (ended++ % size);
-    failures += (succeeded ? 0 : 1) - (failed.get(place) ? 1 : 0);
-    failed.set(place, !succeeded);
+    int slot = (int) (ended++ % size);
+    failures += (succeeded ? 0 : 1) - (failed.get(slot) ? 1 : 0);
+    failed.set(slot, !succeeded);
     if (ended < size) {
       return;
     }
     if ((double) failures / size >= settings.threshold().value()) {
-      become(State.OPEN);
+      transitionTo(State.OPEN);
     } else if (state == State.HALF_OPEN) {
-      become(State.CLOSED);
+      transitionTo(State.CLOSED);
     }
   }
 
-  private void become(State next) {
+  private void transitionTo(State next) {
     state = next;
     period++;
     sinceNanos = context.nanoTime();

@@ -5,10 +5,11 @@ import dev.faultline.values.Defaults;
 import dev.faultline.values.Require;
 import java.time.Duration;
 
-/** When a request is sent again without waiting for a failure (gRPC A6, "Hedging Policy"). */
+/** Hedging: resends a request without waiting for a failure (gRPC A6, "Hedging Policy"). */
 public record HedgingPolicy(
-    @About("How often a request is sent at most, the first time included; 1 to 100.") int attempts,
-    @About("The time between two attempts, unless the earlier one fails; at most 24h.")
+    @About("The maximum number of attempts, including the first; 1 to 100.") int attempts,
+    @About(
+            "The hedging delay between attempts; a failure triggers the next one immediately. At most 24h.")
         Duration after) {
 
   @Defaults public static final HedgingPolicy DEFAULT = new HedgingPolicy(2, Duration.ofMillis(50));

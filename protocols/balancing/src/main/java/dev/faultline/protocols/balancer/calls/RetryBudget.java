@@ -6,28 +6,29 @@ import dev.faultline.values.Require;
 import dev.faultline.values.Share;
 import java.time.Duration;
 
-/** Requests pay for retries, and what they paid expires (Finagle's {@code RetryBudget}). */
+/** A retry budget as in Finagle's {@code RetryBudget}: requests deposit tokens that expire. */
 public final class RetryBudget {
   private static final int SLICES = 10;
 
-  /** What a retry costs. Whole numbers, so that ten times 10% buy exactly one. */
-  private static final long RETRY = 1_000_000;
+  /** The cost of a retry. Amounts are integers, so ten deposits of 10% buy exactly one retry. */
+  private static final long RETRY_COST = 1_000_000;
 
   private final long deposit;
   private final long sliceNanos;
 
-  /** What each of the latest slices of the window has added to the balance. */
+  /** The net amount that each time slice of the window has added to the balance. */
   private final long[] slices = new long[SLICES];
 
-  private int present;
-  private long presentSince;
+  private int currentSlice;
+  private long sliceStartNanos;
   private long balance;
 
   public record Settings(
-      @About("Retries and hedges, as a share of the requests.") Share share,
-      @About("So many more are allowed in each window, for nodes with few requests; 0 to 1000000.")
+      @About("The allowed retries and hedges, as a share of the requests.") Share share,
+      @About("The extra retries allowed per window, for nodes with few requests; 0 to 1000000.")
           int reserve,
-      @About("How far back both are counted; above 0, at most 24h.") Duration window) {
+      @About("The window for counting requests and retries; above 0, at most 24h.")
+          Duration window) {
 
     @Defaults
     public static final Settings DEFAULT = new Settings(new Share(0.1), 10, Duration.ofSeconds(10));
@@ -40,39 +41,39 @@ public final class RetryBudget {
   }
 
   public RetryBudget(Settings settings, long nowNanos) {
-    this.deposit = Math.round(settings.share().value() * RETRY);
+    this.deposit = Math.round(settings.share().value() * RETRY_COST);
     this.sliceNanos = Math.ceilDiv(settings.window().toNanos(), SLICES);
-    this.presentSince = nowNanos;
-    this.balance = settings.reserve() * RETRY;
+    this.sliceStartNanos = nowNanos;
+    this.balance = settings.reserve() * RETRY_COST;
   }
 
-  /** A request is sent for the first time. */
+  /** Deposits the tokens for the first attempt of a request. */
   public void deposit(long nowNanos) {
     expire(nowNanos);
-    book(deposit);
+    addToBalance(deposit);
   }
 
-  /** Pays for a retry, if there is enough. */
+  /** Withdraws the cost of a retry; returns false if the balance is too low. */
   public boolean withdraw(long nowNanos) {
     expire(nowNanos);
-    if (balance < RETRY) {
+    if (balance < RETRY_COST) {
       return false;
     }
-    book(-RETRY);
+    addToBalance(-RETRY_COST);
     return true;
   }
 
-  private void book(long amount) {
-    slices[present] += amount;
+  private void addToBalance(long amount) {
+    slices[currentSlice] += amount;
     balance += amount;
   }
 
   private void expire(long nowNanos) {
-    long passed = (nowNanos - presentSince) / sliceNanos;
-    presentSince += passed * sliceNanos;
+    long passed = (nowNanos - sliceStartNanos) / sliceNanos;
+    sliceStartNanos += passed * sliceNanos;
     for (long left = Math.min(passed, SLICES); left > 0; left--) {
-      present = (present + 1) % SLICES;
-      book(-slices[present]);
+      currentSlice = (currentSlice + 1) % SLICES;
+      addToBalance(-slices[currentSlice]);
     }
   }
 }

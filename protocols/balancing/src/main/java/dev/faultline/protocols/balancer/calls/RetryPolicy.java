@@ -10,17 +10,17 @@ import java.time.Duration;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
-/** What is tried again, how often, and after which pause (gRPC A6, "Retry Policy Capabilities"). */
+/** What is retried, how often, and the backoff (gRPC A6, "Retry Policy Capabilities"). */
 public record RetryPolicy(
-    @About("How often a request is sent at most, the first time included; 1 to 100.") int attempts,
+    @About("The maximum number of attempts, including the first; 1 to 100.") int attempts,
     @About(
             "Which failures are retried. Rejected includes refused. After a timeout or a reset the request may be executed twice.")
         List<Failure> on,
-    @About("The first pause and the longest; each is twice the one before. At most 24h.")
+    @About("The initial and the maximum backoff, which doubles with each retry. At most 24h.")
         DurationRange backoff,
-    @About("How much of a pause is random.") Jitter jitter,
+    @About("How the backoff is randomized.") Jitter jitter,
     @About(
-            "How many requests of a node may be in a retry at once, pauses included; at least 1. Envoy's max_retries, 3 by default there.")
+            "How many requests of a node may be retrying at once, including those in backoff; at least 1. Envoy's max_retries, 3 by default there.")
         Capacity maxConcurrent,
     @About(
             "Where a retry goes: to a host that the request has not tried, or to any that the policy picks, as in Envoy without a host predicate.")
@@ -40,10 +40,10 @@ public record RetryPolicy(
     ANY
   }
 
-  /** How an attempt can fail. */
+  /** The ways in which an attempt can fail. */
   public enum Failure {
     ERROR,
-    /** By a full queue or a breaker, for lack of a healthy host, or as {@link #REFUSED}. */
+    /** Rejected by a full queue or a breaker, for lack of a healthy host, or {@link #REFUSED}. */
     REJECTED,
     TIMEOUT,
     /** The host's process is down or shutting down, so the request was not executed. */
@@ -51,22 +51,22 @@ public record RetryPolicy(
     /** The connection broke while the attempt was open, so it may have been executed. */
     RESET;
 
-    /** Does a setting that lists these failures apply to this one? */
+    /** Returns whether the list covers this failure; {@link #REJECTED} covers {@link #REFUSED}. */
     public boolean isAmong(List<Failure> listed) {
       return listed.contains(this) || (this == REFUSED && listed.contains(REJECTED));
     }
   }
 
-  /** After Brooker, "Exponential Backoff And Jitter". */
+  /** The kinds of jitter, from Brooker, "Exponential Backoff And Jitter". */
   public enum Jitter {
     NONE,
-    /** Anything up to the pause. */
+    /** A random delay between 0 and the backoff. */
     FULL,
-    /** From half the pause to all of it. */
+    /** A random delay between half the backoff and the full backoff. */
     EQUAL,
-    /** From the first pause to three times the last one. */
+    /** A random delay between the initial backoff and three times the previous delay. */
     DECORRELATED,
-    /** From 80% to 120% of the pause, as in gRPC A6. */
+    /** A random delay between 80% and 120% of the backoff, as in gRPC A6. */
     PROPORTIONAL
   }
 
@@ -81,11 +81,11 @@ public record RetryPolicy(
     }
     if (backoff.min().isZero() && !backoff.max().isZero()) {
       throw new IllegalArgumentException(
-          "backoff: a first pause of 0s never grows; expected 0s alone or a range such as 25ms..250ms");
+          "backoff: an initial backoff of 0s never grows; expected 0s alone or a range such as 25ms..250ms");
     }
   }
 
-  /** Without a limit on concurrent retries, and to untried hosts. */
+  /** Creates a policy that retries on untried hosts and does not limit concurrent retries. */
   public RetryPolicy(int attempts, List<Failure> on, DurationRange backoff, Jitter jitter) {
     this(attempts, on, backoff, jitter, Capacity.UNLIMITED, Target.UNTRIED);
   }
@@ -100,10 +100,10 @@ public record RetryPolicy(
   }
 
   /**
-   * The pause before a retry.
+   * Returns the backoff delay before a retry.
    *
-   * @param retry from 1
-   * @param lastNanos the pause before the last retry; 0 for none
+   * @param retry the number of the retry, from 1
+   * @param lastNanos the delay before the previous retry; 0 if there was none
    */
   public long pauseNanos(int retry, long lastNanos, RandomGenerator random) {
     long first = backoff.min().toNanos();

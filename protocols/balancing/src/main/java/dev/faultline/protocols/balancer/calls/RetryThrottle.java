@@ -8,17 +8,18 @@ import dev.faultline.values.Require;
  * Stops retries while many attempts fail (gRPC A6, "Throttling Retry Attempts and Hedged RPCs").
  */
 public final class RetryThrottle {
-  /** Tokens count in thousandths. */
+  /** Tokens are counted in thousandths. */
   private static final long TOKEN = 1000;
 
-  private final long full;
-  private final long reward;
+  private final long capacity;
+  private final long refillPerSuccess;
   private long tokens;
 
   public record Settings(
-      @About("A failure takes one, and retries need more than half of them; 1 to 1000.")
+      @About(
+              "The size of the token bucket. A failure takes one token, and retries need more than half of the bucket; 1 to 1000.")
           int maxTokens,
-      @About("How many tokens a success gives back; 0.001 to 1000.") double tokenRatio) {
+      @About("How many tokens a success adds; 0.001 to 1000.") double tokenRatio) {
 
     @Defaults public static final Settings DEFAULT = new Settings(10, 0.1);
 
@@ -29,21 +30,21 @@ public final class RetryThrottle {
   }
 
   public RetryThrottle(Settings settings) {
-    this.full = settings.maxTokens() * TOKEN;
-    this.reward = Math.round(settings.tokenRatio() * TOKEN);
-    this.tokens = full;
+    this.capacity = settings.maxTokens() * TOKEN;
+    this.refillPerSuccess = Math.round(settings.tokenRatio() * TOKEN);
+    this.tokens = capacity;
   }
 
   public void succeeded() {
-    tokens = Math.min(full, tokens + reward);
+    tokens = Math.min(capacity, tokens + refillPerSuccess);
   }
 
-  /** An attempt has failed in a way that is retried. */
+  /** Records a retryable failure. */
   public void failed() {
     tokens = Math.max(0, tokens - TOKEN);
   }
 
   public boolean allowsRetry() {
-    return tokens > full / 2;
+    return tokens > capacity / 2;
   }
 }

@@ -1,4 +1,4 @@
-/** What callers do about failures and slow answers: retries, hedging, and what restrains them. */
+/** Retries, hedging and their limits: retry budgets, retry throttling and circuit breakers. */
 @API(status = API.Status.INTERNAL)
 @NullMarked
 package dev.faultline.protocols.balancer.calls;

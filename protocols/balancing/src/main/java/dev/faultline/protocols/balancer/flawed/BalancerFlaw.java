@@ -5,10 +5,10 @@ import dev.faultline.protocols.balancer.policy.Status;
 import dev.faultline.simulation.Flaw;
 import dev.faultline.simulation.KnownFlaw;
 
-/** The bugs that can be switched on, by their ids. */
+/** The known bugs that a scenario can enable by id. */
 public enum BalancerFlaw implements KnownFlaw<BalancerRules> {
   B07(
-      "A request that timed out counts as active for good, so its server looks busy.",
+      "A request that times out is counted as active forever, so its server looks busy.",
       "skypilot-org/skypilot issue 10444") {
     @Override
     public BalancerRules rules() {
@@ -21,7 +21,7 @@ public enum BalancerFlaw implements KnownFlaw<BalancerRules> {
     }
   },
   B08(
-      "A request without an answer counts with a latency of 0, so a dead server looks fast.",
+      "A request that gets no response is recorded with a latency of 0, so a dead server looks fast.",
       "suspected in kubernetes/ingress-nginx issue 5540") {
     @Override
     public BalancerRules rules() {

@@ -1,4 +1,4 @@
-/** Published bugs of load balancers, each a rule broken. */
+/** Published bugs of load balancers. Each overrides one rule of the correct implementation. */
 @API(status = API.Status.INTERNAL)
 @NullMarked
 package dev.faultline.protocols.balancer.flawed;

@@ -8,15 +8,15 @@ import dev.faultline.values.Semantics;
 import java.time.Duration;
 import java.util.Optional;
 
-/** Active health checks: each node that picks probes all its hosts. */
+/** The settings of active health checks, in which each balancing node probes all its hosts. */
 public record CheckSettings(
     @About("The time from the end of a probe to the next one of the same host; 1ms to 24h.")
         Duration interval,
-    @About("How long an answer may take; above 0, at most 24h. Left out, half the interval.")
+    @About("The probe timeout; above 0, at most 24h. If omitted, half the interval.")
         Optional<Duration> timeout,
-    @About("After how many failed probes in a row a host is unhealthy, 1 to 1000.")
+    @About("The number of consecutive failed probes that mark a host unhealthy, 1 to 1000.")
         int unhealthyThreshold,
-    @About("After how many successful probes in a row it is healthy again, 1 to 1000.")
+    @About("The number of consecutive successful probes that mark a host healthy again, 1 to 1000.")
         int healthyThreshold,
     @About(
             "Counts the interval from the start of a probe instead; the timeout is then at most the interval.")
@@ -26,9 +26,9 @@ public record CheckSettings(
       new CheckSettings(Duration.ofSeconds(1), Optional.empty(), 2, 2);
 
   public CheckSettings {
-    Thresholds.period("interval", interval);
+    HealthValidation.period("interval", interval);
     if (timeout.isPresent()) {
-      Thresholds.sparesSome(
+      HealthValidation.requireNotEjectingAll(
           "timeout", timeout.get().isPositive(), Durations.format(timeout.get()), "more than 0s");
       Require.withinADay("timeout", timeout.get());
       if (fixedRate && timeout.get().compareTo(interval) > 0) {
@@ -39,33 +39,33 @@ public record CheckSettings(
                 + Durations.format(timeout.get()));
       }
     }
-    Thresholds.failures("unhealthyThreshold", unhealthyThreshold);
+    HealthValidation.failures("unhealthyThreshold", unhealthyThreshold);
     Require.between("unhealthyThreshold", unhealthyThreshold, 1, 1000);
     Require.between("healthyThreshold", healthyThreshold, 1, 1000);
   }
 
-  /** With Envoy's timing. */
+  /** Creates settings with Envoy's timing: the interval starts when a probe ends. */
   public CheckSettings(
       Duration interval, Optional<Duration> timeout, int unhealthyThreshold, int healthyThreshold) {
     this(interval, timeout, unhealthyThreshold, healthyThreshold, /* fixedRate= */ false);
   }
 
-  /** Earlier semantics had no other timing. */
+  /** Returns whether probes are sent at a fixed rate, as they always were before semantics 4. */
   boolean hasFixedRate(Semantics semantics) {
     return fixedRate || !semantics.isAtLeast(Semantics.V4);
   }
 
-  /** The timeout, stated or not. */
+  /** Returns the probe timeout, which defaults to half the interval. */
   public Duration patience() {
     return timeout.orElseGet(() -> interval.dividedBy(2));
   }
 
-  /** A host that has fallen silent is unhealthy after this time at the latest. */
+  /** Returns the maximum time until a silent host is marked unhealthy. */
   Duration timeToDetect(Semantics semantics) {
     return longestPeriod(semantics).multipliedBy(unhealthyThreshold).plus(patience());
   }
 
-  /** One that answers again is healthy after this time at the latest. */
+  /** Returns the maximum time until a host that responds again is marked healthy. */
   Duration timeToReturn(Semantics semantics) {
     return longestPeriod(semantics).multipliedBy(healthyThreshold).plus(patience());
   }
@@ -74,7 +74,7 @@ public record CheckSettings(
     return hasFixedRate(semantics) ? interval : interval.plus(patience());
   }
 
-  /** The same where probes are answered at once. */
+  /** Returns the maximum time until a host is marked healthy if it answers probes instantly. */
   Duration timeToReturn() {
     return interval.multipliedBy(healthyThreshold).plus(patience());
   }

@@ -4,11 +4,11 @@ import dev.faultline.values.NodeId;
 import java.util.List;
 
 /**
- * How the hosts of one tier are watched and preferred; the word is Envoy's.
+ * The health and routing settings for the hosts of one tier, which Envoy calls a cluster.
  *
- * @param name of the tier: {@code servers}
- * @param callers all who send to it; empty where those are clients, of whom nobody has a list
- * @param byKey are requests with one key to meet the same hosts?
+ * @param name the name of the tier, such as {@code servers}
+ * @param callers all nodes that send to it; empty if they are clients, which no node can list
+ * @param byKey whether requests with the same key should reach the same hosts
  */
 public record Cluster(
     String name,

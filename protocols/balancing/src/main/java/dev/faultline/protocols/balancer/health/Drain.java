@@ -9,8 +9,8 @@ import dev.faultline.values.NodeId;
 import dev.faultline.values.Semantics;
 
 /**
- * A host that drains fails its health checks, and serves what still reaches it. A restart does not
- * end that.
+ * The draining state of a host, which survives restarts. A draining host fails its health checks
+ * but serves the requests that still reach it.
  */
 final class Drain {
   private final Context<HealthMessage> context;
@@ -28,7 +28,7 @@ final class Drain {
     this.stored = context.disk().cell("draining");
     this.latest = stored.read().whole().orElse(new SetDraining(0, false));
     this.expiry =
-        context.timer("drain expiry", () -> adopt(new SetDraining(latest.order(), false)));
+        context.timer("drain expiry", () -> apply(new SetDraining(latest.order(), false)));
   }
 
   void start() {
@@ -44,24 +44,24 @@ final class Drain {
     return latest.draining();
   }
 
-  /** The operator repeats an order until it is done. */
-  void obey(NodeId operator, SetDraining order, int requests) {
+  /** Handles a drain command, which the operator repeats until it is acknowledged. */
+  void onCommand(NodeId operator, SetDraining order, int requests) {
     if (order.order() > latest.order()) {
-      adopt(order);
+      apply(order);
     }
-    if (order.equals(latest) && isKnownToAll() && (!isOn() || requests == 0)) {
+    if (order.equals(latest) && hasPropagated() && (!isOn() || requests == 0)) {
       context.disk().sync(() -> context.send(operator, new OrderDone(order.order())));
     }
   }
 
-  /** Whoever has had no answer to its probes in this time takes the host for unhealthy. */
-  private boolean isKnownToAll() {
+  /** Returns whether enough time has passed for every prober to have noticed the change. */
+  private boolean hasPropagated() {
     Semantics semantics = context.semantics();
     return context.nanoTime() - sinceNanos
         >= (isOn() ? check.timeToDetect(semantics) : check.timeToReturn(semantics)).toNanos();
   }
 
-  private void adopt(SetDraining order) {
+  private void apply(SetDraining order) {
     latest = order;
     stored.write(order);
     context.disk().sync(() -> {});

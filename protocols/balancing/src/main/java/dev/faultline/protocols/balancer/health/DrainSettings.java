@@ -4,14 +4,14 @@ import dev.faultline.values.About;
 import dev.faultline.values.Defaults;
 import java.time.Duration;
 
-/** Lets an operator take servers out of service. */
+/** The settings of draining, with which an operator takes servers out of service. */
 public record DrainSettings(
     @About(
-            "A server that nobody adds again returns so long after its removal or its last start; 1ms to 24h.")
+            "A drained server that is not added again returns to service this long after its removal or its last start; 1ms to 24h.")
         Duration expiry) {
   @Defaults public static final DrainSettings DEFAULT = new DrainSettings(Duration.ofMinutes(5));
 
   public DrainSettings {
-    Thresholds.period("expiry", expiry);
+    HealthValidation.period("expiry", expiry);
   }
 }

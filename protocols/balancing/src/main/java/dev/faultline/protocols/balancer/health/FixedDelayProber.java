@@ -34,7 +34,7 @@ final class FixedDelayProber implements Prober {
 
   @Override
   public void start() {
-    // Answers to an earlier incarnation must not count.
+    // A random first round ensures that replies to an earlier incarnation are ignored.
     long round = context.random().nextInt(Integer.MAX_VALUE);
     Duration phase = TimerPhase.firstDelay(context, settings.interval());
     for (Session session : sessions.values()) {

@@ -19,13 +19,13 @@ final class FixedRateProber implements Prober {
   private final Timer interval;
   private final Timer timeout;
 
-  /** Never iterated. */
+  /** The hosts with an open probe; never iterated. */
   private final Set<NodeId> awaited = new HashSet<>();
 
   private long round;
 
-  /** The second round may begin before the first times out, which then counts against nobody. */
-  private boolean opening;
+  /** True in the first round, whose open probes do not fail if the second round starts early. */
+  private boolean isFirstRound;
 
   FixedRateProber(
       Context<HealthMessage> context,
@@ -42,18 +42,18 @@ final class FixedRateProber implements Prober {
 
   @Override
   public void start() {
-    // Answers to an earlier incarnation must not count.
+    // A random first round ensures that replies to an earlier incarnation are ignored.
     round = context.random().nextInt(Integer.MAX_VALUE);
     probe();
     if (TimerPhase.isDrawn(context)) {
-      opening = true;
+      isFirstRound = true;
       interval.restart(TimerPhase.firstDelay(context, settings.interval()));
       return;
     }
-    // Nodes that start together do not go on in step.
+    // Jitter keeps nodes that start together from probing in lockstep.
     long intervalNanos = settings.interval().toNanos();
-    long leastNanos = Math.min(settings.patience().toNanos(), intervalNanos);
-    interval.restart(context.random().nextLong(leastNanos, intervalNanos + 1));
+    long minNanos = Math.min(settings.patience().toNanos(), intervalNanos);
+    interval.restart(context.random().nextLong(minNanos, intervalNanos + 1));
   }
 
   @Override
@@ -62,10 +62,10 @@ final class FixedRateProber implements Prober {
   }
 
   private void probe() {
-    if (timeout.isRunning() && !opening) {
-      endRound(); // it is as long as the interval
+    if (timeout.isRunning() && !isFirstRound) {
+      endRound(); // the timeout equals the interval
     }
-    opening = false;
+    isFirstRound = false;
     Probe probe = new Probe(++round);
     for (NodeId host : hosts) {
       awaited.add(host);

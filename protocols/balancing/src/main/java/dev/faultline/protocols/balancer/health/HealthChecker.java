@@ -14,23 +14,23 @@ import java.util.List;
 import java.util.Objects;
 import java.util.SequencedMap;
 
-/** Active health checks: turns the results of probes into health, with Envoy's thresholds. */
+/** Active health checking: derives host health from probe results, with Envoy's thresholds. */
 final class HealthChecker {
   private final Context<HealthMessage> context;
   private final CheckSettings settings;
   private final Prober prober;
-  private final SequencedMap<NodeId, Checked> checked = new LinkedHashMap<>();
+  private final SequencedMap<NodeId, ProbeState> checked = new LinkedHashMap<>();
 
-  /** Hosts, and where their health is kept. */
+  /** A list of hosts and the object that stores their health. */
   record Group(List<Host> hosts, HostHealth health) {}
 
-  private static final class Checked {
+  private static final class ProbeState {
     private final Host host;
     private final HostHealth health;
-    private long missedInARow;
-    private long passedInARow;
+    private long consecutiveFailures;
+    private long consecutiveSuccesses;
 
-    Checked(Host host, HostHealth health) {
+    ProbeState(Host host, HostHealth health) {
       this.host = host;
       this.health = health;
     }
@@ -40,60 +40,61 @@ final class HealthChecker {
     this.context = context;
     this.settings = settings;
     for (Group group : groups) {
-      group.hosts().forEach(host -> checked.put(host.id(), new Checked(host, group.health())));
+      group.hosts().forEach(host -> checked.put(host.id(), new ProbeState(host, group.health())));
     }
     this.prober =
-        Prober.of(context, settings, List.copyOf(checked.keySet()), host -> missed(of(host)));
+        Prober.of(
+            context, settings, List.copyOf(checked.keySet()), host -> onProbeFailed(of(host)));
   }
 
   void start() {
     prober.start();
   }
 
-  /** Takes the result of a probe, and ignores other messages and other hosts. */
+  /** Handles a probe result, and ignores other messages and unknown hosts. */
   void receive(NodeId from, HealthMessage message) {
     if (message instanceof ProbeReply(long round, boolean draining) && prober.end(from, round)) {
-      Checked its = of(from);
-      its.missedInARow = 0;
+      ProbeState state = of(from);
+      state.consecutiveFailures = 0;
       if (draining) {
-        draining(its);
+        draining(state);
       } else {
-        passed(its);
+        onProbePassed(state);
       }
     } else if (message instanceof ProbeFailed(long round) && prober.end(from, round)) {
-      missed(of(from));
+      onProbeFailed(of(from));
     }
   }
 
-  private Checked of(NodeId host) {
+  private ProbeState of(NodeId host) {
     return Objects.requireNonNull(checked.get(host));
   }
 
-  private void missed(Checked its) {
-    its.passedInARow = 0;
-    if (++its.missedInARow >= settings.unhealthyThreshold()
-        && !its.health.is(its.host, Reason.UNHEALTHY)) {
-      context.report(new FoundUnhealthy(its.host.id()));
-      its.health.set(its.host, Reason.UNHEALTHY, true);
+  private void onProbeFailed(ProbeState state) {
+    state.consecutiveSuccesses = 0;
+    if (++state.consecutiveFailures >= settings.unhealthyThreshold()
+        && !state.health.is(state.host, Reason.UNHEALTHY)) {
+      context.report(new FoundUnhealthy(state.host.id()));
+      state.health.set(state.host, Reason.UNHEALTHY, true);
     }
   }
 
-  /** As for a 503 in Envoy, no threshold applies. */
-  private void draining(Checked its) {
-    its.passedInARow = 0;
-    if (!its.health.is(its.host, Reason.DRAINING)) {
-      context.report(new FoundDraining(its.host.id()));
-      its.health.set(its.host, Reason.DRAINING, true);
+  /** Marks a host as draining at once. As for a 503 in Envoy, no threshold applies. */
+  private void draining(ProbeState state) {
+    state.consecutiveSuccesses = 0;
+    if (!state.health.is(state.host, Reason.DRAINING)) {
+      context.report(new FoundDraining(state.host.id()));
+      state.health.set(state.host, Reason.DRAINING, true);
     }
   }
 
-  private void passed(Checked its) {
-    if (++its.passedInARow == settings.healthyThreshold()
-        && (its.health.is(its.host, Reason.UNHEALTHY)
-            || its.health.is(its.host, Reason.DRAINING))) {
-      context.report(new FoundHealthy(its.host.id()));
-      its.health.set(its.host, Reason.UNHEALTHY, false);
-      its.health.set(its.host, Reason.DRAINING, false);
+  private void onProbePassed(ProbeState state) {
+    if (++state.consecutiveSuccesses == settings.healthyThreshold()
+        && (state.health.is(state.host, Reason.UNHEALTHY)
+            || state.health.is(state.host, Reason.DRAINING))) {
+      context.report(new FoundHealthy(state.host.id()));
+      state.health.set(state.host, Reason.UNHEALTHY, false);
+      state.health.set(state.host, Reason.DRAINING, false);
     }
   }
 }

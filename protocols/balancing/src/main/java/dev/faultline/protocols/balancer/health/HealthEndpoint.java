@@ -12,7 +12,7 @@ import dev.faultline.values.Share;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Answers the probes of a server or balancer, which need no worker, and ends its orderly stop. */
+/** Answers a node's health probes without using a worker, and completes its graceful shutdown. */
 public final class HealthEndpoint {
   private final Context<HealthMessage> context;
   private final Optional<Drain> drain;
@@ -20,17 +20,17 @@ public final class HealthEndpoint {
   private int requests;
   private @Nullable Shutdown shutdown;
 
-  /** One that answers no probe with an error. */
+  /** Creates an endpoint without injected probe errors. */
   public HealthEndpoint(Context<HealthMessage> context, HealthSettings settings) {
     this(context, settings, Share.NONE);
   }
 
-  /** One that answers a share of the probes with an error. */
+  /** Creates an endpoint that answers the given share of probes with an error. */
   public HealthEndpoint(Context<HealthMessage> context, HealthSettings settings, Share errors) {
     this.context = context;
     this.errorShare = errors.value();
     this.drain =
-        settings.drain().map(its -> new Drain(context, its, settings.check().orElseThrow()));
+        settings.drain().map(config -> new Drain(context, config, settings.check().orElseThrow()));
   }
 
   public void start() {
@@ -40,7 +40,7 @@ public final class HealthEndpoint {
   public void receive(NodeId from, HealthMessage message) {
     switch (message) {
       case Probe(long round) -> context.send(from, answer(round));
-      case SetDraining order -> drain.orElseThrow().obey(from, order, requests);
+      case SetDraining order -> drain.orElseThrow().onCommand(from, order, requests);
       case ProbeReply reply -> {}
       case ProbeFailed failed -> {}
       case OrderDone done -> {}
@@ -55,7 +55,7 @@ public final class HealthEndpoint {
     return fails ? new ProbeFailed(round) : new ProbeReply(round, false);
   }
 
-  /** The node now holds so many requests. */
+  /** Records the number of requests that the node holds. */
   public void loadChanged(int requests) {
     this.requests = requests;
     if (shutdown != null && requests == 0) {
@@ -69,7 +69,7 @@ public final class HealthEndpoint {
     loadChanged(requests);
   }
 
-  /** A node that is stopping takes no new request. */
+  /** Returns whether the node is shutting down and therefore refuses new requests. */
   public boolean isStopping() {
     return shutdown != null;
   }

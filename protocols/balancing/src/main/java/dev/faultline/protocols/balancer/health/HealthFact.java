@@ -6,9 +6,9 @@ import dev.faultline.trace.Level;
 import dev.faultline.values.Durations;
 import dev.faultline.values.NodeId;
 
-/** What nodes report of the health of their hosts. */
+/** The facts that nodes report about the health of their hosts. */
 public sealed interface HealthFact extends Fact {
-  /** A life of the node begins, and takes all its hosts for healthy. */
+  /** A new incarnation of the node starts and assumes that all its hosts are healthy. */
   record Watching(int hosts) implements HealthFact {
     @Override
     public String inWords() {
@@ -24,7 +24,7 @@ public sealed interface HealthFact extends Fact {
     }
   }
 
-  /** A host has answered that it wants no more requests. */
+  /** A host has replied to a probe that it is draining. */
   record FoundDraining(NodeId host) implements HealthFact {
     @Override
     public String inWords() {
@@ -40,7 +40,7 @@ public sealed interface HealthFact extends Fact {
     }
   }
 
-  /** Too many requests to a host have failed. */
+  /** A host was ejected because too many of its requests failed. */
   record Ejected(NodeId suspect, long forNanos, String why) implements HealthFact, Detection {
     @Override
     public String inWords() {
@@ -48,7 +48,7 @@ public sealed interface HealthFact extends Fact {
     }
   }
 
-  /** An ejection is over. */
+  /** An ejected host has returned to service. */
   record Readmitted(NodeId host) implements HealthFact {
     @Override
     public String inWords() {
@@ -56,7 +56,7 @@ public sealed interface HealthFact extends Fact {
     }
   }
 
-  /** The node begins or ceases to ignore the health of a level; levels count from 0. */
+  /** A priority level, counted from 0, enters or leaves panic mode, which ignores host health. */
   record Panic(int level, boolean on) implements HealthFact {
     @Override
     public String inWords() {
@@ -72,7 +72,7 @@ public sealed interface HealthFact extends Fact {
     }
   }
 
-  /** How many of its hosts the node takes for unhealthy, ejected or draining. */
+  /** A gauge of the hosts that the node considers unhealthy, ejected or draining. */
   record HostsOut(String level, long value) implements HealthFact, Level {
     @Override
     public boolean isOpinion() {

@@ -1,19 +1,19 @@
 package dev.faultline.protocols.balancer.health;
 
-/** What nodes tell each other about their health. */
+/** The messages of health checking and draining. */
 public sealed interface HealthMessage {
-  /** A health check. */
+
   record Probe(long round) implements HealthMessage {}
 
-  /** The host is up; one that is draining wants no more requests. */
+  /** The host is up. If it is draining, it should get no new requests. */
   record ProbeReply(long round, boolean draining) implements HealthMessage {}
 
   /** The host answers a probe with an error, or its machine refuses it. */
   record ProbeFailed(long round) implements HealthMessage {}
 
-  /** The operator has a host drain, or serve again. Later orders have higher numbers. */
+  /** An admin command that starts or ends draining. Later commands have higher numbers. */
   record SetDraining(long order, boolean draining) implements HealthMessage {}
 
-  /** The host is drained, or serves again. */
+  /** Acknowledges that the host is drained or back in service. */
   record OrderDone(long order) implements HealthMessage {}
 }

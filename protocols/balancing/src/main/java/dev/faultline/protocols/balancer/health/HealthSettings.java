@@ -10,18 +10,20 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** How a node finds out which hosts are healthy. */
+/** The settings of health checking, outlier ejection, slow start and draining. */
 public record HealthSettings(
-    @About("Active health checks; none when left out.") Optional<CheckSettings> check,
-    @About("Ejection of hosts whose requests fail; none when left out.")
+    @About("Active health checks; disabled if omitted.") Optional<CheckSettings> check,
+    @About("Outlier detection, which ejects hosts whose requests fail; disabled if omitted.")
         Optional<OutlierSettings> outliers,
-    @About("With a smaller share of healthy hosts, requests go to all of them; 0% for never.")
+    @About(
+            "If the share of healthy hosts falls below this, requests go to all hosts (panic mode); 0% disables it.")
         Share panicThreshold,
-    @About("A host that comes back gets its share gradually; at once when left out.")
+    @About("Slow start, which ramps up the traffic to a recovered host; disabled if omitted.")
         Optional<SlowStartSettings> slowStart,
-    @About("Lets the orders remove and add drain a server and bring it back; needs check.")
+    @About(
+            "Lets the admin commands remove and add drain a server and return it to service; requires check.")
         Optional<DrainSettings> drain,
-    @About("Passive checks as in nginx, instead of outliers; none when left out.")
+    @About("Passive health checks as in nginx, an alternative to outliers; disabled if omitted.")
         Optional<PassiveSettings> passive)
     implements Varied {
   @Defaults
@@ -29,8 +31,8 @@ public record HealthSettings(
       new HealthSettings(
           Optional.empty(), Optional.empty(), new Share(0.5), Optional.empty(), Optional.empty());
 
-  /** Among fewer servers, ejecting one overloads the others at loads that they bear otherwise. */
-  private static final int ENOUGH_TO_EJECT = 5;
+  /** With fewer servers, ejecting one overloads the rest at loads that they otherwise tolerate. */
+  private static final int MIN_SERVERS_TO_EJECT = 5;
 
   public HealthSettings {
     if (outliers.isPresent() && passive.isPresent()) {
@@ -43,11 +45,11 @@ public record HealthSettings(
     }
     if (slowStart.isPresent() && check.isEmpty() && outliers.isEmpty() && passive.isEmpty()) {
       throw new IllegalArgumentException(
-          "slowStart: nobody would notice that a server is back; expected check, outliers or passive beside it");
+          "slowStart: nothing detects that a server has recovered; expected check, outliers or passive beside it");
     }
   }
 
-  /** Without nginx's passive checks. */
+  /** Creates settings without nginx's passive checks. */
   public HealthSettings(
       Optional<CheckSettings> check,
       Optional<OutlierSettings> outliers,
@@ -57,24 +59,22 @@ public record HealthSettings(
     this(check, outliers, panicThreshold, slowStart, drain, Optional.empty());
   }
 
-  /** Can a host be taken out? */
+  /** Returns whether any mechanism can take a host out of rotation. */
   public boolean detectsFailures() {
     return check.isPresent() || outliers.isPresent() || passive.isPresent();
   }
 
-  /** Can a host be out for a reason that panic overrides? */
+  /** Returns whether a host can be excluded for a reason that panic mode overrides. */
   public boolean mayPanic() {
     return check.isPresent() || outliers.isPresent();
   }
 
-  /**
-   * What clients apply to balancers, which need no warming and only pass on the errors of others.
-   */
+  /** Returns the settings for balancers, which need no warm-up and only relay servers' errors. */
   public HealthSettings ofBalancers() {
     return new HealthSettings(check, Optional.empty(), panicThreshold, Optional.empty(), drain);
   }
 
-  /** A host that works has its full share again after this time at the latest. */
+  /** Returns the maximum time until a recovered host gets its full share of requests again. */
   public Duration timeToReturn() {
     return Stream.of(
             check.map(CheckSettings::timeToReturn),
@@ -89,31 +89,31 @@ public record HealthSettings(
   @Override
   public List<HealthSettings> variants(List<NodeId> servers) {
     Duration second = Duration.ofSeconds(1);
-    Optional<CheckSettings> eager =
+    Optional<CheckSettings> fastChecks =
         Optional.of(new CheckSettings(second.dividedBy(4), Optional.empty(), 2, 1));
-    Optional<SlowStartSettings> gentle =
+    Optional<SlowStartSettings> shortSlowStart =
         Optional.of(new SlowStartSettings(second, 1, SlowStartSettings.DEFAULT.minWeight()));
-    OutlierSettings usual = OutlierSettings.DEFAULT;
-    Optional<OutlierSettings> brief =
-        servers.size() < ENOUGH_TO_EJECT
+    OutlierSettings defaults = OutlierSettings.DEFAULT;
+    Optional<OutlierSettings> shortEjections =
+        servers.size() < MIN_SERVERS_TO_EJECT
             ? Optional.empty()
             : Optional.of(
                 new OutlierSettings(
-                    usual.consecutiveErrors(),
-                    usual.maxFails(),
-                    usual.successRate(),
+                    defaults.consecutiveErrors(),
+                    defaults.maxFails(),
+                    defaults.successRate(),
                     second,
                     second,
                     second.multipliedBy(3),
-                    usual.maxShare()));
+                    defaults.maxShare()));
     Share panic = DEFAULT.panicThreshold;
     return List.of(
         new HealthSettings(
             Optional.of(CheckSettings.DEFAULT), Optional.empty(), panic, Optional.empty(), drain),
-        new HealthSettings(eager, Optional.empty(), panic, gentle, drain),
-        new HealthSettings(eager, brief, panic, gentle, drain),
+        new HealthSettings(fastChecks, Optional.empty(), panic, shortSlowStart, drain),
+        new HealthSettings(fastChecks, shortEjections, panic, shortSlowStart, drain),
         new HealthSettings(
-            drain.isPresent() ? eager : Optional.empty(),
+            drain.isPresent() ? fastChecks : Optional.empty(),
             Optional.empty(),
             panic,
             Optional.empty(),

@@ -4,24 +4,24 @@ import dev.faultline.node.Context;
 import dev.faultline.protocols.balancer.health.HealthFact.HostsOut;
 import dev.faultline.protocols.balancer.policy.Host;
 
-/** What one node believes of its hosts: which are out, why, and how warm the others are. */
+/** One node's view of its hosts: which are excluded and why, and their slow start factors. */
 final class HostHealth {
   private final Context<?> context;
-  private final String level;
+  private final String gaugeName;
   private final Runnable changed;
   private final SlowStart slowStart;
 
-  /** By the index of the host, a bit for each reason. */
+  /** A bit mask of reasons for each host index. */
   private final byte[] reasons;
 
-  private int out;
+  private int excludedCount;
 
-  /** Why a host is out; there may be several. */
+  /** A reason why a host is out of rotation. Several may apply at once. */
   enum Reason {
     UNHEALTHY(1),
     DRAINING(2),
     EJECTED(4),
-    /** By nginx's passive checks, which have no panic mode. */
+    /** Set by nginx's passive checks, which have no panic mode. */
     UNAVAILABLE(8);
     private final int bit;
 
@@ -32,13 +32,13 @@ final class HostHealth {
 
   HostHealth(Context<?> context, Cluster cluster, int hosts, Runnable changed) {
     this.context = context;
-    this.level = cluster.name() + "Out";
+    this.gaugeName = cluster.name() + "Out";
     this.changed = changed;
     this.reasons = new byte[hosts];
     this.slowStart = new SlowStart(context, cluster.health().slowStart(), hosts, changed);
   }
 
-  boolean isIn(Host host) {
+  boolean isAvailable(Host host) {
     return reasons[host.index()] == 0;
   }
 
@@ -46,19 +46,19 @@ final class HostHealth {
     return (reasons[host.index()] & reason.bit) != 0;
   }
 
-  /** The part of its share that a host gets while it is in; above 0, at most 1. */
-  double warmth(Host host) {
-    return slowStart.warmth(host);
+  /** Returns the slow start factor by which a host's share is scaled; above 0, at most 1. */
+  double slowStartFactor(Host host) {
+    return slowStart.slowStartFactor(host);
   }
 
   void set(Host host, Reason reason, boolean applies) {
-    boolean wasIn = isIn(host);
+    boolean wasAvailable = isAvailable(host);
     int others = reasons[host.index()] & ~reason.bit;
     reasons[host.index()] = (byte) (applies ? others | reason.bit : others);
-    if (wasIn != isIn(host)) {
-      out += wasIn ? 1 : -1;
-      context.report(new HostsOut(level, out));
-      if (!wasIn) {
+    if (wasAvailable != isAvailable(host)) {
+      excludedCount += wasAvailable ? 1 : -1;
+      context.report(new HostsOut(gaugeName, excludedCount));
+      if (!wasAvailable) {
         slowStart.begin(host);
       }
     }

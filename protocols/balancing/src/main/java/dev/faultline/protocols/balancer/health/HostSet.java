@@ -11,44 +11,42 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** The hosts of one dispatcher, and which of them may get a request. */
+/** The hosts of one dispatcher. It decides which of them are eligible for a request. */
 public interface HostSet {
-  /** All of them, always. */
+  /** Returns a set in which all hosts are always eligible. */
   static HostSet of(List<Host> hosts) {
     return (key, policy) -> policy.apply(hosts);
   }
 
   /**
-   * Those that are healthy and preferred.
+   * Returns a set in which health and routing preferences decide eligibility.
    *
-   * @param hosts each at the place of its index
+   * @param hosts the hosts, ordered by index
    */
   static HostSet of(Context<HealthMessage> context, Cluster cluster, List<Host> hosts) {
-    return new WatchedHosts(context, cluster, hosts);
+    return new HealthAwareHostSet(context, cluster, hosts);
   }
 
   default void start() {}
 
   /**
-   * Has the policy pick among those that may get a request with this key; null where none may.
+   * Lets the policy pick among the hosts eligible for this key; returns null if there are none.
    *
-   * @param policy gets immutable lists that keep their identity while they are in use; it is asked
-   *     again when a request spills over
+   * @param policy receives immutable lists that keep their identity while they are in use; it is
+   *     called again when a request spills over
    */
   @Nullable Host pick(long key, Function<List<Host>, Host> policy);
 
-  /** For a request that has been at all hosts of the last pick: one of another zone or level. */
+  /** Returns an untried host of any zone or level, for use once all offered hosts were tried. */
   default Optional<Host> elsewhere(Predicate<Host> tried) {
     return Optional.empty();
   }
 
-  /** A call was sent. */
   default void sent(Host host, long nowNanos) {}
 
-  /** A call has ended. */
   default void ended(Host host, Status status, long nowNanos) {}
 
-  /** Follows {@link #ended} for a call that did not succeed, with the kind of failure. */
+  /** Records the kind of failure. It is called after {@link #ended} for each failed call. */
   default void failed(Host host, Failure failure, long nowNanos) {}
 
   default void receive(NodeId from, HealthMessage message) {}

@@ -13,9 +13,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.ToDoubleFunction;
 
-/** Ejects hosts by what becomes of their requests. Source: Envoy, "Outlier detection". */
+/** Ejects hosts based on the results of their requests. Source: Envoy, "Outlier detection". */
 final class OutlierDetector {
-  /** Equal rates may be below their mean by so much of a rounding error. */
+  /** The tolerance for rounding errors, which can put equal rates below their mean. */
   private static final double ROUNDING = 1e-9;
 
   private final Context<?> context;
@@ -24,18 +24,18 @@ final class OutlierDetector {
   private final List<Monitor> monitors;
   private final Timer interval;
 
-  /** As in nginx, an ejection by {@code maxFails} ends on time and not with the interval. */
-  private final Alarms<Integer> returns;
+  /** As in nginx, an ejection by {@code maxFails} ends on time, not at the next interval. */
+  private final Alarms<Integer> readmissions;
 
   private int ejected;
 
   private static final class Monitor {
     private final Host host;
-    private int failedInARow;
+    private int consecutiveFailures;
     private int multiplier;
-    private long returnsNanos;
+    private long readmitAtNanos;
 
-    // Of the present interval.
+    // The number of requests in the current interval.
     private int requests;
     private int failed;
 
@@ -55,7 +55,7 @@ final class OutlierDetector {
     this.health = health;
     this.monitors = hosts.stream().map(Monitor::new).toList();
     this.interval = context.timer("outlier detection", this::endInterval);
-    this.returns = new Alarms<>(context, "ejection", index -> readmit(monitors.get(index)));
+    this.readmissions = new Alarms<>(context, "ejection", index -> readmit(monitors.get(index)));
   }
 
   void start() {
@@ -63,23 +63,23 @@ final class OutlierDetector {
   }
 
   void ended(Host host, boolean succeeded, long now) {
-    Monitor its = monitors.get(host.index());
-    if (isEjected(its)) {
+    Monitor monitor = monitors.get(host.index());
+    if (isEjected(monitor)) {
       return;
     }
-    its.requests++;
+    monitor.requests++;
     if (succeeded) {
-      its.failedInARow = 0;
+      monitor.consecutiveFailures = 0;
       return;
     }
-    its.failed++;
-    if (++its.failedInARow >= settings.consecutiveErrors().most()) {
-      its.failedInARow = 0;
-      eject(its, "consecutive errors", now);
-    } else if (its.failed >= settings.maxFails().most()) {
-      eject(its, "too many failures", now);
-      if (isEjected(its) && context.semantics().isAtLeast(Semantics.V2)) {
-        returns.set(host.index(), Duration.ofNanos(its.returnsNanos - now));
+    monitor.failed++;
+    if (++monitor.consecutiveFailures >= settings.consecutiveErrors().most()) {
+      monitor.consecutiveFailures = 0;
+      eject(monitor, "consecutive errors", now);
+    } else if (monitor.failed >= settings.maxFails().most()) {
+      eject(monitor, "too many failures", now);
+      if (isEjected(monitor) && context.semantics().isAtLeast(Semantics.V2)) {
+        readmissions.set(host.index(), Duration.ofNanos(monitor.readmitAtNanos - now));
       }
     }
   }
@@ -92,7 +92,7 @@ final class OutlierDetector {
       each.failed = 0;
       if (!isEjected(each)) {
         each.multiplier = Math.max(0, each.multiplier - 1);
-      } else if (now - each.returnsNanos >= 0) {
+      } else if (now - each.readmitAtNanos >= 0) {
         readmit(each);
       }
     }
@@ -118,38 +118,38 @@ final class OutlierDetector {
     }
   }
 
-  /** How a stream sums is left to the JDK. */
+  /** Uses {@code reduce}, because the rounding of {@code sum} depends on the JDK. */
   private static double mean(List<Monitor> monitors, ToDoubleFunction<Monitor> value) {
     return monitors.stream().mapToDouble(value).reduce(0, Double::sum) / monitors.size();
   }
 
-  private void eject(Monitor its, String why, long now) {
+  private void eject(Monitor monitor, String why, long now) {
     if (!settings.allows(ejected + 1, monitors.size())) {
       return;
     }
     long base = settings.baseEjectionTime().toNanos();
     long most = settings.maxEjectionTime().toNanos();
-    if (its.multiplier * base < most) {
-      its.multiplier++;
+    if (monitor.multiplier * base < most) {
+      monitor.multiplier++;
     }
-    long nanos = Math.min(its.multiplier * base, most);
-    its.returnsNanos = now + nanos;
+    long nanos = Math.min(monitor.multiplier * base, most);
+    monitor.readmitAtNanos = now + nanos;
     ejected++;
-    context.report(new Ejected(its.host.id(), nanos, why));
-    health.set(its.host, Reason.EJECTED, true);
+    context.report(new Ejected(monitor.host.id(), nanos, why));
+    health.set(monitor.host, Reason.EJECTED, true);
   }
 
-  private void readmit(Monitor its) {
-    returns.cancel(its.host.index());
-    its.failedInARow = 0;
-    its.requests = 0;
-    its.failed = 0;
+  private void readmit(Monitor monitor) {
+    readmissions.cancel(monitor.host.index());
+    monitor.consecutiveFailures = 0;
+    monitor.requests = 0;
+    monitor.failed = 0;
     ejected--;
-    context.report(new Readmitted(its.host.id()));
-    health.set(its.host, Reason.EJECTED, false);
+    context.report(new Readmitted(monitor.host.id()));
+    health.set(monitor.host, Reason.EJECTED, false);
   }
 
-  private boolean isEjected(Monitor its) {
-    return health.is(its.host, Reason.EJECTED);
+  private boolean isEjected(Monitor monitor) {
+    return health.is(monitor.host, Reason.EJECTED);
   }
 }

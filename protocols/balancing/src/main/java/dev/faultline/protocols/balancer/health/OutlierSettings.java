@@ -8,22 +8,23 @@ import dev.faultline.values.Require;
 import dev.faultline.values.Share;
 import java.time.Duration;
 
-/**
- * Passive health checks. Errors, rejections and timeouts are failures. The defaults are Envoy's.
- */
+/** Outlier detection, with Envoy's defaults. Errors, rejections and timeouts count as failures. */
 public record OutlierSettings(
-    @About("So many failures in a row eject a host; at least 1, unlimited for never.")
+    @About("The number of consecutive failures that eject a host; at least 1, unlimited for never.")
         Capacity consecutiveErrors,
-    @About("So many failures in one interval eject a host; at least 1, unlimited for never.")
+    @About(
+            "The number of failures in one interval that eject a host; at least 1, unlimited for never.")
         Capacity maxFails,
     @About("Ejects hosts whose success rate in an interval is far below that of the others.")
         SuccessRate successRate,
     @About("How often success rates are compared and ejected hosts may return; 1ms to 24h.")
         Duration interval,
-    @About("How long an ejection lasts, times the number of ejections in a row; 1ms to 24h.")
+    @About(
+            "The ejection time, which is multiplied by the number of consecutive ejections; 1ms to 24h.")
         Duration baseEjectionTime,
-    @About("How long it lasts at most; from baseEjectionTime to 24h.") Duration maxEjectionTime,
-    @About("The share of hosts that may be ejected at once. Above 0%, one of several always may.")
+    @About("The maximum ejection time; from baseEjectionTime to 24h.") Duration maxEjectionTime,
+    @About(
+            "The maximum share of hosts ejected at once. Above 0%, one host may always be ejected unless it is the only one.")
         Share maxShare) {
   @Defaults
   public static final OutlierSettings DEFAULT =
@@ -36,14 +37,16 @@ public record OutlierSettings(
           Duration.ofMinutes(5),
           new Share(0.1));
 
-  /** When a success rate is an outlier. */
+  /** The settings of ejection by success rate. */
   public record SuccessRate(
-      @About("By how many standard deviations it is below the mean, 0.1 to 100.")
+      @About(
+              "How many standard deviations below the mean a success rate must be for an ejection, 0.1 to 100.")
           double stdevFactor,
       @About(
               "How many requests a host needs in an interval to be compared; at least 1, unlimited for never.")
           Capacity requestVolume,
-      @About("How many such hosts it takes; at least 2.") int minimumHosts) {
+      @About("The minimum number of hosts with that request volume; at least 2.")
+          int minimumHosts) {
     @Defaults public static final SuccessRate DEFAULT = new SuccessRate(1.9, new Capacity(100), 5);
 
     public SuccessRate {
@@ -54,10 +57,10 @@ public record OutlierSettings(
   }
 
   public OutlierSettings {
-    Thresholds.failures("consecutiveErrors", consecutiveErrors.most());
-    Thresholds.failures("maxFails", maxFails.most());
-    Thresholds.period("interval", interval);
-    Thresholds.period("baseEjectionTime", baseEjectionTime);
+    HealthValidation.failures("consecutiveErrors", consecutiveErrors.most());
+    HealthValidation.failures("maxFails", maxFails.most());
+    HealthValidation.period("interval", interval);
+    HealthValidation.period("baseEjectionTime", baseEjectionTime);
     Require.withinADay("maxEjectionTime", maxEjectionTime);
     if (maxEjectionTime.compareTo(baseEjectionTime) < 0) {
       throw new IllegalArgumentException(
@@ -68,9 +71,7 @@ public record OutlierSettings(
     }
   }
 
-  /**
-   * May so many hosts of so many be ejected at once? As with Envoy's {@code always_eject_one_host}.
-   */
+  /** Returns whether this many hosts may be ejected, with Envoy's {@code always_eject_one_host}. */
   public boolean allows(int ejected, int hosts) {
     return (double) ejected / hosts <= maxShare.value()
         || (ejected == 1 && hosts > 1 && !maxShare.isNone());

@@ -10,27 +10,27 @@ import dev.faultline.protocols.client.Alarms;
 import java.util.List;
 
 /**
- * Takes hosts out whose requests fail, however many they are, and tests each with one request per
- * timeout. Source: nginx, {@code ngx_http_upstream_round_robin.c}.
+ * Marks any number of hosts unavailable when their requests fail, and tests each with one request
+ * per fail timeout. Source: nginx, {@code ngx_http_upstream_round_robin.c}.
  */
 final class PassiveChecker {
   private final Context<?> context;
   private final PassiveSettings settings;
   private final HostHealth health;
   private final List<Peer> peers;
-  private final Alarms<Integer> returns;
+  private final Alarms<Integer> readmissions;
 
   private static final class Peer {
     private final Host host;
     private long fails;
 
-    /** The last failure, or the first request after a timeout without failures. */
+    /** The time of the last failure, or of the first request after a failure-free timeout. */
     private long checkedNanos;
 
-    /** Has a whole timeout passed since the last failure, and a request been sent after it? */
+    /** Whether a request was sent after a full timeout had passed since the last failure. */
     private boolean isTested;
 
-    /** Out for a failure, and not merely for the time of a test. */
+    /** Whether the host is unavailable because of a failure, not just during a test request. */
     private boolean isEjected;
 
     Peer(Host host) {
@@ -44,7 +44,7 @@ final class PassiveChecker {
     this.settings = settings;
     this.health = health;
     this.peers = hosts.stream().map(Peer::new).toList();
-    this.returns = new Alarms<>(context, "fail timeout", index -> readmit(peers.get(index)));
+    this.readmissions = new Alarms<>(context, "fail timeout", index -> readmit(peers.get(index)));
   }
 
   void sent(Host host, long now) {
@@ -53,25 +53,25 @@ final class PassiveChecker {
       peer.checkedNanos = now;
       peer.isTested = true;
       if (peer.fails >= settings.maxFails()) {
-        takeOut(peer);
+        markUnavailable(peer);
       }
     }
   }
 
-  /** Failures are forgotten only after a timeout without any, however many requests succeed. */
+  /** Resets the failure count only after a failure-free timeout, however many requests succeed. */
   void succeeded(Host host) {
     Peer peer = peers.get(host.index());
     if (peer.isTested) {
       peer.isTested = false;
       peer.fails = 0;
-      returns.cancel(host.index());
+      readmissions.cancel(host.index());
       readmit(peer);
     }
   }
 
   void failed(Host host, Failure failure, long now) {
     if (!failure.isAmong(settings.on())) {
-      succeeded(host); // nginx takes any other response for a sign of life
+      succeeded(host); // nginx treats any other response as a success
       return;
     }
     Peer peer = peers.get(host.index());
@@ -83,12 +83,12 @@ final class PassiveChecker {
         context.report(
             new Ejected(host.id(), settings.failTimeout().toNanos(), "too many failures"));
       }
-      takeOut(peer);
+      markUnavailable(peer);
     }
   }
 
-  private void takeOut(Peer peer) {
-    returns.set(peer.host.index(), settings.failTimeout());
+  private void markUnavailable(Peer peer) {
+    readmissions.set(peer.host.index(), settings.failTimeout());
     health.set(peer.host, Reason.UNAVAILABLE, true);
   }
 

@@ -6,10 +6,12 @@ import dev.faultline.values.Defaults;
 import java.time.Duration;
 import java.util.List;
 
-/** nginx's passive checks, with its defaults. */
+/** The settings of nginx's passive health checks, with its defaults. */
 public record PassiveSettings(
-    @About("So many failures take a server out, as max_fails; at least 1.") int maxFails,
-    @About("How long it is out before one request tests it, as fail_timeout; 1ms to 24h.")
+    @About("The number of failures that mark a server unavailable, as max_fails; at least 1.")
+        int maxFails,
+    @About(
+            "How long a server is unavailable before one request tests it, as fail_timeout; 1ms to 24h.")
         Duration failTimeout,
     @About("Which failures count. Rejected includes refused.") List<Failure> on) {
   @Defaults
@@ -23,7 +25,7 @@ public record PassiveSettings(
       throw new IllegalArgumentException(
           "maxFails: expected at least 1, got " + maxFails + "; nginx's 0 is passive: false");
     }
-    Thresholds.period("failTimeout", failTimeout);
+    HealthValidation.period("failTimeout", failTimeout);
     if (on.isEmpty()) {
       throw new IllegalArgumentException(
           "on: expected some of error, rejected, timeout, refused and reset, got none");

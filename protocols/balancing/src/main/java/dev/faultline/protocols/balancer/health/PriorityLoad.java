@@ -7,18 +7,18 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /**
- * What a level gets of the requests. Source: Envoy, "Priority levels" and "Panic threshold".
+ * A priority level's share of requests. Source: Envoy, "Priority levels" and "Panic threshold".
  *
- * @param panics do they go to its hosts whatever their health?
+ * @param panics whether the requests go to the level's hosts regardless of their health
  */
 record PriorityLoad(int percent, boolean panics) {
-  /** The hosts of a level. Those that drain are neither healthy nor a reason to panic. */
-  record Census(int hosts, int healthy, int draining) {
+  /** The host counts of a level. Draining hosts are not healthy, but do not cause panic mode. */
+  record HostCounts(int hosts, int healthy, int draining) {
     int serving() {
       return hosts - draining;
     }
 
-    /** In whole percent; the last healthy host of hundreds still counts. */
+    /** Returns the health in whole percent, which is at least 1 if any host is healthy. */
     int health(double overprovisioning) {
       return healthy == 0
           ? 0
@@ -30,11 +30,12 @@ record PriorityLoad(int percent, boolean panics) {
     }
   }
 
-  /** For each level, the preferred first. All get 0% where no host may get a request. */
-  static List<PriorityLoad> of(List<Census> levels, double overprovisioning, Share panicThreshold) {
+  /** Returns the load of each level in priority order. All loads are 0% if no host is eligible. */
+  static List<PriorityLoad> of(
+      List<HostCounts> levels, double overprovisioning, Share panicThreshold) {
     int[] health = levels.stream().mapToInt(level -> level.health(overprovisioning)).toArray();
     int totalHealth = Math.min(100, Arrays.stream(health).sum());
-    Predicate<Census> panics = level -> totalHealth < 100 && level.isBelow(panicThreshold);
+    Predicate<HostCounts> panics = level -> totalHealth < 100 && level.isBelow(panicThreshold);
     int[] percents =
         levels.stream().allMatch(panics) ? bySize(levels) : distribute(health, totalHealth);
     return IntStream.range(0, levels.size())
@@ -42,13 +43,13 @@ record PriorityLoad(int percent, boolean panics) {
         .toList();
   }
 
-  /** Envoy's {@code recalculateLoadInTotalPanic}. */
-  private static int[] bySize(List<Census> levels) {
-    int[] sizes = levels.stream().mapToInt(Census::serving).toArray();
+  /** Splits the load by level size, as Envoy's {@code recalculateLoadInTotalPanic} does. */
+  private static int[] bySize(List<HostCounts> levels) {
+    int[] sizes = levels.stream().mapToInt(HostCounts::serving).toArray();
     return distribute(sizes, Arrays.stream(sizes).sum());
   }
 
-  /** Each takes its part while there is some left; the first gets what rounding leaves. */
+  /** Assigns percentages in order, up to 100 in total. The first gets the rounding remainder. */
   private static int[] distribute(int[] parts, int whole) {
     int[] percents = new int[parts.length];
     if (whole > 0) {

@@ -5,12 +5,12 @@ import dev.faultline.values.NodeId;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** Sends probes and keeps their timeouts. A host has at most one probe open. */
+/** Sends probes and tracks their timeouts. A host has at most one open probe. */
 interface Prober {
   /**
-   * The prober with the timing of these settings.
+   * Returns a fixed-rate or fixed-delay prober, depending on the settings.
    *
-   * @param timedOut gets each host whose probe was not answered in time
+   * @param timedOut receives each host whose probe timed out
    */
   static Prober of(
       Context<HealthMessage> context,
@@ -22,9 +22,9 @@ interface Prober {
         : new FixedDelayProber(context, settings, hosts, timedOut);
   }
 
-  /** Probes at once, because a node that has restarted knows nothing. */
+  /** Probes immediately, because a restarted node has no health information. */
   void start();
 
-  /** Ends the open probe of a host; false where the result is of no open probe. */
+  /** Closes a host's open probe; returns false if the round does not match an open probe. */
   boolean end(NodeId host, long round);
 }

@@ -4,7 +4,7 @@ import dev.faultline.network.Topology;
 import dev.faultline.node.Context;
 import dev.faultline.protocols.balancer.health.HealthFact.Panic;
 import dev.faultline.protocols.balancer.health.HostHealth.Reason;
-import dev.faultline.protocols.balancer.health.PriorityLoad.Census;
+import dev.faultline.protocols.balancer.health.PriorityLoad.HostCounts;
 import dev.faultline.protocols.balancer.policy.Host;
 import dev.faultline.values.Hash;
 import dev.faultline.values.Semantics;
@@ -25,31 +25,34 @@ import java.util.function.ToDoubleFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides which hosts a policy is offered: a level, a zone in it, and those of its hosts that are
- * warm enough. The chances are worked out when health has changed, so a request only draws.
+ * Selects the hosts that a policy is offered: a priority level, a zone in it, and a subset for slow
+ * start. Probabilities are computed when health changes, so a request needs only a random draw.
  */
 final class Router {
   private final Context<?> context;
   private final Cluster cluster;
   private final HostHealth health;
   private final List<List<Host>> levels;
-  private final Callers callers;
+  private final PeerBalancers callers;
   private final int[] levelOfHost;
-  private final WarmUpQuota quota;
+  private final SlowStartQuota quota;
   private final BitSet panicking = new BitSet();
 
-  private Lottery<Pool> pools = new Lottery<>();
+  private WeightedChoice<Pool> pools = new WeightedChoice<>();
 
-  /** The whole of each level that has hosts to offer, in their order. */
+  /** One pool per priority level that has eligible hosts, in priority order. */
   private final List<Pool> overflow = new ArrayList<>();
 
-  // Policies keep tables by the identity of a list. Looked up, never iterated.
+  // Interns lists, because policies cache tables by list identity. Never iterated.
   private Map<List<Host>, List<Host>> lists = new HashMap<>();
   private Map<List<Host>, List<Host>> earlierLists = new HashMap<>();
 
-  /** A level or a zone of it. A host in slow start is in as many of its offers as it is warm. */
+  /** A level or one of its zones. A host is offered with its slow start factor as probability. */
   private record Pool(
-      int level, List<Host> hosts, Lottery<List<Host>> offers, List<WarmUpQuota.Share> limited) {}
+      int level,
+      List<Host> hosts,
+      WeightedChoice<List<Host>> offers,
+      List<SlowStartQuota.Share> limited) {}
 
   private record Rank(int priority, boolean remote, Duration distance, String region) {
     static final Comparator<Rank> ORDER =
@@ -60,7 +63,11 @@ final class Router {
   }
 
   Router(
-      Context<?> context, Cluster cluster, List<Host> hosts, HostHealth health, Callers callers) {
+      Context<?> context,
+      Cluster cluster,
+      List<Host> hosts,
+      HostHealth health,
+      PeerBalancers callers) {
     this.context = context;
     this.cluster = cluster;
     this.health = health;
@@ -68,7 +75,7 @@ final class Router {
     hosts.forEach(host -> ranked.computeIfAbsent(rank(host), any -> new ArrayList<>()).add(host));
     this.levels = List.copyOf(ranked.values());
     this.callers = callers;
-    this.quota = new WarmUpQuota(hosts.size());
+    this.quota = new SlowStartQuota(hosts.size());
     this.levelOfHost = new int[hosts.size()];
     for (int level = 0; level < levels.size(); level++) {
       for (Host host : levels.get(level)) {
@@ -98,15 +105,15 @@ final class Router {
       return null;
     }
     Pool pool = pools.draw(bits);
-    long warmthBits = Hash.mix(bits);
-    Host host = policy.apply(pool.offers().draw(warmthBits));
+    long slowStartBits = Hash.mix(bits);
+    Host host = policy.apply(pool.offers().draw(slowStartBits));
     if (!pool.limited().isEmpty() && !quota.admits(pool.limited(), host)) {
       host = policy.apply(pool.offers().last());
     }
     for (int i = 0; isFull(host) && i < overflow.size(); i++) {
       Pool wider = overflow.get(i);
       if (wider.level() != pool.level() || wider.hosts().size() > pool.hosts().size()) {
-        Host other = policy.apply(wider.offers().draw(warmthBits));
+        Host other = policy.apply(wider.offers().draw(slowStartBits));
         host = isFull(other) ? host : other;
       }
     }
@@ -125,15 +132,15 @@ final class Router {
     return host.active() >= cluster.routing().spillAt().most();
   }
 
-  /** Takes up the present health of the hosts. */
+  /** Rebuilds the pools from the current health of the hosts. */
   void refresh() {
     earlierLists = lists;
     lists = new HashMap<>();
-    pools = new Lottery<>();
+    pools = new WeightedChoice<>();
     overflow.clear();
     List<PriorityLoad> loads =
         PriorityLoad.of(
-            levels.stream().map(this::census).toList(),
+            levels.stream().map(this::countHosts).toList(),
             cluster.routing().overprovisioning(),
             cluster.health().mayPanic() ? cluster.health().panicThreshold() : Share.NONE);
     for (int level = 0; level < levels.size(); level++) {
@@ -146,10 +153,10 @@ final class Router {
     }
   }
 
-  private Census census(List<Host> level) {
-    return new Census(
+  private HostCounts countHosts(List<Host> level) {
+    return new HostCounts(
         level.size(),
-        (int) level.stream().filter(health::isIn).count(),
+        (int) level.stream().filter(health::isAvailable).count(),
         (int) level.stream().filter(this::staysOutInPanic).count());
   }
 
@@ -160,9 +167,9 @@ final class Router {
   private void offer(int level, PriorityLoad load) {
     List<Host> usable =
         levels.get(level).stream()
-            .filter(host -> load.panics() ? !staysOutInPanic(host) : health.isIn(host))
+            .filter(host -> load.panics() ? !staysOutInPanic(host) : health.isAvailable(host))
             .toList();
-    // A level in panic without a share has no healthy host: no place for a retry or a spill either.
+    // A level in panic with no load has no healthy host, so it gets no retries or spillover either.
     if (usable.isEmpty() || (load.panics() && load.percent() == 0)) {
       return;
     }
@@ -181,19 +188,20 @@ final class Router {
   }
 
   private Pool pool(int level, List<Host> hosts) {
-    // In panic, slow start would favour the dead over those who have just come back.
-    ToDoubleFunction<Host> warmth = panicking.get(level) ? host -> 1 : health::warmth;
-    Lottery<List<Host>> offers = new Lottery<>();
-    double colder = 0;
-    for (double least : hosts.stream().mapToDouble(warmth).distinct().sorted().toArray()) {
+    // In panic mode, slow start would favour dead hosts over recovered ones.
+    ToDoubleFunction<Host> factor = panicking.get(level) ? host -> 1 : health::slowStartFactor;
+    WeightedChoice<List<Host>> offers = new WeightedChoice<>();
+    double previousMin = 0;
+    for (double min : hosts.stream().mapToDouble(factor).distinct().sorted().toArray()) {
       offers.add(
-          intern(hosts.stream().filter(host -> warmth.applyAsDouble(host) >= least).toList()),
-          least - colder);
-      colder = least;
+          intern(hosts.stream().filter(host -> factor.applyAsDouble(host) >= min).toList()),
+          min - previousMin);
+      previousMin = min;
     }
-    // A key keeps its host, so policies that go by keys have no quota.
+    // Key-based policies have no quota, because a key must keep its host.
     boolean hasQuota = !cluster.byKey() && context.semantics().isAtLeast(Semantics.V2);
-    return new Pool(level, hosts, offers, hasQuota ? WarmUpQuota.shares(hosts, warmth) : List.of());
+    return new Pool(
+        level, hosts, offers, hasQuota ? SlowStartQuota.shares(hosts, factor) : List.of());
   }
 
   private List<Host> intern(List<Host> hosts) {

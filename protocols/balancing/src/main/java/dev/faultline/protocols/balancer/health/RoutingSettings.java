@@ -9,25 +9,26 @@ import java.util.Collections;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Which of the healthy hosts a node prefers. */
+/** The settings that decide which of the healthy hosts a node prefers. */
 public record RoutingSettings(
     @About(
-            "The priority levels of servers, 0 to 100; 0 for those left out. A level gets the requests that those before it are not healthy enough for.")
+            "The priority level of each server, 0 to 100; 0 if omitted. A level gets the traffic that lower-numbered levels lack the healthy hosts for.")
         SortedMap<NodeId, Integer> priorities,
-    @About("A level takes its share of healthy hosts times this factor of the requests; 1 to 100.")
+    @About(
+            "Envoy's overprovisioning factor: a level's share of the requests is its share of healthy hosts times this; 1 to 100.")
         double overprovisioning,
     @About("Makes each region a level of its own within a priority, the nearest first.")
         boolean nearestRegion,
     @About("Keeps requests in the sender's zone as far as that loads all hosts of a level equally.")
         boolean zoneAware,
     @About(
-            "A request whose server has so many active requests of the sender goes to another zone or level; at least 1.")
+            "If the sender has this many active requests at the picked server, the request spills over to another zone or level; at least 1.")
         Capacity spillAt,
     @About(
-            "How many servers of each priority a balancer knows, or a client without balancers; at least 1.")
+            "The subset size: how many servers of each priority a balancer uses, or a client if there are no balancers; at least 1.")
         Capacity subset,
     @About(
-            "A level with fewer healthy servers is not divided by zones; at least 1. Envoy's min_cluster_size, 6 by default there.")
+            "The minimum number of healthy servers in a level for zone-aware routing; at least 1. Envoy's min_cluster_size, 6 by default there.")
         int zoneMinHosts) {
   @Defaults
   public static final RoutingSettings DEFAULT =
@@ -44,7 +45,7 @@ public record RoutingSettings(
     Require.atLeast(1, "zoneMinHosts", zoneMinHosts);
   }
 
-  /** Zone-aware routing, if it is on, applies to any number of hosts. */
+  /** Creates settings in which zone-aware routing has no minimum number of hosts. */
   public RoutingSettings(
       SortedMap<NodeId, Integer> priorities,
       double overprovisioning,
@@ -59,7 +60,7 @@ public record RoutingSettings(
     return priorities.getOrDefault(host, 0);
   }
 
-  /** What clients apply to balancers: the localities. */
+  /** Returns the settings for routing from clients to balancers, which use only locality. */
   public RoutingSettings ofBalancers() {
     return new RoutingSettings(
         DEFAULT.priorities,
@@ -70,7 +71,7 @@ public record RoutingSettings(
         Capacity.UNLIMITED);
   }
 
-  /** May a few hosts get all the requests of a node while it takes them for healthy? */
+  /** Returns whether a few preferred hosts may get all of a node's requests while healthy. */
   public boolean hasPreferences() {
     return nearestRegion || zoneAware || !priorities.isEmpty();
   }

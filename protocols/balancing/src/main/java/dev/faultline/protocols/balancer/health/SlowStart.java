@@ -5,7 +5,7 @@ import dev.faultline.node.Timer;
 import dev.faultline.protocols.balancer.policy.Host;
 import java.util.Optional;
 
-/** Raises the shares of hosts that came back, all in the same steps so that few shares differ. */
+/** Ramps up traffic to recovered hosts. All share the same steps, to keep distinct factors few. */
 final class SlowStart {
   private static final int STEPS = 20;
 
@@ -24,12 +24,12 @@ final class SlowStart {
   void begin(Host host) {
     if (settings.isPresent()) {
       stepsLeft[host.index()] = STEPS;
-      awaitStep();
+      scheduleStep();
     }
   }
 
-  /** That of the middle of the present step. */
-  double warmth(Host host) {
+  /** Returns the host's slow start factor, taken at the midpoint of its current step. */
+  double slowStartFactor(Host host) {
     int left = stepsLeft[host.index()];
     return left == 0 ? 1 : settings.orElseThrow().weight(1 - (left - 0.5) / STEPS);
   }
@@ -37,13 +37,13 @@ final class SlowStart {
   private void step() {
     for (int i = 0; i < stepsLeft.length; i++) {
       if (stepsLeft[i] > 0 && --stepsLeft[i] > 0) {
-        awaitStep();
+        scheduleStep();
       }
     }
     changed.run();
   }
 
-  private void awaitStep() {
+  private void scheduleStep() {
     Timer next = timer.orElseThrow();
     if (!next.isRunning()) {
       next.restart(settings.orElseThrow().window().toNanos() / STEPS);

@@ -9,16 +9,16 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Deterministic subsetting. Callers go in rounds; those of a round shuffle the hosts alike and take
- * different slices. Source: Beyer and others, "Site Reliability Engineering", chapter 20.
+ * Deterministic subsetting. Callers are grouped in rounds, which share a shuffle of the hosts and
+ * take different slices. Source: Beyer and others, "Site Reliability Engineering", chapter 20.
  */
 public final class Subsets {
   private Subsets() {}
 
   /**
-   * The hosts that a caller knows, in their order: a subset of each priority.
+   * Returns the sorted hosts that a caller uses: a subset of each priority level.
    *
-   * @param caller a letter and a number from 1
+   * @param caller a node whose name is a letter followed by a number from 1
    */
   public static List<NodeId> of(NodeId caller, List<NodeId> hosts, RoutingSettings routing) {
     int size = routing.subset().most();

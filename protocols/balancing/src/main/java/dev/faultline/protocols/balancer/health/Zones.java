@@ -11,42 +11,42 @@ import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 
 /**
- * Divides the requests of a node among the zones of a level. Its own zone gets as many as it can
- * without its hosts getting more than others; the rest goes where capacity is left. Source: Envoy,
- * "Zone aware routing".
+ * Divides a node's requests among the zones of a level. The local zone gets as many as possible
+ * without loading its hosts more than others, and the rest goes to zones with residual capacity.
+ * Source: Envoy, "Zone aware routing".
  */
 final class Zones {
   private final Topology topology;
-  private final String own;
+  private final String ownZone;
 
-  /** How many of those who send to the level stand in each of its zones. */
+  /** The number of callers in each zone of the level. */
   private final SortedMap<String, Integer> callers = new TreeMap<>();
 
-  /** Some hosts, and their share of the requests. */
+  /** A group of hosts and its share of the requests. */
   record Part(List<Host> hosts, double share) {}
 
   /**
-   * @param senders where it is empty, each zone is taken to have as many as any other
+   * @param senders the callers; if empty, all zones are assumed to have equally many
    */
   Zones(Topology topology, NodeId self, List<NodeId> senders, List<Host> level) {
     this.topology = topology;
-    this.own = zone(self);
+    this.ownZone = zone(self);
     level.forEach(host -> callers.put(zone(host.id()), senders.isEmpty() ? 1 : 0));
     senders.forEach(sender -> callers.computeIfPresent(zone(sender), (zone, count) -> count + 1));
   }
 
   /**
-   * @param healthy one at least
+   * @param healthy the healthy hosts, at least one
    */
   List<Part> divide(List<Host> healthy) {
-    if (!callers.containsKey(own)) {
+    if (!callers.containsKey(ownZone)) {
       return List.of(new Part(healthy, 1));
     }
     SortedMap<String, List<Host>> zones =
         healthy.stream()
             .collect(
                 Collectors.groupingBy(host -> zone(host.id()), TreeMap::new, Collectors.toList()));
-    // Shares of capacity and of demand have one denominator, so that equal ones are equal.
+    // Capacity and demand use a common denominator, so that equal shares compare exactly equal.
     long allWeight = weight(healthy);
     long allCallers = callers.values().stream().mapToLong(count -> count).sum();
     ToLongFunction<String> demand = zone -> callers.getOrDefault(zone, 0) * allWeight;
@@ -54,13 +54,14 @@ final class Zones {
         zone -> weight(zones.getOrDefault(zone, List.of())) * allCallers;
     ToLongFunction<String> residual =
         zone -> Math.max(0, capacity.applyAsLong(zone) - demand.applyAsLong(zone));
-    double local = Math.min(1, (double) capacity.applyAsLong(own) / demand.applyAsLong(own));
+    double local =
+        Math.min(1, (double) capacity.applyAsLong(ownZone) / demand.applyAsLong(ownZone));
     double spilled =
         local == 1 ? 0 : (1 - local) / zones.keySet().stream().mapToLong(residual).sum();
     List<Part> parts = new ArrayList<>();
     zones.forEach((zone, hosts) ->
         parts.add(
-            new Part(hosts, zone.equals(own) ? local : spilled * residual.applyAsLong(zone))));
+            new Part(hosts, zone.equals(ownZone) ? local : spilled * residual.applyAsLong(zone))));
     return parts;
   }
 

@@ -1,5 +1,5 @@
 /**
- * Which servers may get a request: health checks, outlier ejection, priority levels, localities.
+ * Host eligibility: health checks, outlier ejection, priority levels and locality-aware routing.
  */
 @API(status = API.Status.INTERNAL)
 @NullMarked

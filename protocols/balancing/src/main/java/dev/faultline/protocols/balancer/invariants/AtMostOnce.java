@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * No attempt of a request is executed twice, unless the network's copy of it reached the next life
- * of a balancer or a server, which cannot know of the first.
+ * No attempt of a request is executed twice. The exception is a network duplicate that reaches the
+ * next incarnation of a balancer or server, which cannot know of the first copy.
  */
 final class AtMostOnce implements Invariant {
   private final RecentExecutions executions;
@@ -28,7 +28,7 @@ final class AtMostOnce implements Invariant {
 
   @Override
   public String reason() {
-    return "A request that is executed twice has its effect twice, though its client asked once.";
+    return "A request that is executed twice takes effect twice, although its client sent it once.";
   }
 
   @Override

@@ -5,27 +5,27 @@ import dev.faultline.protocols.balancer.Route;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The rules of load balancing. */
+/** The invariants of load balancing. */
 public final class BalancerInvariants {
   private BalancerInvariants() {}
 
-  /** Those that apply where requests take this route to the servers, for one run. */
+  /** Returns new instances, for one run, of the invariants that apply to this route. */
   public static List<Invariant> of(Route route) {
     RecentExecutions executions = new RecentExecutions();
-    List<Invariant> rules =
+    List<Invariant> invariants =
         new ArrayList<>(
             List.of(
                 new RequestsConserved(route.hosts()),
                 new AtMostOnce(executions),
                 new LittlesLaw()));
     if (route.hasCycles()) {
-      rules.add(new WeightsRespected(route));
+      invariants.add(new WeightsRespected(route));
     }
     if (route.config().health().isPresent()) {
-      rules.add(new HealthRespected());
+      invariants.add(new HealthRespected());
     }
-    route.health().outliers().map(EjectionsCapped::new).ifPresent(rules::add);
-    rules.add(new FailedMeansNoEffect(executions));
-    return rules;
+    route.health().outliers().map(EjectionsCapped::new).ifPresent(invariants::add);
+    invariants.add(new FailedMeansNoEffect(executions));
+    return invariants;
   }
 }

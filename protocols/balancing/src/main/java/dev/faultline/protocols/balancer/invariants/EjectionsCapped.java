@@ -21,9 +21,9 @@ import java.util.TreeMap;
 /** No node has more of its hosts ejected at once than the maximum share allows. */
 final class EjectionsCapped implements Invariant {
   private final OutlierSettings settings;
-  private final Map<NodeId, Life> lives = new TreeMap<>();
+  private final Map<NodeId, Incarnation> incarnations = new TreeMap<>();
 
-  private record Life(int hosts, SequencedMap<NodeId, Sighting> ejected) {}
+  private record Incarnation(int hosts, SequencedMap<NodeId, Sighting> ejected) {}
 
   EjectionsCapped(OutlierSettings settings) {
     this.settings = settings;
@@ -36,7 +36,7 @@ final class EjectionsCapped implements Invariant {
 
   @Override
   public String reason() {
-    return "Each ejection puts more load on the servers that are left, until they fail too.";
+    return "Each ejection puts more load on the remaining servers, until they fail too.";
   }
 
   @Override
@@ -54,20 +54,20 @@ final class EjectionsCapped implements Invariant {
   @Override
   public void on(Fact fact, NodeId node, Verdicts verdicts) {
     if (fact instanceof Watching(int hosts)) {
-      lives.put(node, new Life(hosts, new LinkedHashMap<>()));
+      incarnations.put(node, new Incarnation(hosts, new LinkedHashMap<>()));
     }
-    Life life = Objects.requireNonNull(lives.get(node));
+    Incarnation incarnation = Objects.requireNonNull(incarnations.get(node));
     if (fact instanceof Readmitted(NodeId host)) {
-      life.ejected().remove(host);
+      incarnation.ejected().remove(host);
     } else if (fact instanceof Ejected ejected) {
-      life.ejected().put(ejected.suspect(), verdicts.sighting());
-      if (!settings.allows(life.ejected().size(), life.hosts())) {
+      incarnation.ejected().put(ejected.suspect(), verdicts.sighting());
+      if (!settings.allows(incarnation.ejected().size(), incarnation.hosts())) {
         verdicts.violated(
-            List.copyOf(life.ejected().values()),
+            List.copyOf(incarnation.ejected().values()),
             "%s has ejected %d of %d servers, more than %s",
             node,
-            life.ejected().size(),
-            life.hosts(),
+            incarnation.ejected().size(),
+            incarnation.hosts(),
             settings.maxShare());
       }
     }

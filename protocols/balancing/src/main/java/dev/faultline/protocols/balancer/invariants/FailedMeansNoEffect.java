@@ -15,21 +15,21 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A request that its client reports as failed is never executed. As for {@link AtMostOnce}, the
- * network's copy of an attempt may reach the next incarnation of a node, so requests that were
- * under way during a crash are not judged. Later requests displace earlier ones, so that memory
- * does not grow with a run.
+ * A request that its client reports as failed is never executed. As for {@link AtMostOnce}, a
+ * duplicate of an attempt may reach the next incarnation of a node, so requests that were in flight
+ * during a crash are not checked. Later requests evict earlier ones, which keeps memory bounded
+ * during a run.
  */
 final class FailedMeansNoEffect extends CauseInvariant {
   private final RecentExecutions executions;
-  private final @Nullable Sighting[] failures = new Sighting[RecentExecutions.REMEMBERED];
+  private final @Nullable Sighting[] failures = new Sighting[RecentExecutions.CAPACITY];
   private boolean anyFailed;
   private long lastCrash = Long.MIN_VALUE;
 
   FailedMeansNoEffect(RecentExecutions executions) {
     super(
         "balancer/failed-means-no-effect",
-        "A client that is told of a failure sends the request again. If it was executed, it has its effect twice.",
+        "A client resends a request that failed. If the first one was executed, it takes effect twice.",
         List.of(Executed.class, RequestFailed.class, Crashed.class));
     this.executions = executions;
   }
@@ -48,19 +48,19 @@ final class FailedMeansNoEffect extends CauseInvariant {
     if (fact instanceof Executed executed) {
       executions.add(this, executed, verdicts);
       if (anyFailed) {
-        judge(executed.request(), verdicts);
+        check(executed.request(), verdicts);
       }
     } else if (fact instanceof RequestFailed failed) {
       anyFailed = true;
-      failures[place(failed.request())] = verdicts.sighting();
-      judge(failed.request(), verdicts);
+      failures[slot(failed.request())] = verdicts.sighting();
+      check(failed.request(), verdicts);
     } else {
       lastCrash = verdicts.sighting().time();
     }
   }
 
-  private void judge(RequestId request, Verdicts verdicts) {
-    Sighting failure = failures[place(request)];
+  private void check(RequestId request, Verdicts verdicts) {
+    Sighting failure = failures[slot(request)];
     if (failure != null
         && failure.fact() instanceof RequestFailed(RequestId failed, long ageNanos)
         && failed.equals(request)
@@ -77,7 +77,7 @@ final class FailedMeansNoEffect extends CauseInvariant {
     }
   }
 
-  private static int place(RequestId request) {
-    return RecentExecutions.place(RecentExecutions.key(request));
+  private static int slot(RequestId request) {
+    return RecentExecutions.slot(RecentExecutions.key(request));
   }
 }

@@ -16,11 +16,11 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A host that is out is picked only while its level is in panic. A policy that remembers hosts can
- * break this.
+ * An unhealthy, ejected or draining host is picked only while its level is in panic mode. A policy
+ * that caches hosts can violate this.
  */
 final class HealthRespected implements Invariant {
-  /** Looked up, never iterated. */
+  /** The levels in panic mode at each node; never iterated. */
   private final Map<NodeId, BitSet> panicking = new HashMap<>();
 
   @Override
@@ -30,7 +30,7 @@ final class HealthRespected implements Invariant {
 
   @Override
   public String reason() {
-    return "A request to a server that is known to be out may be lost while others could serve it.";
+    return "A request to a server that is known to be unavailable may be lost, although others could serve it.";
   }
 
   @Override

@@ -11,9 +11,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * L = λW, in the form that is exact at any moment: the number of requests in flight, integrated
- * over time, is the latencies of those that ended plus the ages of the others. The one side comes
- * from a gauge, the other from the times that each request carries.
+ * Little's law, L = λW, in a form that is exact at any moment: the time integral of the requests in
+ * flight equals the latencies of completed requests plus the ages of open ones. One side comes from
+ * a gauge, the other from the timestamps of the requests.
  */
 final class LittlesLaw implements Invariant {
   @Override
@@ -23,8 +23,8 @@ final class LittlesLaw implements Invariant {
 
   @Override
   public String reason() {
-    return "Where latencies and requests in flight disagree one of them is measured wrongly, and"
-        + " policies go by both.";
+    return "If latencies and requests in flight disagree, one of them is measured wrongly, and"
+        + " policies rely on both.";
   }
 
   @Override

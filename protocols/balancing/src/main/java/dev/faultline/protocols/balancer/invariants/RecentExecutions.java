@@ -10,55 +10,55 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A fixed number of the latest executions, by request, so that memory does not grow with a run.
- * Invariants share one: every request passes through it.
+ * A bounded index of the latest executions by request. The invariants share one instance, because
+ * every request passes through it.
  */
 final class RecentExecutions {
-  static final int REMEMBERED = 1 << 12;
+  static final int CAPACITY = 1 << 12;
 
-  // A ring of executions, numbered from 1. Those with the same hash are chained, the latest first;
-  // a chain ends where the ring has been written over, so nothing is ever removed.
-  private final Sighting[] ring = new Sighting[REMEMBERED];
-  private final long[] keys = new long[REMEMBERED];
-  private final long[] earlier = new long[REMEMBERED];
-  private final long[] latest = new long[REMEMBERED];
+  // A ring buffer of executions, numbered from 1. Entries with the same hash are chained, latest
+  // first. A chain ends where the ring has been overwritten, so nothing needs to be removed.
+  private final Sighting[] ring = new Sighting[CAPACITY];
+  private final long[] keys = new long[CAPACITY];
+  private final long[] earlier = new long[CAPACITY];
+  private final long[] latest = new long[CAPACITY];
   private long count;
   private @Nullable Invariant writer;
 
-  /** Adds the execution that is being judged. Of several invariants, the first does so. */
-  void add(Invariant judge, Executed executed, Verdicts verdicts) {
+  /** Adds the execution being checked. Only the first invariant that calls this ever writes. */
+  void add(Invariant caller, Executed executed, Verdicts verdicts) {
     if (writer == null) {
-      writer = judge;
+      writer = caller;
     }
-    if (writer.equals(judge)) {
+    if (writer.equals(caller)) {
       long key = key(executed.request());
-      int place = place(++count);
-      ring[place] = verdicts.sighting();
-      keys[place] = key;
-      earlier[place] = latest[place(key)];
-      latest[place(key)] = count;
+      int slot = slot(++count);
+      ring[slot] = verdicts.sighting();
+      keys[slot] = key;
+      earlier[slot] = latest[slot(key)];
+      latest[slot(key)] = count;
     }
   }
 
-  /** Those of a request, the latest first. */
+  /** Returns the executions of a request, latest first. */
   List<Sighting> of(RequestId request) {
     long key = key(request);
-    return chain(latest[place(key)], key, request);
+    return chain(latest[slot(key)], key, request);
   }
 
-  /** Those of the same request before the one that was added last, the latest first. */
+  /** Returns the earlier executions of the request that was added last, latest first. */
   List<Sighting> before(Executed added) {
-    return chain(earlier[place(count)], keys[place(count)], added.request());
+    return chain(earlier[slot(count)], keys[slot(count)], added.request());
   }
 
   private List<Sighting> chain(long first, long key, RequestId request) {
     List<Sighting> found = List.of();
-    long forgotten = Math.max(0, count - REMEMBERED);
-    for (long number = first; number > forgotten; number = earlier[place(number)]) {
-      if (keys[place(number)] == key
-          && ((Executed) ring[place(number)].fact()).request().equals(request)) {
+    long overwritten = Math.max(0, count - CAPACITY);
+    for (long number = first; number > overwritten; number = earlier[slot(number)]) {
+      if (keys[slot(number)] == key
+          && ((Executed) ring[slot(number)].fact()).request().equals(request)) {
         found = found.isEmpty() ? new ArrayList<>() : found;
-        found.add(ring[place(number)]);
+        found.add(ring[slot(number)]);
       }
     }
     return found;
@@ -68,7 +68,7 @@ final class RecentExecutions {
     return request.client().key() + request.number();
   }
 
-  static int place(long number) {
-    return (int) number & (REMEMBERED - 1);
+  static int slot(long number) {
+    return (int) number & (CAPACITY - 1);
   }
 }

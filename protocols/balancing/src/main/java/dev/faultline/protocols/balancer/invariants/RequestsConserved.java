@@ -13,12 +13,12 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Sent = succeeded + failed + in flight, on each hop and at each server. What is in flight is not
- * derived from the others: it is what policies go by, or what the simulator's workers hold. And
- * nobody counts more successes than servers have reported executions.
+ * Sent = succeeded + failed + in flight, on each hop and at each server. The in-flight count is
+ * independent: it is the one that policies use, or that the simulator's workers hold. Also, no node
+ * counts more successes than servers have reported executions.
  */
 final class RequestsConserved implements Invariant {
-  /** Executions by each server and for each client. */
+  /** The number of executions by each server and for each client. */
   private final NodeTable<long[]> executions = new NodeTable<>();
 
   private final Set<NodeId> servers;
@@ -34,8 +34,8 @@ final class RequestsConserved implements Invariant {
 
   @Override
   public String reason() {
-    return "A balancer that miscounts its requests takes an idle server for a busy one, or a failing"
-        + " one for a good one.";
+    return "A balancer that miscounts its requests mistakes an idle server for a busy one, or "
+        + "a failing server for a healthy one.";
   }
 
   @Override
@@ -58,12 +58,12 @@ final class RequestsConserved implements Invariant {
       executions(node)[0]++;
       executions(executed.request().client())[0]++;
     } else if (fact instanceof CountedRequests counted) {
-      judgeSum(counted, node, verdicts);
-      judgeSuccesses(counted, node, verdicts);
+      checkSum(counted, node, verdicts);
+      checkSuccesses(counted, node, verdicts);
     }
   }
 
-  private static void judgeSum(CountedRequests counted, NodeId node, Verdicts verdicts) {
+  private static void checkSum(CountedRequests counted, NodeId node, Verdicts verdicts) {
     if (counted.sent() != counted.succeeded() + counted.failed() + counted.inFlight()) {
       verdicts.violated(
           List.of(verdicts.sighting()), "%s %s, which does not add up", node, counted.inWords());
@@ -71,7 +71,7 @@ final class RequestsConserved implements Invariant {
   }
 
   /** Every hop ends at a server or begins at a client. */
-  private void judgeSuccesses(CountedRequests counted, NodeId node, Verdicts verdicts) {
+  private void checkSuccesses(CountedRequests counted, NodeId node, Verdicts verdicts) {
     long executed = executions(servers.contains(counted.at()) ? counted.at() : node)[0];
     if (counted.succeeded() > executed) {
       verdicts.violated(

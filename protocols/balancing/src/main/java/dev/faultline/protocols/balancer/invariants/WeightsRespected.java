@@ -13,17 +13,17 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * In each cycle of a balancer's life, every server gets exactly the turns that the configuration
- * gives it. If none gets more, none gets fewer.
+ * In each round-robin cycle of a balancer's incarnation, every server gets exactly its configured
+ * number of requests. Checking the upper bound suffices: if none gets more, none gets fewer.
  */
 final class WeightsRespected implements Invariant {
   private final long length;
 
-  // Looked up, never iterated.
+  // The quota of each server; never iterated.
   private final Map<NodeId, Quota> quotas = new HashMap<>();
   private final Map<NodeId, Cycle> cycles = new HashMap<>();
 
-  private record Quota(int place, int turns) {}
+  private record Quota(int index, int turns) {}
 
   private final class Cycle {
     private final int session;
@@ -49,7 +49,7 @@ final class WeightsRespected implements Invariant {
 
   @Override
   public String reason() {
-    return "A server that gets more than its share is overloaded while others have room.";
+    return "A server that gets more than its share is overloaded while others have spare capacity.";
   }
 
   @Override
@@ -74,7 +74,7 @@ final class WeightsRespected implements Invariant {
     }
     cycle.picks++;
     Quota quota = quotas.get(picked.server());
-    if (quota == null || ++cycle.turns[quota.place()] > quota.turns()) {
+    if (quota == null || ++cycle.turns[quota.index()] > quota.turns()) {
       verdicts.violated(
           List.of(verdicts.sighting()),
           "%s gave %s more than its %d of the %d requests of a cycle",

@@ -1,4 +1,4 @@
-/** What a balanced system promises, whatever its faults. */
+/** The invariants that a load-balanced system must satisfy under any faults. */
 @API(status = API.Status.INTERNAL)
 @NullMarked
 package dev.faultline.protocols.balancer.invariants;

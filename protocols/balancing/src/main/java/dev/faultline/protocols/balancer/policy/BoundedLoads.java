@@ -6,9 +6,9 @@ import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 
 /**
- * The next server on the ring that has room: with this request, it has at most {@code factor} times
- * its share of the active ones, rounded up. Consistent hashing with bounded loads (Mirrokni and
- * others, arXiv 1608.01350), applied to requests as by Envoy's {@code hash_balance_factor}.
+ * Consistent hashing with bounded loads (Mirrokni and others, arXiv 1608.01350), as in Envoy's
+ * {@code hash_balance_factor}. Picks the next server on the ring that, with this request, has at
+ * most {@code factor} times its share of the active requests, rounded up.
  */
 record BoundedLoads(PerList<Placement> rings, double factor) implements Policy {
   @Override
@@ -16,15 +16,15 @@ record BoundedLoads(PerList<Placement> rings, double factor) implements Policy {
     List<Host> hosts = pick.hosts();
     double bound = boundPerWeight(hosts);
     Placement ring = rings.of(hosts);
-    long key = KeyOwner.position(pick);
+    long key = KeyAffinity.position(pick);
     int rank = pick.attempt() % hosts.size();
-    IntPredicate hasRoom = place -> hosts.get(place).active() < bound * hosts.get(place).weight();
-    // Some server always has room. A further attempt takes a full one rather than the same again.
-    int roomy = rank == 0 ? 1 : (int) IntStream.range(0, hosts.size()).filter(hasRoom).count();
+    IntPredicate hasRoom = index -> hosts.get(index).active() < bound * hosts.get(index).weight();
+    // Some server always has room. A retry prefers a full server to the same server again.
+    int withRoom = rank == 0 ? 1 : (int) IntStream.range(0, hosts.size()).filter(hasRoom).count();
     return hosts.get(
-        rank < roomy
+        rank < withRoom
             ? ring.after(rank, key, hasRoom)
-            : ring.after(rank - roomy, key, hasRoom.negate()));
+            : ring.after(rank - withRoom, key, hasRoom.negate()));
   }
 
   private double boundPerWeight(List<Host> hosts) {

@@ -2,14 +2,12 @@ package dev.faultline.protocols.balancer.policy;
 
 import org.apiguardian.api.API;
 
-/** What servers tell a policy beside their answers. Any of it may be lost or late. */
+/** The feedback that servers send a policy besides responses. It may be lost or delayed. */
 @API(status = API.Status.STABLE)
 public enum Feedback {
   NONE,
-  /** Each server tells every balancer its load, once a period. */
+  /** Each server reports its load to every balancer once per period. */
   LOAD_REPORTS,
-  /**
-   * A server with a free worker tells one balancer, and again each period while it gets nothing.
-   */
+  /** A server with a free worker notifies one balancer, and again each period while it is idle. */
   IDLE_NOTICES
 }

@@ -7,18 +7,18 @@ import dev.faultline.values.Defaults;
 import dev.faultline.values.Require;
 import org.apiguardian.api.API;
 
-/** The settings of the policies that go by keys. */
+/** The settings of the hash-based and sticky policies. */
 @API(status = API.Status.STABLE)
 public record HashSettings(
     @About(
-            "How many points a server has for each unit of its weight, under ring and bounded-loads; 1 to 10000.")
+            "The ring points (virtual nodes) per unit of a server's weight, for ring and bounded-loads; 1 to 10000.")
         int points,
-    @About("How many slots the table of maglev has; a prime, at most 5000011.") int tableSize,
+    @About("The size of maglev's lookup table; a prime, at most 5000011.") int tableSize,
     @About(
-            "How many times its share of the active requests bounded-loads lets a server have; 1 to 1000.")
+            "The load bound of bounded-loads, as a multiple of a server's share of the active requests; 1 to 1000.")
         double balanceFactor,
     @About(
-            "How many sessions sticky remembers in each balancer, 1 to 1000000; the one unused for longest is forgotten.")
+            "How many sessions sticky stores in each balancer, 1 to 1000000; the least recently used is evicted.")
         int sessions) {
   @Defaults
   public static final HashSettings DEFAULT =

@@ -6,7 +6,7 @@ import dev.faultline.protocols.hashing.Rendezvous;
 import dev.faultline.protocols.hashing.Ring;
 import java.util.Locale;
 
-/** The policies that come with the program and go by keys. */
+/** The built-in policies that route by key. */
 public enum HashingPolicy {
   RING,
   MAGLEV,
@@ -19,12 +19,12 @@ public enum HashingPolicy {
     return name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 
-  /** A provider for one system, whose policies share their tables. */
+  /** Returns a provider for one deployment, whose policies share their lookup tables. */
   public PolicyProvider provider() {
-    return new Provider(this, new Tables());
+    return new Provider(this, new PlacementCache());
   }
 
-  private record Provider(HashingPolicy policy, Tables tables) implements PolicyProvider {
+  private record Provider(HashingPolicy policy, PlacementCache tables) implements PolicyProvider {
     @Override
     public String word() {
       return policy.word();
@@ -39,12 +39,13 @@ public enum HashingPolicy {
     public Policy create(PolicySettings settings) {
       HashSettings hashing = settings.hashing().orElse(HashSettings.DEFAULT);
       return switch (policy) {
-        case RING -> new KeyOwner(tables.of(Ring::new, hashing.points()));
-        case MAGLEV -> new KeyOwner(tables.of(Maglev::new, hashing.tableSize()));
-        case RENDEZVOUS -> new KeyOwner(tables.of((members, size) -> new Rendezvous(members), 0));
+        case RING -> new KeyAffinity(tables.of(Ring::new, hashing.points()));
+        case MAGLEV -> new KeyAffinity(tables.of(Maglev::new, hashing.tableSize()));
+        case RENDEZVOUS ->
+            new KeyAffinity(tables.of((members, size) -> new Rendezvous(members), 0));
         case BOUNDED_LOADS ->
             new BoundedLoads(tables.of(Ring::new, hashing.points()), hashing.balanceFactor());
-        case MODULO -> new KeyOwner(new PerList<>(hosts -> new Modulo(hosts.size())));
+        case MODULO -> new KeyAffinity(new PerList<>(hosts -> new Modulo(hosts.size())));
         case STICKY -> new Sticky(hashing.sessions());
       };
     }

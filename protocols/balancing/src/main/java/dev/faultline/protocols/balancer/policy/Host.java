@@ -3,17 +3,17 @@ package dev.faultline.protocols.balancer.policy;
 import dev.faultline.values.NodeId;
 import org.apiguardian.api.API;
 
-/** A server as one balancer sees it. */
+/** An upstream host: a server as one balancer sees it. */
 @API(status = API.Status.STABLE)
 public interface Host {
   NodeId id();
 
-  /** A small number from 0 that stays this host's own; not its place in {@link Pick#hosts}. */
+  /** Returns a small, stable index from 0. It is not the position in {@link Pick#hosts}. */
   int index();
 
-  /** As configured; at least 1. */
+  /** Returns the configured weight, which is at least 1. */
   int weight();
 
-  /** How many requests of this balancer it has that are neither answered nor given up. */
+  /** Returns the number of requests that this balancer has in flight to the host. */
   int active();
 }

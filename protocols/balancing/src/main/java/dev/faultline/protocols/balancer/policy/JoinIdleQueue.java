@@ -6,8 +6,8 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 
 /**
- * The server that first said it was idle, or any when none has: JIQ-Random of Lu and others,
- * "Join-Idle-Queue", Performance Evaluation 2011.
+ * Picks the server that first reported being idle, or a random one if none has: JIQ-Random of Lu
+ * and others, "Join-Idle-Queue", Performance Evaluation 2011.
  */
 final class JoinIdleQueue implements Policy {
   private final NavigableMap<Long, Host> notices = new TreeMap<>();
@@ -15,7 +15,7 @@ final class JoinIdleQueue implements Policy {
   private final PerList<Cursor> cursors = new PerList<>(Cursor::new);
   private long received;
 
-  /** How far the notices have been read for one list. Those of other hosts stay for their lists. */
+  /** The read position of one host list. Notices from other hosts remain for their own lists. */
   private static final class Cursor {
     private final BitSet members;
     private long read;

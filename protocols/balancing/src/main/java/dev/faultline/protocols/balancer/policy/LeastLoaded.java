@@ -5,18 +5,18 @@ import java.time.Duration;
 import java.util.function.ToDoubleFunction;
 
 /**
- * The server that last reported the least load. What it was sent since does not count: the bulletin
- * board of Mitzenmacher, "How Useful Is Old Information?", TPDS 2000.
+ * Picks the server with the lowest reported load, ignoring requests sent since the report: the
+ * bulletin board of Mitzenmacher, "How Useful Is Old Information?", TPDS 2000.
  */
 final class LeastLoaded implements Policy {
-  /** A server that died idle must not look idle for good. */
+  /** Reports expire, so that a server that crashed while idle does not look idle forever. */
   private static final int PERIODS_VALID = 3;
 
   private final long validNanos;
   private final Capacity choices;
-  private final PerHost<Posted> board = new PerHost<>(Posted::new);
+  private final PerHost<Report> reports = new PerHost<>(Report::new);
 
-  private static final class Posted {
+  private static final class Report {
     private double load = Double.POSITIVE_INFINITY;
     private long atNanos;
   }
@@ -29,18 +29,18 @@ final class LeastLoaded implements Policy {
   @Override
   public Host pick(Pick pick) {
     long now = pick.nowNanos();
-    ToDoubleFunction<Host> load = host -> load(board.of(host), now);
+    ToDoubleFunction<Host> load = host -> load(reports.of(host), now);
     return choices.isUnlimited() ? pick.least(load) : pick.leastOf(choices.most(), load);
   }
 
-  private double load(Posted posted, long now) {
-    return now - posted.atNanos > validNanos ? Double.POSITIVE_INFINITY : posted.load;
+  private double load(Report report, long now) {
+    return now - report.atNanos > validNanos ? Double.POSITIVE_INFINITY : report.load;
   }
 
   @Override
   public void reported(Host host, double load, long nowNanos) {
-    Posted posted = board.of(host);
-    posted.load = load;
-    posted.atNanos = nowNanos;
+    Report report = reports.of(host);
+    report.load = load;
+    report.atNanos = nowNanos;
   }
 }

@@ -1,8 +1,8 @@
 package dev.faultline.protocols.balancer.policy;
 
 /**
- * Envoy's weighted least request, with a full scan. Where weights are equal, the server with the
- * fewest active requests; otherwise a weighted round robin in which active requests lower a weight.
+ * Envoy's weighted least request, with a full scan. With equal weights it picks the server with the
+ * fewest active requests; otherwise it is a weighted round robin in which they lower the weight.
  */
 final class LeastRequests implements Policy {
   private final double bias;

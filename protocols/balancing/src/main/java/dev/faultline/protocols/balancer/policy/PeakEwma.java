@@ -4,14 +4,12 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * Of two servers, the one with the lower latency times active requests plus one: Finagle's peak
- * EWMA. The average jumps to each peak and then fades, also while nothing is measured, so that a
- * server which was slow is tried again.
+ * Finagle's peak EWMA: of two random servers, picks the one with the lower latency × (active
+ * requests + 1). The average jumps to each peak and then decays, even without new samples, so that
+ * a server that was slow is tried again.
  */
 final class PeakEwma implements Policy {
-  /**
-   * The latency of a server whose first answer is still awaited: more than any that is measured.
-   */
+  /** The latency assumed until a server's first response; it exceeds any measured latency. */
   private static final double UNKNOWN_NANOS = 1e18;
 
   private final double decayNanos;
@@ -41,9 +39,9 @@ final class PeakEwma implements Policy {
     if (hosts.size() == 1) {
       return hosts.getFirst();
     }
-    int place = pick.random().nextInt(hosts.size());
-    Host one = hosts.get(place);
-    Host other = hosts.get((place + pick.random().nextInt(1, hosts.size())) % hosts.size());
+    int index = pick.random().nextInt(hosts.size());
+    Host one = hosts.get(index);
+    Host other = hosts.get((index + pick.random().nextInt(1, hosts.size())) % hosts.size());
     long now = pick.nowNanos();
     return cost(other, now) < cost(one, now) ? other : one;
   }

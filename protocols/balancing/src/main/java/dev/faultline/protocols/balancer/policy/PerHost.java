@@ -5,14 +5,14 @@ import java.util.List;
 import java.util.function.Supplier;
 import org.apiguardian.api.API;
 
-/** What a policy remembers of each host. */
+/** A map from each host to a policy's state for it. */
 @API(status = API.Status.STABLE)
 public final class PerHost<T> {
   private final List<T> values = new ArrayList<>();
   private final Supplier<T> fresh;
 
   /**
-   * @param fresh makes what is known of a host at first
+   * @param fresh creates the initial state of a host
    */
   public PerHost(Supplier<T> fresh) {
     this.fresh = fresh;

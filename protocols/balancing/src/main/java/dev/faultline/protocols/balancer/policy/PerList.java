@@ -9,9 +9,9 @@ import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a policy remembers of each list of hosts that it is offered: a place in a cycle, a table.
- * There is a list for each priority level or locality, and a new one when its members change. Those
- * unused for longest are forgotten.
+ * An LRU cache of a policy's state for each host list that it is offered, such as a round-robin
+ * position or a lookup table. Each priority level or locality has a list, which is replaced when
+ * its members change.
  */
 @API(status = API.Status.STABLE)
 public final class PerList<T> {
@@ -22,14 +22,14 @@ public final class PerList<T> {
   private static final int LISTS_PER_HOST = 48;
 
   private final Function<List<Host>, T> fresh;
-  private final SequencedMap<Members, Kept<T>> byLastUse = new LinkedHashMap<>();
-  private @Nullable Kept<T> last;
+  private final SequencedMap<Members, Entry<T>> byLastUse = new LinkedHashMap<>();
+  private @Nullable Entry<T> last;
   private int knownHosts;
-  private int keptHosts;
+  private int cachedHosts;
 
-  private record Kept<T>(List<Host> hosts, T value) {}
+  private record Entry<T>(List<Host> hosts, T value) {}
 
-  /** Found without going through the list, if it is the very same. */
+  /** A map key that needs no scan of the list if it is the same instance. */
   private record Members(List<Host> hosts) {
     @Override
     public boolean equals(@Nullable Object other) {
@@ -43,24 +43,24 @@ public final class PerList<T> {
   }
 
   /**
-   * @param fresh makes what is known of a list at first
+   * @param fresh creates the initial state of a list
    */
   public PerList(Function<List<Host>, T> fresh) {
     this.fresh = fresh;
   }
 
-  @SuppressWarnings("ReferenceEquality") // Only a short cut: equal lists are found too.
+  @SuppressWarnings("ReferenceEquality") // Only a fast path: equal lists are found too.
   public T of(List<Host> hosts) {
     if (last == null || last.hosts() != hosts) {
       Members members = new Members(hosts);
-      Kept<T> known = byLastUse.remove(members);
-      last = new Kept<>(hosts, known == null ? admit(hosts) : known.value());
+      Entry<T> known = byLastUse.remove(members);
+      last = new Entry<>(hosts, known == null ? admit(hosts) : known.value());
       byLastUse.put(members, last);
     }
     return last.value();
   }
 
-  /** Tells at once whether a list has the host of some {@link Host#index}. */
+  /** Returns the set of the hosts' {@link Host#index} values, for fast membership tests. */
   static BitSet indexes(List<Host> hosts) {
     BitSet indexes = new BitSet();
     hosts.forEach(host -> indexes.set(host.index()));
@@ -69,9 +69,9 @@ public final class PerList<T> {
 
   private T admit(List<Host> hosts) {
     hosts.forEach(host -> knownHosts = Math.max(knownHosts, host.index() + 1));
-    keptHosts += hosts.size();
-    while (keptHosts > LISTS_PER_HOST * knownHosts) {
-      keptHosts -= byLastUse.sequencedKeySet().removeFirst().hosts().size();
+    cachedHosts += hosts.size();
+    while (cachedHosts > LISTS_PER_HOST * knownHosts) {
+      cachedHosts -= byLastUse.sequencedKeySet().removeFirst().hosts().size();
     }
     return fresh.apply(hosts);
   }

@@ -5,38 +5,38 @@ import java.util.function.ToDoubleFunction;
 import java.util.random.RandomGenerator;
 import org.apiguardian.api.API;
 
-/** What a policy has at hand for one request. It holds for that request alone. */
+/** The context of one pick. It is valid only for the current request. */
 @API(status = API.Status.STABLE)
 public interface Pick {
   /**
-   * The servers that may get it; one at least. The list never changes, but the next request may
-   * come with another: see {@link PerList}.
+   * Returns the eligible servers, at least one. The list is immutable, but the next request may
+   * have a different one: see {@link PerList}.
    */
   List<Host> hosts();
 
-  /** The only source of chance that keeps a run repeatable. */
+  /** Returns the only source of randomness that keeps a run deterministic. */
   RandomGenerator random();
 
-  /** The time on the node's monotonic clock. */
+  /** Returns the time on the node's monotonic clock. */
   long nowNanos();
 
-  /** A hash of the request's key; of its client's name where it has none. */
+  /** Returns a hash of the request's key, or of its client's name if it has no key. */
   default long key() {
     return 0;
   }
 
-  /** From 0; greater where an earlier pick for this request failed, and another host is wanted. */
+  /** Returns 0 at first, and more if an earlier pick failed and another host is wanted. */
   default int attempt() {
     return 0;
   }
 
-  /** One of the hosts, each as likely as any other. */
+  /** Returns a uniformly random host. */
   default Host any() {
     List<Host> hosts = hosts();
     return hosts.get(random().nextInt(hosts.size()));
   }
 
-  /** The host that costs least; of several such, each is as likely as any other. */
+  /** Returns the host with the lowest cost, and breaks ties uniformly at random. */
   default Host least(ToDoubleFunction<Host> cost) {
     List<Host> hosts = hosts();
     RandomGenerator random = random();
@@ -45,19 +45,19 @@ public interface Pick {
     int ties = 1;
     for (int i = 1; i < hosts.size(); i++) {
       Host host = hosts.get(i);
-      double its = cost.applyAsDouble(host);
-      if (its < least) {
+      double hostCost = cost.applyAsDouble(host);
+      if (hostCost < least) {
         best = host;
-        least = its;
+        least = hostCost;
         ties = 1;
-      } else if (its == least && random.nextInt(++ties) == 0) {
+      } else if (hostCost == least && random.nextInt(++ties) == 0) {
         best = host;
       }
     }
     return best;
   }
 
-  /** The host that costs least of so many drawn at random, with replacement. */
+  /** Samples {@code choices} hosts with replacement, and returns the one with the lowest cost. */
   default Host leastOf(int choices, ToDoubleFunction<Host> cost) {
     Host best = any();
     for (int i = 1; i < choices; i++) {

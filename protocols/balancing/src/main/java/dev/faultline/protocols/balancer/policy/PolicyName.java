@@ -6,20 +6,17 @@ import dev.faultline.values.Varied;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The word for a policy, which may be one of the class path. Campaigns draw the standard ones. */
+/** The name of a built-in or custom policy. Campaigns vary only the built-in ones. */
 @AsText(what = "a policy such as round-robin or p2c", pattern = PolicyName.PATTERN)
 public record PolicyName(String word) implements Varied {
   public static final String PATTERN = "^[a-z][a-z0-9-]{0,62}$";
 
-  /** Takes any word: only the protocol knows which there are, and can name the nearest. */
+  /** Accepts any name, because only the protocol knows the valid ones and can suggest one. */
   public static PolicyName parse(String word) {
     return new PolicyName(word);
   }
 
-  /**
-   * A campaign about a policy that goes by keys stays with such, and one about somebody's own with
-   * that.
-   */
+  /** Returns the policies of the same family, key-based or not. A custom policy is not varied. */
   @Override
   public List<PolicyName> variants(List<NodeId> servers) {
     List<PolicyName> standard =

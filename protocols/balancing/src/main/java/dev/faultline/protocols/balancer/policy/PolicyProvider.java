@@ -3,29 +3,29 @@ package dev.faultline.protocols.balancer.policy;
 import org.apiguardian.api.API;
 
 /**
- * A policy by its name. Found through {@link java.util.ServiceLoader}: list the class in {@code
- * META-INF/services/dev.faultline.protocols.balancer.policy.PolicyProvider}. It holds nothing that
- * could change a run.
+ * A factory for a named policy, found through {@link java.util.ServiceLoader}: list the class in
+ * {@code META-INF/services/dev.faultline.protocols.balancer.policy.PolicyProvider}. It must hold no
+ * state that could affect a run.
  */
 @API(status = API.Status.STABLE)
 public interface PolicyProvider {
-  /** What scenarios write after {@code policy}: lower-case letters, digits and hyphens. */
+  /** Returns the name for the {@code policy} setting: lower-case letters, digits and hyphens. */
   String word();
 
-  /** A policy that knows nothing yet. */
+  /** Creates a policy in its initial state. */
   Policy create(PolicySettings settings);
 
-  /** What servers have to tell it. */
+  /** Returns the feedback that the policy needs from servers. */
   default Feedback feedback() {
     return Feedback.NONE;
   }
 
-  /** Whether requests with the same {@link Pick#key} are meant to meet the same server. */
+  /** Returns whether requests with the same {@link Pick#key} should reach the same server. */
   default boolean goesByKey() {
     return false;
   }
 
-  /** How many requests of each cycle it promises a server of this weight; 0 if it has no cycles. */
+  /** Returns the requests per cycle that a server of this weight gets; 0 if there are no cycles. */
   default int turnsPerCycle(int weight) {
     return 0;
   }

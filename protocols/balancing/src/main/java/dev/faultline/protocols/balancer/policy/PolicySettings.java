@@ -5,28 +5,28 @@ import java.time.Duration;
 import java.util.Optional;
 import org.apiguardian.api.API;
 
-/** The part of the configuration that is for policies. */
+/** The settings that policies can read. */
 @API(status = API.Status.STABLE)
 public interface PolicySettings {
-  /** How many servers to draw and compare. */
+  /** Returns how many servers to sample and compare. */
   int choices();
 
-  /** How strongly active requests lower a weight. */
+  /** Returns how strongly active requests lower a server's effective weight. */
   double activeRequestBias();
 
-  /** The time in which a measured latency fades to 1/e. */
+  /** Returns the time in which a measured latency decays to 1/e. */
   Duration decay();
 
-  /** The least latency that a failure counts as. */
+  /** Returns the minimum latency to record for a failure. */
   Duration failurePenalty();
 
-  /** How often servers report. */
+  /** Returns the interval between a server's reports. */
   Duration reportPeriod();
 
-  /** How many reports to draw and compare. */
+  /** Returns how many load reports to sample and compare. */
   Capacity reportChoices();
 
-  /** Empty for the defaults. */
+  /** Returns the hashing settings, or empty for the defaults. */
   default Optional<HashSettings> hashing() {
     return Optional.empty();
   }

@@ -1,8 +1,8 @@
 package dev.faultline.protocols.balancer.policy;
 
 /**
- * Of a few servers drawn at random, the one with the fewest active requests, whatever its weight:
- * what Envoy's least request does where weights are equal.
+ * Samples a few servers and picks the one with the fewest active requests, ignoring weights. This
+ * is Envoy's least request policy for equal weights.
  */
 record PowerOfChoices(int choices) implements Policy {
   @Override

@@ -1,15 +1,15 @@
 package dev.faultline.protocols.balancer.policy;
 
 /**
- * nginx's {@code random two least_conn}: of two distinct servers drawn by weight, the one with
- * fewer active requests per weight. {@link PowerOfChoices} may draw one server twice, which matters
- * where there are few.
+ * nginx's {@code random two least_conn}: draws two distinct servers by weight, and picks the one
+ * with fewer active requests per weight. {@link PowerOfChoices} may draw one server twice, which
+ * matters if there are few.
  */
 public final class RandomTwo implements Policy {
   public static final PolicyProvider PROVIDER = new Provider();
 
-  /** After so many draws of the same server, nginx falls back to round robin. */
-  private static final int MOST_REDRAWS = 20;
+  /** After this many draws of the same server, nginx falls back to round robin. */
+  private static final int MAX_REDRAWS = 20;
 
   private final Policy draw = new WeightedRandom();
   private final Policy fallback = new SmoothWeightedRoundRobin(Host::weight);
@@ -19,7 +19,7 @@ public final class RandomTwo implements Policy {
   @Override
   public Host pick(Pick pick) {
     Host first = draw.pick(pick);
-    for (int redraws = 0; redraws <= MOST_REDRAWS && pick.hosts().size() > 1; redraws++) {
+    for (int redraws = 0; redraws <= MAX_REDRAWS && pick.hosts().size() > 1; redraws++) {
       Host second = draw.pick(pick);
       if (!second.equals(first)) {
         return isBusier(second, first) ? first : second;

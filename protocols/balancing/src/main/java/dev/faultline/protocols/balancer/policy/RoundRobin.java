@@ -3,8 +3,8 @@ package dev.faultline.protocols.balancer.policy;
 import java.util.List;
 
 /**
- * Each server in turn, whatever its weight. As gRPC's {@code round_robin}, it begins at a random
- * one, so that balancers which start together do not go in step.
+ * Picks each server in turn, ignoring weights. Like gRPC's {@code round_robin}, it starts at a
+ * random server, so that balancers that start together do not move in lockstep.
  */
 final class RoundRobin implements Policy {
   private final PerList<Cycle> cycles = new PerList<>(hosts -> new Cycle());

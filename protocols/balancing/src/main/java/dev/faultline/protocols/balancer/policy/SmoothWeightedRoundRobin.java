@@ -3,10 +3,10 @@ package dev.faultline.protocols.balancer.policy;
 import java.util.function.ToDoubleFunction;
 
 /**
- * nginx's default. For each request every server earns its weight; the richest gets the request,
- * and pays what all have earned. Weights of 5, 1 and 1 give a a b a c a a. As in nginx, every
- * balancer begins the cycle at the same place, and a server keeps its credit while it is not
- * offered: to begin anew at each change would favour the first servers.
+ * nginx's default policy. Each request adds every server's weight to its credit. The server with
+ * the most credit is picked and loses the total weight, so weights 5, 1 and 1 give a a b a c a a.
+ * As in nginx, all balancers start at the same position, and a server keeps its credit while it is
+ * not offered: a reset on each change would favour the first servers.
  */
 final class SmoothWeightedRoundRobin implements Policy {
   private final ToDoubleFunction<Host> weight;
@@ -22,20 +22,20 @@ final class SmoothWeightedRoundRobin implements Policy {
 
   @Override
   public Host pick(Pick pick) {
-    Host richest = pick.hosts().getFirst();
-    double most = Double.NEGATIVE_INFINITY;
+    Host best = pick.hosts().getFirst();
+    double maxCredit = Double.NEGATIVE_INFINITY;
     double total = 0;
     for (Host host : pick.hosts()) {
-      double earned = weight.applyAsDouble(host);
+      double hostWeight = weight.applyAsDouble(host);
       Credit credit = credits.of(host);
-      credit.amount += earned;
-      total += earned;
-      if (credit.amount > most) {
-        most = credit.amount;
-        richest = host;
+      credit.amount += hostWeight;
+      total += hostWeight;
+      if (credit.amount > maxCredit) {
+        maxCredit = credit.amount;
+        best = host;
       }
     }
-    credits.of(richest).amount -= total;
-    return richest;
+    credits.of(best).amount -= total;
+    return best;
   }
 }

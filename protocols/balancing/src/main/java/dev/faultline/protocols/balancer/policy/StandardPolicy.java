@@ -2,9 +2,7 @@ package dev.faultline.protocols.balancer.policy;
 
 import java.util.Locale;
 
-/**
- * The policies that come with the program and ignore keys; the others are {@link HashingPolicy}.
- */
+/** The built-in policies that ignore keys. {@link HashingPolicy} lists the key-based ones. */
 public enum StandardPolicy implements PolicyProvider {
   RANDOM,
   ROUND_ROBIN,

@@ -2,15 +2,15 @@ package dev.faultline.protocols.balancer.policy;
 
 import org.apiguardian.api.API;
 
-/** How a request ended. */
+/** The status with which a request ended. */
 @API(status = API.Status.STABLE)
 public enum Status {
-  /** It was executed. */
+  /** The request was executed. */
   OK,
-  /** The server's queue had no room for it, or the connection was refused. */
+  /** The server's queue was full, or the connection was refused. */
   REJECTED,
-  /** The server answered with an error instead of executing it. */
+  /** The server returned an error and did not execute the request. */
   ERROR,
-  /** No answer came: its deadline passed, or the connection was reset. */
+  /** No response arrived, because the deadline passed or the connection was reset. */
   TIMED_OUT
 }

@@ -6,43 +6,43 @@ import java.util.List;
 import java.util.SequencedMap;
 
 /**
- * A table of sessions, one for each key. A new session gets any server, as likely as its weight
- * says. It stays until a request finds that server not offered, and does not move back.
+ * Sticky sessions, one per key. A new session gets a weighted random server. It moves only when a
+ * request finds that server ineligible, and it does not move back.
  */
 final class Sticky implements Policy {
-  private final int mostSessions;
+  private final int maxSessions;
   private final Policy firstChoice = new WeightedRandom();
   private final PerList<BitSet> offered = new PerList<>(PerList::indexes);
   private final SequencedMap<Long, Host> byLastUse = new LinkedHashMap<>();
 
-  Sticky(int mostSessions) {
-    this.mostSessions = mostSessions;
+  Sticky(int maxSessions) {
+    this.maxSessions = maxSessions;
   }
 
   @Override
   public Host pick(Pick pick) {
-    Host home = byLastUse.get(pick.key());
+    Host assigned = byLastUse.get(pick.key());
 
-    if (home == null || !offered.of(pick.hosts()).get(home.index())) {
+    if (assigned == null || !offered.of(pick.hosts()).get(assigned.index())) {
       return remember(pick.key(), firstChoice.pick(pick));
     }
-    remember(pick.key(), home);
-    return pick.attempt() == 0 ? home : another(home, pick);
+    remember(pick.key(), assigned);
+    return pick.attempt() == 0 ? assigned : retryHost(assigned, pick);
   }
 
-  private Host remember(long session, Host home) {
-    byLastUse.putLast(session, home);
-    if (byLastUse.size() > mostSessions) {
+  private Host remember(long session, Host assigned) {
+    byLastUse.putLast(session, assigned);
+    if (byLastUse.size() > maxSessions) {
       byLastUse.pollFirstEntry();
     }
-    return home;
+    return assigned;
   }
 
-  /** Sessions begin at different servers, so that no one server gets all retries of another. */
-  private static Host another(Host home, Pick pick) {
+  /** Picks a retry host that varies by session, to spread a server's retries over the others. */
+  private static Host retryHost(Host assigned, Pick pick) {
     List<Host> hosts = pick.hosts();
-    int distance =
-        1 + Math.floorMod(KeyOwner.position(pick) + pick.attempt(), Math.max(1, hosts.size() - 1));
-    return hosts.get((hosts.indexOf(home) + distance) % hosts.size());
+    int others = Math.max(1, hosts.size() - 1);
+    int distance = 1 + Math.floorMod(KeyAffinity.position(pick) + pick.attempt(), others);
+    return hosts.get((hosts.indexOf(assigned) + distance) % hosts.size());
   }
 }

@@ -1,6 +1,6 @@
 package dev.faultline.protocols.balancer.policy;
 
-/** Any server, whatever its weight: Envoy's random load balancer. */
+/** Picks a uniformly random server, ignoring weights, like Envoy's random load balancer. */
 final class UniformRandom implements Policy {
   @Override
   public Host pick(Pick pick) {

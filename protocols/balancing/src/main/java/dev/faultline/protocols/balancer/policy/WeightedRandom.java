@@ -3,9 +3,9 @@ package dev.faultline.protocols.balancer.policy;
 import java.util.Arrays;
 import java.util.List;
 
-/** Any server, as likely as its weight says: nginx's {@code random}. */
+/** Picks a random server in proportion to its weight, like nginx's {@code random}. */
 final class WeightedRandom implements Policy {
-  private final PerList<long[]> sumsOfLists = new PerList<>(WeightedRandom::sumUp);
+  private final PerList<long[]> sumsOfLists = new PerList<>(WeightedRandom::cumulativeWeights);
 
   @Override
   public Host pick(Pick pick) {
@@ -14,8 +14,8 @@ final class WeightedRandom implements Policy {
     return pick.hosts().get(found >= 0 ? found : -found - 1);
   }
 
-  /** At each place, the weights up to and with that host's. */
-  private static long[] sumUp(List<Host> hosts) {
+  /** Returns the cumulative weights, up to and including each host. */
+  private static long[] cumulativeWeights(List<Host> hosts) {
     long[] sums = new long[hosts.size()];
     long sum = 0;
     for (int i = 0; i < sums.length; i++) {

@@ -1,4 +1,4 @@
-/** Which server gets a request: what a policy is written against, and the well-known ones. */
+/** The interfaces for load balancing policies, and the built-in policies. */
 @API(status = API.Status.INTERNAL)
 @NullMarked
 package dev.faultline.protocols.balancer.policy;

@@ -36,28 +36,25 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Servers, and the balancers in front of them if there are any.
+ * The servers, and any balancers in front of them.
  *
- * @param route to the servers
+ * @param route the route to the servers
  */
 record BalancerDeployment(List<NodeId> servers, List<NodeId> balancers, Route route)
     implements Deployment<BalancerMessage> {
-  private static final Duration LEAST_BOUND = Duration.ofSeconds(5);
+  private static final Duration MIN_RECOVERY_TIME = Duration.ofSeconds(5);
 
-  /**
-   * After so many report periods, decays or open breakers, a node has forgotten what the faults
-   * taught it.
-   */
-  private static final int FORGETTING = 5;
+  /** A node's state is assumed to recover within this many report, decay or breaker periods. */
+  private static final int SETTLING_PERIODS = 5;
 
-  /** Whoever picks keeps an account of each host: so many take half a gigabyte. */
-  private static final int MOST_PAIRS = 2_000_000;
+  /** Each caller keeps counters for each host, and this many pairs take half a gigabyte. */
+  private static final int MAX_PAIRS = 2_000_000;
 
   BalancerDeployment {
-    if (balancers.size() > MOST_PAIRS / servers.size()) {
+    if (balancers.size() > MAX_PAIRS / servers.size()) {
       throw new IllegalArgumentException(
           "expected at most "
-              + MOST_PAIRS / servers.size()
+              + MAX_PAIRS / servers.size()
               + " balancers for "
               + servers.size()
               + " servers, got "
@@ -72,7 +69,7 @@ record BalancerDeployment(List<NodeId> servers, List<NodeId> balancers, Route ro
 
   @Override
   public int mostClients() {
-    return MOST_PAIRS / (balancers.isEmpty() ? servers : balancers).size();
+    return MAX_PAIRS / (balancers.isEmpty() ? servers : balancers).size();
   }
 
   @Override
@@ -110,7 +107,7 @@ record BalancerDeployment(List<NodeId> servers, List<NodeId> balancers, Route ro
 
   @Override
   public List<Sometimes> sometimes() {
-    return BalancerSigns.of(route.config());
+    return BalancerCoverageGoals.of(route.config());
   }
 
   @Override
@@ -131,22 +128,23 @@ record BalancerDeployment(List<NodeId> servers, List<NodeId> balancers, Route ro
   @Override
   public List<Timeout> timeouts() {
     List<Timeout> timeouts = new ArrayList<>();
-    ofAttempts(route.config().clientCalls(), /* byClients= */ true).ifPresent(timeouts::add);
-    ofAttempts(route.config().balancerCalls(), /* byClients= */ false).ifPresent(timeouts::add);
+    attemptTimeoutOf(route.config().clientCalls(), /* byClients= */ true).ifPresent(timeouts::add);
+    attemptTimeoutOf(route.config().balancerCalls(), /* byClients= */ false)
+        .ifPresent(timeouts::add);
     return timeouts;
   }
 
-  private static Optional<Timeout> ofAttempts(CallSettings calls, boolean byClients) {
+  private static Optional<Timeout> attemptTimeoutOf(CallSettings calls, boolean byClients) {
     String setting = (byClients ? "clients" : "balancers") + ".attemptTimeout";
     return calls
         .attemptTimeout()
         .map(wait ->
-            timeout(setting, wait, byClients, "attempts are given up before their answers come"));
+            timeout(setting, wait, byClients, "attempts time out before their responses arrive"));
   }
 
   private static Timeout timeout(
       String setting, Duration wait, boolean byClients, String otherwise) {
-    // A balancer's own answer would count.
+    // A balancer needs two responses, because Timeout counts a server's own response.
     return new Timeout(
         setting,
         wait,
@@ -157,7 +155,7 @@ record BalancerDeployment(List<NodeId> servers, List<NodeId> balancers, Route ro
 
   @Override
   public List<Misfit> misfits(RunSettings run) {
-    return new Misfits(route, run).all();
+    return new ConfigMismatches(route, run).all();
   }
 
   @Override
@@ -167,65 +165,68 @@ record BalancerDeployment(List<NodeId> servers, List<NodeId> balancers, Route ro
 
   @Override
   public FaultBudget budget() {
-    int ofServers = spare(route);
-    int ofBalancers = balancers.isEmpty() ? 0 : spare(route.ofClients());
+    int ofServers = toleratedFailures(route);
+    int ofBalancers = balancers.isEmpty() ? 0 : toleratedFailures(route.ofClients());
     int ofOneTier = Math.max(ofServers, ofBalancers);
-    // Without checks, the requests that the two tiers lose add up.
+    // Without health checks, the requests that the two tiers lose add up.
     int stopped = route.health().check().isPresent() ? ofServers + ofBalancers : ofOneTier;
     return new FaultBudget(stopped, ofOneTier, new ClockAssumption.None(), true);
   }
 
   @Override
   public FaultBudget budget(String group) {
-    return stopping(
-        spare(group.equals(BalancerProtocol.SERVERS.name()) ? route : route.ofClients()));
+    return crashBudget(
+        toleratedFailures(
+            group.equals(BalancerProtocol.SERVERS.name()) ? route : route.ofClients()));
   }
 
   /**
-   * Without health checks a node that is stopped loses its share of the requests. Most of them
-   * succeed as long as that is a third at most; a preferred node may have any share. With checks,
-   * half of the capacity has to be left, and enough hosts to keep out of panic.
+   * Returns how many nodes of a tier may stop. Without health checks, a stopped node loses its
+   * share of requests, which may be a third at most; a preferred node may have any share. With
+   * checks, half the capacity must remain, and enough hosts to avoid panic mode.
    */
-  private static int spare(Route tier) {
+  private static int toleratedFailures(Route tier) {
     LongSummaryStatistics weights =
         tier.hosts().stream().mapToLong(tier.config()::weight).summaryStatistics();
     long known = Math.min(weights.getCount(), tier.routing().subset().most());
     long total = known < weights.getCount() ? known * weights.getMin() : weights.getSum();
-    long unnoticed = tier.routing().hasPreferences() ? 0 : total / (3 * weights.getMax());
+    long withoutChecks = tier.routing().hasPreferences() ? 0 : total / (3 * weights.getMax());
     if (tier.health().check().isEmpty()) {
-      return (int) unnoticed;
+      return (int) withoutChecks;
     }
-    long calm = (long) (known * (1 - tier.health().panicThreshold().value()));
-    return (int) Math.max(unnoticed, Math.min(calm, total / (2 * weights.getMax())));
+    long withoutPanic = (long) (known * (1 - tier.health().panicThreshold().value()));
+    return (int) Math.max(withoutChecks, Math.min(withoutPanic, total / (2 * weights.getMax())));
   }
 
-  private static FaultBudget stopping(int nodes) {
+  private static FaultBudget crashBudget(int nodes) {
     return new FaultBudget(nodes, nodes, new ClockAssumption.None(), true);
   }
 
-  /** Goodput is compared with that of the whole system, so all nodes come back. */
+  /** Restarts all nodes, because goodput is compared with that of the whole system. */
   @Override
   public Recovery recovery() {
     Optional<Duration> demanded = route.config().recoverWithin();
     return new Recovery(
             new Distribution.Constant(Duration.ofMillis(1)),
-            demanded.orElseGet(this::usualBound),
+            demanded.orElseGet(this::defaultRecoveryTime),
             servers.size() + balancers.size())
         .provenBy(
             demanded.isPresent() ? Recovery.Proof.GOODPUT : Recovery.Proof.GOODPUT_AFTER_BACKLOG);
   }
 
-  private Duration usualBound() {
+  private Duration defaultRecoveryTime() {
     BalancerConfig config = route.config();
     Duration memory =
-        policyMemory().plus(config.clientCalls().memory()).plus(config.balancerCalls().memory());
-    return LEAST_BOUND
+        policySettlingTime()
+            .plus(config.clientCalls().memory())
+            .plus(config.balancerCalls().memory());
+    return MIN_RECOVERY_TIME
         .plus(config.coldStart())
         .plus(route.health().timeToReturn())
-        .plus(memory.multipliedBy(FORGETTING));
+        .plus(memory.multipliedBy(SETTLING_PERIODS));
   }
 
-  private Duration policyMemory() {
+  private Duration policySettlingTime() {
     BalancerConfig config = route.config();
     if (route.policy().feedback() != Feedback.NONE) {
       return config.reportPeriod().plus(config.reportDelay());

@@ -21,7 +21,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Load balancing under its name. */
+/** Registers load balancing as the protocol {@code balancer}. */
 public final class BalancerProtocol
     implements Protocol<BalancerConfig>, Extensible<PolicyProvider> {
   private static final String NAME = "balancer";
@@ -32,13 +32,13 @@ public final class BalancerProtocol
 
   private final Policies policies;
 
-  /** With the standard policies. */
+  /** Creates the protocol with only the built-in policies. */
   public BalancerProtocol() {
     this(List.of());
   }
 
-  private BalancerProtocol(List<PolicyProvider> own) {
-    this.policies = new Policies(own);
+  private BalancerProtocol(List<PolicyProvider> custom) {
+    this.policies = new Policies(custom);
   }
 
   @Override
@@ -90,12 +90,12 @@ public final class BalancerProtocol
 
   @Override
   public void checkUpgrade(BalancerConfig config, BalancerConfig upgraded) {
-    // Servers give the feedback of one policy, and cycles are judged by one set of weights.
+    // Servers send feedback for one policy, and cycles are checked against one set of weights.
     if (!config.policy().equals(upgraded.policy())
         || !config.weights().equals(upgraded.weights())) {
       throw new IllegalArgumentException("an upgrade changes neither policy nor weights");
     }
-    // The invariants go by one set of these too.
+    // The invariants also assume that these settings never change.
     if (!config.health().equals(upgraded.health())
         || !config.routing().equals(upgraded.routing())) {
       throw new IllegalArgumentException("an upgrade changes neither health nor routing");

@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Drains a server or balancer for the order {@code remove}, and brings it back for {@code add}. */
+/** Drains a server or balancer on the admin command {@code remove}; {@code add} restores it. */
 final class DrainAdministrator implements Administrator<BalancerMessage> {
   private static final Duration RETRY = Duration.ofMillis(100);
 
@@ -23,16 +23,16 @@ final class DrainAdministrator implements Administrator<BalancerMessage> {
   private final List<NodeId> drainable;
   private final Timer retry;
   private long orders;
-  private @Nullable Open open;
+  private @Nullable PendingCommand open;
 
   record View(long orders, Optional<NodeId> awaiting) {}
 
-  private record Open(NodeId host, SetDraining message, Consumer<OrderOutcome> done) {}
+  private record PendingCommand(NodeId host, SetDraining message, Consumer<OrderOutcome> done) {}
 
   DrainAdministrator(Context<BalancerMessage> context, List<NodeId> drainable) {
     this.context = context;
     this.drainable = drainable;
-    this.retry = context.timer("ask again", this::ask);
+    this.retry = context.timer("ask again", this::sendCommand);
   }
 
   @Override
@@ -52,14 +52,14 @@ final class DrainAdministrator implements Administrator<BalancerMessage> {
 
   private void begin(NodeId host, boolean draining, Consumer<OrderOutcome> done) {
     if (drainable.contains(host)) {
-      open = new Open(host, new SetDraining(++orders, draining), done);
-      ask();
+      open = new PendingCommand(host, new SetDraining(++orders, draining), done);
+      sendCommand();
     } else {
       done.accept(new OrderOutcome.Refused(host + " shares its requests with no other"));
     }
   }
 
-  private void ask() {
+  private void sendCommand() {
     if (open != null) {
       context.send(open.host(), new BalancerMessage.Health(open.message()));
       retry.restart(RETRY);
@@ -85,6 +85,6 @@ final class DrainAdministrator implements Administrator<BalancerMessage> {
 
   @Override
   public Record view() {
-    return new View(orders, Optional.ofNullable(open).map(Open::host));
+    return new View(orders, Optional.ofNullable(open).map(PendingCommand::host));
   }
 }

@@ -15,13 +15,13 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Finds the settings of {@code clients} or {@code balancers} that lack what they need. */
+/** Finds the settings of {@code clients} or {@code balancers} that have no effect. */
 final class InactiveCallSettings {
   private final String path;
   private final CallSettings calls;
   private final Route hop;
 
-  /** The time that a request has on this hop at most; empty without a workload. */
+  /** The maximum time that a request has on this hop; empty without a workload. */
   private final Optional<Duration> left;
 
   private InactiveCallSettings(
@@ -32,16 +32,17 @@ final class InactiveCallSettings {
     this.left = left;
   }
 
-  /** Those of both hops. */
+  /** Returns the inactive settings of both hops. */
   static Stream<InactiveSetting> of(Route route, RunSettings run) {
     CallSettings clients = route.config().clientCalls();
     Optional<Duration> whole = run.workload().map(WorkloadSettings::timeout);
-    Optional<Duration> told =
+    Optional<Duration> propagated =
         whole.map(
             time -> Duration.ofNanos(clients.toldNanos(clients.patienceNanos(time.toNanos()))));
     return Stream.of(
             new InactiveCallSettings("clients", clients, route.ofClients(), whole),
-            new InactiveCallSettings("balancers", route.config().balancerCalls(), route, told))
+            new InactiveCallSettings(
+                "balancers", route.config().balancerCalls(), route, propagated))
         .flatMap(InactiveCallSettings::all);
   }
 
@@ -54,14 +55,14 @@ final class InactiveCallSettings {
             unless(repeats || calls.budget().isEmpty(), needsRepeats, path + "budget"),
             unless(repeats || calls.throttle().isEmpty(), needsRepeats, path + "throttle"),
             unless(repeats, "attempts above 1", path + "hedging.after"),
-            calls.retries().stream().flatMap(this::ofRetries),
-            ofWait("attemptTimeout", calls.attemptTimeout()),
-            ofWait("hedging.after", calls.hedging().map(HedgingPolicy::after)),
-            ofDeadlines())
+            calls.retries().stream().flatMap(this::checkRetries),
+            checkBelowDeadline("attemptTimeout", calls.attemptTimeout()),
+            checkBelowDeadline("hedging.after", calls.hedging().map(HedgingPolicy::after)),
+            checkDeadlines())
         .flatMap(each -> each);
   }
 
-  private Stream<InactiveSetting> ofRetries(RetryPolicy retries) {
+  private Stream<InactiveSetting> checkRetries(RetryPolicy retries) {
     if (retries.attempts() == 1) {
       return Stream.of("on", "backoff", "jitter", "maxConcurrent", "host")
           .map(key ->
@@ -73,14 +74,14 @@ final class InactiveCallSettings {
         unless(hop.hosts().size() > 1, "several hosts to pick from", path + "retries.host"));
   }
 
-  private Stream<InactiveSetting> ofWait(String setting, Optional<Duration> wait) {
+  private Stream<InactiveSetting> checkBelowDeadline(String setting, Optional<Duration> wait) {
     return left.filter(time -> wait.isPresent() && wait.get().compareTo(time) >= 0).stream()
         .map(time ->
             new InactiveSetting(
                 path + setting, "a value below the deadline of " + Durations.format(time)));
   }
 
-  private Stream<InactiveSetting> ofDeadlines() {
+  private Stream<InactiveSetting> checkDeadlines() {
     boolean toBalancers = hop.hosts().equals(hop.balancers());
     if (toBalancers || hop.config().queuePolicy() == QueuePolicy.DROP_EXPIRED) {
       return unless(

@@ -15,14 +15,14 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** Finds the settings of {@code health} and {@code routing} that lack what they need. */
+/** Finds the settings of {@code health} and {@code routing} that have no effect. */
 final class InactiveHealthSettings {
   private final Route route;
   private final Placement placement;
   private final HealthSettings health;
   private final RoutingSettings routing;
 
-  /** Every sender knows equally many. */
+  /** The subset size, which is the same for every caller. */
   private final int knownServers;
 
   InactiveHealthSettings(Route route, RunSettings run) {
@@ -35,15 +35,15 @@ final class InactiveHealthSettings {
 
   Stream<InactiveSetting> all() {
     return Stream.of(
-            ofHealth(),
-            health.outliers().stream().flatMap(this::ofOutliers),
-            ofLevels(),
-            ofPlaces())
+            checkHealth(),
+            health.outliers().stream().flatMap(this::checkOutliers),
+            checkLevels(),
+            checkLocalities())
         .flatMap(each -> each);
   }
 
-  private Stream<InactiveSetting> ofHealth() {
-    // 0% beside passive only restates what nginx does.
+  private Stream<InactiveSetting> checkHealth() {
+    // A threshold of 0% with passive checks only restates nginx's behaviour.
     boolean restates = health.passive().isPresent() && health.panicThreshold().isNone();
     return Stream.of(
             unless(
@@ -58,7 +58,7 @@ final class InactiveHealthSettings {
         .flatMap(each -> each);
   }
 
-  private Stream<InactiveSetting> ofOutliers(OutlierSettings outliers) {
+  private Stream<InactiveSetting> checkOutliers(OutlierSettings outliers) {
     OutlierSettings.SuccessRate rate = outliers.successRate();
     boolean hasVolume = !rate.requestVolume().isUnlimited();
     boolean hasHosts = knownServers >= rate.minimumHosts();
@@ -85,7 +85,7 @@ final class InactiveHealthSettings {
         .flatMap(each -> each);
   }
 
-  private Stream<InactiveSetting> ofLevels() {
+  private Stream<InactiveSetting> checkLevels() {
     long levels = distinct(route.hosts(), server -> routing.priorities().getOrDefault(server, 0));
     return Stream.of(
             unless(levels > 1, "servers of two levels", "routing.priorities"),
@@ -104,7 +104,7 @@ final class InactiveHealthSettings {
         .flatMap(each -> each);
   }
 
-  private Stream<InactiveSetting> ofPlaces() {
+  private Stream<InactiveSetting> checkLocalities() {
     return Stream.of(
             unless(
                 !routing.nearestRegion() || isSpread(node -> placement.locality(node).region()),

@@ -11,7 +11,7 @@ import dev.faultline.simulation.InactiveSetting;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Finds the settings that belong to other policies than the one in use. */
+/** Finds the settings that the selected policy ignores. */
 final class InactivePolicySettings {
   private static final List<String> UNWEIGHTED =
       List.of(
@@ -26,21 +26,21 @@ final class InactivePolicySettings {
   }
 
   Stream<InactiveSetting> all() {
-    Stream<InactiveSetting> ofServers =
+    Stream<InactiveSetting> serverSettings =
         unless(
             route.policy().feedback() == Feedback.LOAD_REPORTS,
             "policy: least-loaded",
             "reportDelay",
             "reportMetric");
-    // A policy of the user's may read any of the other settings.
+    // A custom policy may read any of the other settings.
     boolean isBuiltIn =
         route.policy() instanceof StandardPolicy
             || route.policy().equals(RandomTwo.PROVIDER)
             || Stream.of(HashingPolicy.values()).anyMatch(each -> each.word().equals(policy));
-    return isBuiltIn ? Stream.concat(ofServers, ofBuiltInPolicies()) : ofServers;
+    return isBuiltIn ? Stream.concat(serverSettings, checkBuiltInPolicies()) : serverSettings;
   }
 
-  private Stream<InactiveSetting> ofBuiltInPolicies() {
+  private Stream<InactiveSetting> checkBuiltInPolicies() {
     boolean weightsDiffer =
         route.hosts().stream().map(route.config()::weight).distinct().count() > 1;
     return Stream.of(

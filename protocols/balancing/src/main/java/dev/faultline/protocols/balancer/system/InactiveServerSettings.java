@@ -11,7 +11,7 @@ import dev.faultline.values.Capacity;
 import dev.faultline.values.Share;
 import java.util.stream.Stream;
 
-/** Finds the settings of the servers and of the recovery that lack what they need. */
+/** Finds the server and recovery settings that have no effect. */
 final class InactiveServerSettings {
   private final BalancerConfig config;
   private final RunSettings run;
@@ -28,7 +28,7 @@ final class InactiveServerSettings {
             unless(!config.coldSpeed().equals(Share.ALL), "coldSpeed below 100%", "coldStart"),
             unless(hasErrors, "errors", "errorTime"),
             unless(config.queue().most() > 0, "queue above 0", "queuePolicy"),
-            config.shedding().stream().flatMap(this::ofShedding),
+            config.shedding().stream().flatMap(this::checkShedding),
             unless(
                 config.bytes().isEmpty() || run.network().hasBandwidth(),
                 "a bandwidth in network",
@@ -37,7 +37,7 @@ final class InactiveServerSettings {
         .flatMap(each -> each);
   }
 
-  private Stream<InactiveSetting> ofShedding(Shedding shedding) {
+  private Stream<InactiveSetting> checkShedding(Shedding shedding) {
     String needsLess = "a value below the queue of " + config.queue();
     boolean sendsBackground =
         !run.operations().isEmpty()
@@ -47,7 +47,7 @@ final class InactiveServerSettings {
     return Stream.of(
             unless(isReachable(shedding.normal()), needsLess, "shedding.normal"),
             unless(isReachable(shedding.background()), needsLess, "shedding.background"),
-            // Without a limit for normal requests, the whole section is about background ones.
+            // Without a limit for normal requests, the section affects only background requests.
             unless(
                 sendsBackground,
                 "background requests in workload.mix",
@@ -55,7 +55,7 @@ final class InactiveServerSettings {
         .flatMap(each -> each);
   }
 
-  /** An unlimited one is meant to have no effect. */
+  /** An unlimited threshold is meant to have no effect, so it causes no warning. */
   private boolean isReachable(Capacity limit) {
     return limit.isUnlimited() || limit.most() < config.queue().most();
   }

@@ -12,16 +12,16 @@ import java.util.SequencedMap;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** The policies that scenarios can name: the standard ones, and then those of users. */
+/** The registry of the policies that scenarios can name: built-in ones, then custom ones. */
 final class Policies {
-  private final SequencedMap<String, Supplier<PolicyProvider>> byWord = new LinkedHashMap<>();
+  private final SequencedMap<String, Supplier<PolicyProvider>> byName = new LinkedHashMap<>();
 
-  Policies(List<PolicyProvider> own) {
+  Policies(List<PolicyProvider> custom) {
     List.of(StandardPolicy.values()).forEach(this::add);
-    List.of(HashingPolicy.values()).forEach(policy -> byWord.put(policy.word(), policy::provider));
-    own.forEach(this::add);
-    // Added after the first release, so a policy of the user's may have that name.
-    byWord.putIfAbsent(RandomTwo.PROVIDER.word(), () -> RandomTwo.PROVIDER);
+    List.of(HashingPolicy.values()).forEach(policy -> byName.put(policy.word(), policy::provider));
+    custom.forEach(this::add);
+    // This policy is newer than the first release, so a custom one may already have its name.
+    byName.putIfAbsent(RandomTwo.PROVIDER.word(), () -> RandomTwo.PROVIDER);
   }
 
   private void add(PolicyProvider policy) {
@@ -31,19 +31,19 @@ final class Policies {
       throw new IllegalArgumentException(
           called + "; expected up to 63 lower-case letters, digits and hyphens, a letter first");
     }
-    if (byWord.putIfAbsent(word, () -> policy) != null) {
+    if (byName.putIfAbsent(word, () -> policy) != null) {
       throw new IllegalArgumentException(called + ", as another is already");
     }
   }
 
-  /** The provider for one system. */
+  /** Returns the named provider for one deployment. */
   PolicyProvider named(PolicyName name) {
-    Supplier<PolicyProvider> policy = byWord.get(name.word());
+    Supplier<PolicyProvider> policy = byName.get(name.word());
     if (policy == null) {
       throw new UnknownWordException(
           "policy",
           name.word(),
-          List.copyOf(byWord.keySet()),
+          List.copyOf(byName.keySet()),
           "a policy of your own needs --classpath");
     }
     return policy.get();

@@ -1,4 +1,4 @@
-/** Load balancing under its name, with its fault budget and its recovery bound. */
+/** Deploys load balancing as a protocol, with its fault budget, recovery bound and warnings. */
 @API(status = API.Status.INTERNAL)
 @NullMarked
 package dev.faultline.protocols.balancer.system;

@@ -2,7 +2,7 @@ package dev.faultline.protocols.balancer.health;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.faultline.protocols.balancer.health.PriorityLoad.Census;
+import dev.faultline.protocols.balancer.health.PriorityLoad.HostCounts;
 import dev.faultline.values.Share;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -13,15 +13,15 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The tables of Envoy's pages "Priority levels" and "Panic threshold". A ! marks panic. */
 class PriorityLoadTest {
-  private static String loads(double threshold, List<Census> levels) {
+  private static String loads(double threshold, List<HostCounts> levels) {
     return PriorityLoad.of(levels, 1.4, new Share(threshold)).stream()
         .map(load -> load.percent() + (load.panics() ? "!" : ""))
         .collect(Collectors.joining(" "));
   }
 
-  private static List<Census> levels(String healthy) {
+  private static List<HostCounts> levels(String healthy) {
     return Stream.of(healthy.split(" "))
-        .map(percent -> new Census(100, Integer.parseInt(percent), 0))
+        .map(percent -> new HostCounts(100, Integer.parseInt(percent), 0))
         .toList();
   }
 
@@ -67,18 +67,18 @@ class PriorityLoadTest {
 
   @Test
   void totalPanicGoesBySizeAndWithoutPanicNobodyGetsAnything() {
-    List<Census> dead = List.of(new Census(2, 0, 0), new Census(8, 0, 0));
+    List<HostCounts> dead = List.of(new HostCounts(2, 0, 0), new HostCounts(8, 0, 0));
     assertThat(loads(0.5, dead)).isEqualTo("20! 80!");
     assertThat(loads(0, dead)).isEqualTo("0 0");
   }
 
   @Test
   void theLastOfAThousandStillServes() {
-    assertThat(loads(0, List.of(new Census(1000, 1, 0)))).isEqualTo("100");
+    assertThat(loads(0, List.of(new HostCounts(1000, 1, 0)))).isEqualTo("100");
   }
 
   @Test
   void drainingCausesNoPanic() {
-    assertThat(loads(0.5, List.of(new Census(10, 1, 8)))).isEqualTo("100");
+    assertThat(loads(0.5, List.of(new HostCounts(10, 1, 8)))).isEqualTo("100");
   }
 }

@@ -39,9 +39,9 @@ class BalancerInvariantsTest {
   @Test
   void aSecondExecutionIsFoundAsLongAsTheFirstIsRemembered() {
     InvariantHarness court = new InvariantHarness(new AtMostOnce(new RecentExecutions()));
-    LongStream.rangeClosed(1, 2L * RecentExecutions.REMEMBERED)
+    LongStream.rangeClosed(1, 2L * RecentExecutions.CAPACITY)
         .forEach(number -> court.sees("s1", executed(number, 0, 0)));
-    long oldest = RecentExecutions.REMEMBERED + 2;
+    long oldest = RecentExecutions.CAPACITY + 2;
 
     court
         .sees("s2", executed(oldest, 0, 7))

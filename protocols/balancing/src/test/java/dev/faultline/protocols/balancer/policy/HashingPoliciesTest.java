@@ -90,7 +90,7 @@ class HashingPoliciesTest {
 
   @Test
   void nodesShareATableOnlyWhereHostsWeightsAndSizeAreTheSame() {
-    Tables tables = new Tables();
+    PlacementCache tables = new PlacementCache();
     Placement table = tables.of(Maglev::new, 13).of(new Pool(1, 2).hosts());
     assertThat(tables.of(Maglev::new, 13).of(new Pool(1, 3).hosts())).isNotSameAs(table);
     assertThat(tables.of(Maglev::new, 17).of(new Pool(1, 2).hosts())).isNotSameAs(table);

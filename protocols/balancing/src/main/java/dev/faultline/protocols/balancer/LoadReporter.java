@@ -15,8 +15,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Gives a server's feedback to those who send it requests or have subscribed. */
-final class Reporter {
+/** Sends a server's load reports or idle notices to its callers and subscribers. */
+final class LoadReporter {
   private final Context<BalancerMessage> context;
   private final BalancerConfig config;
   private final Feedback feedback;
@@ -25,7 +25,7 @@ final class Reporter {
   private final Timer delay;
   private final List<NodeId> subscribers = new ArrayList<>();
 
-  /** The same; looked up, never iterated. */
+  /** The subscribers as a set; never iterated. */
   private final Set<NodeId> known = new HashSet<>();
 
   private final Deque<Delayed> delayed = new ArrayDeque<>();
@@ -33,9 +33,9 @@ final class Reporter {
   private long measuredNanos;
   private long busyNanos;
 
-  private record Delayed(LoadReport report, long dueNanos) {}
+  private record Delayed(LoadReport report, long sendAtNanos) {}
 
-  Reporter(
+  LoadReporter(
       Context<BalancerMessage> context,
       BalancerConfig config,
       Feedback feedback,
@@ -48,7 +48,7 @@ final class Reporter {
         context.timer(
             "report period",
             feedback == Feedback.LOAD_REPORTS ? this::measure : this::noticeIfIdle);
-    this.delay = context.timer("report delay", this::publishDue);
+    this.delay = context.timer("report delay", this::publishReady);
     this.measuredNanos = context.nanoTime();
   }
 
@@ -70,7 +70,7 @@ final class Reporter {
     }
   }
 
-  /** A notice may be lost, or forgotten in a crash, so it is repeated while nothing happens. */
+  /** Sends an idle notice, and repeats it periodically because it may be lost or forgotten. */
   void noticeIfIdle() {
     if (feedback == Feedback.IDLE_NOTICES
         && workers.busy() < config.workers()
@@ -91,18 +91,18 @@ final class Reporter {
     busyNanos = workers.busyNanos();
     delayed.add(
         new Delayed(new LoadReport(load / config.workers()), now + config.reportDelay().toNanos()));
-    publishDue();
+    publishReady();
     period.restart(config.reportPeriod());
   }
 
-  private void publishDue() {
+  private void publishReady() {
     long now = context.nanoTime();
-    while (!delayed.isEmpty() && delayed.getFirst().dueNanos() <= now) {
+    while (!delayed.isEmpty() && delayed.getFirst().sendAtNanos() <= now) {
       published = delayed.removeFirst().report();
       subscribers.forEach(subscriber -> context.send(subscriber, published));
     }
     if (!delayed.isEmpty()) {
-      delay.restart(delayed.getFirst().dueNanos() - now);
+      delay.restart(delayed.getFirst().sendAtNanos() - now);
     }
   }
 }

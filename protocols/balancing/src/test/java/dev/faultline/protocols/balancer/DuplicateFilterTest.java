@@ -14,10 +14,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class DuplicatesTest {
+class DuplicateFilterTest {
   private static final NodeId SENDER = NodeId.of("c1");
 
-  private final Duplicates duplicates = new Duplicates();
+  private final DuplicateFilter duplicates = new DuplicateFilter();
 
   private boolean isFirst(int session, long sequence) {
     return duplicates.isFirstCopy(
@@ -44,7 +44,7 @@ class DuplicatesTest {
 
   @Test
   void whatHasLeftTheWindowIsNeverTakenAgain() {
-    long far = 5L * Duplicates.WINDOW;
+    long far = 5L * DuplicateFilter.WINDOW;
 
     assertThat(LongStream.of(2, far, far - 1, 2, far).mapToObj(sequence -> isFirst(0, sequence)))
         .containsExactly(true, true, true, false, false);

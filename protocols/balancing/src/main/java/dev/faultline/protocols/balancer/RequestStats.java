@@ -7,11 +7,11 @@ import dev.faultline.protocols.balancer.policy.Status;
 import dev.faultline.values.NodeId;
 
 /**
- * Counts and times the requests to one node, and reports the sums now and then. A mistake stays in
- * a sum, so a later report shows it as well as one for each request would.
+ * Counts and times the requests to one node, and reports the totals periodically. An error stays in
+ * a total, so a later report reveals it as well as a report per request would.
  */
-final class Account {
-  /** So many first successes and failures have a report each, and then one in so many has. */
+final class RequestStats {
+  /** Each of the first 64 successes and failures is reported, and then every 64th. */
   private static final int REPORT_EVERY = 64;
 
   private final Context<?> context;
@@ -20,46 +20,44 @@ final class Account {
   private long succeeded;
   private long failed;
   private long latencyNanos;
-  private boolean due;
+  private boolean reportPending;
 
-  /**
-   * When those began that have not ended, taken together. An overflow cancels out in their ages.
-   */
-  private long beginnings;
+  /** The sum of the start times of open requests. An overflow cancels out in their ages. */
+  private long startTimeSum;
 
   private int inFlight;
   private long inFlightSince;
   private long inFlightNanos;
 
-  Account(Context<?> context, NodeId at) {
+  RequestStats(Context<?> context, NodeId at) {
     this.context = context;
     this.at = at;
   }
 
   void began(long now) {
     sent++;
-    beginnings += now;
+    startTimeSum += now;
   }
 
   void ended(Status status, long began, long latency) {
     long count = status == Status.OK ? ++succeeded : ++failed;
-    due |= count < REPORT_EVERY || count % REPORT_EVERY == 0;
-    beginnings -= began;
+    reportPending |= count < REPORT_EVERY || count % REPORT_EVERY == 0;
+    startTimeSum -= began;
     latencyNanos += latency;
   }
 
-  /** So many are in flight from now on, says a gauge that does not depend on this account. */
+  /** Records the number in flight, as read from a gauge that is independent of these counters. */
   void gauge(int reading, long now) {
     inFlightNanos += inFlight * (now - inFlightSince);
     inFlightSince = now;
     inFlight = reading;
   }
 
-  /** Reports the sums as of the last reading of the gauge, if it is their turn. */
+  /** Reports the totals as of the last gauge reading, if a report is pending. */
   void reportIfDue() {
-    if (due) {
-      due = false;
-      long ageNanos = (sent - succeeded - failed) * inFlightSince - beginnings;
+    if (reportPending) {
+      reportPending = false;
+      long ageNanos = (sent - succeeded - failed) * inFlightSince - startTimeSum;
       context.report(new CountedRequests(at, sent, succeeded, failed, inFlight));
       context.report(new TimedRequests(at, inFlightNanos, latencyNanos, ageNanos));
     }

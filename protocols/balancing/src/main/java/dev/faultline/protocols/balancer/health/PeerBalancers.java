@@ -8,11 +8,11 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The balancers among which zone-aware routing divides the servers. With active checks they probe
- * each other, so that the servers of a dead balancer's zone get requests from the others. Envoy
- * learns the same from its local cluster.
+ * The balancers that share the servers under zone-aware routing. With active health checks they
+ * probe each other, so that the servers in a dead balancer's zone get requests from the others.
+ * Envoy gets the same information from its local cluster.
  */
-final class Callers {
+final class PeerBalancers {
   private final NodeId self;
   private final List<NodeId> all;
   private final List<Host> peers = new ArrayList<>();
@@ -21,7 +21,7 @@ final class Callers {
   /** Another balancer; it gets probes and no requests. */
   private record Peer(NodeId id, int index, int weight, int active) implements Host {}
 
-  Callers(Context<?> context, Cluster cluster, Runnable changed) {
+  PeerBalancers(Context<?> context, Cluster cluster, Runnable changed) {
     this.self = context.self();
     this.all = cluster.routing().zoneAware() ? cluster.callers() : List.of();
     for (NodeId caller : all) {
@@ -35,16 +35,16 @@ final class Callers {
     this.health = new HostHealth(context, balancers, peers.size(), changed);
   }
 
-  /** The others, for the health checker. */
+  /** Returns the other balancers as a group for the health checker. */
   HealthChecker.Group peers() {
     return new HealthChecker.Group(peers, health);
   }
 
-  /** Those taken for healthy, this node included; empty where the callers are clients. */
+  /** Returns the healthy balancers, including this node; empty if the callers are clients. */
   List<NodeId> healthy() {
     return all.isEmpty()
         ? all
-        : Stream.concat(Stream.of(self), peers.stream().filter(health::isIn).map(Host::id))
+        : Stream.concat(Stream.of(self), peers.stream().filter(health::isAvailable).map(Host::id))
             .toList();
   }
 }

@@ -4,9 +4,9 @@ import dev.faultline.values.Durations;
 import dev.faultline.values.Require;
 import java.time.Duration;
 
-/** Checks that the settings of this package share. */
-final class Thresholds {
-  private Thresholds() {}
+/** Validation that the settings of this package share. */
+final class HealthValidation {
+  private HealthValidation() {}
 
   static void period(String what, Duration value) {
     if (value.compareTo(Duration.ofMillis(1)) < 0) {
@@ -16,11 +16,11 @@ final class Thresholds {
   }
 
   static void failures(String what, int count) {
-    sparesSome(what, count > 0, count, "at least 1");
+    requireNotEjectingAll(what, count > 0, count, "at least 1");
   }
 
-  static void sparesSome(String what, boolean spares, Object value, String expected) {
-    if (!spares) {
+  static void requireNotEjectingAll(String what, boolean isValid, Object value, String expected) {
+    if (!isValid) {
       throw new IllegalArgumentException(
           what + ": " + value + " would eject every server; expected " + expected);
     }

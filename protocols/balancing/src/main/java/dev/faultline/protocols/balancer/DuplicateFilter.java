@@ -7,17 +7,17 @@ import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Tells the first copy of a call from those that the network made, for one life of a receiver. */
-final class Duplicates {
-  /** A call that half as many later ones have overtaken may be taken for a copy, and so be lost. */
+/** Detects calls that the network duplicated, within one incarnation of the receiver. */
+final class DuplicateFilter {
+  /** A call that is overtaken by half this many later calls may be dropped as a duplicate. */
   static final int WINDOW = 1 << 20;
 
   private static final int SLIDE_EVERY = 1024;
 
-  /** By sender; looked up, never iterated. */
+  /** The window of each sender; never iterated. */
   private final Map<NodeId, Window> windows = new HashMap<>();
 
-  // Behind one balancer all calls come from the same sender.
+  // Caches the last lookup, since behind one balancer all calls have the same sender.
   private @Nullable NodeId lastSender;
   private @Nullable Window lastWindow;
 
@@ -38,9 +38,7 @@ final class Duplicates {
     return window.add(call.sequence());
   }
 
-  /**
-   * The sequence numbers of a session that came: all below a base, and a bit for each from there.
-   */
+  /** The sequence numbers received in a session: all below a base, and a bit set from there. */
   private static final class Window {
     private final int session;
     private final @Nullable Window earlier;
@@ -66,9 +64,9 @@ final class Duplicates {
       if (sequence - base >= WINDOW) {
         slide(sequence - base - WINDOW / 2);
       }
-      int place = (int) (sequence - base);
-      boolean isNew = !seen.get(place);
-      seen.set(place);
+      int offset = (int) (sequence - base);
+      boolean isNew = !seen.get(offset);
+      seen.set(offset);
       if (sequence % SLIDE_EVERY == 0 && seen.get(0)) {
         slide(seen.nextClearBit(0));
       }

@@ -8,18 +8,18 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The calls that a node is busy with, for their senders to cancel. Where nobody hedges, nobody
- * cancels, and none is kept.
+ * Tracks a node's open calls so that their senders can cancel them. Only hedging cancels calls, so
+ * nothing is stored without it.
  *
- * @param <T> what the node has for each
+ * @param <T> the node's state for each call
  */
-final class Cancellable<T> {
+final class CancellableCalls<T> {
   private final boolean isNeeded;
 
-  /** Looked up, never iterated. */
+  /** Never iterated, so its order cannot affect a run. */
   private final Map<CallId, T> calls = new HashMap<>();
 
-  Cancellable(BalancerConfig config) {
+  CancellableCalls(BalancerConfig config) {
     this.isNeeded =
         config.clientCalls().hedging().isPresent() || config.balancerCalls().hedging().isPresent();
   }
@@ -36,12 +36,12 @@ final class Cancellable<T> {
     }
   }
 
-  /** Empty where the call has ended, or has not come yet. */
+  /** Removes and returns the call's state; empty if the call has ended or not yet arrived. */
   Optional<T> cancel(NodeId from, Cancel cancel) {
     return Optional.ofNullable(calls.remove(cancel.id(from)));
   }
 
-  /** Of a call that was added and not removed. */
+  /** Returns whether a call was cancelled. It must have been added and not removed. */
   boolean wasCancelled(NodeId from, Call call) {
     return isNeeded && !calls.containsKey(call.id(from));
   }

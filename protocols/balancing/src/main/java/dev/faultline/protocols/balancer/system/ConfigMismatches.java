@@ -28,22 +28,22 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Finds probes that are not answered in time or miss errors, retries that never happen, hedges that
- * cannot help, and clients that are not spread as zone-aware routing assumes.
+ * Finds settings that do not fit the scenario: probes that time out or miss errors, retries that
+ * never happen, useless hedges, and clients that are too skewed for zone-aware routing.
  */
-final class Misfits {
+final class ConfigMismatches {
   private static final String PROBE_TIMEOUT = "health.check.timeout";
 
-  /** A zone may have so much more than an even share of the clients: 7 of 20 in three zones. */
+  /** A zone may have this multiple of an even share of clients, such as 7 of 20 in three zones. */
   private static final double TOLERATED_SKEW = 1.1;
 
   private final Route route;
   private final RunSettings run;
 
   /**
-   * @param route to the servers
+   * @param route the route to the servers
    */
-  Misfits(Route route, RunSettings run) {
+  ConfigMismatches(Route route, RunSettings run) {
     this.route = route;
     this.run = run;
   }
@@ -51,23 +51,23 @@ final class Misfits {
   List<Misfit> all() {
     CallSettings balancers = route.config().balancerCalls();
     return Stream.of(
-            route.health().check().map(CheckSettings::patience).flatMap(this::ofProbes),
-            route.health().check().flatMap(this::ofEarlierTiming),
-            // A balancer that gives up early tells its client in time for a retry.
-            ofRetries("clients", route.config().clientCalls())
+            route.health().check().map(CheckSettings::patience).flatMap(this::checkProbeTimeout),
+            route.health().check().flatMap(this::checkLegacyTiming),
+            // A balancer with an attempt timeout responds early enough for its client to retry.
+            checkRetries("clients", route.config().clientCalls())
                 .filter(any -> balancers.attemptTimeout().isEmpty()),
-            ofRetries("balancers", balancers),
-            ofHedges("clients", route.config().clientCalls()),
-            ofHedges("balancers", balancers),
-            ofEmptyHealth(),
-            ofUnseenErrors(),
-            ofZones())
+            checkRetries("balancers", balancers),
+            checkHedging("clients", route.config().clientCalls()),
+            checkHedging("balancers", balancers),
+            checkEmptyHealth(),
+            checkUndetectedErrors(),
+            checkZones())
         .flatMap(Optional::stream)
         .toList();
   }
 
-  /** Clients know nothing of each other, so each assumes that all zones have equally many. */
-  private Optional<Misfit> ofZones() {
+  /** Clients do not know each other, so each assumes that all zones have equally many clients. */
+  private Optional<Misfit> checkZones() {
     Route first = route.ofClients();
     if (!first.routing().zoneAware() || first.hosts().size() < first.routing().zoneMinHosts()) {
       return Optional.empty();
@@ -84,16 +84,16 @@ final class Misfits {
       String zone = placement.locality(client).zone();
       regions.values().forEach(zones -> zones.computeIfPresent(zone, (any, count) -> count + 1));
     }
-    return regions.values().stream().flatMap(zones -> ofSkew(zones).stream()).findFirst();
+    return regions.values().stream().flatMap(zones -> checkSkew(zones).stream()).findFirst();
   }
 
-  private static Optional<Misfit> ofSkew(SortedMap<String, Integer> clientsByZone) {
+  private static Optional<Misfit> checkSkew(SortedMap<String, Integer> clientsByZone) {
     int all = clientsByZone.values().stream().mapToInt(count -> count).sum();
     return clientsByZone.entrySet().stream()
         .max(Map.Entry.comparingByValue())
         .filter(most -> most.getValue() > TOLERATED_SKEW * all / clientsByZone.size())
         .map(most ->
-            new Misfit(
+            warning(
                 "routing.zoneAware",
                 "assumes that clients are spread evenly over "
                     + clientsByZone.size()
@@ -103,11 +103,10 @@ final class Misfits {
                     + most.getValue()
                     + " of "
                     + all
-                    + ", so its servers get more than their share; spread the clients evenly, or turn it off",
-                /* refused= */ false));
+                    + ", so its servers get more than their share; spread the clients evenly, or turn it off"));
   }
 
-  private Optional<Misfit> ofEarlierTiming(CheckSettings check) {
+  private Optional<Misfit> checkLegacyTiming(CheckSettings check) {
     return run.semantics().isAtLeast(Semantics.V4)
             || check.patience().compareTo(check.interval()) <= 0
         ? Optional.empty()
@@ -118,7 +117,7 @@ final class Misfits {
                 /* refused= */ true));
   }
 
-  private Optional<Misfit> ofProbes(Duration timeout) {
+  private Optional<Misfit> checkProbeTimeout(Duration timeout) {
     List<NodeId> balancers = route.balancers();
     List<NodeId> probing = balancers.isEmpty() ? run.clients() : balancers;
     if (probing.isEmpty()) {
@@ -135,57 +134,55 @@ final class Misfits {
                   + Durations.format(shortest),
               /* refused= */ true));
     }
-    return ofFarthest(
+    return checkFarthest(
             "servers", network.until(route.hosts().size(), probing, route.hosts()), timeout)
         .or(() ->
             balancers.size() > 1
-                ? ofFarthest(
+                ? checkFarthest(
                     "balancers", network.until(balancers.size(), run.clients(), balancers), timeout)
                 : Optional.empty());
   }
 
-  private static Optional<Misfit> ofFarthest(
+  private static Optional<Misfit> checkFarthest(
       String hosts, List<Duration> roundTrips, Duration timeout) {
     return roundTrips.stream()
         .max(Duration::compareTo)
         .filter(longest -> timeout.compareTo(longest) <= 0)
         .map(longest ->
-            new Misfit(
+            warning(
                 PROBE_TIMEOUT,
                 "after "
                     + Durations.format(timeout)
                     + " the farthest "
                     + hosts
-                    + " are taken for unhealthy, since a round trip to them takes "
-                    + Durations.format(longest),
-                /* refused= */ false));
+                    + " are marked unhealthy, since a round trip to them takes "
+                    + Durations.format(longest)));
   }
 
-  private Optional<Misfit> ofRetries(String callers, CallSettings calls) {
+  private Optional<Misfit> checkRetries(String callers, CallSettings calls) {
     return calls
         .retries()
         .filter(policy -> policy.attempts() > 1 && policy.retries(Status.TIMED_OUT))
         .filter(any -> calls.attemptTimeout().isEmpty() && mayGoUnanswered())
         .map(any ->
-            new Misfit(
+            warning(
                 callers + ".retries",
                 "an attempt that gets no answer waits until the request's deadline, and is never retried; set "
                     + callers
-                    + ".attemptTimeout",
-                /* refused= */ false));
+                    + ".attemptTimeout"));
   }
 
-  /** The tail that users see in {@code work} is the same in each attempt, so no hedge cuts it. */
-  private Optional<Misfit> ofHedges(String callers, CallSettings calls) {
+  /** Hedging cannot cut the tail of {@code work}, which is the same in every attempt. */
+  private Optional<Misfit> checkHedging(String callers, CallSettings calls) {
     BalancerConfig config = route.config();
     boolean requestsDiffer =
         !run.replayed()
             && run.operations().isEmpty()
             && run.workload()
-                .filter(load -> load.work().map(Misfits::varies).orElse(true))
+                .filter(load -> load.work().map(ConfigMismatches::varies).orElse(true))
                 .isPresent();
     boolean attemptsDiffer =
-        config.attemptWork().filter(Misfits::varies).isPresent()
+        config.attemptWork().filter(ConfigMismatches::varies).isPresent()
             || route.hosts().stream()
                     .map(server -> config.speeds().getOrDefault(server, 1.0))
                     .distinct()
@@ -199,30 +196,25 @@ final class Misfits {
         .hedging()
         .filter(hedging -> hedging.attempts() > 1 && requestsDiffer && !attemptsDiffer)
         .map(any ->
-            new Misfit(
+            warning(
                 callers + ".hedging",
-                "cannot shorten long work, because workload.work is drawn once for all attempts of a request; put the part that varies between attempts into attemptWork",
-                /* refused= */ false));
+                "cannot shorten long work, because workload.work is drawn once for all attempts of a request; put the part that varies between attempts into attemptWork"));
   }
 
   private static boolean varies(Distribution work) {
     return work.sample(0) != work.sample(-1);
   }
 
-  /** Its sections are off by default, unlike those of most settings. */
-  private Optional<Misfit> ofEmptyHealth() {
+  /** An empty {@code health} enables nothing, unlike most other sections of settings. */
+  private Optional<Misfit> checkEmptyHealth() {
     return route
         .config()
         .health()
         .filter(HealthSettings.DEFAULT::equals)
-        .map(any ->
-            new Misfit(
-                "health",
-                "watches nothing without check, outliers or passive in it",
-                /* refused= */ false));
+        .map(any -> warning("health", "has no effect without check, outliers or passive in it"));
   }
 
-  private Optional<Misfit> ofUnseenErrors() {
+  private Optional<Misfit> checkUndetectedErrors() {
     BalancerConfig config = route.config();
     HealthSettings health = route.health();
     if (health.check().isEmpty() || health.outliers().isPresent() || health.passive().isPresent()) {
@@ -233,13 +225,12 @@ final class Misfits {
         .filter(server -> !config.probeErrors().containsKey(server))
         .findFirst()
         .map(server ->
-            new Misfit(
+            warning(
                 "health.check",
                 server
                     + " fails every request but passes its probes, since errors applies to requests only; set probeErrors: { "
                     + server
-                    + ": 100% }, or use health.outliers",
-                /* refused= */ false));
+                    + ": 100% }, or use health.outliers"));
   }
 
   private boolean mayGoUnanswered() {
@@ -253,5 +244,9 @@ final class Misfits {
                 effect instanceof Effect.Crash
                     || effect instanceof Effect.Pause
                     || effect instanceof Effect.Partition);
+  }
+
+  private static Misfit warning(String setting, String message) {
+    return new Misfit(setting, message, /* refused= */ false);
   }
 }

@@ -13,27 +13,27 @@ import dev.faultline.protocols.balancer.health.HealthSettings;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What a campaign should see happen under a configuration. */
-final class BalancerSigns {
-  private BalancerSigns() {}
+/** The coverage goals that a campaign should reach under a configuration. */
+final class BalancerCoverageGoals {
+  private BalancerCoverageGoals() {}
 
   static List<Sometimes> of(BalancerConfig config) {
-    List<Sometimes> signs = new ArrayList<>();
-    signs.add(new Sign<>("balancer/executed", true, Executed.class, executed -> true));
-    signs.add(
+    List<Sometimes> goals = new ArrayList<>();
+    goals.add(new Sign<>("balancer/executed", true, Executed.class, executed -> true));
+    goals.add(
         new Sign<>(
             "balancer/failed", false, CountedRequests.class, counted -> counted.failed() > 0));
-    addOfCalls(List.of(config.clientCalls(), config.balancerCalls()), signs);
-    config.health().ifPresent(health -> addOfHealth(health, signs));
-    return signs;
+    addCallGoals(List.of(config.clientCalls(), config.balancerCalls()), goals);
+    config.health().ifPresent(health -> addHealthGoals(health, goals));
+    return goals;
   }
 
-  private static void addOfCalls(List<CallSettings> hops, List<Sometimes> signs) {
+  private static void addCallGoals(List<CallSettings> hops, List<Sometimes> goals) {
     if (hops.stream().anyMatch(hop -> hop.retries().isPresent() || hop.hedging().isPresent())) {
-      signs.add(new Sign<>("balancer/repeated", BalancerFact.Repeated.class));
+      goals.add(new Sign<>("balancer/repeated", BalancerFact.Repeated.class));
     }
     if (hops.stream().anyMatch(hop -> hop.breaker().isPresent())) {
-      signs.add(
+      goals.add(
           new Sign<>(
               "balancer/breaker-opened",
               false,
@@ -42,18 +42,18 @@ final class BalancerSigns {
     }
   }
 
-  private static void addOfHealth(HealthSettings health, List<Sometimes> signs) {
+  private static void addHealthGoals(HealthSettings health, List<Sometimes> goals) {
     if (health.check().isPresent()) {
-      signs.add(new Sign<>("balancer/found-unhealthy", HealthFact.FoundUnhealthy.class));
-      signs.add(new Sign<>("balancer/found-healthy", HealthFact.FoundHealthy.class));
-      signs.add(new Sign<>("balancer/panicked", HealthFact.Panic.class));
+      goals.add(new Sign<>("balancer/found-unhealthy", HealthFact.FoundUnhealthy.class));
+      goals.add(new Sign<>("balancer/found-healthy", HealthFact.FoundHealthy.class));
+      goals.add(new Sign<>("balancer/panicked", HealthFact.Panic.class));
     }
     if (health.outliers().isPresent() || health.passive().isPresent()) {
-      signs.add(new Sign<>("balancer/ejected", HealthFact.Ejected.class));
-      signs.add(new Sign<>("balancer/readmitted", HealthFact.Readmitted.class));
+      goals.add(new Sign<>("balancer/ejected", HealthFact.Ejected.class));
+      goals.add(new Sign<>("balancer/readmitted", HealthFact.Readmitted.class));
     }
     if (health.drain().isPresent()) {
-      signs.add(new Sign<>("balancer/drained", HealthFact.FoundDraining.class));
+      goals.add(new Sign<>("balancer/drained", HealthFact.FoundDraining.class));
     }
   }
 }

@@ -8,46 +8,46 @@ import java.util.function.ToDoubleFunction;
 
 /**
  * Limits hosts in slow start to their share of the requests, with a token bucket each. Offering
- * such a host less often is not enough: it is nearly idle, so a policy that goes by load takes it
- * whenever it is offered.
+ * such a host less often is not enough: it is nearly idle, so a load-aware policy picks it whenever
+ * it is offered.
  */
-final class WarmUpQuota {
-  /** Large enough that a policy which picks at random seldom meets the limit. */
+final class SlowStartQuota {
+  /** The bucket size, which is large enough that a random policy seldom hits the limit. */
   private static final double BURST = 10;
 
   private final double[] tokens;
 
-  /** The part of a pool's requests that a host may get. */
+  /** The fraction of a pool's requests that a host may get. */
   record Share(Host host, double part) {}
 
-  WarmUpQuota(int hosts) {
+  SlowStartQuota(int hosts) {
     tokens = new double[hosts];
     Arrays.fill(tokens, BURST);
   }
 
-  /** Those of the hosts that are colder than the warmest of their pool. */
-  static List<Share> shares(List<Host> pool, ToDoubleFunction<Host> warmth) {
-    double warmest = 0;
+  /** Returns the shares of the hosts whose slow start factor is below the pool's highest. */
+  static List<Share> shares(List<Host> pool, ToDoubleFunction<Host> slowStartFactor) {
+    double maxFactor = 0;
     double equal = 0;
     double weighted = 0;
     for (Host host : pool) {
-      double its = warmth.applyAsDouble(host);
-      warmest = Math.max(warmest, its);
-      equal += its;
-      weighted += its * host.weight();
+      double factor = slowStartFactor.applyAsDouble(host);
+      maxFactor = Math.max(maxFactor, factor);
+      equal += factor;
+      weighted += factor * host.weight();
     }
     List<Share> shares = new ArrayList<>();
     for (Host host : pool) {
-      double its = warmth.applyAsDouble(host);
-      if (its < warmest) {
-        // The policy may or may not go by weights, so the larger of both shares is allowed.
-        shares.add(new Share(host, its * Math.max(1 / equal, host.weight() / weighted)));
+      double factor = slowStartFactor.applyAsDouble(host);
+      if (factor < maxFactor) {
+        // The policy may or may not use weights, so the larger of the two shares is allowed.
+        shares.add(new Share(host, factor * Math.max(1 / equal, host.weight() / weighted)));
       }
     }
     return shares;
   }
 
-  /** Counts a request to a pool with these shares; may it go to the host that the policy picked? */
+  /** Refills the buckets for one request, and returns whether the picked host may take it. */
   boolean admits(List<Share> shares, Host picked) {
     boolean limited = false;
     for (Share share : shares) {

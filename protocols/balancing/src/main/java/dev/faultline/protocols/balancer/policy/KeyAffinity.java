@@ -4,10 +4,8 @@ import dev.faultline.protocols.hashing.Placement;
 import dev.faultline.values.Hash;
 import java.util.List;
 
-/**
- * The server that owns the key, whatever its load; for each further attempt, the key's next choice.
- */
-record KeyOwner(PerList<Placement> placements) implements Policy {
+/** Picks the key's owner regardless of load, and the key's next choice for each further attempt. */
+record KeyAffinity(PerList<Placement> placements) implements Policy {
   private static final long SALT = Hash.of("placement");
 
   @Override
@@ -17,9 +15,7 @@ record KeyOwner(PerList<Placement> placements) implements Policy {
         placements.of(hosts).after(pick.attempt() % hosts.size(), position(pick), place -> true));
   }
 
-  /**
-   * The key may have chosen the list too. Hashed anew, the keys of one list cover all its hosts.
-   */
+  /** Rehashes the key, which may also have selected the list, so that keys cover all its hosts. */
   static long position(Pick pick) {
     return Hash.combine(SALT, pick.key());
   }

@@ -15,9 +15,9 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** Hosts whose health is checked, actively or passively, and decides where requests go. */
-final class WatchedHosts implements HostSet {
-  /** The keys that reach a level have to spread over the whole of its ring. */
+/** A host set that routes requests according to active or passive health checks. */
+final class HealthAwareHostSet implements HostSet {
+  /** Salts the choice of level, so that the keys of one level still cover its whole ring. */
   private static final long SALT = Hash.of("level");
 
   private final Context<HealthMessage> context;
@@ -29,29 +29,29 @@ final class WatchedHosts implements HostSet {
   private final Optional<OutlierDetector> outliers;
   private final Optional<PassiveChecker> passive;
 
-  /** Hosts often change together, so the router hears of it with the next request. */
+  /** Hosts often change together, so the router is refreshed lazily on the next request. */
   private boolean changed = true;
 
-  WatchedHosts(Context<HealthMessage> context, Cluster cluster, List<Host> hosts) {
+  HealthAwareHostSet(Context<HealthMessage> context, Cluster cluster, List<Host> hosts) {
     this.context = context;
     this.byKey = cluster.byKey();
     this.size = hosts.size();
     this.health = new HostHealth(context, cluster, size, () -> changed = true);
-    Callers callers = new Callers(context, cluster, () -> changed = true);
+    PeerBalancers callers = new PeerBalancers(context, cluster, () -> changed = true);
     this.router = new Router(context, cluster, hosts, health, callers);
     HealthChecker.Group own = new HealthChecker.Group(hosts, health);
     List<HealthChecker.Group> probed =
         context.semantics().isAtLeast(Semantics.V4) ? List.of(own, callers.peers()) : List.of(own);
-    this.checker = cluster.health().check().map(its -> new HealthChecker(context, its, probed));
+    HealthSettings settings = cluster.health();
+    this.checker = settings.check().map(config -> new HealthChecker(context, config, probed));
     this.outliers =
-        cluster.health().outliers().map(its -> new OutlierDetector(context, its, hosts, health));
-    // nginx never takes an only server out.
+        settings.outliers().map(config -> new OutlierDetector(context, config, hosts, health));
+    // nginx never marks the only server unavailable.
     this.passive =
-        cluster
-            .health()
+        settings
             .passive()
             .filter(any -> hosts.size() > 1)
-            .map(its -> new PassiveChecker(context, its, hosts, health));
+            .map(config -> new PassiveChecker(context, config, hosts, health));
   }
 
   @Override
@@ -68,7 +68,7 @@ final class WatchedHosts implements HostSet {
       router.refresh();
     }
     Host host = router.pick(byKey ? Hash.mix(key ^ SALT) : context.random().nextLong(), policy);
-    if (host != null && !health.isIn(host)) {
+    if (host != null && !health.isAvailable(host)) {
       context.report(new PickedWhileOut(host.id(), router.level(host)));
     }
     return host;
