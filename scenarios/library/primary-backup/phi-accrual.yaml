@@ -3,7 +3,7 @@ name: primary-backup-phi-accrual
 about: Heartbeats reach the monitors with high jitter. The phi accrual detector adapts, whereas a fixed timeout repeatedly deposes a healthy primary.
 seed: 1
 duration: 30s
-system: { protocol: primary-backup, nodes: { servers: 3, monitors: 1 }, config: { detector: phi, silence: 200ms } }
+system: { protocol: primary-backup, nodes: { servers: 3, monitors: 1 }, config: { detector: phi, failureTimeout: 200ms } }
 network:
   latency: 1ms
   links:

@@ -7,5 +7,5 @@ system: { protocol: saga-by-events, nodes: 5 }
 workload: { service: orders, clients: 20, rate: 50/s, keys: { count: 100 }, timeout: 5s }
 faults:
   - { at: 5s, for: 3s, crash: { target: broker } }
-checks: [saga-by-events, { level: { halfDone: { lasts: "< 4s" } } }]
+checks: [saga-by-events, { gauge: { halfDone: { lasts: "< 4s" } } }]
 expect: pass

@@ -7,5 +7,5 @@ system: { protocol: saga-by-events, nodes: 5 }
 workload: { service: orders, clients: 20, rate: 50/s, keys: { count: 100 }, timeout: 8s }
 faults:
   - { at: 5s, for: 5s, crash: { target: stock } }
-checks: [saga-by-events, { level: { backlog: { lasts: "< 6s" } } }]
+checks: [saga-by-events, { gauge: { backlog: { lasts: "< 6s" } } }]
 expect: pass

@@ -15,5 +15,5 @@ system:
 workload: { service: orders, clients: 20, rate: 20/s, keys: { count: 100 }, timeout: 10s }
 faults:
   - { at: 5s, for: 3s, crash: { target: archive } }
-checks: [saga, { level: { completing: { most: "> 5" } } }]
+checks: [saga, { gauge: { completing: { most: "> 5" } } }]
 expect: pass

@@ -3,7 +3,7 @@ name: saga-flaw-t09-empty-undo
 about: The charge request is lost and the order is aborted. The service refunds money that it never charged.
 seed: 1
 duration: 2s
-system: { protocol: saga, nodes: 5, flaw: T09, config: { patience: 100ms, retry: 500ms } }
+system: { protocol: saga, nodes: 5, flaw: T09, config: { timeout: 100ms, retry: 500ms } }
 operations:
   - { at: 1ms, client: c1, order: { customer: k1, item: k2 } }
 faults:

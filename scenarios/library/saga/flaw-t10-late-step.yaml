@@ -3,7 +3,7 @@ name: saga-flaw-t10-late-step
 about: The charge request is delayed beyond the timeout. It arrives after its compensation and is still executed.
 seed: 1
 duration: 2s
-system: { protocol: saga, nodes: 5, flaw: T10, config: { patience: 100ms, retry: 500ms } }
+system: { protocol: saga, nodes: 5, flaw: T10, config: { timeout: 100ms, retry: 500ms } }
 operations:
   - { at: 1ms, client: c1, order: { customer: k1, item: k2 } }
 faults:

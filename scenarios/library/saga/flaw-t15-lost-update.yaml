@@ -8,7 +8,7 @@ system:
   nodes: 4
   flaw: T15
   config:
-    opening: 30
+    initialBalance: 30
     services: [payment, stock, shipping]
     steps:
       - { do: charge, undo: refund, at: payment, take: 1 money, of: customer }

@@ -9,7 +9,7 @@ system:
   config:
     services: [payment, shipping]
     steps:
-      - { do: charge, undo: refund, at: payment, take: 5 money, of: customer, sticks: 20% }
+      - { do: charge, undo: refund, at: payment, take: 5 money, of: customer, undoFails: 20% }
       - { do: ship, at: shipping, refuses: 30% }
 workload: { service: orders, clients: 10, rate: 20/s, keys: { count: 50 }, mix: { order: 90%, resume: 10% } }
 expect: pass

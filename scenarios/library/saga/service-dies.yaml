@@ -7,5 +7,5 @@ system: { protocol: saga, nodes: 5 }
 workload: { service: orders, clients: 20, rate: 50/s, keys: { count: 100 }, timeout: 3s }
 faults:
   - { at: 5s, for: 5s, crash: { target: stock } }
-checks: [saga, { level: { compensating: { lasts: "< 7s" } } }]
+checks: [saga, { gauge: { compensating: { lasts: "< 7s" } } }]
 expect: pass

@@ -7,7 +7,7 @@ system:
   protocol: saga
   nodes: 4
   config:
-    opening: 20
+    initialBalance: 20
     services: [payment, stock, shipping]
     steps:
       - { do: charge, undo: refund, at: payment, take: 1 money, of: customer }

@@ -3,7 +3,7 @@ name: try-confirm-cancel-flaw-t09-empty-cancel
 about: A try request is lost and the order is cancelled. The service releases an item that it never reserved (Seata issue 2711).
 seed: 1
 duration: 2s
-system: { protocol: try-confirm-cancel, nodes: 5, flaw: T09, config: { patience: 100ms, retry: 500ms } }
+system: { protocol: try-confirm-cancel, nodes: 5, flaw: T09, config: { timeout: 100ms, retry: 500ms } }
 operations:
   - { at: 1ms, client: c1, order: { customer: k1, item: k2 } }
 faults:

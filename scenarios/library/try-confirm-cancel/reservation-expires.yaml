@@ -9,5 +9,5 @@ operations:
   - { at: 3s, client: c2, order: { customer: k1, item: k2 } }
 faults:
   - { on: { fact: CarriedOut, node: n5 }, for: 500ms, crash: { target: n1 } }
-checks: [try-confirm-cancel, { level: { held: { lasts: "< 2.1s" } } }]
+checks: [try-confirm-cancel, { gauge: { held: { lasts: "< 2.1s" } } }]
 expect: pass

@@ -18,7 +18,6 @@ import dev.faultline.metrics.ImpactReport;
 import dev.faultline.metrics.Latency;
 import dev.faultline.metrics.LevelSummary;
 import dev.faultline.metrics.Traffic;
-import dev.faultline.metrics.UnexplainedLoss;
 import dev.faultline.workload.PlannedOperation;
 import java.util.List;
 import java.util.Optional;
@@ -230,11 +229,6 @@ public record RunResult(
   /** Computes the impact of each fault that had an effect, in order. */
   public List<FaultImpact> impacts() {
     return FaultImpact.of(ending());
-  }
-
-  /** Computes the service dips after the first fault that are attributed to no fault. */
-  public List<UnexplainedLoss> unexplainedLosses() {
-    return impactReport().unexplained();
   }
 
   /** Computes the {@link #impacts} together with the dips that are attributed to no fault. */

@@ -4,6 +4,7 @@ import dev.faultline.values.NodeId;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import org.apiguardian.api.API;
 
 /**
  * The fact that a node sent a message, or reported a fact, of a class that an invariant watches.
@@ -13,6 +14,7 @@ import java.util.Optional;
  * @param unsynced the node's cells and journals that had unsynced writes; empty in a sync callback,
  *     where such writes belong to later requests
  */
+@API(status = API.Status.STABLE)
 public record Emitted<C>(C content, Optional<NodeId> to, List<String> unsynced)
     implements SilentFact {
   public Emitted {

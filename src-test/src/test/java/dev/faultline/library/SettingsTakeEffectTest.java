@@ -9,6 +9,7 @@ import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioException;
 import dev.faultline.scenario.ScenarioLoader;
 import dev.faultline.scenario.SettingWarnings;
+import dev.faultline.scenario.form.RenamedKeys;
 import dev.faultline.simulation.InactiveSetting;
 import dev.faultline.simulation.Options;
 import dev.faultline.simulation.RunResult;
@@ -186,7 +187,15 @@ class SettingsTakeEffectTest {
   private static boolean isInactive(Scenario scenario, Setting setting) {
     return SettingWarnings.of(scenario, scenario.prepare(PROTOCOLS).settings(), PROTOCOLS).stream()
         .filter(warning -> warning.contains(" has no effect: it needs "))
-        .anyMatch(warning -> covers(warning.substring(0, warning.indexOf(' ')), setting));
+        .anyMatch(warning -> covers(componentPath(warning, scenario), setting));
+  }
+
+  /** The setting that a warning begins with, by the names of its record components. */
+  private static String componentPath(String warning, Scenario scenario) {
+    RenamedKeys keys = RenamedKeys.of(scenario.system().config().getClass());
+    return Pattern.compile("\\w+")
+        .matcher(warning.substring(0, warning.indexOf(' ')))
+        .replaceAll(key -> keys.former(key.group()));
   }
 
   private static boolean isMisfit(Scenario scenario, Setting setting) {

@@ -48,7 +48,7 @@ class ShiftTest {
     assertThat(hang.code()).isEqualTo(Hang.Code.CHECK);
     assertThat(hang.scenario()).isEqualTo(scenario);
     assertThat(hang.time()).isGreaterThanOrEqualTo(Duration.ofMillis(500));
-    assertThat(hang.stack()).contains("Endless.judge").doesNotContain("simulation.Course");
+    assertThat(hang.stack()).contains("Endless.judge").doesNotContain("simulation.RunPhases");
   }
 
   @Test

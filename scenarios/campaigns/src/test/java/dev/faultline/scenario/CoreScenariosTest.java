@@ -81,7 +81,7 @@ class CoreScenariosTest {
                 "faults: [{ at: 1s, add: { target: n6 } }]\n"))
         .isInstanceOf(ScenarioException.class)
         .hasMessage(
-            "core:3:11: recovery: a core goes with no order that changes the members, for nobody"
-                + " can tell whose majority is needed then");
+            "core:3:11: recovery: core cannot be combined with membership changes, during which"
+                + " the required quorum is unknown");
   }
 }

@@ -141,7 +141,10 @@ class UnderLoadTest {
   void goodputThatStaysAwayIsNoStandstill() {
     assertThat(out("explain", SLOW, "--set=system.config.recoverWithin=1s", "--set=duration=60s"))
         .containsSubsequence(
-            "goodput did not come back", "The queue of s2", "All faults are over", "still not back")
+            "goodput did not come back",
+            "The queue of s2",
+            "All faults are over",
+            "had not recovered")
         .doesNotContain("no client has got anything done");
   }
 

@@ -133,7 +133,7 @@ public final class Shrinker {
       return 0;
     }
     // Without the semantics, so that a failure of the first release shrinks as it did there.
-    String text = new ScenarioWriter(protocols).print(scenario, Optional.empty());
+    String text = new ScenarioWriter(protocols).printWithFormerKeys(scenario);
     return Hash.of(text.replaceFirst("(?m)^semantics: .*\\n", ""));
   }
 

@@ -219,7 +219,7 @@ class SwarmTest {
         .extracting(Fault::effect)
         .doesNotHaveAnyElementsOfTypes(Effect.Order.class);
     assertThat(swarm.neverDrawn(SwarmProperties.load(text + "fuzz: { faults: [add] }\n")))
-        .containsExactly("no add is drawn: paxos takes no orders");
+        .containsExactly("no add is drawn: paxos supports no admin commands");
     assertThat(swarmOf(FIVE)).anyMatch(each -> each.system().spares().size() > 1);
   }
 

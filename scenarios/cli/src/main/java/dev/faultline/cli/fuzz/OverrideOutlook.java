@@ -4,6 +4,7 @@ import dev.faultline.campaign.swarm.AsWritten;
 import dev.faultline.campaign.swarm.Swarm;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioException;
+import dev.faultline.scenario.form.RenamedKeys;
 import dev.faultline.values.RecordShape;
 import java.util.List;
 import java.util.Optional;
@@ -71,8 +72,9 @@ public final class OverrideOutlook {
     boolean varied =
         drawn.stream()
             .flatMap(each -> shape.differing(config, each.system().config()).stream())
-            .anyMatch(setting -> shape.key(setting).equals(key));
-    return varied ? Optional.of(key) : Optional.empty();
+            .anyMatch(setting ->
+                shape.key(setting).equals(RenamedKeys.of(config.getClass()).former(key)));
+    return varied ? Optional.of(RenamedKeys.of(config.getClass()).current(key)) : Optional.empty();
   }
 
   private static Optional<String> variedSize(String override, Scenario with, List<Scenario> drawn) {

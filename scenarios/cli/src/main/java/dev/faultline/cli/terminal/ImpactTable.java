@@ -39,7 +39,8 @@ final class ImpactTable {
 
   /** Nothing where no fault met an operation. */
   static void write(Rows rows, RunResult result, NodeNames nodes, Ink ink) {
-    List<FaultImpact> impacts = result.impacts();
+    var report = result.impactReport();
+    List<FaultImpact> impacts = report.faults();
     if (impacts.stream()
         .allMatch(impact -> impact.share().isEmpty() && impact.recover().equals(TimeTo.UNTOLD))) {
       return;
@@ -55,7 +56,7 @@ final class ImpactTable {
     if (shown.stream().anyMatch(FaultImpact::overlaps)) {
       notes.add("* shares figures with a fault that it overlaps");
     }
-    List<UnexplainedLoss> unexplained = result.unexplainedLosses();
+    List<UnexplainedLoss> unexplained = report.unexplained();
     if (!unexplained.isEmpty()) {
       notes.add(
           Figures.count(unexplained.stream().mapToLong(UnexplainedLoss::lost).sum())
