@@ -4,7 +4,6 @@ import dev.faultline.node.Context;
 import dev.faultline.protocols.durable.DurableNode;
 import dev.faultline.protocols.durable.LostWriteException;
 import dev.faultline.protocols.durable.Role;
-import dev.faultline.protocols.durable.WriteAheadLog;
 import dev.faultline.protocols.exclusion.ExclusionFact.FoundDamage;
 import dev.faultline.protocols.exclusion.ExclusionFact.HolderFenced;
 import dev.faultline.protocols.exclusion.ExclusionFact.ValueRead;
@@ -14,10 +13,13 @@ import dev.faultline.protocols.exclusion.ResourceMessage.TokenRefused;
 import dev.faultline.protocols.exclusion.ResourceMessage.ValueIs;
 import dev.faultline.protocols.exclusion.ResourceMessage.ValueWritten;
 import dev.faultline.protocols.exclusion.ResourceMessage.WriteValue;
-import dev.faultline.protocols.replicated.Session;
+import dev.faultline.protocols.kit.DurableState;
+import dev.faultline.protocols.kit.ReplyCache;
+import dev.faultline.protocols.kit.RequestId;
 import dev.faultline.simulation.Tier;
 import dev.faultline.values.NodeId;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -29,41 +31,48 @@ public final class Resource extends DurableNode<ResourceMessage> {
   /** Of all systems with resources. */
   public static final Tier TIER = new Tier("resources", 'r', 1, 1);
 
+  /** Creates a resource without log compaction. */
   public Resource(Context<ResourceMessage> context, Fence fence) {
-    super(context, new Store(context, fence), FoundDamage::new);
+    this(context, fence, 0);
   }
 
-  /** What is written down. */
+  /** Creates a resource that takes a snapshot every {@code compactEvery} records; 0 for never. */
+  public Resource(Context<ResourceMessage> context, Fence fence, int compactEvery) {
+    super(context, new Store(context, fence, compactEvery), FoundDamage::new);
+  }
+
+  /** A record of the write-ahead log. */
   private sealed interface Change {}
 
   private record Seen(String lock, long token) implements Change {}
 
   private record Stored(String lock, Tenure tenure, long value) implements Change {}
 
+  private record SnapshotValue(String lock, long value) implements Change {}
+
+  private record SnapshotReply(RequestId write) implements Change {}
+
   private record View(int locks, long changes) {}
 
   private static final class Store implements Role<ResourceMessage> {
     private final Context<ResourceMessage> context;
     private final Fence fence;
-    private final WriteAheadLog<Change> log;
+    private final DurableState<Change> log;
+    private final Map<String, Long> values = new LinkedHashMap<>();
+    private final Map<String, Long> tokens = new LinkedHashMap<>();
 
-    /** Looked up only, all three. */
-    private final Map<String, Long> values = new HashMap<>();
+    /** Deduplicates writes. All replies are the same, so only the request numbers matter. */
+    private final ReplyCache<Boolean> written = new ReplyCache<>();
 
-    private final Map<String, Long> tokens = new HashMap<>();
-
-    /** The last tenure of each client that wrote: a write that comes again is not done again. */
-    private final Map<Session, Long> written = new HashMap<>();
-
-    Store(Context<ResourceMessage> context, Fence fence) {
+    Store(Context<ResourceMessage> context, Fence fence, int compactEvery) {
       this.context = context;
       this.fence = fence;
-      this.log = new WriteAheadLog<>(context.disk());
+      this.log = new DurableState<>(context.disk(), compactEvery, this::apply, this::snapshot);
     }
 
     @Override
     public void start() throws LostWriteException {
-      log.recover(this::apply);
+      log.recover();
     }
 
     @Override
@@ -91,7 +100,7 @@ public final class Resource extends DurableNode<ResourceMessage> {
       if (hasWritten(write.tenure())) {
         log.whenDurable(() -> context.send(from, new ValueWritten(write.tenure())));
       } else if (admits(from, write.tenure(), write.lock(), write.token())) {
-        change(new Stored(write.lock(), write.tenure(), write.value()));
+        log.append(new Stored(write.lock(), write.tenure(), write.value()));
         log.whenDurable(() -> {
           context.report(new ValueStored(write.lock(), write.tenure(), write.value()));
           context.send(from, new ValueWritten(write.tenure()));
@@ -101,7 +110,7 @@ public final class Resource extends DurableNode<ResourceMessage> {
 
     /** Or a later one of its client has, which then waits for this one no more. */
     private boolean hasWritten(Tenure tenure) {
-      return tenure.number() <= written.getOrDefault(tenure.session(), 0L);
+      return tenure.number() <= written.lastNumber(tenure.session());
     }
 
     /** Notes the token, or refuses its holder: for good, so only once the fence is durable. */
@@ -115,14 +124,9 @@ public final class Resource extends DurableNode<ResourceMessage> {
         return false;
       }
       if (token > greatest) {
-        change(new Seen(lock, token));
+        log.append(new Seen(lock, token));
       }
       return true;
-    }
-
-    private void change(Change change) {
-      log.append(change);
-      apply(change);
     }
 
     private void apply(Change change) {
@@ -130,9 +134,18 @@ public final class Resource extends DurableNode<ResourceMessage> {
         case Seen(String lock, long token) -> tokens.put(lock, token);
         case Stored(String lock, Tenure tenure, long value) -> {
           values.put(lock, value);
-          written.put(tenure.session(), tenure.number());
+          written.complete(new RequestId(tenure.session(), tenure.number()), true);
         }
+        case SnapshotValue(String lock, long value) -> values.put(lock, value);
+        case SnapshotReply(RequestId write) -> written.complete(write, true);
       }
+    }
+
+    private List<Change> snapshot() {
+      List<Change> changes = written.snapshot((write, reply) -> new SnapshotReply(write));
+      tokens.forEach((lock, token) -> changes.add(new Seen(lock, token)));
+      values.forEach((lock, value) -> changes.add(new SnapshotValue(lock, value)));
+      return changes;
     }
 
     @Override

@@ -1,12 +1,30 @@
 package dev.faultline.protocols.lock;
 
+import dev.faultline.check.Invariant;
+import dev.faultline.protocols.coordination.CoordinationFact;
 import dev.faultline.protocols.coordination.Ensemble;
 import dev.faultline.protocols.coordination.EnsembleConfig;
+import dev.faultline.protocols.coordination.invariants.CoordinationInvariants;
+import dev.faultline.protocols.coordination.system.EnsembleSpec;
+import dev.faultline.protocols.durable.DurableFirst;
+import dev.faultline.protocols.exclusion.ExclusionFact;
+import dev.faultline.protocols.exclusion.FailedMeansNoWrite;
+import dev.faultline.protocols.exclusion.Holder;
 import dev.faultline.protocols.exclusion.LocksService;
+import dev.faultline.protocols.exclusion.MutualExclusion;
 import dev.faultline.protocols.exclusion.Resource;
+import dev.faultline.protocols.exclusion.ResourceMessage;
+import dev.faultline.protocols.exclusion.ResourceMessage.ValueIs;
+import dev.faultline.protocols.exclusion.ResourceMessage.ValueWritten;
+import dev.faultline.protocols.exclusion.TokensGrow;
+import dev.faultline.protocols.kit.DeclaredDeployment;
+import dev.faultline.protocols.kit.DeclaredProtocol;
+import dev.faultline.protocols.kit.DeploymentSpec;
+import dev.faultline.protocols.kit.ProtocolSpec;
+import dev.faultline.protocols.lock.LockMessage.OfResource;
+import dev.faultline.protocols.lock.LockMessage.OfService;
+import dev.faultline.protocols.logs.InnerNode;
 import dev.faultline.simulation.Deployment;
-import dev.faultline.simulation.Flaw;
-import dev.faultline.simulation.KnownFlaw;
 import dev.faultline.simulation.Protocol;
 import dev.faultline.simulation.Tier;
 import dev.faultline.values.NodeId;
@@ -14,21 +32,21 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /** Fenced locks under their name. */
-public final class LockProtocol implements Protocol<EnsembleConfig> {
+public final class LockProtocol extends DeclaredProtocol<EnsembleConfig>
+    implements Protocol<EnsembleConfig> {
   static final String NAME = "lock";
 
-  private static final List<LockFlaw> FLAWS = List.of(LockFlaw.values());
-
-  @Override
-  public String name() {
-    return NAME;
-  }
-
-  @Override
-  public String about() {
-    return "Locks on a replicated log, with sessions, wait queues, and fencing tokens that resources check (after ZooKeeper's recipe and etcd's mutex).";
+  public LockProtocol() {
+    super(
+        ProtocolSpec.named(
+                NAME,
+                "Locks on a replicated log, with sessions, wait queues, and fencing tokens that resources check (after ZooKeeper's recipe and etcd's mutex).")
+            .services(LocksService.NAME)
+            .tiers(Tier.SERVERS, Resource.TIER)
+            .flaws(LockFlaw.values(), LockFlaw::flaw, LockFlaw::rules));
   }
 
   @Override
@@ -42,23 +60,8 @@ public final class LockProtocol implements Protocol<EnsembleConfig> {
   }
 
   @Override
-  public List<String> services() {
-    return List.of(LocksService.NAME);
-  }
-
-  @Override
-  public List<Tier> tiers() {
-    return List.of(Tier.SERVERS, Resource.TIER);
-  }
-
-  @Override
   public EnsembleConfig adaptDefaults(EnsembleConfig config, Set<String> stated) {
     return config.withFittingLease(config, stated);
-  }
-
-  @Override
-  public List<Flaw> flaws() {
-    return KnownFlaw.flaws(FLAWS);
   }
 
   @Override
@@ -73,10 +76,43 @@ public final class LockProtocol implements Protocol<EnsembleConfig> {
 
   @Override
   public Deployment<?> deploy(EnsembleConfig config, List<NodeId> nodes, Optional<String> flaw) {
-    LockRules rules = KnownFlaw.rules(NAME, FLAWS, flaw, LockRules::new);
-    return new LockDeployment(
-        new Ensemble(config, Tier.SERVERS.among(nodes), 0, rules),
-        Resource.TIER.among(nodes),
-        rules.fence());
+    LockRules rules = rules(flaw, LockRules::new);
+    Ensemble ensemble = new Ensemble(config, Tier.SERVERS.among(nodes), 0, rules);
+    List<NodeId> resources = Resource.TIER.among(nodes);
+    int compactEvery = config.compactEvery().orElse(0);
+    Consumer<DeploymentSpec<LockMessage>> own =
+        spec ->
+            spec.role(
+                    Resource.TIER.name(),
+                    resources,
+                    0,
+                    context ->
+                        new InnerNode<>(
+                            new Resource(
+                                context.embed(OfResource::new), rules.fence(), compactEvery),
+                            ResourceMessage.class))
+                .client(context ->
+                    new Holder<>(
+                        context.embed(OfResource::new),
+                        new QueueLocker(context, ensemble),
+                        resources,
+                        config.clientRetry()))
+                .invariants(LockProtocol::invariants)
+                .goal(() -> MutualExclusion.written(NAME))
+                .maySee("waiter-woken", CoordinationFact.Notified.class)
+                .maySee("holder-fenced", ExclusionFact.HolderFenced.class);
+    return new Cluster(EnsembleSpec.of(NAME, ensemble, OfService::new, own));
   }
+
+  private static List<Invariant> invariants() {
+    return List.of(
+        new MutualExclusion(NAME),
+        CoordinationInvariants.ofContenders(NAME),
+        new TokensGrow(NAME),
+        new FailedMeansNoWrite(NAME),
+        new DurableFirst(NAME, List.of(ValueIs.class, ValueWritten.class)));
+  }
+
+  private record Cluster(DeploymentSpec<LockMessage> spec)
+      implements DeclaredDeployment<LockMessage> {}
 }

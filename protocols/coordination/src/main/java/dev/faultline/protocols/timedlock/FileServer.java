@@ -1,9 +1,7 @@
 package dev.faultline.protocols.timedlock;
 
 import dev.faultline.node.Context;
-import dev.faultline.protocols.durable.LostWriteException;
-import dev.faultline.protocols.durable.Role;
-import dev.faultline.protocols.durable.WriteAheadLog;
+import dev.faultline.protocols.kit.DurableServer;
 import dev.faultline.protocols.timedlock.LockTable.Held;
 import dev.faultline.protocols.timedlock.TimedLockMessage.OfResource;
 import dev.faultline.protocols.timedlock.TimedLockMessage.Release;
@@ -12,6 +10,7 @@ import dev.faultline.protocols.timedlock.TimedLockMessage.Taken;
 import dev.faultline.values.NodeId;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -19,20 +18,17 @@ import java.util.Optional;
  * so that time is the wall clock's. Looking at a file and replacing or deleting it is one step
  * here, which is more than most file systems offer.
  */
-final class FileServer implements Role<TimedLockMessage> {
-  private final Context<TimedLockMessage> context;
+final class FileServer extends DurableServer<TimedLockMessage, FileServer.Change> {
   private final LockTable table;
-  private final WriteAheadLog<Change> log;
 
   /**
    * @param content empty for a file that was deleted
    */
-  private record Change(String file, Optional<Held> content) {}
+  record Change(String file, Optional<Held> content) {}
 
-  FileServer(Context<TimedLockMessage> context, TimedLockRules rules, Duration lease) {
-    this.context = context;
-    this.table = new LockTable(context, rules, lease);
-    this.log = new WriteAheadLog<>(context.disk());
+  FileServer(Context<TimedLockMessage> context, TimedLockRules rules, TimedLockConfig config) {
+    super(context, config.compactEvery().orElse(0));
+    this.table = new LockTable(context, rules, config.lease());
   }
 
   /** A node's wall clock, in nanoseconds. */
@@ -41,12 +37,17 @@ final class FileServer implements Role<TimedLockMessage> {
   }
 
   @Override
-  public void start() throws LostWriteException {
-    log.recover(change -> table.restore(change.file(), change.content()));
+  protected void apply(Change change) {
+    table.restore(change.file(), change.content());
   }
 
   @Override
-  public void receive(NodeId from, TimedLockMessage message) {
+  protected List<Change> snapshot() {
+    return table.snapshot((file, held) -> new Change(file, Optional.of(held)));
+  }
+
+  @Override
+  protected void handle(NodeId from, TimedLockMessage message) {
     switch (message) {
       case Take take -> create(from, take);
       case Release release -> {

@@ -8,18 +8,18 @@ import dev.faultline.protocols.timedlock.TimedLockFact.LockTaken;
 import dev.faultline.protocols.timedlock.TimedLockMessage.Release;
 import dev.faultline.protocols.timedlock.TimedLockMessage.Take;
 import java.time.Duration;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiFunction;
 
 /** The locks that one server keeps, each with its owner and the time at which it was taken. */
 final class LockTable {
   private final Context<?> context;
   private final TimedLockRules rules;
   private final Duration lease;
-
-  /** Looked up only. */
-  private final Map<String, Held> locks = new HashMap<>();
+  private final Map<String, Held> locks = new LinkedHashMap<>();
 
   /**
    * @param since nanoseconds on the clock that the server goes by
@@ -69,6 +69,13 @@ final class LockTable {
   /** A lock is as an earlier life left it. */
   void restore(String lock, Optional<Held> held) {
     held.ifPresentOrElse(kept -> locks.put(lock, kept), () -> locks.remove(lock));
+  }
+
+  /** Returns a record for each lock, from which {@link #restore} rebuilds the table. */
+  <C> List<C> snapshot(BiFunction<String, Held, C> toRecord) {
+    return locks.entrySet().stream()
+        .map(lock -> toRecord.apply(lock.getKey(), lock.getValue()))
+        .toList();
   }
 
   View view() {

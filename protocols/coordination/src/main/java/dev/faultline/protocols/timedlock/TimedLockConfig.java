@@ -1,6 +1,7 @@
 package dev.faultline.protocols.timedlock;
 
 import dev.faultline.protocols.client.Waits;
+import dev.faultline.protocols.kit.SharedSettings;
 import dev.faultline.values.About;
 import dev.faultline.values.Drift;
 import dev.faultline.values.DurationRange;
@@ -21,7 +22,8 @@ public record TimedLockConfig(
         Duration clientRetry,
     @About(
             "What a holder does with work that would last into the last quarter of the lease: refuse it, as when left out, or begin it, so that the lock may run out under it.")
-        Optional<LongWork> longWork) {
+        Optional<LongWork> longWork,
+    @About(SharedSettings.COMPACT_EVERY) Optional<Integer> compactEvery) {
   public static final TimedLockConfig DEFAULT = fitting(Duration.ZERO);
 
   /** What a holder does with work that would not fit into its lease. */
@@ -35,6 +37,13 @@ public record TimedLockConfig(
     Require.positive("backOff", backOff.min());
     Require.withinADay("backOff", backOff.max());
     Require.atLeast(Duration.ofMillis(1), "clientRetry", clientRetry);
+    SharedSettings.checkCompactEvery(compactEvery);
+  }
+
+  /** Creates a configuration without compaction. */
+  public TimedLockConfig(
+      Duration lease, DurationRange backOff, Duration clientRetry, Optional<LongWork> longWork) {
+    this(lease, backOff, clientRetry, longWork, Optional.empty());
   }
 
   /** One whose holders refuse work that would not fit. */

@@ -1,21 +1,18 @@
 package dev.faultline.protocols.timedlock;
 
-import dev.faultline.check.Invariant;
-import dev.faultline.check.Sign;
-import dev.faultline.check.Sometimes;
-import dev.faultline.node.Context;
-import dev.faultline.node.Node;
-import dev.faultline.protocols.durable.DurableNode;
+import static dev.faultline.simulation.Timeout.Waiting.CLIENTS;
+
 import dev.faultline.protocols.exclusion.Fence;
 import dev.faultline.protocols.exclusion.Holder;
 import dev.faultline.protocols.exclusion.MutualExclusion;
 import dev.faultline.protocols.exclusion.Resource;
 import dev.faultline.protocols.exclusion.ResourceMessage;
+import dev.faultline.protocols.kit.DeclaredDeployment;
+import dev.faultline.protocols.kit.DeploymentSpec;
 import dev.faultline.protocols.logs.InnerNode;
 import dev.faultline.protocols.timedlock.TimedLockMessage.OfResource;
 import dev.faultline.random.Distribution;
 import dev.faultline.simulation.ClockAssumption;
-import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.FaultBudget;
 import dev.faultline.simulation.Misfit;
 import dev.faultline.simulation.Recovery;
@@ -25,18 +22,15 @@ import dev.faultline.simulation.Timeout;
 import dev.faultline.simulation.TimingAssumption;
 import dev.faultline.values.Durations;
 import dev.faultline.values.NodeId;
-import dev.faultline.workload.Client;
 import java.time.Duration;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
-import java.util.SequencedMap;
 
 /**
  * Lock servers and resources. What it promises holds only while holders and their writes are
  * prompt.
  */
-final class TimedLockDeployment implements Deployment<TimedLockMessage> {
+final class TimedLockDeployment implements DeclaredDeployment<TimedLockMessage> {
   private static final Duration LATENCY = Duration.ofNanos(100_000);
 
   /**
@@ -50,9 +44,8 @@ final class TimedLockDeployment implements Deployment<TimedLockMessage> {
   private final String name;
   private final Keeping keeping;
   private final TimedLockConfig config;
-  private final TimedLockRules rules;
   private final List<NodeId> servers;
-  private final List<NodeId> resources;
+  private final DeploymentSpec<TimedLockMessage> spec;
 
   /** Where locks are kept. */
   enum Keeping {
@@ -71,34 +64,60 @@ final class TimedLockDeployment implements Deployment<TimedLockMessage> {
     this.name = name;
     this.keeping = keeping;
     this.config = config;
-    this.rules = rules;
-    this.resources = Resource.TIER.among(nodes);
     this.servers = Tier.SERVERS.among(nodes);
+    List<NodeId> resources = Resource.TIER.among(nodes);
+    boolean redlock = keeping == Keeping.MEMORIES;
+    int quorum = redlock ? servers.size() / 2 + 1 : 1;
+    int compactEvery = config.compactEvery().orElse(0);
+    Duration retry = config.clientRetry();
+    this.spec =
+        new DeploymentSpec<TimedLockMessage>(name)
+            .role(
+                Tier.SERVERS.name(),
+                servers,
+                redlock ? servers.size() - quorum : 0,
+                context ->
+                    redlock
+                        ? new MemoryServer(context, rules, config.lease())
+                        : new FileServer(context, rules, config))
+            .role(
+                Resource.TIER.name(),
+                resources,
+                0,
+                context ->
+                    new InnerNode<>(
+                        new Resource(context.embed(OfResource::new), Fence.NONE, compactEvery),
+                        ResourceMessage.class))
+            .client(context ->
+                new Holder<>(
+                    context.embed(OfResource::new),
+                    new MajorityLocker(context, config, this::serversOf),
+                    resources,
+                    retry))
+            .leaders(List.of())
+            .contended()
+            .invariants(() -> TimedLockInvariants.of(name, servers, quorum, config.lease()))
+            .goal(() -> MutualExclusion.written(name))
+            .maySee("ran-out", TimedLockFact.LockRanOut.class)
+            .timeouts(
+                List.of(
+                    new Timeout(
+                        "clientRetry",
+                        retry,
+                        CLIENTS,
+                        quorum,
+                        "attempts end before a lock can be given"),
+                    new Timeout(
+                        "lease",
+                        config.lease(),
+                        CLIENTS,
+                        quorum,
+                        "locks run out before their holders hear of them")));
   }
 
   @Override
-  public Node<TimedLockMessage> node(Context<TimedLockMessage> context) {
-    if (resources.contains(context.self())) {
-      return new InnerNode<>(
-          new Resource(context.embed(OfResource::new), Fence.NONE), ResourceMessage.class);
-    }
-    return switch (keeping) {
-      case MEMORIES -> new MemoryServer(context, rules, config.lease());
-      case FILES ->
-          new DurableNode<>(
-              context,
-              new FileServer(context, rules, config.lease()),
-              TimedLockFact.FoundDamage::new) {};
-    };
-  }
-
-  @Override
-  public Client<TimedLockMessage, ?, ?> client(String service, Context<TimedLockMessage> context) {
-    return new Holder<>(
-        context.embed(OfResource::new),
-        new MajorityLocker(context, config, this::serversOf),
-        resources,
-        config.clientRetry());
+  public DeploymentSpec<TimedLockMessage> spec() {
+    return spec;
   }
 
   private List<NodeId> serversOf(String lock) {
@@ -106,37 +125,6 @@ final class TimedLockDeployment implements Deployment<TimedLockMessage> {
       case MEMORIES -> servers;
       case FILES -> List.of(Holder.inChargeOf(lock, servers));
     };
-  }
-
-  @Override
-  public List<Invariant> invariants() {
-    int needed = keeping == Keeping.MEMORIES ? servers.size() / 2 + 1 : 1;
-    return TimedLockInvariants.of(name, servers, needed, config.lease());
-  }
-
-  @Override
-  public List<Sometimes> sometimes() {
-    return List.of(
-        MutualExclusion.written(name),
-        new Sign<>(name + "/ran-out", TimedLockFact.LockRanOut.class));
-  }
-
-  @Override
-  public boolean spreadsWork() {
-    return false;
-  }
-
-  @Override
-  public SequencedMap<String, List<NodeId>> groups() {
-    SequencedMap<String, List<NodeId>> groups = new LinkedHashMap<>();
-    groups.put(Tier.SERVERS.name(), servers);
-    groups.put(Resource.TIER.name(), resources);
-    return groups;
-  }
-
-  @Override
-  public boolean mayLead(NodeId server) {
-    return false;
   }
 
   /** The time in a file is the wall clock's. */
@@ -160,24 +148,6 @@ final class TimedLockDeployment implements Deployment<TimedLockMessage> {
   private static FaultBudget budget(int stopped, TimingAssumption timing) {
     return new FaultBudget(
         stopped, 0, new ClockAssumption.Rates(TimedLockConfig.clockError()), false, timing);
-  }
-
-  @Override
-  public List<Timeout> timeouts() {
-    int needed = keeping == Keeping.MEMORIES ? servers.size() / 2 + 1 : 1;
-    return List.of(
-        new Timeout(
-            "clientRetry",
-            config.clientRetry(),
-            Timeout.Waiting.CLIENTS,
-            needed,
-            "attempts end before a lock can be given"),
-        new Timeout(
-            "lease",
-            config.lease(),
-            Timeout.Waiting.CLIENTS,
-            needed,
-            "locks run out before their holders hear of them"));
   }
 
   @Override
@@ -210,7 +180,7 @@ final class TimedLockDeployment implements Deployment<TimedLockMessage> {
         config.lease().multipliedBy(LEASES),
         Duration.ZERO,
         attempt.multipliedBy(ATTEMPTS),
-        servers.size() + resources.size() - budget().stopped(),
+        spec.requiredServers(),
         Optional.empty());
   }
 }

@@ -31,6 +31,9 @@ public sealed interface TimedLockFact extends Fact {
     }
   }
 
-  /** The disk lost a record that it had synced; the server takes no further part. */
+  /**
+   * @deprecated Servers report {@link dev.faultline.protocols.kit.FoundDamage} instead.
+   */
+  @Deprecated
   record FoundDamage(long position) implements TimedLockFact {}
 }

@@ -6,6 +6,7 @@ import dev.faultline.protocols.exclusion.ExclusionFact.ValueRead;
 import dev.faultline.protocols.exclusion.ExclusionFact.ValueStored;
 import dev.faultline.protocols.exclusion.ResourceMessage.ReadValue;
 import dev.faultline.protocols.exclusion.ResourceMessage.TokenRefused;
+import dev.faultline.protocols.exclusion.ResourceMessage.ValueIs;
 import dev.faultline.protocols.exclusion.ResourceMessage.ValueWritten;
 import dev.faultline.protocols.exclusion.ResourceMessage.WriteValue;
 import dev.faultline.protocols.replicated.Session;
@@ -13,16 +14,19 @@ import dev.faultline.testkit.FakeContext;
 import dev.faultline.testkit.InvariantHarness;
 import dev.faultline.values.NodeId;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ResourceTest {
   private static final Tenure OLD = new Tenure(new Session(NodeId.of("c1"), 1), 1);
   private static final Tenure NEW = new Tenure(new Session(NodeId.of("c2"), 1), 1);
 
   private final FakeContext<ResourceMessage> context = new FakeContext<>("r1");
+  private int compactEvery;
   private Resource resource = newLife();
 
   private Resource newLife() {
-    Resource life = new Resource(context, Fence.BY_TOKEN);
+    Resource life = new Resource(context, Fence.BY_TOKEN, compactEvery);
     life.start();
     return life;
   }
@@ -41,6 +45,28 @@ class ResourceTest {
 
     assertThat(answerTo(new WriteValue(OLD, "k", 33, 1))).isEqualTo(new TokenRefused(OLD));
     assertThat(answerTo(new WriteValue(OLD, "other", 33, 1))).isEqualTo(new ValueWritten(OLD));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, 20", "3, 20", "3, 200"})
+  void compactionKeepsValuesTokensAndRepliesAndBoundsTheLog(int every, int writes) {
+    compactEvery = every;
+    resource = newLife();
+    WriteValue early = new WriteValue(OLD, "early", 33, 7);
+    answerTo(early);
+    for (int number = 1; number <= writes; number++) {
+      answerTo(new WriteValue(new Tenure(NEW.session(), number), "k", number, number));
+      context.fakeDisk().crash();
+      resource = newLife();
+      assertThat(context.fakeDisk().wal().copy()).hasSizeLessThanOrEqualTo(every);
+    }
+
+    Tenure next = new Tenure(OLD.session(), 2);
+    assertThat(answerTo(early)).isEqualTo(new ValueWritten(OLD));
+    assertThat(context.facts()).containsOnlyOnce(new ValueStored("early", OLD, 7));
+    assertThat(answerTo(new ReadValue(next, "early", 32))).isEqualTo(new TokenRefused(next));
+    assertThat(answerTo(new ReadValue(next, "early", 34))).isEqualTo(new ValueIs(next, 7));
+    assertThat(answerTo(new ReadValue(next, "k", writes))).isEqualTo(new ValueIs(next, writes));
   }
 
   @Test

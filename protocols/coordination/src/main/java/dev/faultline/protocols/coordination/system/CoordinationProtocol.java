@@ -1,33 +1,43 @@
 package dev.faultline.protocols.coordination.system;
 
+import dev.faultline.check.Sign;
+import dev.faultline.protocols.coordination.CoordinationFact.ActedAsLeader;
+import dev.faultline.protocols.coordination.CoordinationFact.Notified;
+import dev.faultline.protocols.coordination.CoordinationFact.PassedBarrier;
+import dev.faultline.protocols.coordination.CoordinationFact.SessionBegan;
+import dev.faultline.protocols.coordination.CoordinationMessage;
 import dev.faultline.protocols.coordination.CoordinationRules;
 import dev.faultline.protocols.coordination.Ensemble;
 import dev.faultline.protocols.coordination.flawed.CoordinationFlaw;
+import dev.faultline.protocols.coordination.invariants.CoordinationInvariants;
+import dev.faultline.protocols.coordination.service.TreeClient;
 import dev.faultline.protocols.coordination.service.TreeService;
+import dev.faultline.protocols.kit.DeclaredDeployment;
+import dev.faultline.protocols.kit.DeclaredProtocol;
+import dev.faultline.protocols.kit.DeploymentSpec;
+import dev.faultline.protocols.kit.ProtocolSpec;
+import dev.faultline.simulation.ClockAssumption;
 import dev.faultline.simulation.Deployment;
-import dev.faultline.simulation.Flaw;
-import dev.faultline.simulation.KnownFlaw;
 import dev.faultline.simulation.Protocol;
 import dev.faultline.values.NodeId;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /** The coordination service under its name. */
-public final class CoordinationProtocol implements Protocol<CoordinationConfig> {
+public final class CoordinationProtocol extends DeclaredProtocol<CoordinationConfig>
+    implements Protocol<CoordinationConfig> {
   static final String NAME = "coordination";
 
-  private static final List<CoordinationFlaw> FLAWS = List.of(CoordinationFlaw.values());
-
-  @Override
-  public String name() {
-    return NAME;
-  }
-
-  @Override
-  public String about() {
-    return "A tree of entries on a replicated log, with sessions, ephemeral and sequential entries, watches, and recipes for elections, barriers and groups (after ZooKeeper).";
+  public CoordinationProtocol() {
+    super(
+        ProtocolSpec.named(
+                NAME,
+                "A tree of entries on a replicated log, with sessions, ephemeral and sequential entries, watches, and recipes for elections, barriers and groups (after ZooKeeper).")
+            .services(TreeService.NAME)
+            .flaws(CoordinationFlaw.values(), CoordinationFlaw::flaw, CoordinationFlaw::rules));
   }
 
   @Override
@@ -41,18 +51,8 @@ public final class CoordinationProtocol implements Protocol<CoordinationConfig> 
   }
 
   @Override
-  public List<String> services() {
-    return List.of(TreeService.NAME);
-  }
-
-  @Override
   public CoordinationConfig adaptDefaults(CoordinationConfig config, Set<String> stated) {
     return config.ensemble().withFittingLease(config, stated);
-  }
-
-  @Override
-  public List<Flaw> flaws() {
-    return KnownFlaw.flaws(FLAWS);
   }
 
   @Override
@@ -72,8 +72,26 @@ public final class CoordinationProtocol implements Protocol<CoordinationConfig> 
   @Override
   public Deployment<?> deploy(
       CoordinationConfig config, List<NodeId> nodes, Optional<String> flaw) {
-    CoordinationRules rules = KnownFlaw.rules(NAME, FLAWS, flaw, CoordinationRules::new);
-    return new CoordinationDeployment(
-        new Ensemble(config.ensemble(), nodes, config.entries(), rules), config.clockError());
+    Ensemble ensemble =
+        new Ensemble(
+            config.ensemble(), nodes, config.entries(), rules(flaw, CoordinationRules::new));
+    Consumer<DeploymentSpec<CoordinationMessage>> own =
+        spec ->
+            spec.client(context -> new TreeClient(context, ensemble, config.clockError()))
+                .clocks(new ClockAssumption.Rates(config.clockError()))
+                .invariants(() -> CoordinationInvariants.ofRecipes(NAME))
+                .mustSee("session-began", SessionBegan.class)
+                .maySee("watch-fired", Notified.class)
+                .maySee("leader-acted", ActedAsLeader.class)
+                .goal(() ->
+                    new Sign<>(
+                        NAME + "/barrier-passed",
+                        false,
+                        PassedBarrier.class,
+                        it -> it.parties() > 1));
+    return new Cluster(EnsembleSpec.withServer(NAME, ensemble, ensemble::server, own));
   }
+
+  private record Cluster(DeploymentSpec<CoordinationMessage> spec)
+      implements DeclaredDeployment<CoordinationMessage> {}
 }

@@ -21,7 +21,9 @@ import java.util.function.Function;
  * says again that it implements {@link Deployment}: that is where scenarios look for its messages.
  *
  * @param <M> its messages
+ * @deprecated Use {@link EnsembleSpec}.
  */
+@Deprecated
 public abstract class EnsembleDeployment<M> implements Deployment<M>, DeclaredDeployment<M> {
   private final String name;
   private final Ensemble ensemble;

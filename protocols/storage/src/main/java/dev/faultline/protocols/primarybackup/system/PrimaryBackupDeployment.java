@@ -1,13 +1,13 @@
 package dev.faultline.protocols.primarybackup.system;
 
-import dev.faultline.check.Invariant;
+import static dev.faultline.protocols.primarybackup.system.PrimaryBackupProtocol.NAME;
+
 import dev.faultline.check.LostWrites;
 import dev.faultline.check.Sign;
-import dev.faultline.check.Sometimes;
 import dev.faultline.disk.DiskSettings;
-import dev.faultline.node.Context;
-import dev.faultline.node.Node;
 import dev.faultline.protocols.client.Waits;
+import dev.faultline.protocols.kit.DeclaredDeployment;
+import dev.faultline.protocols.kit.DeploymentSpec;
 import dev.faultline.protocols.primarybackup.Layout;
 import dev.faultline.protocols.primarybackup.Mode;
 import dev.faultline.protocols.primarybackup.PrimaryBackupClient;
@@ -21,22 +21,16 @@ import dev.faultline.protocols.primarybackup.PrimaryBackupNode;
 import dev.faultline.protocols.primarybackup.Setup;
 import dev.faultline.protocols.primarybackup.invariants.PrimaryBackupInvariants;
 import dev.faultline.random.Distribution;
-import dev.faultline.simulation.Deployment;
-import dev.faultline.simulation.FaultBudget;
 import dev.faultline.simulation.Recovery;
 import dev.faultline.simulation.Timeout;
 import dev.faultline.values.NodeId;
-import dev.faultline.workload.Client;
 import java.time.Duration;
-import java.util.LinkedHashMap;
+import java.util.Collection;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.SequencedMap;
-import java.util.stream.IntStream;
 
 /** The groups and their monitors. */
-final class PrimaryBackupDeployment implements Deployment<PrimaryBackupMessage> {
+final class PrimaryBackupDeployment implements DeclaredDeployment<PrimaryBackupMessage> {
   private static final Duration LATENCY = Duration.ofNanos(100_000);
 
   /**
@@ -45,38 +39,44 @@ final class PrimaryBackupDeployment implements Deployment<PrimaryBackupMessage> 
    */
   private static final Duration BATCH = Duration.ofMillis(4);
 
-  private final Setup setup;
   private final PrimaryBackupConfig config;
   private final Layout layout;
-  private final int nodes;
+  private final DeploymentSpec<PrimaryBackupMessage> spec = new DeploymentSpec<>(NAME);
 
-  PrimaryBackupDeployment(Setup setup, int nodes) {
-    this.setup = setup;
+  PrimaryBackupDeployment(Setup setup) {
     config = setup.config();
     layout = setup.layout();
-    this.nodes = nodes;
+    layout.groups().forEach(group -> addRole("group" + group, layout.members(group), setup));
+    addRole("monitors", layout.monitors(), setup);
+    spec.client(context -> new PrimaryBackupClient(context, setup))
+        .leaders(layout.members(1))
+        .clocks(config.clocks())
+        .invariants(() -> PrimaryBackupInvariants.of(config))
+        .mustSee("acknowledged", Acknowledged.class)
+        .goal(() ->
+            new Sign<>(
+                NAME + "/promoted-again", false, Promoted.class, it -> it.base().index() > 0))
+        .goal(() -> new Sign<>(NAME + "/roster-shrunk", false, InSync.class, this::hasShrunk))
+        .maySee("rewound", Rewound.class);
+  }
+
+  private void addRole(String name, List<NodeId> nodes, Setup setup) {
+    spec.role(name, nodes, mayStop(nodes), context -> new PrimaryBackupNode(context, setup));
+  }
+
+  private boolean hasShrunk(InSync roster) {
+    return roster.servers().size() < layout.members(roster.group()).size();
   }
 
   @Override
-  public Node<PrimaryBackupMessage> node(Context<PrimaryBackupMessage> context) {
-    return new PrimaryBackupNode(context, setup);
-  }
-
-  @Override
-  public Client<PrimaryBackupMessage, ?, ?> client(
-      String service, Context<PrimaryBackupMessage> context) {
-    return new PrimaryBackupClient(context, setup);
+  public DeploymentSpec<PrimaryBackupMessage> spec() {
+    return spec;
   }
 
   @Override
   public boolean isLinearizable(String service) {
     return config.mode() != Mode.ASYNCHRONOUS
         && config.whenUnreachable() == PrimaryBackupConfig.Unreachable.REFUSE;
-  }
-
-  @Override
-  public List<Invariant> invariants() {
-    return PrimaryBackupInvariants.of(config);
   }
 
   @Override
@@ -89,56 +89,11 @@ final class PrimaryBackupDeployment implements Deployment<PrimaryBackupMessage> 
     return true;
   }
 
-  @Override
-  public List<Sometimes> sometimes() {
-    String prefix = PrimaryBackupProtocol.NAME + "/";
-    return List.of(
-        new Sign<>(prefix + "acknowledged", true, Acknowledged.class, any -> true),
-        new Sign<>(prefix + "promoted-again", false, Promoted.class, it -> it.base().index() > 0),
-        new Sign<>(
-            prefix + "roster-shrunk",
-            false,
-            InSync.class,
-            it -> it.servers().size() < layout.members(it.group()).size()),
-        new Sign<>(prefix + "rewound", Rewound.class));
-  }
-
-  @Override
-  public SequencedMap<String, List<NodeId>> groups() {
-    SequencedMap<String, List<NodeId>> groups = new LinkedHashMap<>();
-    layout.groups().forEach(group -> groups.put("group" + group, layout.members(group)));
-    groups.put("monitors", layout.monitors());
-    return groups;
-  }
-
-  @Override
-  public boolean mayLead(NodeId server) {
-    return layout.members(1).contains(server);
-  }
-
-  @Override
-  public FaultBudget budget() {
-    return stopping(spares().sum());
-  }
-
-  @Override
-  public FaultBudget budget(String group) {
-    return stopping(spare(Objects.requireNonNull(groups().get(group))));
-  }
-
-  private FaultBudget stopping(int servers) {
-    return new FaultBudget(servers, 0, config.clocks(), false);
-  }
-
-  private IntStream spares() {
-    return groups().values().stream().mapToInt(this::spare);
-  }
-
   /**
    * One of the smallest roster has to be left, and enough servers to fill the next. A
    * semi-synchronous write may be only on the primary and the backups that it waited for.
    */
-  private int spare(List<NodeId> group) {
+  private int mayStop(List<NodeId> group) {
     if (group.equals(layout.monitors())) {
       return group.size() - layout.majority();
     }
@@ -174,6 +129,8 @@ final class PrimaryBackupDeployment implements Deployment<PrimaryBackupMessage> 
    */
   @Override
   public Recovery recovery() {
+    Collection<List<NodeId>> groups = groups().values();
+    int nodes = groups.stream().mapToInt(List::size).sum();
     Duration bound =
         config
             .longestSilence()
@@ -185,6 +142,6 @@ final class PrimaryBackupDeployment implements Deployment<PrimaryBackupMessage> 
         DiskSettings.DEFAULT.sync(),
         bound,
         BATCH.dividedBy(config.batch()),
-        nodes - spares().min().orElseThrow());
+        nodes - groups.stream().mapToInt(this::mayStop).min().orElseThrow());
   }
 }

@@ -1,6 +1,8 @@
 package dev.faultline.protocols.primarybackup.system;
 
 import dev.faultline.protocols.client.Waits;
+import dev.faultline.protocols.kit.DeclaredProtocol;
+import dev.faultline.protocols.kit.ProtocolSpec;
 import dev.faultline.protocols.primarybackup.ComparingRules;
 import dev.faultline.protocols.primarybackup.Layout;
 import dev.faultline.protocols.primarybackup.Mode;
@@ -9,7 +11,6 @@ import dev.faultline.protocols.primarybackup.PrimaryBackupRules;
 import dev.faultline.protocols.primarybackup.Setup;
 import dev.faultline.protocols.primarybackup.flawed.PrimaryBackupFlaw;
 import dev.faultline.simulation.Deployment;
-import dev.faultline.simulation.Flaw;
 import dev.faultline.simulation.InactiveSetting;
 import dev.faultline.simulation.KnownFlaw;
 import dev.faultline.simulation.Protocol;
@@ -26,19 +27,19 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** Primary and backups under their name. */
-public final class PrimaryBackupProtocol implements Protocol<PrimaryBackupConfig> {
+public final class PrimaryBackupProtocol extends DeclaredProtocol<PrimaryBackupConfig>
+    implements Protocol<PrimaryBackupConfig> {
   static final String NAME = "primary-backup";
   private static final Tier MONITORS = new Tier("monitors", 'm', 3, 1);
-  private static final List<PrimaryBackupFlaw> FLAWS = List.of(PrimaryBackupFlaw.values());
 
-  @Override
-  public String name() {
-    return NAME;
-  }
-
-  @Override
-  public String about() {
-    return "Groups of a primary and its backups, synchronous, semi-synchronous or asynchronous; a majority of monitors decides on failover (after PacificA).";
+  public PrimaryBackupProtocol() {
+    super(
+        ProtocolSpec.named(
+                NAME,
+                "Groups of a primary and its backups, synchronous, semi-synchronous or asynchronous; a majority of monitors decides on failover (after PacificA).")
+            .services("kv")
+            .tiers(Tier.SERVERS, MONITORS)
+            .flaws(PrimaryBackupFlaw.values(), PrimaryBackupFlaw::flaw, PrimaryBackupFlaw::rules));
   }
 
   @Override
@@ -49,16 +50,6 @@ public final class PrimaryBackupProtocol implements Protocol<PrimaryBackupConfig
   @Override
   public PrimaryBackupConfig defaults(Duration roundTrip) {
     return PrimaryBackupConfig.fitting(roundTrip);
-  }
-
-  @Override
-  public List<String> services() {
-    return List.of("kv");
-  }
-
-  @Override
-  public List<Tier> tiers() {
-    return List.of(Tier.SERVERS, MONITORS);
   }
 
   @Override
@@ -91,11 +82,6 @@ public final class PrimaryBackupProtocol implements Protocol<PrimaryBackupConfig
   }
 
   @Override
-  public List<Flaw> flaws() {
-    return KnownFlaw.flaws(FLAWS);
-  }
-
-  @Override
   public void check(PrimaryBackupConfig config) {
     config.requireTimeForHeartbeats();
   }
@@ -121,7 +107,7 @@ public final class PrimaryBackupProtocol implements Protocol<PrimaryBackupConfig
   @Override
   public Deployment<?> deploy(
       PrimaryBackupConfig config, List<NodeId> nodes, Optional<String> flaw) {
-    return deploy(config, nodes, KnownFlaw.rules(NAME, FLAWS, flaw, PrimaryBackupRules::new));
+    return deploy(config, nodes, rules(flaw, PrimaryBackupRules::new));
   }
 
   @Override
@@ -131,7 +117,9 @@ public final class PrimaryBackupProtocol implements Protocol<PrimaryBackupConfig
         deploy(
             config,
             nodes,
-            new ComparingRules(KnownFlaw.variants(PrimaryBackupRules.class, FLAWS, differs))));
+            new ComparingRules(
+                KnownFlaw.variants(
+                    PrimaryBackupRules.class, List.of(PrimaryBackupFlaw.values()), differs))));
   }
 
   private static Deployment<?> deploy(
@@ -155,6 +143,6 @@ public final class PrimaryBackupProtocol implements Protocol<PrimaryBackupConfig
               + ", got "
               + config.leastInSync(smallest));
     }
-    return new PrimaryBackupDeployment(new Setup(config, layout, rules), nodes.size());
+    return new PrimaryBackupDeployment(new Setup(config, layout, rules));
   }
 }

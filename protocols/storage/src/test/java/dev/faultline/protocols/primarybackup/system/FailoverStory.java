@@ -51,7 +51,6 @@ final class FailoverStory extends Story<FailoverStory> {
   @Override
   protected Deployment<?> system() {
     return new PrimaryBackupDeployment(
-        new Setup(config, new Layout(servers().subList(0, 3), 1, servers().subList(3, 4)), rules),
-        4);
+        new Setup(config, new Layout(servers().subList(0, 3), 1, servers().subList(3, 4)), rules));
   }
 }
