@@ -2,8 +2,6 @@ package dev.faultline.protocols.business;
 
 import dev.faultline.history.Outcome;
 import dev.faultline.node.Context;
-import dev.faultline.protocols.business.OrdersWire.Answer;
-import dev.faultline.protocols.business.OrdersWire.Request;
 import dev.faultline.protocols.client.Asking;
 import dev.faultline.protocols.orders.OrdersOperation;
 import dev.faultline.protocols.orders.OrdersResult;
@@ -21,7 +19,9 @@ import org.jspecify.annotations.Nullable;
  * cannot tell a lost request from a lost answer, so no outcome is ever {@link Outcome.Failed}.
  *
  * @param <M> the protocol's messages
+ * @deprecated Use {@link OrdersRpc} instead.
  */
+@Deprecated
 public final class OrdersClient<M> implements Client<M, OrdersOperation, OrdersResult> {
   private final Context<M> context;
   private final OrdersWire<M> wire;
@@ -49,7 +49,7 @@ public final class OrdersClient<M> implements Client<M, OrdersOperation, OrdersR
   public void invoke(OrdersOperation operation, Consumer<Outcome<OrdersResult>> done) {
     number++;
     open = done;
-    asking.ask(wire.request(new Request(life, number, operation)));
+    asking.ask(wire.request(new OrdersWire.Request(life, number, operation)));
   }
 
   @Override
@@ -57,7 +57,7 @@ public final class OrdersClient<M> implements Client<M, OrdersOperation, OrdersR
     wire.answer(message).ifPresent(answer -> receive(from, answer));
   }
 
-  private void receive(NodeId from, Answer answer) {
+  private void receive(NodeId from, OrdersWire.Answer answer) {
     asking.heard(from);
     Consumer<Outcome<OrdersResult>> done = open;
     if (done != null && answer.life() == life && answer.number() == number) {

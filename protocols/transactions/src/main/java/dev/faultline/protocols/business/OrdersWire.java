@@ -8,7 +8,9 @@ import java.util.Optional;
  * How clients' wishes, and the answers to them, travel in the messages of a protocol.
  *
  * @param <M> those messages
+ * @deprecated Use {@link OrdersRpc} instead.
  */
+@Deprecated
 public interface OrdersWire<M> {
   /** Asks a server for something. */
   M request(Request request);

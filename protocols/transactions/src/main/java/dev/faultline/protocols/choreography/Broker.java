@@ -11,7 +11,7 @@ import dev.faultline.protocols.choreography.ChoreographyMessage.Published;
 import dev.faultline.protocols.choreography.ChoreographyMessage.Submit;
 import dev.faultline.protocols.durable.LostWriteException;
 import dev.faultline.protocols.durable.Role;
-import dev.faultline.protocols.durable.WriteAheadLog;
+import dev.faultline.protocols.kit.DurableState;
 import dev.faultline.values.NodeId;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -26,8 +26,13 @@ import java.util.TreeMap;
 final class Broker implements Role<ChoreographyMessage> {
   private final Context<ChoreographyMessage> context;
   private final List<NodeId> subscribers;
-  private final WriteAheadLog<Note> wal;
+  private final DurableState<Note> wal;
+  private final boolean compacts;
   private final Courier courier;
+
+  /** The undelivered events of each subscriber. After recovery, only snapshots need them. */
+  private final SortedMap<NodeId, SequencedSet<Event>> open = new TreeMap<>();
+
   private boolean ready;
 
   /** What is written down. */
@@ -35,21 +40,24 @@ final class Broker implements Role<ChoreographyMessage> {
     record Taken(NodeId from, List<Event> events) implements Note {}
 
     record Brought(NodeId to, List<Event> events) implements Note {}
+
+    record Undelivered(NodeId to, List<Event> events) implements Note {}
   }
 
   Broker(
       Context<ChoreographyMessage> context, ChoreographyConfig config, List<NodeId> subscribers) {
     this.context = context;
     this.subscribers = subscribers;
-    this.wal = new WriteAheadLog<>(context.disk());
+    int compactEvery = config.compactEvery().orElse(0);
+    this.wal = new DurableState<>(context.disk(), compactEvery, this::apply, this::snapshot);
+    this.compacts = compactEvery > 0;
     this.courier = new Courier(context, config, "delivery", Deliver::new);
   }
 
   @Override
   public void start() throws LostWriteException {
-    SortedMap<NodeId, SequencedSet<Event>> open = new TreeMap<>();
-    subscribers.forEach(to -> open.put(to, new LinkedHashSet<>()));
-    wal.recover(note -> open.forEach((to, undelivered) -> replay(note, to, undelivered)));
+
+    wal.recover();
     wal.whenDurable(() -> {
       ready = true;
       open.forEach(courier::bring);
@@ -57,19 +65,25 @@ final class Broker implements Role<ChoreographyMessage> {
     });
   }
 
-  private static void replay(Note note, NodeId subscriber, SequencedSet<Event> undelivered) {
-    switch (note) {
-      case Note.Taken(NodeId from, List<Event> events) -> {
-        if (!from.equals(subscriber)) {
-          undelivered.addAll(events);
-        }
-      }
-      case Note.Brought(NodeId to, List<Event> events) -> {
-        if (to.equals(subscriber)) {
-          events.forEach(undelivered::remove);
-        }
+  private void apply(Note note) {
+    if (compacts || !ready) {
+      switch (note) {
+        case Note.Taken(NodeId from, List<Event> events) ->
+            others(from).forEach(to -> undelivered(to).addAll(events));
+        case Note.Brought(NodeId to, List<Event> events) -> events.forEach(undelivered(to)::remove);
+        case Note.Undelivered(NodeId to, List<Event> events) -> undelivered(to).addAll(events);
       }
     }
+  }
+
+  private List<Note> snapshot() {
+    return subscribers.stream()
+        .<Note>map(to -> new Note.Undelivered(to, List.copyOf(undelivered(to))))
+        .toList();
+  }
+
+  private SequencedSet<Event> undelivered(NodeId to) {
+    return open.computeIfAbsent(to, each -> new LinkedHashSet<>());
   }
 
   private List<NodeId> others(NodeId from) {

@@ -1,6 +1,8 @@
 package dev.faultline.protocols.choreography;
 
+import dev.faultline.protocols.business.Books;
 import dev.faultline.protocols.business.Books.Entry;
+import dev.faultline.protocols.kit.RequestId;
 import dev.faultline.protocols.orders.OrdersResult;
 import dev.faultline.protocols.replicated.Session;
 import dev.faultline.protocols.transactions.commitment.Txid;
@@ -31,11 +33,18 @@ sealed interface Change {
     }
   }
 
+  /** The end of a snapshot: the state that the other records do not rebuild. */
+  record Totals(List<Books.Change> books, Txid oldest, long count) implements Change {}
+
   /**
    * What a client asked for.
    *
    * @param number as the client counts
    * @param result empty while it is seen to
    */
-  record Wish(Session session, long number, Optional<OrdersResult> result) {}
+  record Wish(Session session, long number, Optional<OrdersResult> result) {
+    RequestId id() {
+      return new RequestId(session, number);
+    }
+  }
 }

@@ -4,25 +4,16 @@ import dev.faultline.protocols.business.Business;
 import dev.faultline.protocols.business.Countermeasure;
 import dev.faultline.protocols.business.Step;
 import dev.faultline.protocols.client.Waits;
+import dev.faultline.protocols.kit.SharedSettings;
+import dev.faultline.protocols.saga.SagaConfig;
 import dev.faultline.values.About;
 import dev.faultline.values.DurationRange;
-import dev.faultline.values.Require;
 import dev.faultline.values.Shared;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
-/**
- * How choreographed sagas are set up.
- *
- * @param services that take part
- * @param steps of each order
- * @param opening what there is of everything at first; at least 0
- * @param isolation what is done about orders that see each other half done
- * @param patience how long a step may take before the order is given up; above 0
- * @param retry the first pause before an event is sent again, and the longest; above 0
- * @param attempts how often a step is tried to be undone before the order is set aside; above 0
- * @param clientRetry how long a client waits for an answer before it asks again; above 0
- */
+/** How choreographed sagas are set up. */
 public record ChoreographyConfig(
     @Shared
         @About(
@@ -51,27 +42,38 @@ public record ChoreographyConfig(
     @About(
             "How long a client waits for an answer before it asks again; above 0. On a slow network"
                 + " the default is thirty round trips.")
-        Duration clientRetry) {
-  public static final ChoreographyConfig DEFAULT =
-      new ChoreographyConfig(
-          Business.SERVICES,
-          Business.STEPS,
-          Business.OPENING,
-          Business.ISOLATION,
-          Duration.ofSeconds(1),
-          DurationRange.parse("50ms..400ms"),
-          3,
-          Duration.ofSeconds(1));
+        Duration clientRetry,
+    @About(SharedSettings.COMPACT_EVERY) Optional<Integer> compactEvery) {
+  public static final ChoreographyConfig DEFAULT = fitting(Duration.ZERO);
 
   public ChoreographyConfig {
     services = List.copyOf(services);
     steps = List.copyOf(steps);
     isolation = List.copyOf(isolation);
-    Require.atLeast(0, "opening", opening);
-    Require.positive("patience", patience);
-    Require.positive("retry", retry.min());
-    Require.atLeast(1, "attempts", attempts);
-    Require.positive("clientRetry", clientRetry);
+    SagaConfig.check(opening, patience, retry, attempts, clientRetry);
+    SharedSettings.checkCompactEvery(compactEvery);
+  }
+
+  /** Creates a configuration without compaction. */
+  public ChoreographyConfig(
+      List<String> services,
+      List<Step> steps,
+      long opening,
+      List<Countermeasure> isolation,
+      Duration patience,
+      DurationRange retry,
+      int attempts,
+      Duration clientRetry) {
+    this(
+        services,
+        steps,
+        opening,
+        isolation,
+        patience,
+        retry,
+        attempts,
+        clientRetry,
+        Optional.empty());
   }
 
   /** What is done for orders, and not how. */
@@ -81,16 +83,15 @@ public record ChoreographyConfig(
 
   /** The default on a network with such round trips. */
   public static ChoreographyConfig fitting(Duration roundTrip) {
-    Duration first = Waits.fitting(DEFAULT.retry.min(), 3, roundTrip);
-    Duration longest = Waits.fitting(DEFAULT.retry.max(), 6, roundTrip);
+    SagaConfig saga = SagaConfig.DEFAULT;
     return new ChoreographyConfig(
-        DEFAULT.services,
-        DEFAULT.steps,
-        DEFAULT.opening,
-        DEFAULT.isolation,
-        Waits.fitting(DEFAULT.patience, 12, roundTrip),
-        new DurationRange(first, longest),
-        DEFAULT.attempts,
-        Waits.fitting(DEFAULT.clientRetry, 30, roundTrip));
+        saga.services(),
+        saga.steps(),
+        saga.opening(),
+        saga.isolation(),
+        Waits.fitting(saga.patience(), 12, roundTrip),
+        SagaConfig.fitting(roundTrip).retry(),
+        saga.attempts(),
+        Waits.fitting(saga.clientRetry(), 30, roundTrip));
   }
 }

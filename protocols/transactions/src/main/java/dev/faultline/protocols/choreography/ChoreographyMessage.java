@@ -1,5 +1,6 @@
 package dev.faultline.protocols.choreography;
 
+import dev.faultline.protocols.business.OrdersRpc;
 import dev.faultline.protocols.orders.OrdersOperation;
 import dev.faultline.protocols.orders.OrdersResult;
 import java.util.List;
@@ -14,7 +15,8 @@ public sealed interface ChoreographyMessage {
   record Submit(long life, long number, OrdersOperation operation) implements ChoreographyMessage {}
 
   /** To a client: what became of it. */
-  record Answer(long life, long number, OrdersResult result) implements ChoreographyMessage {}
+  record Answer(long life, long number, OrdersResult result)
+      implements ChoreographyMessage, OrdersRpc.OrderReply {}
 
   /** To the broker: events for everybody else. */
   record Publish(List<Event> events) implements ChoreographyMessage {

@@ -65,6 +65,10 @@ final class Course {
     return steps;
   }
 
+  List<Event> events() {
+    return events;
+  }
+
   Txid id() {
     return id;
   }

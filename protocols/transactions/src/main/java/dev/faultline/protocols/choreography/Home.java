@@ -17,6 +17,7 @@ import dev.faultline.protocols.choreography.Event.Placed;
 import dev.faultline.protocols.choreography.Event.Resumed;
 import dev.faultline.protocols.choreography.Event.Stuck;
 import dev.faultline.protocols.client.Alarms;
+import dev.faultline.protocols.kit.RequestId;
 import dev.faultline.protocols.orders.OrdersOperation.Order;
 import dev.faultline.protocols.orders.OrdersOperation.Resume;
 import dev.faultline.protocols.orders.OrdersResult;
@@ -69,15 +70,17 @@ final class Home {
 
   void submit(NodeId client, Submit submit) {
     Session session = new Session(client, submit.life());
-    Optional<Wish> last = memory.latest(session);
-    long known = last.map(Wish::number).orElse(0L);
-    if (submit.number() > known) {
+    RequestId request = new RequestId(session, submit.number());
+    if (memory.replies().begin(request)) {
       switch (submit.operation()) {
         case Order order -> place(new Wish(session, submit.number(), Optional.empty()), order);
         case Resume(String customer) -> resume(session, submit.number(), customer);
       }
-    } else if (submit.number() == known) {
-      last.filter(wish -> wish.result().isPresent())
+    } else {
+      memory
+          .replies()
+          .reply(request)
+          .filter(wish -> wish.result().isPresent())
           .ifPresent(wish -> log.onceSafe(() -> send(wish)));
     }
   }

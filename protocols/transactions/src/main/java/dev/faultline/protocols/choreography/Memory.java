@@ -4,13 +4,12 @@ import dev.faultline.protocols.business.Books;
 import dev.faultline.protocols.business.Books.Entry;
 import dev.faultline.protocols.business.Plan;
 import dev.faultline.protocols.choreography.Change.Wish;
-import dev.faultline.protocols.replicated.Session;
+import dev.faultline.protocols.kit.ReplyCache;
 import dev.faultline.protocols.transactions.commitment.Txid;
+import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedSet;
 import java.util.SortedMap;
@@ -31,9 +30,7 @@ final class Memory {
   /** Who wants each order. */
   private final SortedMap<Txid, Wish> wishes = new TreeMap<>();
 
-  /** What each client asked for last; looked up only. */
-  private final Map<Session, Wish> latest = new HashMap<>();
-
+  private final ReplyCache<Wish> replies = new ReplyCache<>();
   private long count;
 
   /**
@@ -51,15 +48,33 @@ final class Memory {
       case Change.Accepted(Txid id, Wish wish) -> {
         count = id.number();
         wishes.put(id, wish);
-        latest.put(wish.session(), wish);
+        replies.complete(wish.id(), wish);
       }
-      case Change.Answered(Wish wish) -> latest.put(wish.session(), wish);
+      case Change.Answered(Wish wish) -> replies.complete(wish.id(), wish);
       case Change.Told(Event event) -> {
         course(event.id()).add(event);
         outbox.add(event);
       }
       case Change.Published(List<Event> events) -> events.forEach(outbox::remove);
+      case Change.Totals totals -> {
+        totals.books().forEach(books::apply);
+        oldest = totals.oldest();
+        count = totals.count();
+      }
     }
+  }
+
+  /** Returns changes that rebuild this state, including the outbox. */
+  List<Change> snapshot() {
+    List<Change> changes = new ArrayList<>();
+    courses
+        .values()
+        .forEach(course -> course.events().forEach(event -> changes.add(new Change.Heard(event))));
+    outbox.forEach(event -> changes.add(new Change.Told(event)));
+    wishes.forEach((id, wish) -> changes.add(new Change.Accepted(id, wish)));
+    changes.addAll(replies.snapshot((id, wish) -> new Change.Answered(wish)));
+    changes.add(new Change.Totals(books.snapshot(), oldest, count));
+    return changes;
   }
 
   /** Forgets orders that are over, unless others have to hear of them. */
@@ -113,11 +128,10 @@ final class Memory {
   /** The wish that is an order now; empty when its client has been told something. */
   Optional<Wish> wish(Txid id) {
     return Optional.ofNullable(wishes.get(id))
-        .filter(wish -> wish.equals(latest.get(wish.session())));
+        .filter(wish -> replies.reply(wish.id()).equals(Optional.of(wish)));
   }
 
-  /** What a client asked for last. */
-  Optional<Wish> latest(Session session) {
-    return Optional.ofNullable(latest.get(session));
+  ReplyCache<Wish> replies() {
+    return replies;
   }
 }

@@ -77,7 +77,9 @@ final class Participant implements Role<ChoreographyMessage> {
     this.places = places;
     this.rules = rules;
     this.memory = new Memory(plan, config.opening());
-    this.log = new ServiceLog(context, memory, rules, this::goOn, this::makeKnown);
+    this.log =
+        new ServiceLog(
+            context, config.compactEvery().orElse(0), memory, rules, this::goOn, this::makeKnown);
     this.desk = new Desk(context, memory.books(), rules, config.isolation(), this::enter);
     this.gauges = new OrderGauges(context);
     this.relay = new Courier(context, config, "outbox", Publish::new);
@@ -215,6 +217,7 @@ final class Participant implements Role<ChoreographyMessage> {
         case Change.Answered(Wish wish) -> home.ifPresent(it -> it.send(wish));
         case Change.Told(Event event) -> events.add(event);
         case Change.Published published -> {} // nobody waits for it
+        case Change.Totals totals -> {} // only in snapshots
       }
     }
     publish(events);

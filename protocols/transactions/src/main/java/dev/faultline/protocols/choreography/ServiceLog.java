@@ -2,7 +2,7 @@ package dev.faultline.protocols.choreography;
 
 import dev.faultline.node.Context;
 import dev.faultline.protocols.durable.LostWriteException;
-import dev.faultline.protocols.durable.WriteAheadLog;
+import dev.faultline.protocols.kit.DurableState;
 import dev.faultline.protocols.transactions.commitment.Txid;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -20,7 +20,8 @@ final class ServiceLog {
   private final ChoreographyRules rules;
   private final Consumer<Course> goOn;
   private final Consumer<List<Change>> makeKnown;
-  private final WriteAheadLog<List<Change>> wal;
+  private final DurableState<List<Change>> wal;
+  private boolean recovered;
 
   // What comes of the present message.
   private final List<Change> deeds = new ArrayList<>();
@@ -34,6 +35,7 @@ final class ServiceLog {
    */
   ServiceLog(
       Context<?> context,
+      int compactEvery,
       Memory memory,
       ChoreographyRules rules,
       Consumer<Course> goOn,
@@ -43,7 +45,9 @@ final class ServiceLog {
     this.rules = rules;
     this.goOn = goOn;
     this.makeKnown = makeKnown;
-    this.wal = new WriteAheadLog<>(context.disk());
+    this.wal =
+        new DurableState<>(
+            context.disk(), compactEvery, this::replay, () -> List.of(memory.snapshot()));
   }
 
   /**
@@ -52,10 +56,16 @@ final class ServiceLog {
    * @throws LostWriteException when the disk lost something that a sync had covered
    */
   void recover() throws LostWriteException {
-    wal.recover(changes -> {
-      changes.forEach(memory::take);
+    wal.recover();
+    recovered = true;
+  }
+
+  /** After recovery, changes are applied one by one before their batch is appended. */
+  private void replay(List<Change> batch) {
+    if (!recovered) {
+      batch.forEach(memory::take);
       memory.forget();
-    });
+    }
   }
 
   /** Something was heard or done. */

@@ -16,6 +16,7 @@ import dev.faultline.protocols.client.Alarms;
 import dev.faultline.protocols.client.Retries;
 import dev.faultline.protocols.durable.LostWriteException;
 import dev.faultline.protocols.durable.Role;
+import dev.faultline.protocols.kit.RequestId;
 import dev.faultline.protocols.orders.OrdersOperation.Order;
 import dev.faultline.protocols.orders.OrdersOperation.Resume;
 import dev.faultline.protocols.orders.OrdersResult;
@@ -84,7 +85,7 @@ final class Orchestrator implements Role<SagaMessage> {
     this.places = places;
     this.servers = places.of(plan);
     this.rules = rules;
-    this.log = new SagaLog(context.disk());
+    this.log = new SagaLog(context.disk(), config.compactEvery().orElse(0));
     this.progress = new Progress(context, plan);
     this.errands = new Retries<>(context, "retry", config.retry(), this::ask);
     this.limits = new Alarms<>(context, "time limit", this::loseHope);
@@ -141,22 +142,23 @@ final class Orchestrator implements Role<SagaMessage> {
   // Clients.
 
   private void submit(Session session, Submit submit) {
-    Optional<SagaLog.Request> last = log.latest(session);
-    long known = last.map(SagaLog.Request::number).orElse(0L);
-    if (submit.number() > known) {
+    RequestId request = new RequestId(session, submit.number());
+    if (log.replies().begin(request)) {
       switch (submit.operation()) {
-        case Order order -> begin(session, submit.number(), order);
-        case Resume(String customer) -> resume(session, submit.number(), customer);
+        case Order order -> begin(request, order);
+        case Resume(String customer) -> resume(request, customer);
       }
-    } else if (submit.number() == known) {
-      last.flatMap(SagaLog.Request::result)
-          .ifPresent(result -> send(session, submit.number(), result));
+    } else {
+      log.replies()
+          .reply(request)
+          .flatMap(result -> result)
+          .ifPresent(result -> send(request, result));
     }
   }
 
-  private void begin(Session session, long number, Order order) {
-    Saga saga = log.begin(session, number, order);
-    context.report(new Attempted(session, number, saga.id()));
+  private void begin(RequestId request, Order order) {
+    Saga saga = log.begin(request, order);
+    context.report(new Attempted(request.session(), request.number(), saga.id()));
     log.wal()
         .sync(() -> {
           context.report(new Recorded(saga.id()));
@@ -166,18 +168,15 @@ final class Orchestrator implements Role<SagaMessage> {
 
   /** Unless the client was told something, and asks for something else by now. */
   private void answer(Saga saga, OrdersResult result) {
-    Optional<SagaLog.Request> last = log.latest(saga.session());
-    if (last.filter(each -> each.number() == saga.number() && each.result().isEmpty())
-        .isPresent()) {
-      log.answer(saga.session(), saga.number(), result);
-      send(saga.session(), saga.number(), result);
+    if (log.replies().reply(saga.request()).filter(Optional::isEmpty).isPresent()) {
+      log.answer(saga.request(), result);
+      send(saga.request(), result);
     }
   }
 
-  private void send(Session session, long number, OrdersResult result) {
-    log.wal()
-        .whenDurable(
-            () -> context.send(session.client(), new Answer(session.life(), number, result)));
+  private void send(RequestId request, OrdersResult result) {
+    Answer answer = new Answer(request.session().life(), request.number(), result);
+    log.wal().whenDurable(() -> context.send(request.session().client(), answer));
   }
 
   // Forward.
@@ -324,14 +323,14 @@ final class Orchestrator implements Role<SagaMessage> {
     }
   }
 
-  private void resume(Session session, long number, String customer) {
+  private void resume(RequestId request, String customer) {
     List<Saga> aside =
         log.open().stream()
             .filter(saga -> saga.order().customer().equals(customer) && !saga.aside().isEmpty())
             .toList();
     aside.forEach(log::resume);
-    log.answer(session, number, new OrdersResult.Resumed(aside.size()));
-    send(session, number, new OrdersResult.Resumed(aside.size()));
+    log.answer(request, new OrdersResult.Resumed(aside.size()));
+    send(request, new OrdersResult.Resumed(aside.size()));
     log.wal()
         .whenDurable(() -> {
           aside.forEach(saga -> context.report(new Resumed(saga.id())));

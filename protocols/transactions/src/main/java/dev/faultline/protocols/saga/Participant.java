@@ -11,7 +11,7 @@ import dev.faultline.protocols.business.OrderGauges;
 import dev.faultline.protocols.business.Plan;
 import dev.faultline.protocols.durable.LostWriteException;
 import dev.faultline.protocols.durable.Role;
-import dev.faultline.protocols.durable.WriteAheadLog;
+import dev.faultline.protocols.kit.DurableState;
 import dev.faultline.protocols.orders.OrdersOperation.Order;
 import dev.faultline.protocols.saga.SagaMessage.Do;
 import dev.faultline.protocols.saga.SagaMessage.Done;
@@ -33,7 +33,7 @@ final class Participant implements Role<SagaMessage> {
   private final Context<SagaMessage> context;
   private final NodeId orchestrator;
   private final Plan plan;
-  private final WriteAheadLog<Entry> wal;
+  private final DurableState<Books.Change> wal;
   private final Books books;
   private final Desk desk;
   private final OrderGauges gauges;
@@ -52,15 +52,17 @@ final class Participant implements Role<SagaMessage> {
     this.context = context;
     this.orchestrator = orchestrator;
     this.plan = plan;
-    this.wal = new WriteAheadLog<>(context.disk());
     this.books = new Books(config.opening());
+    this.wal =
+        new DurableState<>(
+            context.disk(), config.compactEvery().orElse(0), books::apply, books::snapshot);
     this.desk = new Desk(context, books, rules, config.isolation(), this::write, this::tellLevel);
     this.gauges = new OrderGauges(context);
   }
 
   @Override
   public void start() throws LostWriteException {
-    wal.recover(books::enter);
+    wal.recover();
     wal.whenDurable(() -> {
       ready = true;
       books.entries().forEach(this::report);
@@ -110,7 +112,6 @@ final class Participant implements Role<SagaMessage> {
 
   /** Writes a line of the books, and answers once it is safe. */
   private void write(Entry entry) {
-    books.enter(entry);
     wal.append(entry);
     if (entry.state() != State.SETTLED) {
       wal.sync(() -> {

@@ -1,9 +1,10 @@
 package dev.faultline.protocols.saga;
 
+import dev.faultline.protocols.kit.RequestId;
 import dev.faultline.protocols.orders.OrdersOperation.Order;
 import dev.faultline.protocols.orders.OrdersResult;
-import dev.faultline.protocols.replicated.Session;
 import dev.faultline.protocols.transactions.commitment.Txid;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -13,9 +14,9 @@ import java.util.SequencedSet;
 /** How far an order is, as the orchestrator's log tells. */
 final class Saga {
   private final Txid id;
-  private final Session session;
-  private final long number;
+  private final RequestId request;
   private final Order order;
+  private final List<SagaLog.Change> history = new ArrayList<>();
   private final SequencedSet<String> done = new LinkedHashSet<>();
   private final SequencedSet<String> left = new LinkedHashSet<>();
   private final SequencedSet<String> aside = new LinkedHashSet<>();
@@ -24,10 +25,9 @@ final class Saga {
   private boolean mended;
   private Optional<OrdersResult> result = Optional.empty();
 
-  Saga(Txid id, Session session, long number, Order order) {
+  Saga(Txid id, RequestId request, Order order) {
     this.id = id;
-    this.session = session;
-    this.number = number;
+    this.request = request;
     this.order = order;
   }
 
@@ -65,14 +65,13 @@ final class Saga {
     return id;
   }
 
-  /** Who asked for it. */
-  Session session() {
-    return session;
+  RequestId request() {
+    return request;
   }
 
-  /** As the client counts. */
-  long number() {
-    return number;
+  /** Returns the log records of this saga, which a snapshot keeps. */
+  List<SagaLog.Change> history() {
+    return history;
   }
 
   Order order() {

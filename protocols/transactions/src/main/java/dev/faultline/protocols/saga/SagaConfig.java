@@ -4,25 +4,16 @@ import dev.faultline.protocols.business.Business;
 import dev.faultline.protocols.business.Countermeasure;
 import dev.faultline.protocols.business.Step;
 import dev.faultline.protocols.client.Waits;
+import dev.faultline.protocols.kit.SharedSettings;
 import dev.faultline.values.About;
 import dev.faultline.values.DurationRange;
 import dev.faultline.values.Require;
 import dev.faultline.values.Shared;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
-/**
- * How sagas are set up.
- *
- * @param services that take part
- * @param steps of each order
- * @param opening what there is of everything at first; at least 0
- * @param isolation what is done about orders that see each other half done
- * @param patience how long a step may take before the order is given up; above 0
- * @param retry the first pause before a service is asked again, and the longest; above 0
- * @param attempts how often a step is tried to be undone before the order is set aside; above 0
- * @param clientRetry how long a client waits for an answer before it asks again; above 0
- */
+/** How sagas are set up. */
 public record SagaConfig(
     @Shared
         @About(
@@ -51,7 +42,8 @@ public record SagaConfig(
     @About(
             "How long a client waits for an answer before it asks again; above 0. On a slow network"
                 + " the default is twenty round trips.")
-        Duration clientRetry) {
+        Duration clientRetry,
+    @About(SharedSettings.COMPACT_EVERY) Optional<Integer> compactEvery) {
   public static final SagaConfig DEFAULT =
       new SagaConfig(
           Business.SERVICES,
@@ -67,11 +59,40 @@ public record SagaConfig(
     services = List.copyOf(services);
     steps = List.copyOf(steps);
     isolation = List.copyOf(isolation);
+    check(opening, patience, retry, attempts, clientRetry);
+    SharedSettings.checkCompactEvery(compactEvery);
+  }
+
+  /** Throws {@link IllegalArgumentException} if a setting of either kind of saga is invalid. */
+  public static void check(
+      long opening, Duration patience, DurationRange retry, int attempts, Duration clientRetry) {
     Require.atLeast(0, "opening", opening);
     Require.positive("patience", patience);
     Require.positive("retry", retry.min());
     Require.atLeast(1, "attempts", attempts);
     Require.positive("clientRetry", clientRetry);
+  }
+
+  /** Creates a configuration without compaction. */
+  public SagaConfig(
+      List<String> services,
+      List<Step> steps,
+      long opening,
+      List<Countermeasure> isolation,
+      Duration patience,
+      DurationRange retry,
+      int attempts,
+      Duration clientRetry) {
+    this(
+        services,
+        steps,
+        opening,
+        isolation,
+        patience,
+        retry,
+        attempts,
+        clientRetry,
+        Optional.empty());
   }
 
   /** What is done for orders, and not how. */

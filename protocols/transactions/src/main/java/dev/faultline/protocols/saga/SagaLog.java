@@ -2,43 +2,35 @@ package dev.faultline.protocols.saga;
 
 import dev.faultline.disk.Disk;
 import dev.faultline.protocols.durable.LostWriteException;
-import dev.faultline.protocols.durable.WriteAheadLog;
+import dev.faultline.protocols.kit.DurableState;
+import dev.faultline.protocols.kit.ReplyCache;
+import dev.faultline.protocols.kit.RequestId;
 import dev.faultline.protocols.orders.OrdersOperation.Order;
 import dev.faultline.protocols.orders.OrdersResult;
-import dev.faultline.protocols.replicated.Session;
 import dev.faultline.protocols.transactions.commitment.Txid;
+import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** What the orchestrator must not forget: how far every order is, and what clients were told. */
 final class SagaLog {
-  private final WriteAheadLog<Change> wal;
+  private final DurableState<Change> wal;
   private final SortedMap<Txid, Saga> open = new TreeMap<>();
 
-  /** What each client asked for last; looked up only. */
-  private final Map<Session, Request> latest = new HashMap<>();
+  /** The result of the last request of each client; empty while its order is in progress. */
+  private final ReplyCache<Optional<OrdersResult>> replies = new ReplyCache<>();
 
   private long life;
   private long count;
 
-  /**
-   * A client's wish.
-   *
-   * @param number as the client counts
-   * @param result empty while it is seen to
-   */
-  record Request(long number, Optional<OrdersResult> result) {}
-
   /** What is written down. */
   sealed interface Change {
-    record NewLife() implements Change {}
+    record Started(long incarnation, long orders) implements Change {}
 
-    record Begun(Txid id, Session session, long number, Order order) implements Change {}
+    record Begun(Txid id, RequestId request, Order order) implements Change {}
 
     record StepDone(Txid id, String step) implements Change {}
 
@@ -58,13 +50,13 @@ final class SagaLog {
 
     record Ended(Txid id, OrdersResult result) implements Change {}
 
-    record Answered(Session session, long number, OrdersResult result) implements Change {}
+    record Answered(RequestId request, Optional<OrdersResult> result) implements Change {}
 
     record Forgotten(Txid id) implements Change {}
   }
 
-  SagaLog(Disk disk) {
-    wal = new WriteAheadLog<>(disk);
+  SagaLog(Disk disk, int compactEvery) {
+    wal = new DurableState<>(disk, compactEvery, this::apply, this::snapshot);
   }
 
   /**
@@ -73,45 +65,53 @@ final class SagaLog {
    * @throws LostWriteException when the disk lost something that a sync had covered
    */
   void recover() throws LostWriteException {
-    wal.recover(this::apply);
-    write(new Change.NewLife());
+    wal.recover();
+    wal.append(new Change.Started(life + 1, 0));
   }
 
   private void apply(Change change) {
     switch (change) {
-      case Change.NewLife() -> {
-        life++;
-        count = 0;
+      case Change.Started(long incarnation, long orders) -> {
+        life = incarnation;
+        count = orders;
       }
-      case Change.Begun(Txid id, Session session, long number, Order order) -> {
+      case Change.Begun(Txid id, RequestId request, Order order) -> {
         count = id.number();
-        open.put(id, new Saga(id, session, number, order));
-        latest.put(session, new Request(number, Optional.empty()));
+        open.put(id, new Saga(id, request, order));
+        updated(id, change);
+        replies.complete(request, Optional.empty());
       }
-      case Change.StepDone(Txid id, String step) -> saga(id).advance(step);
-      case Change.TimedOut(Txid id, String step) -> saga(id).timeOut(step);
+      case Change.StepDone(Txid id, String step) -> updated(id, change).advance(step);
+      case Change.TimedOut(Txid id, String step) -> updated(id, change).timeOut(step);
       case Change.TurnedBack(Txid id, String by, List<String> toUndo) ->
-          saga(id).turnBack(by, toUndo);
-      case Change.StepUndone(Txid id, String step) -> saga(id).undo(step);
-      case Change.SetAside(Txid id, String step) -> saga(id).setAside(step);
-      case Change.Resumed(Txid id) -> saga(id).resume();
-      case Change.Ended(Txid id, OrdersResult result) -> saga(id).end(result);
-      case Change.Answered(Session session, long number, OrdersResult result) ->
-          latest.put(session, new Request(number, Optional.of(result)));
+          updated(id, change).turnBack(by, toUndo);
+      case Change.StepUndone(Txid id, String step) -> updated(id, change).undo(step);
+      case Change.SetAside(Txid id, String step) -> updated(id, change).setAside(step);
+      case Change.Resumed(Txid id) -> updated(id, change).resume();
+      case Change.Ended(Txid id, OrdersResult result) -> updated(id, change).end(result);
+      case Change.Answered(RequestId request, Optional<OrdersResult> result) ->
+          replies.complete(request, result);
       case Change.Forgotten(Txid id) -> open.remove(id);
     }
   }
 
-  private Saga saga(Txid id) {
-    return find(id).orElseThrow();
+  /** Adds a change to the history of a saga, and returns the saga. */
+  private Saga updated(Txid id, Change change) {
+    Saga saga = find(id).orElseThrow();
+    saga.history().add(change);
+    return saga;
   }
 
-  private void write(Change change) {
-    apply(change);
-    wal.append(change);
+  /** The replies and counters come last, because replaying a history overwrites them. */
+  private List<Change> snapshot() {
+    List<Change> changes = new ArrayList<>();
+    open.values().forEach(saga -> changes.addAll(saga.history()));
+    changes.addAll(replies.snapshot(Change.Answered::new));
+    changes.add(new Change.Started(life, count));
+    return changes;
   }
 
-  WriteAheadLog<?> wal() {
+  DurableState<?> wal() {
     return wal;
   }
 
@@ -129,52 +129,51 @@ final class SagaLog {
     return open.isEmpty() ? new Txid(life, count + 1) : open.firstKey();
   }
 
-  /** What a client asked for last. */
-  Optional<Request> latest(Session session) {
-    return Optional.ofNullable(latest.get(session));
+  ReplyCache<Optional<OrdersResult>> replies() {
+    return replies;
   }
 
-  Saga begin(Session session, long number, Order order) {
+  Saga begin(RequestId request, Order order) {
     Txid id = new Txid(life, count + 1);
-    write(new Change.Begun(id, session, number, order));
-    return saga(id);
+    wal.append(new Change.Begun(id, request, order));
+    return find(id).orElseThrow();
   }
 
   void advance(Saga saga, String step) {
-    write(new Change.StepDone(saga.id(), step));
+    wal.append(new Change.StepDone(saga.id(), step));
   }
 
   void timeOut(Saga saga, String step) {
-    write(new Change.TimedOut(saga.id(), step));
+    wal.append(new Change.TimedOut(saga.id(), step));
   }
 
   void turnBack(Saga saga, String by, List<String> toUndo) {
-    write(new Change.TurnedBack(saga.id(), by, toUndo));
+    wal.append(new Change.TurnedBack(saga.id(), by, toUndo));
   }
 
   void undo(Saga saga, String step) {
-    write(new Change.StepUndone(saga.id(), step));
+    wal.append(new Change.StepUndone(saga.id(), step));
   }
 
   void setAside(Saga saga, String step) {
-    write(new Change.SetAside(saga.id(), step));
+    wal.append(new Change.SetAside(saga.id(), step));
   }
 
   void resume(Saga saga) {
-    write(new Change.Resumed(saga.id()));
+    wal.append(new Change.Resumed(saga.id()));
   }
 
   void end(Saga saga, OrdersResult result) {
-    write(new Change.Ended(saga.id(), result));
+    wal.append(new Change.Ended(saga.id(), result));
   }
 
   /** A client is told this, and hears it again if it asks again. */
-  void answer(Session session, long number, OrdersResult result) {
-    write(new Change.Answered(session, number, result));
+  void answer(RequestId request, OrdersResult result) {
+    wal.append(new Change.Answered(request, Optional.of(result)));
   }
 
   /** Everybody knows how it ended. */
   void forget(Saga saga) {
-    write(new Change.Forgotten(saga.id()));
+    wal.append(new Change.Forgotten(saga.id()));
   }
 }

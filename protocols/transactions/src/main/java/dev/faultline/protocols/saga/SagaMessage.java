@@ -1,5 +1,6 @@
 package dev.faultline.protocols.saga;
 
+import dev.faultline.protocols.business.OrdersRpc;
 import dev.faultline.protocols.orders.OrdersOperation;
 import dev.faultline.protocols.orders.OrdersOperation.Order;
 import dev.faultline.protocols.orders.OrdersResult;
@@ -15,7 +16,8 @@ public sealed interface SagaMessage {
   record Submit(long life, long number, OrdersOperation operation) implements SagaMessage {}
 
   /** To a client: what became of it. */
-  record Answer(long life, long number, OrdersResult result) implements SagaMessage {}
+  record Answer(long life, long number, OrdersResult result)
+      implements SagaMessage, OrdersRpc.OrderReply {}
 
   /** The orchestrator wants something of a service. */
   sealed interface Request extends SagaMessage {

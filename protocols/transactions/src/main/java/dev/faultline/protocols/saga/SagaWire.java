@@ -3,7 +3,12 @@ package dev.faultline.protocols.saga;
 import dev.faultline.protocols.business.OrdersWire;
 import java.util.Optional;
 
-/** Clients' wishes and the answers to them as messages of sagas. */
+/**
+ * Adapts orders to the messages of this protocol.
+ *
+ * @deprecated The protocol uses {@link dev.faultline.protocols.business.OrdersRpc} instead.
+ */
+@Deprecated
 public final class SagaWire implements OrdersWire<SagaMessage> {
   @Override
   public SagaMessage request(Request request) {

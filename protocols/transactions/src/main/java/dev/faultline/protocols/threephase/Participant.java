@@ -2,6 +2,7 @@ package dev.faultline.protocols.threephase;
 
 import dev.faultline.node.Context;
 import dev.faultline.protocols.detector.FailureDetector;
+import dev.faultline.protocols.kit.RequestId;
 import dev.faultline.protocols.threephase.ServerLog.Vote;
 import dev.faultline.protocols.threephase.ThreePhaseFact.PreCommitted;
 import dev.faultline.protocols.threephase.ThreePhaseMessage.Acknowledgement;
@@ -16,6 +17,7 @@ import dev.faultline.protocols.threephase.ThreePhaseMessage.State;
 import dev.faultline.protocols.threephase.ThreePhaseMessage.StateRequest;
 import dev.faultline.protocols.threephase.ThreePhaseMessage.ToParticipant;
 import dev.faultline.protocols.threephase.ThreePhaseMessage.Yes;
+import dev.faultline.protocols.transactions.Seen;
 import dev.faultline.protocols.transactions.commitment.Branch;
 import dev.faultline.protocols.transactions.commitment.CommitmentFact.Finished;
 import dev.faultline.protocols.transactions.commitment.CommitmentFact.InDoubt;
@@ -104,21 +106,19 @@ final class Participant {
   /** The same request may have come by another coordinator, which the client found silent. */
   private void execute(Request request) {
     Prepare prepare = request.prepare();
-    Optional<ServerLog.Request> before = log.latest(prepare.session());
-    long latest = before.map(ServerLog.Request::number).orElse(0L);
+    long latest = log.replies().lastNumber(prepare.session());
     if (latest == prepare.number()) {
       turns.release(prepare.id());
-      context.send(request.coordinator(), repetition(prepare.id(), before.orElseThrow()));
+      Optional<List<Seen>> seen = log.replies().lastReply(prepare.session()).orElseThrow();
+      context.send(
+          request.coordinator(),
+          seen.isPresent() ? new Repetition(prepare.id(), seen.get()) : new Refusal(prepare.id()));
     } else if (latest > prepare.number() || !areAllUp(request)) {
       turns.release(prepare.id());
       conflict(request);
     } else {
       vote(request);
     }
-  }
-
-  private static ThreePhaseMessage repetition(Txid id, ServerLog.Request before) {
-    return before.seen().isPresent() ? new Repetition(id, before.seen().get()) : new Refusal(id);
   }
 
   /**
@@ -133,15 +133,16 @@ final class Participant {
   private void vote(Request request) {
     Prepare prepare = request.prepare();
     Txid id = prepare.id();
+    RequestId requestId = new RequestId(prepare.session(), prepare.number());
     Optional<Branch> branch =
         Branch.of(id, prepare.age(), prepare.items(), prepare.participants(), log::value);
     if (branch.isEmpty()) {
       turns.release(id);
-      log.refuse(prepare.session(), prepare.number());
+      log.refuse(requestId);
       log.wal().sync(() -> context.send(request.coordinator(), new Refusal(id)));
       return;
     }
-    Vote vote = new Vote(branch.get(), request.coordinator(), prepare.session(), prepare.number());
+    Vote vote = new Vote(branch.get(), request.coordinator(), requestId);
     log.vote(vote);
     termination.begin(vote);
     rules.whenPrepared(

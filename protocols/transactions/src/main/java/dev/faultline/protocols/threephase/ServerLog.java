@@ -3,7 +3,8 @@ package dev.faultline.protocols.threephase;
 import dev.faultline.disk.Disk;
 import dev.faultline.protocols.durable.LostWriteException;
 import dev.faultline.protocols.durable.WriteAheadLog;
-import dev.faultline.protocols.replicated.Session;
+import dev.faultline.protocols.kit.ReplyCache;
+import dev.faultline.protocols.kit.RequestId;
 import dev.faultline.protocols.transactions.Seen;
 import dev.faultline.protocols.transactions.commitment.Branch;
 import dev.faultline.protocols.transactions.commitment.Holdings;
@@ -11,14 +12,12 @@ import dev.faultline.protocols.transactions.commitment.Txid;
 import dev.faultline.values.NodeId;
 import java.util.Collection;
 import java.util.Collections;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * What a server must not forget: how often it lived, its keys, what it voted for and how far that
@@ -34,15 +33,16 @@ final class ServerLog {
   /** Those that it knows no decision about. */
   private final SortedMap<Txid, Vote> votes = new TreeMap<>();
 
-  /** Looked up only. */
-  private final Set<Txid> preCommitted = new HashSet<>();
+  private final SortedSet<Txid> preCommitted = new TreeSet<>();
 
-  /** Decisions that this server took in place of a dead coordinator; looked up only. */
-  private final Map<Txid, Boolean> decided = new HashMap<>();
+  /** Decisions that this server took in place of a dead coordinator. */
+  private final SortedMap<Txid, Boolean> decided = new TreeMap<>();
 
-  /** Looked up only. */
-  private final Map<Session, Request> latest = new HashMap<>();
+  /** What the last finished request of each client read; empty if it was refused. */
+  private final ReplyCache<Optional<List<Seen>>> replies = new ReplyCache<>();
 
+  private final int compactEvery;
+  private int sinceSnapshot;
   private long life;
 
   /** What is written down. */
@@ -51,30 +51,23 @@ final class ServerLog {
 
     record Voted(Vote vote) implements Change {}
 
-    record Refused(Session session, long number) implements Change {}
+    record Answered(RequestId request, Optional<List<Seen>> seen) implements Change {}
 
     record PreCommitted(Txid id) implements Change {}
 
     record Decided(Txid id, boolean commit) implements Change {}
 
     record Finished(Txid id, boolean commit) implements Change {}
+
+    record Snapshot(Holdings.Snapshot holdings, List<Change> rest) implements Change {}
   }
 
-  /**
-   * A part that this server can commit.
-   *
-   * @param session of the client that asked for it, with the number of its request
-   */
-  record Vote(Branch branch, NodeId coordinator, Session session, long number) {}
+  /** A prepared branch, with the client request that it belongs to. */
+  record Vote(Branch branch, NodeId coordinator, RequestId request) {}
 
-  /**
-   * The latest request of a client that ended here.
-   *
-   * @param seen what it found; empty when the business refused it
-   */
-  record Request(long number, Optional<List<Seen>> seen) {}
-
-  ServerLog(Disk disk) {
+  /** Compacts the log itself, because {@link ThreePhaseRules} takes a {@link WriteAheadLog}. */
+  ServerLog(Disk disk, int compactEvery) {
+    this.compactEvery = compactEvery;
     wal = new WriteAheadLog<>(disk);
   }
 
@@ -92,20 +85,43 @@ final class ServerLog {
   private void write(Change change) {
     replay(change);
     wal.append(change);
+    if (compactEvery > 0 && sinceSnapshot >= compactEvery) {
+      sinceSnapshot = 0;
+      wal.startAfresh(snapshot());
+    }
+  }
+
+  private Change snapshot() {
+    List<Change> rest = replies.snapshot(Change.Answered::new);
+    rest.add(new Change.NewLife(life));
+    votes.values().forEach(vote -> rest.add(new Change.Voted(vote)));
+    preCommitted.forEach(id -> rest.add(new Change.PreCommitted(id)));
+    decided.forEach((id, commit) -> rest.add(new Change.Decided(id, commit)));
+    return new Change.Snapshot(holdings.snapshot(), List.copyOf(rest));
   }
 
   private void replay(Change change) {
+    sinceSnapshot++;
     switch (change) {
       case Change.NewLife newer -> life = newer.life();
       case Change.Voted(Vote vote) -> {
         holdings.prepare(vote.branch());
         votes.put(vote.branch().id(), vote);
       }
-      case Change.Refused(Session session, long number) ->
-          remember(session, new Request(number, Optional.empty()));
+      case Change.Answered(RequestId request, Optional<List<Seen>> seen) ->
+          replies.complete(request, seen);
       case Change.PreCommitted(Txid id) -> preCommitted.add(id);
       case Change.Decided(Txid id, boolean commit) -> decided.put(id, commit);
       case Change.Finished(Txid id, boolean commit) -> end(id, commit);
+      case Change.Snapshot(Holdings.Snapshot state, List<Change> rest) -> {
+        // A crash can leave the records that the snapshot replaces.
+        votes.clear();
+        preCommitted.clear();
+        decided.clear();
+        holdings.restore(state);
+        rest.forEach(this::replay);
+        sinceSnapshot = 0;
+      }
     }
   }
 
@@ -115,13 +131,8 @@ final class ServerLog {
     decided.remove(id);
     Vote vote = votes.remove(id);
     if (vote != null && commit) {
-      remember(vote.session(), new Request(vote.number(), Optional.of(vote.branch().seen())));
+      replies.complete(vote.request(), Optional.of(vote.branch().seen()));
     }
-  }
-
-  /** One that the client gave up may end after a later one. */
-  private void remember(Session session, Request request) {
-    latest.merge(session, request, (one, other) -> one.number() > other.number() ? one : other);
   }
 
   WriteAheadLog<?> wal() {
@@ -137,9 +148,8 @@ final class ServerLog {
     return holdings.value(key);
   }
 
-  /** What the client asked for last, of all that ended here. */
-  Optional<Request> latest(Session session) {
-    return Optional.ofNullable(latest.get(session));
+  ReplyCache<Optional<List<Seen>>> replies() {
+    return replies;
   }
 
   /** What this server voted for and knows no decision about. */
@@ -175,8 +185,8 @@ final class ServerLog {
   }
 
   /** A refusal is final: the client hears of it, so no other coordinator may get another answer. */
-  void refuse(Session session, long number) {
-    write(new Change.Refused(session, number));
+  void refuse(RequestId request) {
+    write(new Change.Answered(request, Optional.empty()));
   }
 
   void preCommit(Txid id) {

@@ -2,23 +2,15 @@ package dev.faultline.protocols.threephase;
 
 import dev.faultline.protocols.client.Waits;
 import dev.faultline.protocols.detector.Heartbeats;
+import dev.faultline.protocols.kit.SharedSettings;
 import dev.faultline.protocols.transactions.commitment.LockPolicy;
 import dev.faultline.values.About;
 import dev.faultline.values.DurationRange;
 import dev.faultline.values.Require;
 import java.time.Duration;
+import java.util.Optional;
 
-/**
- * How three-phase commit is set up.
- *
- * @param locks what a transaction does about keys that another one holds
- * @param patience how long the coordinator waits for votes, and everybody before repeating what
- *     nobody answered; above 0
- * @param heartbeat how often servers say that they are up; above 0
- * @param silence after which a server is taken for dead; longer than a heartbeat
- * @param backOff how long a client waits before it tries again what others were in the way of
- * @param clientRetry how long a client waits for an answer before it asks the next server; above 0
- */
+/** How three-phase commit is set up. */
 public record ThreePhaseConfig(
     @About(
             "What a transaction does about keys that another one holds: wait-die waits for younger"
@@ -42,7 +34,8 @@ public record ThreePhaseConfig(
     @About(
             "How long a client waits for an answer before it asks the next server; above 0. On a"
                 + " slow network the default is eight round trips.")
-        Duration clientRetry) {
+        Duration clientRetry,
+    @About(SharedSettings.COMPACT_EVERY) Optional<Integer> compactEvery) {
   public static final ThreePhaseConfig DEFAULT =
       new ThreePhaseConfig(
           LockPolicy.WAIT_DIE,
@@ -56,6 +49,18 @@ public record ThreePhaseConfig(
     Require.positive("patience", patience);
     Require.positive("heartbeat", heartbeat);
     Require.positive("clientRetry", clientRetry);
+    SharedSettings.checkCompactEvery(compactEvery);
+  }
+
+  /** Creates a configuration without compaction. */
+  public ThreePhaseConfig(
+      LockPolicy locks,
+      Duration patience,
+      Duration heartbeat,
+      Duration silence,
+      DurationRange backOff,
+      Duration clientRetry) {
+    this(locks, patience, heartbeat, silence, backOff, clientRetry, Optional.empty());
   }
 
   /** The default on a network with such round trips. */

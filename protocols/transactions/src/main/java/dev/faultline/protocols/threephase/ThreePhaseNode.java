@@ -38,7 +38,7 @@ public final class ThreePhaseNode implements Node<ThreePhaseMessage> {
       ThreePhaseRules rules) {
     this.context = context;
     this.servers = servers;
-    this.log = new ServerLog(context.disk());
+    this.log = new ServerLog(context.disk(), config.compactEvery().orElse(0));
     this.detector =
         new FailureDetector(
             context,

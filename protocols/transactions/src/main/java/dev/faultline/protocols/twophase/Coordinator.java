@@ -1,6 +1,7 @@
 package dev.faultline.protocols.twophase;
 
 import dev.faultline.node.Context;
+import dev.faultline.protocols.durable.StableLog;
 import dev.faultline.protocols.replicated.Session;
 import dev.faultline.protocols.transactions.Item;
 import dev.faultline.protocols.transactions.Seen;
@@ -10,6 +11,7 @@ import dev.faultline.protocols.transactions.commitment.Reminders;
 import dev.faultline.protocols.transactions.commitment.RequestFact.Attempted;
 import dev.faultline.protocols.transactions.commitment.Shards;
 import dev.faultline.protocols.transactions.commitment.Txid;
+import dev.faultline.protocols.twophase.Decisions.Change;
 import dev.faultline.protocols.twophase.Decisions.Change.Committed;
 import dev.faultline.protocols.twophase.TwoPhaseMessage.Acknowledgement;
 import dev.faultline.protocols.twophase.TwoPhaseMessage.AskElsewhere;
@@ -40,7 +42,8 @@ final class Coordinator {
   private final Context<TwoPhaseMessage> context;
   private final Shards shards;
   private final TwoPhaseRules rules;
-  private final CoordinatorLog log;
+  private final Decisions decisions;
+  private final StableLog<Change> log;
 
   /** Waits for votes. */
   private final Reminders patience;
@@ -87,17 +90,20 @@ final class Coordinator {
   }
 
   /**
-   * @param log knows what earlier coordinators decided
+   * @param decisions the state that earlier coordinators left, durable or not
+   * @param log applies each appended change to {@code decisions} immediately
    */
   Coordinator(
       Context<TwoPhaseMessage> context,
       Shards shards,
       TwoPhaseConfig config,
       TwoPhaseRules rules,
-      CoordinatorLog log) {
+      Decisions decisions,
+      StableLog<Change> log) {
     this.context = context;
     this.shards = shards;
     this.rules = rules;
+    this.decisions = decisions;
     this.log = log;
     this.patience = new Reminders(context, "votes", config.patience(), this::loseHope);
     this.acknowledgements =
@@ -106,7 +112,7 @@ final class Coordinator {
 
   /** What was decided before a crash is told again; nobody else knows it for sure. */
   void begin() {
-    for (Committed decision : List.copyOf(log.decisions().committed().values())) {
+    for (Committed decision : List.copyOf(decisions.committed().values())) {
       unaware.put(decision.id(), new HashSet<>(decision.participants()));
       repeat(decision.id());
     }
@@ -140,10 +146,10 @@ final class Coordinator {
 
   private void submit(NodeId client, Submit submit) {
     Session session = new Session(client, submit.life());
-    Optional<Done> answer = log.decisions().answer(session);
+    Optional<Done> answer = decisions.answer(session);
     if (answer.isPresent() && answer.get().number() >= submit.number()) {
       if (answer.get().number() == submit.number()) {
-        log.stable().sync(() -> context.send(client, answer.get()));
+        log.sync(() -> context.send(client, answer.get()));
       }
     } else if (isNews(latest.get(session), submit.number())) {
       begin(session, submit);
@@ -158,7 +164,7 @@ final class Coordinator {
   }
 
   private void begin(Session session, Submit submit) {
-    Txid id = new Txid(log.decisions().life(), ++count);
+    Txid id = new Txid(decisions.life(), ++count);
     Attempt attempt = new Attempt(id, session, submit, shards.split(submit.items()));
     context.report(new Attempted(session, submit.number(), id));
     open.put(id, attempt);
@@ -172,7 +178,7 @@ final class Coordinator {
   /** The first one that is not over for everybody. */
   private Txid oldest() {
     Txid tried = open.firstKey();
-    SortedMap<Txid, Committed> committed = log.decisions().committed();
+    SortedMap<Txid, Committed> committed = decisions.committed();
     return committed.isEmpty() || tried.compareTo(committed.firstKey()) < 0
         ? tried
         : committed.firstKey();
@@ -206,8 +212,9 @@ final class Coordinator {
   private void refuse(Attempt attempt) {
     abort(attempt);
     Done answer = new Done(attempt.session.life(), attempt.number, Optional.empty());
-    log.refuse(attempt.session, answer);
-    log.stable().sync(() -> context.send(attempt.session.client(), answer));
+    // A refusal is final too: the client moves on, so a retry must never be executed.
+    log.append(new Change.Answered(attempt.session, answer));
+    log.sync(() -> context.send(attempt.session.client(), answer));
   }
 
   private Optional<Attempt> undecided(Txid id) {
@@ -222,10 +229,10 @@ final class Coordinator {
     List<Seen> seen = new ArrayList<>();
     attempt.votes.values().forEach(seen::addAll);
     Done answer = new Done(attempt.session.life(), attempt.number, Optional.of(List.copyOf(seen)));
-    log.commit(attempt.id, attempt.participants, attempt.session, answer);
-    log.stable().sync(() -> context.report(new Recorded(attempt.id)));
+    log.append(new Committed(attempt.id, attempt.participants, attempt.session, answer));
+    log.sync(() -> context.report(new Recorded(attempt.id)));
     rules.whenDecided(
-        log.stable(),
+        log,
         () -> {
           open.remove(attempt.id);
           context.report(attempt.decision(true));
@@ -249,7 +256,7 @@ final class Coordinator {
   /** Tells a decision to commit to those that have not acknowledged it. */
   private void repeat(Txid id) {
     Set<NodeId> left = unaware.getOrDefault(id, Set.of());
-    Committed decision = log.decisions().committed().get(id);
+    Committed decision = decisions.committed().get(id);
     if (decision != null) {
       decision.participants().stream()
           .filter(left::contains)
@@ -263,7 +270,7 @@ final class Coordinator {
     if (left != null && left.remove(participant) && left.isEmpty()) {
       unaware.remove(id);
       acknowledgements.forget(id);
-      log.end(id);
+      log.append(new Change.Ended(id));
     }
   }
 
@@ -272,8 +279,8 @@ final class Coordinator {
    * one knows nothing.
    */
   private void tell(NodeId participant, Txid id) {
-    if (!open.containsKey(id) && id.life() <= log.decisions().life()) {
-      boolean commit = log.decisions().committed().containsKey(id) || rules.outcomeOfUnknown();
+    if (!open.containsKey(id) && id.life() <= decisions.life()) {
+      boolean commit = decisions.committed().containsKey(id) || rules.outcomeOfUnknown();
       context.send(participant, new Decision(id, commit));
     }
   }

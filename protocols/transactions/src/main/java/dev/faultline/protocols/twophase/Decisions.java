@@ -1,14 +1,14 @@
 package dev.faultline.protocols.twophase;
 
+import dev.faultline.protocols.kit.ReplyCache;
+import dev.faultline.protocols.kit.RequestId;
 import dev.faultline.protocols.replicated.Session;
 import dev.faultline.protocols.transactions.commitment.Txid;
 import dev.faultline.protocols.twophase.TwoPhaseMessage.Done;
 import dev.faultline.values.NodeId;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -23,7 +23,7 @@ final class Decisions {
   /** Those that some participant may not know of. */
   private final SortedMap<Txid, Change.Committed> committed = new TreeMap<>();
 
-  private final Map<Session, Done> answers = new LinkedHashMap<>();
+  private final ReplyCache<Done> answers = new ReplyCache<>();
 
   /** What is written down. */
   sealed interface Change {
@@ -73,14 +73,14 @@ final class Decisions {
 
   /** One that the client gave up may end after a later one. */
   private void remember(Session session, Done answer) {
-    answers.merge(session, answer, (one, other) -> one.number() > other.number() ? one : other);
+    answers.complete(new RequestId(session, answer.number()), answer);
   }
 
   /** What leads from nothing to the same; the same on every server that came here. */
   List<Change> changes() {
     List<Change> changes = new ArrayList<>();
     changes.add(new Change.Lives(life));
-    answers.forEach((session, answer) -> changes.add(new Change.Answered(session, answer)));
+    changes.addAll(answers.snapshot((id, answer) -> new Change.Answered(id.session(), answer)));
     changes.addAll(committed.values());
     return changes;
   }
@@ -92,7 +92,7 @@ final class Decisions {
 
   /** What a client was told last. */
   Optional<Done> answer(Session session) {
-    return Optional.ofNullable(answers.get(session));
+    return answers.lastReply(session);
   }
 
   /** The decisions that some participant may not know of. */

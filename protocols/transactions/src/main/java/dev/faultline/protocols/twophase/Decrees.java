@@ -12,7 +12,7 @@ import java.util.Queue;
  */
 final class Decrees implements StableLog<Change> {
   private final LogServer<?> server;
-  private final long life;
+  private final Decisions decisions;
   private final Queue<Waiting> waiting = new ArrayDeque<>();
   private long proposed;
   private long executed;
@@ -26,14 +26,15 @@ final class Decrees implements StableLog<Change> {
 
   private record Waiting(long decrees, Runnable action) {}
 
-  Decrees(LogServer<?> server, long life) {
+  Decrees(LogServer<?> server, Decisions decisions) {
     this.server = server;
-    this.life = life;
+    this.decisions = decisions;
   }
 
   @Override
   public void append(Change change) {
-    server.propose(new Decree(life, change));
+    decisions.apply(change);
+    server.propose(new Decree(decisions.life(), change));
     proposed++;
   }
 

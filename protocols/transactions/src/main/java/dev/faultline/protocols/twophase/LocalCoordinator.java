@@ -3,7 +3,7 @@ package dev.faultline.protocols.twophase;
 import dev.faultline.node.Context;
 import dev.faultline.protocols.durable.LostWriteException;
 import dev.faultline.protocols.durable.Role;
-import dev.faultline.protocols.durable.WriteAheadLog;
+import dev.faultline.protocols.kit.DurableState;
 import dev.faultline.protocols.transactions.commitment.CommitmentFact.Coordinates;
 import dev.faultline.protocols.transactions.commitment.Shards;
 import dev.faultline.protocols.twophase.Decisions.Change;
@@ -13,24 +13,23 @@ import dev.faultline.values.NodeId;
 final class LocalCoordinator implements Role<TwoPhaseMessage> {
   private final Context<TwoPhaseMessage> context;
   private final Decisions decisions = new Decisions();
-  private final WriteAheadLog<Change> wal;
+  private final DurableState<Change> wal;
   private final Coordinator coordinator;
   private boolean ready;
 
   LocalCoordinator(
       Context<TwoPhaseMessage> context, Shards shards, TwoPhaseConfig config, TwoPhaseRules rules) {
     this.context = context;
-    this.wal = new WriteAheadLog<>(context.disk());
-    this.coordinator =
-        new Coordinator(context, shards, config, rules, new CoordinatorLog(decisions, wal));
+    this.wal =
+        new DurableState<>(
+            context.disk(), config.compactEvery().orElse(0), decisions::apply, decisions::changes);
+    this.coordinator = new Coordinator(context, shards, config, rules, decisions, wal);
   }
 
   @Override
   public void start() throws LostWriteException {
-    wal.recover(decisions::apply);
-    Change begun = new Change.NewLife(context.self(), 0);
-    decisions.apply(begun);
-    wal.append(begun);
+    wal.recover();
+    wal.append(new Change.NewLife(context.self(), 0));
     wal.sync(() -> {
       ready = true;
       context.report(new Coordinates(decisions.life()));

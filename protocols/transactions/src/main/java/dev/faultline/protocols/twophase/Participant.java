@@ -49,7 +49,7 @@ final class Participant implements Role<TwoPhaseMessage> {
     this.coordinators = coordinators;
     this.coordinator = coordinators.getFirst();
     this.rules = rules;
-    this.log = new ParticipantLog(context.disk());
+    this.log = new ParticipantLog(context.disk(), config.compactEvery().orElse(0));
     this.holdings = log.holdings();
     this.turns = new Turns<>(config.locks(), this::execute, this::conflict);
     this.doubts = new Reminders(context, "in doubt", config.inquiry(), this::resolve);
@@ -59,7 +59,7 @@ final class Participant implements Role<TwoPhaseMessage> {
   /** What it voted for before a crash holds its keys again. */
   @Override
   public void start() throws LostWriteException {
-    log.recover();
+    log.wal().recover();
     for (Branch branch : List.copyOf(holdings.inDoubt())) {
       context.report(new InDoubt(branch.id()));
       turns.holdAgain(branch);

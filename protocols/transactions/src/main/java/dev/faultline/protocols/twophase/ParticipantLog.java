@@ -1,15 +1,15 @@
 package dev.faultline.protocols.twophase;
 
 import dev.faultline.disk.Disk;
-import dev.faultline.protocols.durable.LostWriteException;
-import dev.faultline.protocols.durable.WriteAheadLog;
+import dev.faultline.protocols.kit.DurableState;
 import dev.faultline.protocols.transactions.commitment.Branch;
 import dev.faultline.protocols.transactions.commitment.Holdings;
 import dev.faultline.protocols.transactions.commitment.Txid;
+import java.util.List;
 
 /** What a participant must not forget: its keys, and what it voted for. */
 final class ParticipantLog {
-  private final WriteAheadLog<Change> wal;
+  private final DurableState<Change> wal;
   private final Holdings holdings = new Holdings();
 
   /** What is written down. */
@@ -17,32 +17,31 @@ final class ParticipantLog {
     record Prepared(Branch branch, Txid oldest) implements Change {}
 
     record Finished(Txid id, boolean commit) implements Change {}
+
+    record Snapshot(Holdings.Snapshot state) implements Change {}
   }
 
-  ParticipantLog(Disk disk) {
-    wal = new WriteAheadLog<>(disk);
+  ParticipantLog(Disk disk, int compactEvery) {
+    wal =
+        new DurableState<>(
+            disk,
+            compactEvery,
+            this::apply,
+            () -> List.of(new Change.Snapshot(holdings.snapshot())));
   }
 
-  /**
-   * Reads what earlier lives left.
-   *
-   * @throws LostWriteException when the disk lost something that a sync had covered
-   */
-  void recover() throws LostWriteException {
-    wal.recover(this::replay);
-  }
-
-  private void replay(Change change) {
+  private void apply(Change change) {
     switch (change) {
       case Change.Prepared(Branch branch, Txid until) -> {
         holdings.prepare(branch);
         holdings.allDecidedBefore(until);
       }
       case Change.Finished(Txid id, boolean commit) -> holdings.finish(id, commit);
+      case Change.Snapshot(Holdings.Snapshot state) -> holdings.restore(state);
     }
   }
 
-  WriteAheadLog<?> wal() {
+  DurableState<?> wal() {
     return wal;
   }
 
@@ -52,16 +51,11 @@ final class ParticipantLog {
   }
 
   void prepare(Branch branch) {
-    write(new Change.Prepared(branch, holdings.oldest()));
+    wal.append(new Change.Prepared(branch, holdings.oldest()));
   }
 
   /** A transaction is over, whether it was prepared here or not. */
   void finish(Txid id, boolean commit) {
-    write(new Change.Finished(id, commit));
-  }
-
-  private void write(Change change) {
-    replay(change);
-    wal.append(change);
+    wal.append(new Change.Finished(id, commit));
   }
 }

@@ -134,9 +134,8 @@ final class ReplicatedCoordinator<M> implements Role<TwoPhaseMessage> {
   private void takeOffice() {
     Decisions known = new Decisions();
     decisions.changes().forEach(known::apply);
-    Decrees decrees = new Decrees(server, known.life());
-    Coordinator coordinator =
-        new Coordinator(context, shards, config, rules, new CoordinatorLog(known, decrees));
+    Decrees decrees = new Decrees(server, known);
+    Coordinator coordinator = new Coordinator(context, shards, config, rules, known, decrees);
     office = new Office(coordinator, decrees);
     coordinator.begin();
   }

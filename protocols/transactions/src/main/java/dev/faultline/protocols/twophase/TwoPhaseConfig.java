@@ -1,26 +1,16 @@
 package dev.faultline.protocols.twophase;
 
 import dev.faultline.protocols.client.Waits;
+import dev.faultline.protocols.kit.SharedSettings;
 import dev.faultline.protocols.raft.RaftConfig;
 import dev.faultline.protocols.transactions.commitment.LockPolicy;
 import dev.faultline.values.About;
 import dev.faultline.values.DurationRange;
 import dev.faultline.values.Require;
 import java.time.Duration;
+import java.util.Optional;
 
-/**
- * How two-phase commit is set up.
- *
- * @param coordinator who coordinates
- * @param replicas how many servers keep the decisions where they are replicated; above 0
- * @param electionTimeout how long those hear no leader before one stands for election; above 0
- * @param locks what a transaction does about keys that another one holds
- * @param patience how long the coordinator waits for votes, and for acknowledgements before it
- *     repeats a decision; above 0
- * @param inquiry how long a participant is in doubt before it asks, and asks again; above 0
- * @param backOff how long a client waits before it tries again what others were in the way of
- * @param clientRetry how long a client waits for an answer before it asks again; above 0
- */
+/** How two-phase commit is set up. */
 public record TwoPhaseConfig(
     @About(
             "Who coordinates: alone is n1, and nobody decides while it is down; with raft and"
@@ -53,7 +43,8 @@ public record TwoPhaseConfig(
     @About(
             "How long a client waits for an answer before it asks again; above 0. On a slow network"
                 + " the default is six round trips.")
-        Duration clientRetry) {
+        Duration clientRetry,
+    @About(SharedSettings.COMPACT_EVERY) Optional<Integer> compactEvery) {
   public static final TwoPhaseConfig DEFAULT =
       new TwoPhaseConfig(
           Coordination.ALONE,
@@ -71,6 +62,29 @@ public record TwoPhaseConfig(
     Require.positive("patience", patience);
     Require.positive("inquiry", inquiry);
     Require.positive("clientRetry", clientRetry);
+    SharedSettings.checkCompactEvery(compactEvery);
+  }
+
+  /** Creates a configuration without compaction. */
+  public TwoPhaseConfig(
+      Coordination coordinator,
+      int replicas,
+      DurationRange electionTimeout,
+      LockPolicy locks,
+      Duration patience,
+      Duration inquiry,
+      DurationRange backOff,
+      Duration clientRetry) {
+    this(
+        coordinator,
+        replicas,
+        electionTimeout,
+        locks,
+        patience,
+        inquiry,
+        backOff,
+        clientRetry,
+        Optional.empty());
   }
 
   /** The default on a network with such round trips. */

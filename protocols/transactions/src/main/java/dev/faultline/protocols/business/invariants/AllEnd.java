@@ -1,7 +1,7 @@
 package dev.faultline.protocols.business.invariants;
 
 import dev.faultline.check.Claim;
-import dev.faultline.check.Invariant;
+import dev.faultline.check.NamedInvariant;
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
 import dev.faultline.protocols.business.BusinessFact.About;
@@ -23,8 +23,7 @@ import java.util.TreeMap;
  * Every order that somebody recorded ends, or is set aside by name for somebody to see to
  * (Garcia-Molina and Salem 1987, section 6).
  */
-final class AllEnd implements Invariant {
-  private final String protocol;
+final class AllEnd extends NamedInvariant {
 
   /** Looked up only. */
   private final Set<Txid> ended = new HashSet<>();
@@ -33,28 +32,16 @@ final class AllEnd implements Invariant {
   private final SortedMap<Txid, Sighting> open = new TreeMap<>();
 
   AllEnd(String protocol) {
-    this.protocol = protocol;
-  }
-
-  @Override
-  public String name() {
-    return protocol + "/all-end";
-  }
-
-  @Override
-  public String reason() {
-    return "What services did for an order that never ends is neither finished nor undone, and"
-        + " nobody knows that there is something to see to.";
+    super(
+        protocol + "/all-end",
+        "What services did for an order that never ends is neither finished nor undone, and"
+            + " nobody knows that there is something to see to.",
+        List.of(Recorded.class, SetAside.class, Resumed.class, Ended.class));
   }
 
   @Override
   public Optional<Claim> claim(Fact fact, NodeId node) {
     return BusinessClaims.order(fact);
-  }
-
-  @Override
-  public List<Class<? extends Fact>> observes() {
-    return List.of(Recorded.class, SetAside.class, Resumed.class, Ended.class);
   }
 
   @Override

@@ -1,7 +1,7 @@
 package dev.faultline.protocols.business.invariants;
 
 import dev.faultline.check.Claim;
-import dev.faultline.check.Invariant;
+import dev.faultline.check.NamedInvariant;
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
 import dev.faultline.protocols.business.BusinessFact;
@@ -27,8 +27,8 @@ import java.util.stream.Stream;
  * Of an order that is over, everything is done, or nothing is left that can be undone
  * (Garcia-Molina and Salem 1987, section 1).
  */
-final class AllOrNothing implements Invariant {
-  private final String protocol;
+final class AllOrNothing extends NamedInvariant {
+
   private final Plan plan;
   private final LastWords words = new LastWords();
 
@@ -36,29 +36,17 @@ final class AllOrNothing implements Invariant {
   private final Map<Txid, Sighting> ends = new HashMap<>();
 
   AllOrNothing(String protocol, Plan plan) {
-    this.protocol = protocol;
+    super(
+        protocol + "/all-or-nothing",
+        "A customer pays and gets the goods, or keeps the money. Half an order is worse for"
+            + " somebody than none.",
+        List.of(CarriedOut.class, Declined.class, Undone.class, CannotUndo.class, Ended.class));
     this.plan = plan;
-  }
-
-  @Override
-  public String name() {
-    return protocol + "/all-or-nothing";
-  }
-
-  @Override
-  public String reason() {
-    return "A customer pays and gets the goods, or keeps the money. Half an order is worse for"
-        + " somebody than none.";
   }
 
   @Override
   public Optional<Claim> claim(Fact fact, NodeId node) {
     return BusinessClaims.order(fact);
-  }
-
-  @Override
-  public List<Class<? extends Fact>> observes() {
-    return List.of(CarriedOut.class, Declined.class, Undone.class, CannotUndo.class, Ended.class);
   }
 
   @Override

@@ -1,12 +1,14 @@
 package dev.faultline.protocols.business.invariants;
 
 import dev.faultline.check.Invariant;
+import dev.faultline.protocols.business.BusinessFact.CarriedOut;
 import dev.faultline.protocols.business.BusinessFact.Ended;
 import dev.faultline.protocols.business.BusinessFact.Recorded;
 import dev.faultline.protocols.business.Plan;
 import dev.faultline.protocols.transactions.invariants.OncePerRequest;
 import dev.faultline.protocols.transactions.invariants.OncePerRequest.Progress;
 import dev.faultline.protocols.transactions.invariants.OncePerRequest.Stage;
+import dev.faultline.protocols.transactions.invariants.RecordedFirst;
 import dev.faultline.trace.Fact;
 import java.util.List;
 import java.util.Optional;
@@ -26,7 +28,7 @@ public final class BusinessInvariants {
         new ExactlyOnce(protocol),
         new ReverseOrder(protocol, plan),
         new UndoesWhatWasAsked(protocol),
-        new RecordedFirst(protocol),
+        recordedFirst(protocol),
         new AllOrNothing(protocol, plan),
         new RefusedInVain(protocol, plan),
         new AllEnd(protocol),
@@ -34,6 +36,27 @@ public final class BusinessInvariants {
         new NothingHeld(protocol),
         new OncePerRequest(
             protocol, List.of(Recorded.class, Ended.class), BusinessInvariants::progress));
+  }
+
+  /** An order is durable before any step runs (Garcia-Molina and Salem 1987, section 4). */
+  static Invariant recordedFirst(String protocol) {
+    return new RecordedFirst<>(
+        protocol + "/recorded-first",
+        "If the only server that knows an order loses it in a crash, its steps are neither completed nor compensated.",
+        BusinessClaims::order,
+        Recorded.class,
+        Recorded::id,
+        CarriedOut.class,
+        (done, node, recorded, verdicts) -> {
+          if (!recorded.contains(done.id())) {
+            verdicts.violated(
+                List.of(verdicts.sighting()),
+                "%s did %s for %s, of which nobody had a record yet",
+                node,
+                done.step(),
+                done.id());
+          }
+        });
   }
 
   private static Optional<Progress> progress(Fact fact) {

@@ -1,7 +1,7 @@
 package dev.faultline.protocols.business.invariants;
 
 import dev.faultline.check.Claim;
-import dev.faultline.check.Invariant;
+import dev.faultline.check.NamedInvariant;
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
 import dev.faultline.protocols.business.Books.Shift;
@@ -22,8 +22,8 @@ import java.util.stream.Stream;
  * There is as much left of everything as the orders left over that took some of it: nothing is
  * taken or given back twice, and no order writes over what another one did.
  */
-final class Conserved implements Invariant {
-  private final String protocol;
+final class Conserved extends NamedInvariant {
+
   private final long opening;
   private final LastWords words = new LastWords();
 
@@ -47,29 +47,17 @@ final class Conserved implements Invariant {
   }
 
   Conserved(String protocol, long opening) {
-    this.protocol = protocol;
+    super(
+        protocol + "/conserved",
+        "Money and goods only change hands. If there is more or less than all orders together"
+            + " account for, some has appeared or vanished.",
+        List.of(CarriedOut.class, Declined.class, Undone.class, CannotUndo.class));
     this.opening = opening;
-  }
-
-  @Override
-  public String name() {
-    return protocol + "/conserved";
-  }
-
-  @Override
-  public String reason() {
-    return "Money and goods only change hands. If there is more or less than all orders together"
-        + " account for, some has appeared or vanished.";
   }
 
   @Override
   public Optional<Claim> claim(Fact fact, NodeId node) {
     return BusinessClaims.left(fact);
-  }
-
-  @Override
-  public List<Class<? extends Fact>> observes() {
-    return List.of(CarriedOut.class, Declined.class, Undone.class, CannotUndo.class);
   }
 
   @Override

@@ -1,7 +1,7 @@
 package dev.faultline.protocols.business.invariants;
 
 import dev.faultline.check.Claim;
-import dev.faultline.check.Invariant;
+import dev.faultline.check.NamedInvariant;
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
 import dev.faultline.protocols.business.BusinessFact.CannotUndo;
@@ -19,33 +19,21 @@ import java.util.stream.Stream;
  * A step takes effect once, however often it is asked for, and is undone once; never before it took
  * effect, and for good (Richardson 2018, section 3.3.6).
  */
-final class ExactlyOnce implements Invariant {
-  private final String protocol;
+final class ExactlyOnce extends NamedInvariant {
+
   private final LastWords words = new LastWords();
 
   ExactlyOnce(String protocol) {
-    this.protocol = protocol;
-  }
-
-  @Override
-  public String name() {
-    return protocol + "/exactly-once";
-  }
-
-  @Override
-  public String reason() {
-    return "A message can come twice, or too late. A service that believes each of them takes money"
-        + " twice, or gives back what nobody paid.";
+    super(
+        protocol + "/exactly-once",
+        "A message can come twice, or too late. A service that believes each of them takes money"
+            + " twice, or gives back what nobody paid.",
+        List.of(CarriedOut.class, Declined.class, Undone.class, CannotUndo.class));
   }
 
   @Override
   public Optional<Claim> claim(Fact fact, NodeId node) {
     return BusinessClaims.step(fact);
-  }
-
-  @Override
-  public List<Class<? extends Fact>> observes() {
-    return List.of(CarriedOut.class, Declined.class, Undone.class, CannotUndo.class);
   }
 
   @Override

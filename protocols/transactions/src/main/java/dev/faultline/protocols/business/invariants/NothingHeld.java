@@ -1,7 +1,7 @@
 package dev.faultline.protocols.business.invariants;
 
 import dev.faultline.check.Claim;
-import dev.faultline.check.Invariant;
+import dev.faultline.check.NamedInvariant;
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
 import dev.faultline.protocols.business.Books.Shift;
@@ -29,42 +29,30 @@ import java.util.TreeSet;
  * Where nobody wants anything and all servers are up, nothing is kept ready to be given back, but
  * for orders that are set aside.
  */
-final class NothingHeld implements Invariant {
-  private final String protocol;
+final class NothingHeld extends NamedInvariant {
+
   private final LastWords words = new LastWords();
   private final SortedSet<Txid> aside = new TreeSet<>();
   private final SortedMap<NodeId, Sighting> held = new TreeMap<>();
 
   NothingHeld(String protocol) {
-    this.protocol = protocol;
-  }
-
-  @Override
-  public String name() {
-    return protocol + "/nothing-held";
-  }
-
-  @Override
-  public String reason() {
-    return "Nobody else gets what a service keeps for an order that may still be undone. If it"
-        + " never hears how the order ended, it keeps it for ever.";
+    super(
+        protocol + "/nothing-held",
+        "Nobody else gets what a service keeps for an order that may still be undone. If it"
+            + " never hears how the order ended, it keeps it for ever.",
+        List.of(
+            CarriedOut.class,
+            Declined.class,
+            Undone.class,
+            CannotUndo.class,
+            SetAside.class,
+            Resumed.class,
+            Count.class));
   }
 
   @Override
   public Optional<Claim> claim(Fact fact, NodeId node) {
     return BusinessClaims.held(fact, node);
-  }
-
-  @Override
-  public List<Class<? extends Fact>> observes() {
-    return List.of(
-        CarriedOut.class,
-        Declined.class,
-        Undone.class,
-        CannotUndo.class,
-        SetAside.class,
-        Resumed.class,
-        Count.class);
   }
 
   @Override

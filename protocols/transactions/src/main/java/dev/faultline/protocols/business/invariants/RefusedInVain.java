@@ -1,7 +1,7 @@
 package dev.faultline.protocols.business.invariants;
 
 import dev.faultline.check.Claim;
-import dev.faultline.check.Invariant;
+import dev.faultline.check.NamedInvariant;
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
 import dev.faultline.protocols.business.Amount;
@@ -31,8 +31,8 @@ import java.util.function.Predicate;
  * Nobody is refused for want of something that others had taken and give back. A service that
  * refuses has read what an unfinished order wrote: a dirty read (Richardson 2018, section 4.3.1).
  */
-final class RefusedInVain implements Invariant {
-  private final String protocol;
+final class RefusedInVain extends NamedInvariant {
+
   private final Plan plan;
   private final LastWords words = new LastWords();
 
@@ -78,29 +78,17 @@ final class RefusedInVain implements Invariant {
   }
 
   RefusedInVain(String protocol, Plan plan) {
-    this.protocol = protocol;
+    super(
+        protocol + "/refused-in-vain",
+        "A customer is told that something is sold out while it lies in the basket of somebody"
+            + " who does not buy it.",
+        List.of(CarriedOut.class, Declined.class, Undone.class, CannotUndo.class, Ended.class));
     this.plan = plan;
-  }
-
-  @Override
-  public String name() {
-    return protocol + "/refused-in-vain";
-  }
-
-  @Override
-  public String reason() {
-    return "A customer is told that something is sold out while it lies in the basket of somebody"
-        + " who does not buy it.";
   }
 
   @Override
   public Optional<Claim> claim(Fact fact, NodeId node) {
     return BusinessClaims.left(fact);
-  }
-
-  @Override
-  public List<Class<? extends Fact>> observes() {
-    return List.of(CarriedOut.class, Declined.class, Undone.class, CannotUndo.class, Ended.class);
   }
 
   @Override

@@ -1,7 +1,7 @@
 package dev.faultline.protocols.business.invariants;
 
 import dev.faultline.check.Claim;
-import dev.faultline.check.Invariant;
+import dev.faultline.check.NamedInvariant;
 import dev.faultline.check.Verdicts;
 import dev.faultline.protocols.business.BusinessFact.CannotUndo;
 import dev.faultline.protocols.business.BusinessFact.CarriedOut;
@@ -19,35 +19,23 @@ import java.util.Optional;
  * The last step is undone first: those before it may be what it stood on (Garcia-Molina and Salem
  * 1987, section 1; section 8 for branches).
  */
-final class ReverseOrder implements Invariant {
-  private final String protocol;
+final class ReverseOrder extends NamedInvariant {
+
   private final Plan plan;
   private final LastWords words = new LastWords();
 
   ReverseOrder(String protocol, Plan plan) {
-    this.protocol = protocol;
+    super(
+        protocol + "/reverse-order",
+        "A later step relies on those before it. If they are undone first, it stands for a while"
+            + " on something that is gone.",
+        List.of(CarriedOut.class, Declined.class, Undone.class, CannotUndo.class));
     this.plan = plan;
-  }
-
-  @Override
-  public String name() {
-    return protocol + "/reverse-order";
-  }
-
-  @Override
-  public String reason() {
-    return "A later step relies on those before it. If they are undone first, it stands for a while"
-        + " on something that is gone.";
   }
 
   @Override
   public Optional<Claim> claim(Fact fact, NodeId node) {
     return BusinessClaims.order(fact);
-  }
-
-  @Override
-  public List<Class<? extends Fact>> observes() {
-    return List.of(CarriedOut.class, Declined.class, Undone.class, CannotUndo.class);
   }
 
   @Override

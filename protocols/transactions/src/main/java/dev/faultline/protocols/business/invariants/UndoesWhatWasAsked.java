@@ -1,7 +1,7 @@
 package dev.faultline.protocols.business.invariants;
 
 import dev.faultline.check.Claim;
-import dev.faultline.check.Invariant;
+import dev.faultline.check.NamedInvariant;
 import dev.faultline.check.Verdicts;
 import dev.faultline.protocols.business.BusinessFact;
 import dev.faultline.protocols.business.BusinessFact.Asked;
@@ -17,35 +17,22 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Nobody has a step undone that nobody asked for (Garcia-Molina and Salem 1987, section 4). */
-final class UndoesWhatWasAsked implements Invariant {
-  private final String protocol;
+final class UndoesWhatWasAsked extends NamedInvariant {
 
   /** Looked up only. */
   private final Map<Txid, Set<String>> asked = new HashMap<>();
 
   UndoesWhatWasAsked(String protocol) {
-    this.protocol = protocol;
-  }
-
-  @Override
-  public String name() {
-    return protocol + "/undoes-what-was-asked";
-  }
-
-  @Override
-  public String reason() {
-    return "Not every service expects to undo what it never did. One that gives money back anyway"
-        + " gives away somebody else's.";
+    super(
+        protocol + "/undoes-what-was-asked",
+        "Not every service expects to undo what it never did. One that gives money back anyway"
+            + " gives away somebody else's.",
+        List.of(Asked.class, AskedToUndo.class));
   }
 
   @Override
   public Optional<Claim> claim(Fact fact, NodeId node) {
     return BusinessClaims.wish(fact);
-  }
-
-  @Override
-  public List<Class<? extends Fact>> observes() {
-    return List.of(Asked.class, AskedToUndo.class);
   }
 
   @Override

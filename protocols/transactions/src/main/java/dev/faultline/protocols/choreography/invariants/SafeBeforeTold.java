@@ -2,6 +2,7 @@ package dev.faultline.protocols.choreography.invariants;
 
 import dev.faultline.check.Claim;
 import dev.faultline.check.Invariant;
+import dev.faultline.check.NamedInvariant;
 import dev.faultline.check.Verdicts;
 import dev.faultline.protocols.business.BusinessFact.CannotUndo;
 import dev.faultline.protocols.business.BusinessFact.CarriedOut;
@@ -22,25 +23,17 @@ import java.util.Set;
  * An event is in nobody's hands before what it tells is on the disk of its service (Richardson
  * 2018, section 3.3.7).
  */
-public final class SafeBeforeTold implements Invariant {
-  private final String protocol;
+public final class SafeBeforeTold extends NamedInvariant implements Invariant {
 
   /** What services may tell; looked up only. */
   private final Set<Event> safe = new HashSet<>();
 
   public SafeBeforeTold(String protocol) {
-    this.protocol = protocol;
-  }
-
-  @Override
-  public String name() {
-    return protocol + "/safe-before-told";
-  }
-
-  @Override
-  public String reason() {
-    return "If a service can forget in a crash what it has told, the others go on with an order"
-        + " that nobody paid for.";
+    super(
+        protocol + "/safe-before-told",
+        "If a service can forget in a crash what it has told, the others go on with an order"
+            + " that nobody paid for.",
+        List.of(CarriedOut.class, Declined.class, Undone.class, CannotUndo.class, Heard.class));
   }
 
   @Override
@@ -54,11 +47,6 @@ public final class SafeBeforeTold implements Invariant {
 
   private static Optional<Claim> claim(Txid id, String step, String value) {
     return Optional.of(new Claim(step + " for " + id, value));
-  }
-
-  @Override
-  public List<Class<? extends Fact>> observes() {
-    return List.of(CarriedOut.class, Declined.class, Undone.class, CannotUndo.class, Heard.class);
   }
 
   @Override

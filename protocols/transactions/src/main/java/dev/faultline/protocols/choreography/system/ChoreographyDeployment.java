@@ -8,14 +8,13 @@ import dev.faultline.node.Node;
 import dev.faultline.protocols.business.BusinessFact.CannotUndo;
 import dev.faultline.protocols.business.BusinessFact.Ended;
 import dev.faultline.protocols.business.BusinessFact.Resumed;
-import dev.faultline.protocols.business.OrdersClient;
+import dev.faultline.protocols.business.OrdersRpc;
 import dev.faultline.protocols.business.Plan;
 import dev.faultline.protocols.business.ShopDeployment;
 import dev.faultline.protocols.choreography.ChoreographyConfig;
 import dev.faultline.protocols.choreography.ChoreographyMessage;
 import dev.faultline.protocols.choreography.ChoreographyNode;
 import dev.faultline.protocols.choreography.ChoreographyRules;
-import dev.faultline.protocols.choreography.ChoreographyWire;
 import dev.faultline.protocols.choreography.invariants.ChoreographyInvariants;
 import dev.faultline.simulation.Misfit;
 import dev.faultline.simulation.Recovery;
@@ -51,8 +50,12 @@ final class ChoreographyDeployment extends ShopDeployment<ChoreographyMessage> {
   @Override
   public Client<ChoreographyMessage, ?, ?> client(
       String service, Context<ChoreographyMessage> context) {
-    NodeId home = home();
-    return new OrdersClient<>(context, home, new ChoreographyWire(), config.clientRetry());
+    return OrdersRpc.client(
+        context,
+        home(),
+        config.clientRetry(),
+        ChoreographyMessage.Submit::new,
+        ChoreographyMessage.Answer.class);
   }
 
   /** Nobody asks anybody for a step here, so that rules about asking have nothing to judge. */

@@ -5,11 +5,11 @@ import dev.faultline.protocols.business.Plan;
 import dev.faultline.protocols.choreography.ChoreographyConfig;
 import dev.faultline.protocols.choreography.ChoreographyRules;
 import dev.faultline.protocols.choreography.flawed.ChoreographyFlaw;
+import dev.faultline.protocols.kit.DeclaredProtocol;
+import dev.faultline.protocols.kit.ProtocolSpec;
 import dev.faultline.protocols.orders.OrdersService;
 import dev.faultline.simulation.Deployment;
-import dev.faultline.simulation.Flaw;
 import dev.faultline.simulation.InactiveSetting;
-import dev.faultline.simulation.KnownFlaw;
 import dev.faultline.simulation.Misfit;
 import dev.faultline.simulation.Protocol;
 import dev.faultline.simulation.RunSettings;
@@ -19,19 +19,18 @@ import java.util.List;
 import java.util.Optional;
 
 /** Choreographed sagas under their name. */
-public final class ChoreographyProtocol implements Protocol<ChoreographyConfig> {
+public final class ChoreographyProtocol extends DeclaredProtocol<ChoreographyConfig>
+    implements Protocol<ChoreographyConfig> {
   static final String NAME = "saga-by-events";
-  private static final List<ChoreographyFlaw> FLAWS = List.of(ChoreographyFlaw.values());
 
-  @Override
-  public String name() {
-    return NAME;
-  }
-
-  @Override
-  public String about() {
-    return "Choreographed sagas: nobody orchestrates. Services hear of each other's steps through a"
-        + " broker, n1, and follow the plan on their own (Richardson 2018, section 4.2.1).";
+  public ChoreographyProtocol() {
+    super(
+        ProtocolSpec.named(
+                NAME,
+                "Choreographed sagas: nobody orchestrates. Services hear of each other's steps through a"
+                    + " broker, n1, and follow the plan on their own (Richardson 2018, section 4.2.1).")
+            .services(OrdersService.NAME)
+            .flaws(ChoreographyFlaw.values(), ChoreographyFlaw::flaw, ChoreographyFlaw::rules));
   }
 
   @Override
@@ -45,11 +44,6 @@ public final class ChoreographyProtocol implements Protocol<ChoreographyConfig> 
   }
 
   @Override
-  public List<String> services() {
-    return List.of(OrdersService.NAME);
-  }
-
-  @Override
   public List<InactiveSetting> inactiveSettings(ChoreographyConfig config, RunSettings run) {
     return BusinessWarnings.inactiveInSaga(config.business());
   }
@@ -60,14 +54,9 @@ public final class ChoreographyProtocol implements Protocol<ChoreographyConfig> 
   }
 
   @Override
-  public List<Flaw> flaws() {
-    return KnownFlaw.flaws(FLAWS);
-  }
-
-  @Override
   public Deployment<?> deploy(
       ChoreographyConfig config, List<NodeId> nodes, Optional<String> flaw) {
-    ChoreographyRules rules = KnownFlaw.rules(NAME, FLAWS, flaw, ChoreographyRules::new);
+    ChoreographyRules rules = rules(flaw, ChoreographyRules::new);
     if (nodes.size() < 2) {
       throw new IllegalArgumentException(
           NAME + " takes a broker and a server for the services at least, got 1 server");

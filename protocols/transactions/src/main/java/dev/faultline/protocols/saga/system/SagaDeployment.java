@@ -8,14 +8,13 @@ import dev.faultline.node.Node;
 import dev.faultline.protocols.business.BusinessFact.CannotUndo;
 import dev.faultline.protocols.business.BusinessFact.Ended;
 import dev.faultline.protocols.business.BusinessFact.Resumed;
-import dev.faultline.protocols.business.OrdersClient;
+import dev.faultline.protocols.business.OrdersRpc;
 import dev.faultline.protocols.business.Plan;
 import dev.faultline.protocols.business.ShopDeployment;
 import dev.faultline.protocols.saga.SagaConfig;
 import dev.faultline.protocols.saga.SagaMessage;
 import dev.faultline.protocols.saga.SagaNode;
 import dev.faultline.protocols.saga.SagaRules;
-import dev.faultline.protocols.saga.SagaWire;
 import dev.faultline.protocols.saga.invariants.SagaInvariants;
 import dev.faultline.simulation.Misfit;
 import dev.faultline.simulation.Recovery;
@@ -50,7 +49,8 @@ final class SagaDeployment extends ShopDeployment<SagaMessage> {
 
   @Override
   public Client<SagaMessage, ?, ?> client(String service, Context<SagaMessage> context) {
-    return new OrdersClient<>(context, first(), new SagaWire(), config.clientRetry());
+    return OrdersRpc.client(
+        context, first(), config.clientRetry(), SagaMessage.Submit::new, SagaMessage.Answer.class);
   }
 
   @Override

@@ -2,13 +2,14 @@ package dev.faultline.protocols.saga.system;
 
 import dev.faultline.protocols.business.BusinessWarnings;
 import dev.faultline.protocols.business.Plan;
+import dev.faultline.protocols.kit.DeclaredProtocol;
+import dev.faultline.protocols.kit.ProtocolSpec;
 import dev.faultline.protocols.orders.OrdersService;
 import dev.faultline.protocols.saga.ComparingRules;
 import dev.faultline.protocols.saga.SagaConfig;
 import dev.faultline.protocols.saga.SagaRules;
 import dev.faultline.protocols.saga.flawed.SagaFlaw;
 import dev.faultline.simulation.Deployment;
-import dev.faultline.simulation.Flaw;
 import dev.faultline.simulation.InactiveSetting;
 import dev.faultline.simulation.KnownFlaw;
 import dev.faultline.simulation.Misfit;
@@ -21,19 +22,18 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /** Orchestrated sagas under their name. */
-public final class SagaProtocol implements Protocol<SagaConfig> {
+public final class SagaProtocol extends DeclaredProtocol<SagaConfig>
+    implements Protocol<SagaConfig> {
   static final String NAME = "saga";
-  private static final List<SagaFlaw> FLAWS = List.of(SagaFlaw.values());
 
-  @Override
-  public String name() {
-    return NAME;
-  }
-
-  @Override
-  public String about() {
-    return "Long transactions whose steps are undone when a later one fails: n1 orchestrates, and"
-        + " the other servers run the services (Garcia-Molina and Salem, SIGMOD 1987).";
+  public SagaProtocol() {
+    super(
+        ProtocolSpec.named(
+                NAME,
+                "Long transactions whose steps are undone when a later one fails: n1 orchestrates, and"
+                    + " the other servers run the services (Garcia-Molina and Salem, SIGMOD 1987).")
+            .services(OrdersService.NAME)
+            .flaws(SagaFlaw.values(), SagaFlaw::flaw, SagaFlaw::rules));
   }
 
   @Override
@@ -47,11 +47,6 @@ public final class SagaProtocol implements Protocol<SagaConfig> {
   }
 
   @Override
-  public List<String> services() {
-    return List.of(OrdersService.NAME);
-  }
-
-  @Override
   public List<InactiveSetting> inactiveSettings(SagaConfig config, RunSettings run) {
     return BusinessWarnings.inactiveInSaga(config.business());
   }
@@ -59,11 +54,6 @@ public final class SagaProtocol implements Protocol<SagaConfig> {
   @Override
   public List<Misfit> unsuitableDefaults(SagaConfig config, RunSettings run) {
     return BusinessWarnings.ofOpening(config.business(), run);
-  }
-
-  @Override
-  public List<Flaw> flaws() {
-    return KnownFlaw.flaws(FLAWS);
   }
 
   /** What orders consist of stays, for those that have begun go on after an upgrade. */
@@ -74,13 +64,15 @@ public final class SagaProtocol implements Protocol<SagaConfig> {
 
   @Override
   public Deployment<?> deploy(SagaConfig config, List<NodeId> nodes, Optional<String> flaw) {
-    return deploy(config, nodes, KnownFlaw.rules(NAME, FLAWS, flaw, SagaRules::new));
+    return deploy(config, nodes, rules(flaw, SagaRules::new));
   }
 
   @Override
   public Optional<Deployment<?>> deployComparing(
       SagaConfig config, List<NodeId> nodes, Consumer<String> differs) {
-    SagaRules rules = new ComparingRules(KnownFlaw.variants(SagaRules.class, FLAWS, differs));
+    SagaRules rules =
+        new ComparingRules(
+            KnownFlaw.variants(SagaRules.class, List.of(SagaFlaw.values()), differs));
     return Optional.of(deploy(config, nodes, rules));
   }
 

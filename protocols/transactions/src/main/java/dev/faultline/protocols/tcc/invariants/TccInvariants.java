@@ -1,5 +1,6 @@
 package dev.faultline.protocols.tcc.invariants;
 
+import dev.faultline.check.Claim;
 import dev.faultline.check.Invariant;
 import dev.faultline.protocols.business.BusinessFact.OfService;
 import dev.faultline.protocols.business.BusinessFact.Recorded;
@@ -16,6 +17,9 @@ import dev.faultline.protocols.tcc.TccMessage.Confirmed;
 import dev.faultline.protocols.tcc.TccMessage.Refused;
 import dev.faultline.protocols.tcc.TccMessage.Reply;
 import dev.faultline.protocols.tcc.TccMessage.Reserved;
+import dev.faultline.protocols.transactions.commitment.Txid;
+import dev.faultline.protocols.transactions.invariants.RecordedFirst;
+import dev.faultline.trace.Fact;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -39,13 +43,43 @@ public final class TccInvariants {
             BusinessInvariants.of(protocol, plan, opening).stream()
                 .filter(rule -> !OF_CHAINS.contains(rule.name().substring(protocol.length() + 1))),
             Stream.of(
-                new ConfirmsWhatWasRecorded(protocol),
+                confirmsWhatWasRecorded(protocol),
                 new DurableFirst(
                     protocol,
                     List.of(
                         Answer.class, Recorded.class, OfService.class, TccFact.Confirmed.class)),
                 new RepliesFromBooks<>(protocol, Reply.class, TccInvariants::said)))
         .toList();
+  }
+
+  /** No service confirms before the decision is durable: a crash would turn it into a cancel. */
+  static Invariant confirmsWhatWasRecorded(String protocol) {
+    return new RecordedFirst<>(
+        protocol + "/confirms-what-was-recorded",
+        "A coordinator that crashes loses a decision that is not durable, and cancels at some services what others have confirmed.",
+        TccInvariants::claim,
+        Recorded.class,
+        Recorded::id,
+        TccFact.Confirmed.class,
+        (done, node, recorded, verdicts) -> {
+          if (!recorded.contains(done.id())) {
+            verdicts.violated(
+                List.of(verdicts.sighting()),
+                "%s confirmed %s for %s before the decision was safe",
+                node,
+                done.step(),
+                done.id());
+          }
+        });
+  }
+
+  private static Optional<Claim> claim(Fact fact) {
+    return switch (fact) {
+      case Recorded(Txid id) -> Optional.of(new Claim("order " + id, "recorded"));
+      case TccFact.Confirmed(Txid id, String step) ->
+          Optional.of(new Claim("order " + id, "confirmed " + step));
+      default -> Optional.empty();
+    };
   }
 
   private static Optional<Line> said(Reply reply) {

@@ -1,7 +1,7 @@
 package dev.faultline.protocols.threephase.invariants;
 
 import dev.faultline.check.Claim;
-import dev.faultline.check.Invariant;
+import dev.faultline.check.NamedInvariant;
 import dev.faultline.check.Verdicts;
 import dev.faultline.protocols.threephase.ThreePhaseFact.Missed;
 import dev.faultline.protocols.threephase.ThreePhaseFact.PreCommitted;
@@ -23,8 +23,7 @@ import java.util.Set;
  * if all others died (Bernstein, Hadzilacos and Goodman 1987, chapter 7, the non-blocking
  * property).
  */
-final class NobodyUncertain implements Invariant {
-  private final String protocol;
+final class NobodyUncertain extends NamedInvariant {
 
   /** Who pre-committed each transaction, or was down since it voted for it; looked up only. */
   private final Map<Txid, Set<NodeId>> accounted = new HashMap<>();
@@ -33,28 +32,16 @@ final class NobodyUncertain implements Invariant {
   private final Map<NodeId, Set<NodeId>> missed = new HashMap<>();
 
   NobodyUncertain(String protocol) {
-    this.protocol = protocol;
-  }
-
-  @Override
-  public String name() {
-    return protocol + "/nobody-uncertain";
-  }
-
-  @Override
-  public String reason() {
-    return "A server that does not know whether all have agreed cannot finish alone. If the others"
-        + " fail now, it has to wait, and keeps its data locked.";
+    super(
+        protocol + "/nobody-uncertain",
+        "A server that does not know whether all have agreed cannot finish alone. If the others"
+            + " fail now, it has to wait, and keeps its data locked.",
+        List.of(PreCommitted.class, InDoubt.class, Missed.class, Decided.class));
   }
 
   @Override
   public Optional<Claim> claim(Fact fact, NodeId node) {
     return CommitmentClaims.knowledge(fact);
-  }
-
-  @Override
-  public List<Class<? extends Fact>> observes() {
-    return List.of(PreCommitted.class, InDoubt.class, Missed.class, Decided.class);
   }
 
   @Override

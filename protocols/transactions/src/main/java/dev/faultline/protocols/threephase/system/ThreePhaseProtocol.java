@@ -1,13 +1,14 @@
 package dev.faultline.protocols.threephase.system;
 
 import dev.faultline.protocols.client.Waits;
+import dev.faultline.protocols.kit.DeclaredProtocol;
+import dev.faultline.protocols.kit.ProtocolSpec;
 import dev.faultline.protocols.threephase.ComparingRules;
 import dev.faultline.protocols.threephase.ThreePhaseConfig;
 import dev.faultline.protocols.threephase.ThreePhaseRules;
 import dev.faultline.protocols.threephase.flawed.ThreePhaseFlaw;
 import dev.faultline.protocols.transactions.Translation;
 import dev.faultline.simulation.Deployment;
-import dev.faultline.simulation.Flaw;
 import dev.faultline.simulation.KnownFlaw;
 import dev.faultline.simulation.Protocol;
 import dev.faultline.values.NodeId;
@@ -18,19 +19,18 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /** Three-phase commit under its name. */
-public final class ThreePhaseProtocol implements Protocol<ThreePhaseConfig> {
+public final class ThreePhaseProtocol extends DeclaredProtocol<ThreePhaseConfig>
+    implements Protocol<ThreePhaseConfig> {
   static final String NAME = "three-phase-commit";
-  private static final List<ThreePhaseFlaw> FLAWS = List.of(ThreePhaseFlaw.values());
 
-  @Override
-  public String name() {
-    return NAME;
-  }
-
-  @Override
-  public String about() {
-    return "Transactions over several servers that do not wait for a dead coordinator, as long as"
-        + " messages arrive in time (Skeen, SIGMOD 1981; Bernstein, Hadzilacos and Goodman 1987).";
+  public ThreePhaseProtocol() {
+    super(
+        ProtocolSpec.named(
+                NAME,
+                "Transactions over several servers that do not wait for a dead coordinator, as long as"
+                    + " messages arrive in time (Skeen, SIGMOD 1981; Bernstein, Hadzilacos and Goodman 1987).")
+            .services(Translation.SERVICES.toArray(String[]::new))
+            .flaws(ThreePhaseFlaw.values(), ThreePhaseFlaw::flaw, ThreePhaseFlaw::rules));
   }
 
   @Override
@@ -44,20 +44,10 @@ public final class ThreePhaseProtocol implements Protocol<ThreePhaseConfig> {
   }
 
   @Override
-  public List<String> services() {
-    return Translation.SERVICES;
-  }
-
-  @Override
   public ThreePhaseConfig adaptDefaults(ThreePhaseConfig config, Set<String> stated) {
     Duration heartbeat = config.heartbeat();
     return Waits.lengthened(
         config, "silence", stated, heartbeat.plusNanos(1), heartbeat.multipliedBy(5));
-  }
-
-  @Override
-  public List<Flaw> flaws() {
-    return KnownFlaw.flaws(FLAWS);
   }
 
   @Override
@@ -69,7 +59,7 @@ public final class ThreePhaseProtocol implements Protocol<ThreePhaseConfig> {
 
   @Override
   public Deployment<?> deploy(ThreePhaseConfig config, List<NodeId> nodes, Optional<String> flaw) {
-    return deploy(config, nodes, KnownFlaw.rules(NAME, FLAWS, flaw, ThreePhaseRules::new));
+    return deploy(config, nodes, rules(flaw, ThreePhaseRules::new));
   }
 
   @Override
@@ -79,7 +69,9 @@ public final class ThreePhaseProtocol implements Protocol<ThreePhaseConfig> {
         deploy(
             config,
             nodes,
-            new ComparingRules(KnownFlaw.variants(ThreePhaseRules.class, FLAWS, differs))));
+            new ComparingRules(
+                KnownFlaw.variants(
+                    ThreePhaseRules.class, List.of(ThreePhaseFlaw.values()), differs))));
   }
 
   private static Deployment<?> deploy(
@@ -88,6 +80,6 @@ public final class ThreePhaseProtocol implements Protocol<ThreePhaseConfig> {
       throw new IllegalArgumentException(
           NAME + " takes a coordinator and at least one participant, so two servers or more");
     }
-    return new ThreePhaseDeployment(config, nodes, rules);
+    return ThreePhaseDeployment.of(config, nodes, rules);
   }
 }

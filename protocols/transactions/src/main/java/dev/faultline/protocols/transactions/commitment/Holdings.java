@@ -4,6 +4,7 @@ import dev.faultline.protocols.transactions.Seen;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -24,6 +25,27 @@ public final class Holdings {
   private final SortedMap<Txid, Boolean> over = new TreeMap<>();
 
   private Txid oldest = new Txid(0, 0);
+
+  /** An immutable copy of the state, for a log snapshot. */
+  public record Snapshot(
+      SortedMap<String, String> values,
+      List<Branch> prepared,
+      SortedMap<Txid, Boolean> over,
+      Txid oldest) {}
+
+  public Snapshot snapshot() {
+    return new Snapshot(
+        new TreeMap<>(values), List.copyOf(prepared.values()), new TreeMap<>(over), oldest);
+  }
+
+  /** Restores a snapshot, into the initial state or any state that preceded the snapshot. */
+  public void restore(Snapshot snapshot) {
+    values.putAll(snapshot.values());
+    prepared.clear();
+    snapshot.prepared().forEach(this::prepare);
+    over.putAll(snapshot.over());
+    allDecidedBefore(snapshot.oldest());
+  }
 
   public Optional<String> value(String key) {
     return Optional.ofNullable(values.get(key));

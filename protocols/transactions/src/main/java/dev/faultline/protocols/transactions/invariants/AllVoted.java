@@ -1,7 +1,7 @@
 package dev.faultline.protocols.transactions.invariants;
 
 import dev.faultline.check.Claim;
-import dev.faultline.check.Invariant;
+import dev.faultline.check.NamedInvariant;
 import dev.faultline.check.Verdicts;
 import dev.faultline.protocols.transactions.commitment.CommitmentFact;
 import dev.faultline.protocols.transactions.commitment.CommitmentFact.Decided;
@@ -20,33 +20,21 @@ import java.util.Set;
  * A transaction is committed only if all participants voted for it (Bernstein, Hadzilacos and
  * Goodman 1987, chapter 7, AC3).
  */
-final class AllVoted implements Invariant {
-  private final String protocol;
+final class AllVoted extends NamedInvariant {
+
   private final Map<Txid, Set<NodeId>> votes = new HashMap<>();
 
   AllVoted(String protocol) {
-    this.protocol = protocol;
-  }
-
-  @Override
-  public String name() {
-    return protocol + "/all-voted";
-  }
-
-  @Override
-  public String reason() {
-    return "A server that has not voted may be unable to do its part. The transaction could then"
-        + " take effect on the other servers alone.";
+    super(
+        protocol + "/all-voted",
+        "A server that has not voted may be unable to do its part. The transaction could then"
+            + " take effect on the other servers alone.",
+        List.of(VotedYes.class, Decided.class));
   }
 
   @Override
   public Optional<Claim> claim(Fact fact, NodeId node) {
     return CommitmentClaims.end(fact);
-  }
-
-  @Override
-  public List<Class<? extends Fact>> observes() {
-    return List.of(VotedYes.class, Decided.class);
   }
 
   @Override

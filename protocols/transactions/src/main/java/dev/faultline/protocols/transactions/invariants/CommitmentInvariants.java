@@ -1,7 +1,9 @@
 package dev.faultline.protocols.transactions.invariants;
 
 import dev.faultline.check.Invariant;
+import dev.faultline.protocols.transactions.commitment.CommitmentFact.Decided;
 import dev.faultline.protocols.transactions.commitment.CommitmentFact.Finished;
+import dev.faultline.protocols.transactions.commitment.CommitmentFact.Recorded;
 import dev.faultline.protocols.transactions.invariants.OncePerRequest.Progress;
 import dev.faultline.protocols.transactions.invariants.OncePerRequest.Stage;
 import java.util.List;
@@ -16,7 +18,22 @@ public final class CommitmentInvariants {
    * 1987, chapter 7).
    */
   public static Invariant recordsFirst(String protocol) {
-    return new RecordedFirst(protocol);
+    return new RecordedFirst<>(
+        protocol + "/recorded-first",
+        "A coordinator that announces a decision before it is durable can lose it in a crash, and decide differently afterwards.",
+        CommitmentClaims::end,
+        Recorded.class,
+        Recorded::id,
+        Decided.class,
+        (decision, node, recorded, verdicts) -> {
+          if (decision.commit() && !recorded.remove(decision.id())) {
+            verdicts.violated(
+                List.of(verdicts.sighting()),
+                "%s told that %s is committed before its record was safe",
+                node,
+                decision.id());
+          }
+        });
   }
 
   /**

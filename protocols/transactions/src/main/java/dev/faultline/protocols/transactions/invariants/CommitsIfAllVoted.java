@@ -1,7 +1,7 @@
 package dev.faultline.protocols.transactions.invariants;
 
 import dev.faultline.check.Claim;
-import dev.faultline.check.Invariant;
+import dev.faultline.check.NamedInvariant;
 import dev.faultline.check.Verdicts;
 import dev.faultline.protocols.transactions.commitment.CommitmentFact.Decided;
 import dev.faultline.trace.Fact;
@@ -14,32 +14,19 @@ import java.util.Optional;
  * Hadzilacos and Goodman 1987, chapter 7, AC4). What fails on the way of a vote, a coordinator
  * cannot know; but once it has all votes, nothing is left that could excuse it.
  */
-final class CommitsIfAllVoted implements Invariant {
-  private final String protocol;
+final class CommitsIfAllVoted extends NamedInvariant {
 
   CommitsIfAllVoted(String protocol) {
-    this.protocol = protocol;
-  }
-
-  @Override
-  public String name() {
-    return protocol + "/commits-if-all-voted";
-  }
-
-  @Override
-  public String reason() {
-    return "Every server was ready and nothing stood in the way: a client's work is refused for no"
-        + " reason.";
+    super(
+        protocol + "/commits-if-all-voted",
+        "Every server was ready and nothing stood in the way: a client's work is refused for no"
+            + " reason.",
+        List.of(Decided.class));
   }
 
   @Override
   public Optional<Claim> claim(Fact fact, NodeId node) {
     return CommitmentClaims.end(fact);
-  }
-
-  @Override
-  public List<Class<? extends Fact>> observes() {
-    return List.of(Decided.class);
   }
 
   @Override

@@ -1,7 +1,7 @@
 package dev.faultline.protocols.transactions.invariants;
 
 import dev.faultline.check.Claim;
-import dev.faultline.check.Invariant;
+import dev.faultline.check.NamedInvariant;
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
 import dev.faultline.protocols.transactions.commitment.CommitmentFact.Finished;
@@ -14,8 +14,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** Transfers neither make money nor lose it: both accounts change, or none. */
-final class MoneyConserved implements Invariant {
-  private final String protocol;
+final class MoneyConserved extends NamedInvariant {
 
   /**
    * What each participant changed. One that crashes may have to commit again, which changes nothing
@@ -26,28 +25,16 @@ final class MoneyConserved implements Invariant {
   private record Part(long money, Sighting sighting) {}
 
   MoneyConserved(String protocol) {
-    this.protocol = protocol;
-  }
-
-  @Override
-  public String name() {
-    return protocol + "/money-conserved";
-  }
-
-  @Override
-  public String reason() {
-    return "A transfer takes from one account what it adds to another. If only one of the two"
-        + " happens, money appears or vanishes.";
+    super(
+        protocol + "/money-conserved",
+        "A transfer takes from one account what it adds to another. If only one of the two"
+            + " happens, money appears or vanishes.",
+        List.of(Finished.class));
   }
 
   @Override
   public Optional<Claim> claim(Fact fact, NodeId node) {
     return CommitmentClaims.money(fact);
-  }
-
-  @Override
-  public List<Class<? extends Fact>> observes() {
-    return List.of(Finished.class);
   }
 
   @Override

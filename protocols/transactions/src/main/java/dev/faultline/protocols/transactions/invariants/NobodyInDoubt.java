@@ -1,7 +1,7 @@
 package dev.faultline.protocols.transactions.invariants;
 
 import dev.faultline.check.Claim;
-import dev.faultline.check.Invariant;
+import dev.faultline.check.NamedInvariant;
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
 import dev.faultline.protocols.transactions.commitment.CommitmentFact;
@@ -23,8 +23,7 @@ import java.util.TreeMap;
  * Once all servers are back, everybody reaches a decision (Bernstein, Hadzilacos and Goodman 1987,
  * chapter 7, AC5). Until then a participant that voted holds its keys.
  */
-final class NobodyInDoubt implements Invariant {
-  private final String protocol;
+final class NobodyInDoubt extends NamedInvariant {
 
   /** All there were; without one, another crash may rid a participant of what it came back with. */
   private final Set<Vote> votes = new HashSet<>();
@@ -42,28 +41,16 @@ final class NobodyInDoubt implements Invariant {
   }
 
   NobodyInDoubt(String protocol) {
-    this.protocol = protocol;
-  }
-
-  @Override
-  public String name() {
-    return protocol + "/nobody-in-doubt";
-  }
-
-  @Override
-  public String reason() {
-    return "A server that waits for a decision keeps its data locked. If the decision never comes,"
-        + " nobody else can use that data.";
+    super(
+        protocol + "/nobody-in-doubt",
+        "A server that waits for a decision keeps its data locked. If the decision never comes,"
+            + " nobody else can use that data.",
+        List.of(VotedYes.class, InDoubt.class, Finished.class));
   }
 
   @Override
   public Optional<Claim> claim(Fact fact, NodeId node) {
     return CommitmentClaims.knowledge(fact);
-  }
-
-  @Override
-  public List<Class<? extends Fact>> observes() {
-    return List.of(VotedYes.class, InDoubt.class, Finished.class);
   }
 
   @Override

@@ -1,7 +1,7 @@
 package dev.faultline.protocols.transactions.invariants;
 
 import dev.faultline.check.Claim;
-import dev.faultline.check.Invariant;
+import dev.faultline.check.NamedInvariant;
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
 import dev.faultline.protocols.transactions.commitment.CommitmentFact.LockLevel;
@@ -13,33 +13,21 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** Where nobody wants anything and all servers are up, no key is locked. */
-final class NothingLocked implements Invariant {
-  private final String protocol;
+final class NothingLocked extends NamedInvariant {
+
   private final SortedMap<NodeId, Sighting> locked = new TreeMap<>();
 
   NothingLocked(String protocol) {
-    this.protocol = protocol;
-  }
-
-  @Override
-  public String name() {
-    return protocol + "/nothing-locked";
-  }
-
-  @Override
-  public String reason() {
-    return "Locked data is closed to everybody else. A lock that no one needs and no one opens can"
-        + " keep it closed for ever.";
+    super(
+        protocol + "/nothing-locked",
+        "Locked data is closed to everybody else. A lock that no one needs and no one opens can"
+            + " keep it closed for ever.",
+        List.of(LockLevel.class));
   }
 
   @Override
   public Optional<Claim> claim(Fact fact, NodeId node) {
     return CommitmentClaims.locks(fact, node);
-  }
-
-  @Override
-  public List<Class<? extends Fact>> observes() {
-    return List.of(LockLevel.class);
   }
 
   @Override

@@ -1,7 +1,7 @@
 package dev.faultline.protocols.transactions.invariants;
 
 import dev.faultline.check.Claim;
-import dev.faultline.check.Invariant;
+import dev.faultline.check.NamedInvariant;
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
 import dev.faultline.protocols.transactions.commitment.CommitmentFact;
@@ -21,8 +21,8 @@ import java.util.Set;
  * Whoever reaches a decision reaches the same one, and nobody reverses it (Bernstein, Hadzilacos
  * and Goodman 1987, chapter 7, AC1 and AC2).
  */
-final class OneOutcome implements Invariant {
-  private final String protocol;
+final class OneOutcome extends NamedInvariant {
+
   private final Map<Txid, End> ends = new HashMap<>();
 
   /** Those that ended both ways, which is told once. */
@@ -32,28 +32,16 @@ final class OneOutcome implements Invariant {
   private record End(boolean commit, NodeId node, Sighting sighting) {}
 
   OneOutcome(String protocol) {
-    this.protocol = protocol;
-  }
-
-  @Override
-  public String name() {
-    return protocol + "/one-outcome";
-  }
-
-  @Override
-  public String reason() {
-    return "A transaction takes effect on all its servers or on none. If they disagree about its"
-        + " end, a part of it can take effect without the rest.";
+    super(
+        protocol + "/one-outcome",
+        "A transaction takes effect on all its servers or on none. If they disagree about its"
+            + " end, a part of it can take effect without the rest.",
+        List.of(Decided.class, Finished.class));
   }
 
   @Override
   public Optional<Claim> claim(Fact fact, NodeId node) {
     return CommitmentClaims.end(fact);
-  }
-
-  @Override
-  public List<Class<? extends Fact>> observes() {
-    return List.of(Decided.class, Finished.class);
   }
 
   @Override

@@ -1,11 +1,8 @@
 package dev.faultline.protocols.transactions.invariants;
 
 import dev.faultline.check.Claim;
-import dev.faultline.check.Invariant;
+import dev.faultline.check.NamedInvariant;
 import dev.faultline.check.Verdicts;
-import dev.faultline.protocols.transactions.commitment.CommitmentFact;
-import dev.faultline.protocols.transactions.commitment.CommitmentFact.Decided;
-import dev.faultline.protocols.transactions.commitment.CommitmentFact.Recorded;
 import dev.faultline.protocols.transactions.commitment.Txid;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
@@ -13,39 +10,49 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 
 /**
- * A decision to commit is on stable storage before anybody hears of it (Bernstein, Hadzilacos and
- * Goodman 1987, chapter 7). Whoever tells it earlier may forget it, and say otherwise later; this
- * rule sees the mistake itself.
+ * The write-ahead rule: a transaction or order is durably recorded before any node acts on it. The
+ * invariant detects the early action itself, even if no crash follows.
+ *
+ * @param <R> the fact that a record is durable
+ * @param <A> the fact that a node acted
  */
-final class RecordedFirst implements Invariant {
-  private final String protocol;
+public final class RecordedFirst<R extends Fact, A extends Fact> extends NamedInvariant {
+  private final Function<Fact, Optional<Claim>> claims;
+  private final Class<R> record;
+  private final Function<R, Txid> id;
+  private final Class<A> action;
+  private final Check<A> check;
+
+  /** Never iterated. */
   private final Set<Txid> recorded = new HashSet<>();
 
-  RecordedFirst(String protocol) {
-    this.protocol = protocol;
+  /** Reports a violation if an action is for an id that has not been recorded. */
+  public interface Check<A> {
+    void on(A action, NodeId node, Set<Txid> recorded, Verdicts verdicts);
   }
 
-  @Override
-  public String name() {
-    return protocol + "/recorded-first";
-  }
-
-  @Override
-  public String reason() {
-    return "Whoever tells others of a decision before it is on disk can forget it in a crash, and"
-        + " decide differently afterwards.";
+  public RecordedFirst(
+      String name,
+      String reason,
+      Function<Fact, Optional<Claim>> claims,
+      Class<R> record,
+      Function<R, Txid> id,
+      Class<A> action,
+      Check<A> check) {
+    super(name, reason, List.of(record, action));
+    this.claims = claims;
+    this.record = record;
+    this.id = id;
+    this.action = action;
+    this.check = check;
   }
 
   @Override
   public Optional<Claim> claim(Fact fact, NodeId node) {
-    return CommitmentClaims.end(fact);
-  }
-
-  @Override
-  public List<Class<? extends Fact>> observes() {
-    return List.of(Recorded.class, Decided.class);
+    return claims.apply(fact);
   }
 
   @Override
@@ -55,15 +62,10 @@ final class RecordedFirst implements Invariant {
 
   @Override
   public void on(Fact fact, NodeId node, Verdicts verdicts) {
-    switch ((CommitmentFact) fact) {
-      case Recorded(Txid id) -> recorded.add(id);
-      case Decided decision when decision.commit() && !recorded.remove(decision.id()) ->
-          verdicts.violated(
-              List.of(verdicts.sighting()),
-              "%s told that %s is committed before its record was safe",
-              node,
-              decision.id());
-      default -> {}
+    if (record.isInstance(fact)) {
+      recorded.add(id.apply(record.cast(fact)));
+    } else {
+      check.on(action.cast(fact), node, recorded, verdicts);
     }
   }
 }

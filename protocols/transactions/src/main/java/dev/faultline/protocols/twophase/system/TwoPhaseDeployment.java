@@ -1,13 +1,12 @@
 package dev.faultline.protocols.twophase.system;
 
-import dev.faultline.check.Invariant;
 import dev.faultline.check.Sign;
-import dev.faultline.check.Sometimes;
-import dev.faultline.disk.Disk;
 import dev.faultline.disk.DiskSettings;
 import dev.faultline.node.Context;
 import dev.faultline.node.Node;
 import dev.faultline.protocols.client.Waits;
+import dev.faultline.protocols.kit.DeclaredDeployment;
+import dev.faultline.protocols.kit.DeploymentSpec;
 import dev.faultline.protocols.transactions.Translation;
 import dev.faultline.protocols.transactions.commitment.CommitmentFact.Decided;
 import dev.faultline.protocols.transactions.commitment.CommitmentFact.InDoubt;
@@ -21,52 +20,60 @@ import dev.faultline.protocols.twophase.TwoPhaseRules;
 import dev.faultline.protocols.twophase.TwoPhaseWire;
 import dev.faultline.protocols.twophase.invariants.TwoPhaseInvariants;
 import dev.faultline.random.Distribution;
-import dev.faultline.simulation.ClockAssumption;
-import dev.faultline.simulation.Deployment;
-import dev.faultline.simulation.FaultBudget;
 import dev.faultline.simulation.Recovery;
 import dev.faultline.simulation.Timeout;
 import dev.faultline.values.NodeId;
 import dev.faultline.workload.Client;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
-import java.util.SequencedMap;
+import java.util.function.Function;
 
 /** Coordinators and participants. */
-final class TwoPhaseDeployment implements Deployment<TwoPhaseMessage> {
-  private static final String COORDINATORS = "coordinators";
+record TwoPhaseDeployment(
+    DeploymentSpec<TwoPhaseMessage> spec, TwoPhaseConfig config, List<NodeId> coordinators)
+    implements DeclaredDeployment<TwoPhaseMessage> {
   private static final Duration LATENCY = Duration.ofMillis(1);
 
-  private final TwoPhaseConfig config;
-  private final List<NodeId> coordinators;
-
-  /** Which the coordinators keep together; empty when there is one. */
-  private final Optional<DecisionLog<?>> log;
-
-  private final Shards shards;
-  private final TwoPhaseRules rules;
-
-  TwoPhaseDeployment(TwoPhaseConfig config, List<NodeId> servers, TwoPhaseRules rules) {
-    this.config = config;
-    this.coordinators = List.copyOf(servers.subList(0, config.coordinators()));
-    this.log = DecisionLog.of(config, coordinators);
-    this.shards = new Shards(servers.subList(config.coordinators(), servers.size()));
-    this.rules = rules;
-  }
-
-  @Override
-  public Node<TwoPhaseMessage> node(Context<TwoPhaseMessage> context) {
-    return new TwoPhaseNode(context, coordinators, shards, config, rules);
-  }
-
-  @Override
-  public void format(NodeId server, Disk disk) {
-    if (coordinators.contains(server)) {
-      log.ifPresent(kept -> kept.system().format(server, kept.disk(disk)));
-    }
+  /**
+   * No participant may stop: transactions that need it block, and hold their locks. Coordinators
+   * may stop as far as their replicated log tolerates it. Safety does not depend on time.
+   */
+  static TwoPhaseDeployment of(TwoPhaseConfig config, List<NodeId> servers, TwoPhaseRules rules) {
+    List<NodeId> coordinators = List.copyOf(servers.subList(0, config.coordinators()));
+    Optional<DecisionLog<?>> log = DecisionLog.of(config, coordinators);
+    Shards shards = new Shards(servers.subList(config.coordinators(), servers.size()));
+    Function<Context<TwoPhaseMessage>, Node<TwoPhaseMessage>> node =
+        context -> new TwoPhaseNode(context, coordinators, shards, config, rules);
+    int mayStop = log.map(kept -> kept.system().budget().stopped()).orElse(0);
+    DeploymentSpec<TwoPhaseMessage> spec =
+        new DeploymentSpec<TwoPhaseMessage>(TwoPhaseProtocol.NAME)
+            .role("coordinators", coordinators, mayStop, node)
+            .role("participants", shards.participants(), 0, node)
+            .leaders(coordinators)
+            .invariants(() -> TwoPhaseInvariants.of(TwoPhaseProtocol.NAME, log.isPresent()))
+            .goal(() ->
+                new Sign<>(
+                    TwoPhaseProtocol.NAME + "/committed", true, Decided.class, Decided::commit))
+            .goal(() ->
+                new Sign<>(
+                    TwoPhaseProtocol.NAME + "/aborted", false, Decided.class, it -> !it.commit()))
+            .maySee("back-in-doubt", InDoubt.class)
+            .timeouts(
+                List.of(Waits.ofClients(config.clientRetry()), Waits.ofVotes(config.patience())))
+            .recovery(() -> recovery(config, log, servers.size() - mayStop));
+    log.ifPresent(kept ->
+        spec.invariants(() -> kept.system().rulesInside())
+            .timeouts(
+                kept.system().timeouts().stream()
+                    .filter(timeout -> timeout.waiting() == Timeout.Waiting.SERVERS)
+                    .toList())
+            .format((server, disk) -> {
+              if (coordinators.contains(server)) {
+                kept.system().format(server, kept.disk(disk));
+              }
+            }));
+    return new TwoPhaseDeployment(spec, config, coordinators);
   }
 
   @Override
@@ -79,75 +86,13 @@ final class TwoPhaseDeployment implements Deployment<TwoPhaseMessage> {
         Translation.of(service, TwoPhaseProtocol.NAME));
   }
 
-  @Override
-  public SequencedMap<String, List<NodeId>> groups() {
-    SequencedMap<String, List<NodeId>> groups = new LinkedHashMap<>();
-    groups.put(COORDINATORS, coordinators);
-    groups.put("participants", shards.participants());
-    return groups;
-  }
-
-  @Override
-  public List<Invariant> invariants() {
-    List<Invariant> invariants =
-        new ArrayList<>(TwoPhaseInvariants.of(TwoPhaseProtocol.NAME, log.isPresent()));
-    log.ifPresent(kept -> invariants.addAll(kept.system().rulesInside()));
-    return List.copyOf(invariants);
-  }
-
-  @Override
-  public List<Sometimes> sometimes() {
-    return List.of(
-        new Sign<>(TwoPhaseProtocol.NAME + "/committed", true, Decided.class, Decided::commit),
-        new Sign<>(TwoPhaseProtocol.NAME + "/aborted", false, Decided.class, it -> !it.commit()),
-        new Sign<>(TwoPhaseProtocol.NAME + "/back-in-doubt", InDoubt.class));
-  }
-
-  /** One that coordinates alone follows nobody and leads nobody. */
-  @Override
-  public boolean mayLead(NodeId server) {
-    return coordinators.contains(server);
-  }
-
-  /**
-   * While a participant is down, transactions that need it wait, and those that hold keys there
-   * make others wait. Coordinators may stop as far as their log goes on. No rule relies on time. A
-   * disk must keep what it synced.
-   */
-  @Override
-  public FaultBudget budget() {
-    return new FaultBudget(mayStop(), 0, new ClockAssumption.None(), false);
-  }
-
-  @Override
-  public FaultBudget budget(String group) {
-    return group.equals(COORDINATORS)
-        ? budget()
-        : new FaultBudget(0, 0, new ClockAssumption.None(), false);
-  }
-
-  private int mayStop() {
-    return log.map(kept -> kept.system().budget().stopped()).orElse(0);
-  }
-
-  @Override
-  public List<Timeout> timeouts() {
-    List<Timeout> timeouts = new ArrayList<>(List.of(Waits.ofClients(config.clientRetry())));
-    timeouts.add(Waits.ofVotes(config.patience()));
-    log.ifPresent(kept ->
-        kept.system().timeouts().stream()
-            .filter(timeout -> timeout.waiting() == Timeout.Waiting.SERVERS)
-            .forEach(timeouts::add));
-    return List.copyOf(timeouts);
-  }
-
   /**
    * In the calm, participants in doubt hear the decision when they ask next, and their keys are
    * free for whoever asks next. A transaction that others were in the way of keeps its age, so that
    * it is the oldest in the end. Before all that somebody has to lead the log.
    */
-  @Override
-  public Recovery recovery() {
+  private static Recovery recovery(
+      TwoPhaseConfig config, Optional<DecisionLog<?>> log, int required) {
     Duration wait = config.patience().plus(config.inquiry()).plus(config.clientRetry());
     Duration turn = Duration.ofNanos(config.backOff().max().toNanos()).plus(config.patience());
     Duration election = log.map(kept -> kept.system().recovery().bound()).orElse(Duration.ZERO);
@@ -158,7 +103,7 @@ final class TwoPhaseDeployment implements Deployment<TwoPhaseMessage> {
             wait.multipliedBy(4).plusSeconds(1).plus(election),
             Duration.ZERO,
             turn,
-            coordinators.size() - mayStop() + shards.participants().size(),
+            required,
             Optional.empty());
     return recovery.restingWithin(config.patience().plus(config.inquiry()).multipliedBy(3));
   }

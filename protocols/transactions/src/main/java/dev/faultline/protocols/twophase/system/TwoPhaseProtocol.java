@@ -1,5 +1,7 @@
 package dev.faultline.protocols.twophase.system;
 
+import dev.faultline.protocols.kit.DeclaredProtocol;
+import dev.faultline.protocols.kit.ProtocolSpec;
 import dev.faultline.protocols.transactions.Translation;
 import dev.faultline.protocols.twophase.ComparingRules;
 import dev.faultline.protocols.twophase.Coordination;
@@ -8,7 +10,6 @@ import dev.faultline.protocols.twophase.TwoPhaseConfig;
 import dev.faultline.protocols.twophase.TwoPhaseRules;
 import dev.faultline.protocols.twophase.flawed.TwoPhaseFlaw;
 import dev.faultline.simulation.Deployment;
-import dev.faultline.simulation.Flaw;
 import dev.faultline.simulation.InactiveSetting;
 import dev.faultline.simulation.KnownFlaw;
 import dev.faultline.simulation.Protocol;
@@ -20,20 +21,19 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /** Two-phase commit under its name. */
-public final class TwoPhaseProtocol implements Protocol<TwoPhaseConfig> {
+public final class TwoPhaseProtocol extends DeclaredProtocol<TwoPhaseConfig>
+    implements Protocol<TwoPhaseConfig> {
   static final String NAME = "two-phase-commit";
-  private static final List<TwoPhaseFlaw> FLAWS = List.of(TwoPhaseFlaw.values());
 
-  @Override
-  public String name() {
-    return NAME;
-  }
-
-  @Override
-  public String about() {
-    return "Transactions over several servers by two-phase commit with presumed abort: n1"
-        + " coordinates, or whoever leads a replicated log (Gray 1978; Mohan, Lindsay and"
-        + " Obermarck, TODS 1986).";
+  public TwoPhaseProtocol() {
+    super(
+        ProtocolSpec.named(
+                NAME,
+                "Transactions over several servers by two-phase commit with presumed abort: n1"
+                    + " coordinates, or whoever leads a replicated log (Gray 1978; Mohan, Lindsay and"
+                    + " Obermarck, TODS 1986).")
+            .services(Translation.SERVICES.toArray(String[]::new))
+            .flaws(TwoPhaseFlaw.values(), TwoPhaseFlaw::flaw, TwoPhaseFlaw::rules));
   }
 
   @Override
@@ -47,11 +47,6 @@ public final class TwoPhaseProtocol implements Protocol<TwoPhaseConfig> {
   }
 
   @Override
-  public List<String> services() {
-    return Translation.SERVICES;
-  }
-
-  @Override
   public List<InactiveSetting> inactiveSettings(TwoPhaseConfig config, RunSettings run) {
     return InactiveSetting.unless(
             config.coordinator() != Coordination.ALONE,
@@ -62,13 +57,8 @@ public final class TwoPhaseProtocol implements Protocol<TwoPhaseConfig> {
   }
 
   @Override
-  public List<Flaw> flaws() {
-    return KnownFlaw.flaws(FLAWS);
-  }
-
-  @Override
   public Deployment<?> deploy(TwoPhaseConfig config, List<NodeId> nodes, Optional<String> flaw) {
-    return deploy(config, nodes, KnownFlaw.rules(NAME, FLAWS, flaw, TwoPhaseRules::new));
+    return deploy(config, nodes, rules(flaw, TwoPhaseRules::new));
   }
 
   @Override
@@ -78,7 +68,8 @@ public final class TwoPhaseProtocol implements Protocol<TwoPhaseConfig> {
         deploy(
             config,
             nodes,
-            new ComparingRules(KnownFlaw.variants(TwoPhaseRules.class, FLAWS, differs))));
+            new ComparingRules(
+                KnownFlaw.variants(TwoPhaseRules.class, List.of(TwoPhaseFlaw.values()), differs))));
   }
 
   @Override
@@ -99,6 +90,6 @@ public final class TwoPhaseProtocol implements Protocol<TwoPhaseConfig> {
               + " servers or more, got "
               + nodes.size());
     }
-    return new TwoPhaseDeployment(config, nodes, rules);
+    return TwoPhaseDeployment.of(config, nodes, rules);
   }
 }

@@ -10,7 +10,8 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 class RecordedFirstTest {
-  private final InvariantHarness court = new InvariantHarness(new RecordedFirst("saga"));
+  private final InvariantHarness court =
+      new InvariantHarness(BusinessInvariants.recordedFirst("saga"));
 
   @Test
   @DisplayName("what is done for an order that nobody has a record of breaks the rule")

@@ -12,7 +12,7 @@ class ConfirmsWhatWasRecordedTest {
   private static final Confirmed CONFIRMED = new Confirmed(ID, "charge");
 
   private final InvariantHarness court =
-      new InvariantHarness(new ConfirmsWhatWasRecorded("try-confirm-cancel"));
+      new InvariantHarness(TccInvariants.confirmsWhatWasRecorded("try-confirm-cancel"));
 
   @Test
   @DisplayName("a service that confirms before the decision is safe breaks the rule")

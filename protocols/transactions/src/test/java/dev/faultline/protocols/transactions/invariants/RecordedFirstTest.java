@@ -13,7 +13,7 @@ class RecordedFirstTest {
   private static final Decided COMMIT = new Decided(ID, true, List.of());
 
   private final InvariantHarness court =
-      new InvariantHarness(new RecordedFirst("two-phase-commit"));
+      new InvariantHarness(CommitmentInvariants.recordsFirst("two-phase-commit"));
 
   @Test
   @DisplayName("a commit that is told before its record is safe breaks the rule")
