@@ -22,23 +22,23 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** One of several servers that may control the fleet: the one that is first in line does. */
+/** A candidate for control of the fleet. The winner of the leader election is in control. */
 final class Controller implements Node<ControllerMessage>, Contender.Listener {
   private final Context<ControllerMessage> context;
   private final Connection connection;
   private final Contender contender;
   private final List<NodeId> fleet;
-  private final Duration patience;
+  private final Duration retryTimeout;
   private final Timer retry;
-  private @Nullable Reign reign;
+  private @Nullable ControllerTerm term;
 
   Controller(Context<ControllerMessage> context, Ensemble ensemble, List<NodeId> fleet) {
     this.context = context;
     this.fleet = fleet;
     connection = ensemble.connect(context.embed(OfService::new));
-    contender = new Contender(context, connection, ensemble.rules(), FleetEntries.ELECTION, this);
-    patience = ensemble.config().clientRetry();
-    retry = context.timer("order again", () -> requireNonNull(reign).order());
+    contender = new Contender(context, connection, ensemble.rules(), FleetPaths.ELECTION, this);
+    retryTimeout = ensemble.config().clientRetry();
+    retry = context.timer("order again", () -> requireNonNull(term).sendCommands());
   }
 
   @Override
@@ -49,10 +49,10 @@ final class Controller implements Node<ControllerMessage>, Contender.Listener {
 
   @Override
   public void cameFirst(Made entry) {
-    reign = new Reign(context, connection, fleet, entry, retry, patience);
-    context.report(new TookControl(reign.epoch()));
+    term = new ControllerTerm(context, connection, fleet, entry, retry, retryTimeout);
+    context.report(new TookControl(term.epoch()));
     context.report(new InControl(1));
-    reign.follow();
+    term.watchDesiredRelease();
   }
 
   @Override
@@ -62,9 +62,9 @@ final class Controller implements Node<ControllerMessage>, Contender.Listener {
   }
 
   private void stepDown() {
-    if (reign != null) {
-      reign.end();
-      reign = null;
+    if (term != null) {
+      term.end();
+      term = null;
       context.report(new InControl(0));
     }
   }
@@ -74,13 +74,13 @@ final class Controller implements Node<ControllerMessage>, Contender.Listener {
     switch (message) {
       case OfService(CoordinationMessage content) -> connection.receive(from, content);
       case OrderTaken(long epoch, long number) -> {
-        if (reign != null && reign.epoch() == epoch) {
-          reign.taken(from, number);
+        if (term != null && term.epoch() == epoch) {
+          term.acknowledged(from, number);
         }
       }
       case EpochRefused(long epoch) -> {
-        // It stands again when the service tells it too, which it cannot fail to do.
-        if (reign != null && reign.epoch() == epoch) {
+        // It rejoins the election once it learns that its session has expired.
+        if (term != null && term.epoch() == epoch) {
           stepDown();
         }
       }
@@ -89,12 +89,12 @@ final class Controller implements Node<ControllerMessage>, Contender.Listener {
   }
 
   /**
-   * @param epoch in which it takes itself for the one in charge
+   * @param epoch its epoch, while it believes that it is the leader
    */
   private record View(Optional<Long> epoch, Record connection) {}
 
   @Override
   public Record view() {
-    return new View(Optional.ofNullable(reign).map(Reign::epoch), connection.view());
+    return new View(Optional.ofNullable(term).map(ControllerTerm::epoch), connection.view());
   }
 }

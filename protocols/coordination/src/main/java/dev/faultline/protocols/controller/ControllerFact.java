@@ -3,7 +3,7 @@ package dev.faultline.protocols.controller;
 import dev.faultline.trace.Fact;
 import dev.faultline.trace.Level;
 
-/** What controllers and workers report. */
+/** The facts that controllers and workers report. */
 public sealed interface ControllerFact extends Fact {
   /** A controller won the election. */
   record TookControl(long epoch) implements ControllerFact {
@@ -21,7 +21,7 @@ public sealed interface ControllerFact extends Fact {
     }
   }
 
-  /** A worker refused the order of a deposed controller. */
+  /** A worker rejected a command from a deposed controller. */
   record Disobeyed(long epoch, long greatest) implements ControllerFact {
     @Override
     public String inWords() {
@@ -35,7 +35,7 @@ public sealed interface ControllerFact extends Fact {
   @Deprecated
   record FoundDamage(long position) implements ControllerFact {}
 
-  /** 1 while a controller takes itself for the one in charge. */
+  /** A gauge: 1 while a controller believes that it is the leader. */
   record InControl(long value) implements ControllerFact, Level {
     @Override
     public String level() {

@@ -4,7 +4,7 @@ import dev.faultline.protocols.exclusion.Fence;
 import dev.faultline.simulation.Flaw;
 import dev.faultline.simulation.KnownFlaw;
 
-/** The bugs that can be switched on, by their ids. The one rule of workers is their fence. */
+/** The flaws of the protocol {@code controller}. Each replaces the workers' fencing check. */
 public enum ControllerFlaw implements KnownFlaw<Fence> {
   F20;
 
@@ -17,7 +17,7 @@ public enum ControllerFlaw implements KnownFlaw<Fence> {
   public Flaw flaw() {
     return new Flaw(
         name(),
-        "Workers obey whoever gives orders, whatever its epoch.",
+        "Workers accept commands from any controller, whatever its epoch.",
         "known from practice; no one publication");
   }
 }

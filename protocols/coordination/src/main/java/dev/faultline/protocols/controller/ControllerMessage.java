@@ -3,22 +3,22 @@ package dev.faultline.protocols.controller;
 import dev.faultline.network.Envelope;
 import dev.faultline.protocols.coordination.CoordinationMessage;
 
-/** What operators, controllers and workers send. */
+/** The messages between operators, controllers and workers. */
 public sealed interface ControllerMessage {
-  /** To and from the coordination service, and among its servers. */
+  /** Wraps a message of the coordination service. */
   record OfService(CoordinationMessage content) implements ControllerMessage, Envelope {}
 
   /**
-   * A worker shall run a release.
+   * Commands a worker to run a release.
    *
-   * @param epoch the token with which the controller was elected
-   * @param number counts the orders of that epoch
+   * @param epoch the fencing token with which the controller was elected
+   * @param number orders the commands of that epoch
    */
   record RunRelease(long epoch, long number, String release) implements ControllerMessage {}
 
-  /** The worker has this order on its disk, or a later one of the epoch. */
+  /** The worker has persisted this command, or a later one of the same epoch. */
   record OrderTaken(long epoch, long number) implements ControllerMessage {}
 
-  /** The worker has heard of a later epoch than this one. */
+  /** The worker rejects a command because it has seen a later epoch. */
   record EpochRefused(long epoch) implements ControllerMessage {}
 }

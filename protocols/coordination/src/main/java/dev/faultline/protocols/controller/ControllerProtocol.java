@@ -21,7 +21,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/** Central management under its name. */
+/** The protocol {@code controller}: an elected controller manages a fleet of workers. */
 public final class ControllerProtocol extends DeclaredProtocol<EnsembleConfig>
     implements Protocol<EnsembleConfig> {
   static final String NAME = "controller";
@@ -32,7 +32,7 @@ public final class ControllerProtocol extends DeclaredProtocol<EnsembleConfig>
     super(
         ProtocolSpec.named(
                 NAME,
-                "Central management: a controller that is elected on a replicated log gives orders to a fleet, which refuses those of earlier epochs.")
+                "Central management: a controller, elected on a replicated log, sends commands to a fleet of workers, which reject commands of earlier epochs.")
             .services(FleetService.NAME)
             .tiers(Tier.SERVERS, CONTROLLERS, WORKERS)
             .flaws(ControllerFlaw.values(), ControllerFlaw::flaw, ControllerFlaw::rules));
@@ -82,7 +82,7 @@ public final class ControllerProtocol extends DeclaredProtocol<EnsembleConfig>
                     fleet,
                     (fleet.size() - 1) / 2,
                     context -> new Worker(context, fence, compactEvery))
-                .client(context -> new Operator(context, ensemble))
+                .client(context -> new FleetClient(context, ensemble))
                 .invariants(() -> List.of(new DeposedRefused(), new FleetConverges(fleet)))
                 .invariants(() -> List.of(CoordinationInvariants.ofContenders(NAME)))
                 .mustSee("obeyed", ControllerFact.Obeyed.class)

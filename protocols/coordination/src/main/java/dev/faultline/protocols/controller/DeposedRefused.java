@@ -13,15 +13,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** A worker that has obeyed one controller obeys no earlier one. */
+/** Checks that a worker never accepts a command of a lower epoch than it accepted before. */
 final class DeposedRefused extends NamedInvariant {
-  /** By worker; looked up only. */
+  /** The command that each worker accepted last; never iterated. */
   private final Map<NodeId, Sighting> latest = new HashMap<>();
 
   DeposedRefused() {
     super(
         ControllerProtocol.NAME + "/deposed-refused",
-        "A controller may be the last to hear that it was replaced. A worker that still obeys it undoes what the successor has ordered.",
+        "A controller may not know that it was replaced. A worker that still accepts its commands undoes those of the new controller.",
         List.of(Obeyed.class));
   }
 

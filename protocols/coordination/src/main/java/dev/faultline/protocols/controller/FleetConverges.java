@@ -15,21 +15,21 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** At rest, every worker runs the release that was asked for last. */
+/** Checks that, at quiescence, every worker runs the most recently requested release. */
 final class FleetConverges extends TreeRule {
   private static final String SUBJECT = "the release";
 
   private final List<NodeId> fleet;
 
-  /** By worker; looked up only. */
+  /** The release that each worker runs; never iterated. */
   private final Map<NodeId, Sighting> running = new HashMap<>();
 
-  private @Nullable Sighting wanted;
+  private @Nullable Sighting desired;
 
   FleetConverges(List<NodeId> fleet) {
     super(
         ControllerProtocol.NAME + "/fleet-converges",
-        "Operators read in the tree what the fleet runs. A worker that still differs when all is calm stays so until the next release.",
+        "Operators rely on the fleet running the release in the tree. A worker that still differs after recovery stays wrong until the next release.",
         List.of(EntryCreated.class, EntryChanged.class, Obeyed.class));
     this.fleet = fleet;
   }
@@ -41,9 +41,9 @@ final class FleetConverges extends TreeRule {
 
   private static Optional<String> release(Fact fact) {
     return switch (fact) {
-      case EntryCreated created when created.path().equals(FleetEntries.WANTED) ->
+      case EntryCreated created when created.path().equals(FleetPaths.DESIRED) ->
           Optional.of(created.data());
-      case EntryChanged changed when changed.path().equals(FleetEntries.WANTED) ->
+      case EntryChanged changed when changed.path().equals(FleetPaths.DESIRED) ->
           Optional.of(changed.data());
       case Obeyed obeyed -> Optional.of(obeyed.release());
       default -> Optional.empty();
@@ -55,7 +55,7 @@ final class FleetConverges extends TreeRule {
     if (fact instanceof Obeyed) {
       running.put(node, verdicts.sighting());
     } else if (release(fact).isPresent()) {
-      wanted = verdicts.sighting();
+      desired = verdicts.sighting();
     }
   }
 
@@ -66,16 +66,16 @@ final class FleetConverges extends TreeRule {
 
   @Override
   public void atRest(Verdicts verdicts) {
-    if (wanted == null) {
+    if (desired == null) {
       return;
     }
-    String release = release(wanted.fact()).orElseThrow();
+    String release = release(desired.fact()).orElseThrow();
     for (NodeId worker : fleet) {
       Sighting last = running.get(worker);
       Optional<String> runs = Optional.ofNullable(last).flatMap(seen -> release(seen.fact()));
       if (!runs.equals(Optional.of(release))) {
         verdicts.violated(
-            last == null ? List.of(wanted) : inOrder(wanted, last),
+            last == null ? List.of(desired) : inOrder(desired, last),
             "%s runs %s at rest, and %s is wanted",
             worker,
             runs.orElse("nothing"),

@@ -8,7 +8,7 @@ import dev.faultline.values.Share;
 import java.util.List;
 import java.util.Optional;
 
-/** The service {@code fleet}: operators say what all workers shall run. */
+/** The service {@code fleet}: operators set the release that all workers should run. */
 public final class FleetService implements Service {
   public static final String NAME = "fleet";
 
@@ -18,13 +18,14 @@ public final class FleetService implements Service {
               "deploy", Deploy.class, new Share(1), choose -> new Deploy(choose.unique())));
 
   /** The only operation. */
-  @About("Says what the fleet shall run, and waits until most of it runs that or something later.")
-  public record Deploy(@About("what it is called, any text") String release) {}
+  @About(
+      "Sets the release for the fleet, and waits until a majority of workers runs it or a later one.")
+  public record Deploy(@About("the name of the release, any text") String release) {}
 
   /**
    * The only result.
    *
-   * @param version how many releases were asked for before
+   * @param version the number of releases that were requested before this one
    */
   public record Deployed(long version) {}
 
@@ -35,7 +36,7 @@ public final class FleetService implements Service {
 
   @Override
   public String about() {
-    return "A fleet of workers that all run the release which was asked for last.";
+    return "A fleet of workers that all run the most recently requested release.";
   }
 
   @Override
@@ -43,7 +44,7 @@ public final class FleetService implements Service {
     return KINDS;
   }
 
-  /** None: nothing is read, and what the fleet runs is judged at its workers. */
+  /** Returns no model: there are no reads, and invariants check the workers directly. */
   @Override
   public Optional<Model<?, ?, ?>> model() {
     return Optional.empty();

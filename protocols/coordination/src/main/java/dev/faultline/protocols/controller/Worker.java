@@ -11,7 +11,7 @@ import dev.faultline.protocols.kit.DurableServer;
 import dev.faultline.values.NodeId;
 import java.util.List;
 
-/** One of the fleet. It runs what the latest epoch has ordered last, and keeps that on its disk. */
+/** A worker of the fleet. It persists and runs the latest command of the highest epoch. */
 final class Worker extends DurableServer<ControllerMessage, RunRelease> {
   private final Fence fence;
   private RunRelease current = new RunRelease(0, 0, "");
@@ -22,8 +22,8 @@ final class Worker extends DurableServer<ControllerMessage, RunRelease> {
   }
 
   @Override
-  protected void apply(RunRelease order) {
-    current = order;
+  protected void apply(RunRelease command) {
+    current = command;
   }
 
   @Override
@@ -40,26 +40,27 @@ final class Worker extends DurableServer<ControllerMessage, RunRelease> {
 
   @Override
   protected void handle(NodeId from, ControllerMessage message) {
-    if (message instanceof RunRelease order) {
-      receive(from, order);
+    if (message instanceof RunRelease command) {
+      receive(from, command);
     }
   }
 
-  private void receive(NodeId controller, RunRelease order) {
-    if (fence.refuses(order.epoch(), current.epoch())) {
-      context.report(new Disobeyed(order.epoch(), current.epoch()));
-      context.send(controller, new EpochRefused(order.epoch()));
+  private void receive(NodeId controller, RunRelease command) {
+    if (fence.refuses(command.epoch(), current.epoch())) {
+      context.report(new Disobeyed(command.epoch(), current.epoch()));
+      context.send(controller, new EpochRefused(command.epoch()));
       return;
     }
-    if (order.epoch() != current.epoch() || order.number() > current.number()) {
-      log.append(order);
-      runWhenDurable(order);
+    if (command.epoch() != current.epoch() || command.number() > current.number()) {
+      log.append(command);
+      runWhenDurable(command);
     }
-    log.whenDurable(() -> context.send(controller, new OrderTaken(order.epoch(), order.number())));
+    log.whenDurable(
+        () -> context.send(controller, new OrderTaken(command.epoch(), command.number())));
   }
 
-  private void runWhenDurable(RunRelease order) {
-    log.whenDurable(() -> context.report(new Obeyed(order.epoch(), order.release())));
+  private void runWhenDurable(RunRelease command) {
+    log.whenDurable(() -> context.report(new Obeyed(command.epoch(), command.release())));
   }
 
   private record View(long epoch, String release) {}

@@ -1,4 +1,4 @@
-/** Central management: an elected controller gives orders to a fleet, which goes by epochs. */
+/** Central management: an elected controller commands a fleet of workers, fenced by epochs. */
 @API(status = API.Status.INTERNAL)
 @NullMarked
 package dev.faultline.protocols.controller;

@@ -32,11 +32,11 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * A client's way to the coordination service. Calls are carried out once each, one after the other,
- * however long it takes. The first opens a session, and one that finds it ended opens the next.
+ * A client's connection to the coordination service. Calls execute in order and exactly once, with
+ * unlimited retries. The first call opens a session; after an expiry, the next call opens another.
  *
- * <p>Notices and answers are handed on in the order in which the service came to them (ZooKeeper's
- * guide, "Watches"). So while a call is open, notices wait for its answer to tell where they stand.
+ * <p>Watch notifications and responses are delivered in the order in which the service produced
+ * them (ZooKeeper's guide, "Watches"). Notifications therefore wait while a call is pending.
  */
 public final class Connection implements Node<CoordinationMessage> {
   private static final long NO_SESSION = 0;
@@ -44,20 +44,20 @@ public final class Connection implements Node<CoordinationMessage> {
   private final Context<CoordinationMessage> context;
   private final CoordinationRules rules;
   private final LogClient<LogMessage, TreeCommand, TreeAnswer> calls;
-  private final LogClient<LogMessage, TreeCommand, TreeAnswer> beats;
+  private final LogClient<LogMessage, TreeCommand, TreeAnswer> heartbeats;
   private final Heartbeat heartbeat;
   private final Deque<Pending> queue = new ArrayDeque<>();
 
-  /** Who has to hear that an ephemeral entry went with the session. */
-  private final Map<EntryPath, Runnable> owners = new LinkedHashMap<>();
+  /** For each ephemeral entry, the callback to run if the session expires. */
+  private final Map<EntryPath, Runnable> expiryCallbacks = new LinkedHashMap<>();
 
   private long session = NO_SESSION;
-  private Watchers watchers;
+  private ClientWatches watchers;
 
-  /** Is an answer awaited, or being handed on? */
+  /** Whether a response is pending or being delivered. */
   private boolean busy;
 
-  /** Has the service said that the session has ended? */
+  /** Whether the service has reported that the session expired. */
   private boolean expired;
 
   private record Pending(Request request, Consumer<Response> then) {}
@@ -70,22 +70,24 @@ public final class Connection implements Node<CoordinationMessage> {
     this.context = context;
     this.rules = rules;
     calls = log.client(context.embed(OfLog::new), TreeAnswer.class);
-    beats = log.client(context.embed("heartbeat", OfLog::new), TreeAnswer.class);
-    watchers = new Watchers(context, rules, NO_SESSION);
-    heartbeat = new Heartbeat(context, beats, interval, () -> watchers.delivered(), this::heard);
+    heartbeats = log.client(context.embed("heartbeat", OfLog::new), TreeAnswer.class);
+    watchers = new ClientWatches(context, rules, NO_SESSION);
+    heartbeat =
+        new Heartbeat(
+            context, heartbeats, interval, () -> watchers.delivered(), this::onHeartbeatResponse);
   }
 
-  /** Asks for something that sets no watch. */
+  /** Sends a request that sets no watch. */
   public void call(Request request, Consumer<Response> then) {
     queue.add(new Pending(request, then));
-    askNext();
+    sendNext();
   }
 
   /**
-   * Reads and watches in one step.
+   * Reads and sets a watch atomically.
    *
-   * @param changed runs once: when the watch fires, or the session has ended. It takes the place of
-   *     what an earlier call for the same watch would have run
+   * @param changed runs once, when the watch fires or the session expires. It replaces the callback
+   *     of an earlier call for the same watch
    */
   public void watch(Watch watch, Consumer<Response> then, Runnable changed) {
     call(
@@ -97,9 +99,9 @@ public final class Connection implements Node<CoordinationMessage> {
   }
 
   /**
-   * Finds out where an entry stands among its siblings.
+   * Finds and watches the predecessor of an entry among its siblings.
    *
-   * @param changed runs once if one is ahead: when that changes, or the session has ended
+   * @param changed runs once if there is a predecessor: when it changes, or the session expires
    */
   public void findAhead(EntryPath entry, Consumer<Standing> then, Runnable changed) {
     call(
@@ -112,53 +114,54 @@ public final class Connection implements Node<CoordinationMessage> {
   }
 
   /**
-   * Makes an ephemeral, sequential entry with the name of this node in it. What an earlier life
-   * left is not in its way.
+   * Creates an ephemeral, sequential entry that contains the name of this node. Entries of earlier
+   * incarnations do not conflict with it.
    *
-   * @param directory below {@link EntryPath#RECIPES}, where nothing keeps it from being made
-   * @param lost runs if the client learns that the session has ended before it leaves
+   * @param directory a path below {@link EntryPath#RECIPES}, where creation cannot fail
+   * @param lost runs if the client learns that the session has expired before it calls {@link
+   *     #leave}
    */
   public void enter(EntryPath directory, Consumer<Made> then, Runnable lost) {
     call(
         new Create(directory.child("n"), context.self().name(), true, true),
         response -> {
           Made made = (Made) response;
-          owners.put(made.path(), lost);
+          expiryCallbacks.put(made.path(), lost);
           then.accept(made);
         });
   }
 
-  /** Deletes what {@link #enter} made, if it is still there. */
+  /** Deletes an entry that {@link #enter} created, if it still exists. */
   public void leave(EntryPath entry, Runnable then) {
-    owners.remove(entry);
+    expiryCallbacks.remove(entry);
     call(new Delete(entry), response -> then.run());
   }
 
-  /** Has a leader renewed the session in answer to something sent less than so long ago? */
+  /** Returns whether a request that was sent within the given time has renewed the session. */
   public boolean isRenewedWithin(Duration time) {
     return heartbeat.isRenewedWithin(time);
   }
 
-  private void askNext() {
+  private void sendNext() {
     if (busy || queue.isEmpty()) {
       return;
     }
     busy = true;
-    long askedAt = context.nanoTime();
+    long sentAt = context.nanoTime();
     TreeCommand command =
         session == NO_SESSION
             ? new Open(context.self())
             : new Call(session, watchers.delivered(), queue.element().request());
     calls.invoke(
-        command, outcome -> answered(((Outcome.Ok<TreeAnswer>) outcome).result(), askedAt));
+        command, outcome -> onResponse(((Outcome.Ok<TreeAnswer>) outcome).result(), sentAt));
   }
 
-  private void answered(TreeAnswer answer, long askedAt) {
+  private void onResponse(TreeAnswer answer, long sentAt) {
     switch (answer) {
       case Opened(long opened) -> {
         session = opened;
-        watchers = new Watchers(context, rules, opened);
-        heartbeat.begin(opened, askedAt);
+        watchers = new ClientWatches(context, rules, opened);
+        heartbeat.begin(opened, sentAt);
       }
       case Served(News news, Response response) -> {
         watchers.catchUp(news);
@@ -167,11 +170,11 @@ public final class Connection implements Node<CoordinationMessage> {
       case Expired ended -> expired = true;
       default -> throw new IllegalStateException("no answer to a call: " + answer);
     }
-    settle();
+    deliverAndContinue();
   }
 
-  /** A heartbeat was answered. */
-  private void heard(TreeAnswer answer) {
+  /** Handles the response to a heartbeat. */
+  private void onHeartbeatResponse(TreeAnswer answer) {
     expired |= answer instanceof Expired;
     if (answer instanceof Renewed(News news)) {
       news.notices().forEach(watchers::receive);
@@ -181,36 +184,36 @@ public final class Connection implements Node<CoordinationMessage> {
       if (answer instanceof Renewed(News news)) {
         watchers.catchUp(news);
       }
-      settle();
+      deliverAndContinue();
     }
   }
 
-  /** No call is open: hands on all that has waited for that, and goes on with the next. */
-  private void settle() {
+  /** Delivers the notifications and any expiry that waited for a call, then sends the next call. */
+  private void deliverAndContinue() {
     watchers.deliverUpTo(Long.MAX_VALUE);
     if (expired) {
-      loseSession();
+      onSessionExpired();
     }
     busy = false;
-    askNext();
+    sendNext();
   }
 
-  private void loseSession() {
+  private void onSessionExpired() {
     context.report(new SessionLost(session));
     expired = false;
     session = NO_SESSION;
     heartbeat.end();
-    List<Runnable> bereft = List.copyOf(owners.values());
-    owners.clear();
-    bereft.forEach(Runnable::run);
+    List<Runnable> callbacks = List.copyOf(expiryCallbacks.values());
+    expiryCallbacks.clear();
+    callbacks.forEach(Runnable::run);
     watchers.wakeAll();
-    watchers = new Watchers(context, rules, NO_SESSION);
+    watchers = new ClientWatches(context, rules, NO_SESSION);
   }
 
   @Override
   public void start() {
     calls.start();
-    beats.start();
+    heartbeats.start();
   }
 
   @Override
@@ -218,7 +221,7 @@ public final class Connection implements Node<CoordinationMessage> {
     switch (message) {
       case OfLog(LogMessage content) -> {
         calls.receive(from, content);
-        beats.receive(from, content);
+        heartbeats.receive(from, content);
       }
       case Notify notify -> receive(notify);
     }
@@ -229,16 +232,16 @@ public final class Connection implements Node<CoordinationMessage> {
       watchers.receive(notify.notice());
       if (!busy) {
         busy = true;
-        settle();
+        deliverAndContinue();
       }
     }
   }
 
   /**
-   * @param session 0 while it has none
-   * @param calls how many are open or wait
-   * @param notices how many of this session were handed on
-   * @param server whom it takes for the leader
+   * @param session 0 if there is no session
+   * @param calls the number of pending and queued calls
+   * @param notices the number of notifications delivered in this session
+   * @param server the presumed leader
    */
   private record View(long session, int calls, long notices, NodeId server) {}
 

@@ -5,18 +5,18 @@ import dev.faultline.trace.Fact;
 import dev.faultline.trace.Level;
 import dev.faultline.values.NodeId;
 
-/** What the leader of the coordination service and its clients report. */
+/** The facts that the leader of the coordination service and its clients report. */
 public sealed interface CoordinationFact extends Fact {
   /**
-   * A step of the replicated state, which whoever leads reports. A later leader may come to the
-   * same step and report it again.
+   * A change of the replicated state, reported by the leader. A later leader may apply the same
+   * change and report it again.
    */
   sealed interface Step extends CoordinationFact {
-    /** Counts the steps. */
+    /** Returns the revision, which increases with every change. */
     long revision();
   }
 
-  /** A session began; its number is the revision. */
+  /** A session was opened; its id is the revision. */
   record SessionBegan(long revision, NodeId client) implements Step {
     @Override
     public String inWords() {
@@ -24,7 +24,7 @@ public sealed interface CoordinationFact extends Fact {
     }
   }
 
-  /** A session expired; its ephemeral entries were deleted in the steps before. */
+  /** A session expired; its ephemeral entries were deleted in the preceding revisions. */
   record SessionEnded(long revision, long session, NodeId suspect) implements Step, Detection {
     @Override
     public String inWords() {
@@ -33,12 +33,12 @@ public sealed interface CoordinationFact extends Fact {
   }
 
   /**
-   * @param owner the session that it ends with; 0 for none
+   * @param owner the session that owns the ephemeral entry; 0 for a persistent entry
    */
   record EntryCreated(long revision, EntryPath path, String data, long owner) implements Step {
     @Override
     public String inWords() {
-      return "created " + path + whose(data, owner);
+      return "created " + path + ownerSuffix(data, owner);
     }
   }
 
@@ -51,21 +51,21 @@ public sealed interface CoordinationFact extends Fact {
   }
 
   /**
-   * @param owner the session that it would have ended with, or did; 0 for none
+   * @param owner the session that owned the ephemeral entry; 0 for a persistent entry
    */
   record EntryDeleted(long revision, EntryPath path, String data, long owner) implements Step {
     @Override
     public String inWords() {
-      return "deleted " + path + whose(data, owner);
+      return "deleted " + path + ownerSuffix(data, owner);
     }
   }
 
-  /** The entries of recipes hold the name of their client. */
-  private static String whose(String data, long owner) {
+  /** Names the owner of an ephemeral entry: recipes store the client's name as its data. */
+  private static String ownerSuffix(String data, long owner) {
     return owner == 0 || data.isEmpty() ? "" : " (" + data + ")";
   }
 
-  /** A session will hear of the next change. */
+  /** A session set a watch, and will be notified of the next change. */
   record WatchSet(long revision, long session, Watch watch) implements Step {
     @Override
     public String inWords() {
@@ -73,7 +73,7 @@ public sealed interface CoordinationFact extends Fact {
     }
   }
 
-  /** A client handed on a notice. */
+  /** A client delivered a watch notification to the application. */
   record Notified(long session, Watch watch, long revision) implements CoordinationFact {
     @Override
     public String inWords() {
@@ -81,7 +81,7 @@ public sealed interface CoordinationFact extends Fact {
     }
   }
 
-  /** A client with watches that have not fired saw the tree as of a revision. */
+  /** A client with pending watches observed the tree at a revision. */
   record SawRevision(long session, long revision) implements CoordinationFact {
     @Override
     public String inWords() {
@@ -89,7 +89,7 @@ public sealed interface CoordinationFact extends Fact {
     }
   }
 
-  /** A client learnt that its session has ended. */
+  /** A client learned that its session has expired. */
   record SessionLost(long session) implements CoordinationFact {
     @Override
     public String inWords() {
@@ -98,10 +98,10 @@ public sealed interface CoordinationFact extends Fact {
   }
 
   /**
-   * A client takes itself for the holder of a lock, or the winner of an election.
+   * A client believes that it holds a lock or has won an election.
    *
-   * @param line the entry below which the contenders stand
-   * @param token the revision at which its own entry was made
+   * @param line the parent of the contenders' entries
+   * @param token the fencing token: the revision at which the client's entry was created
    */
   record CameFirst(EntryPath line, long token) implements CoordinationFact {
     @Override
@@ -110,7 +110,7 @@ public sealed interface CoordinationFact extends Fact {
     }
   }
 
-  /** The winner of an election did what only one may do at a time. */
+  /** The winner of an election performed an action that only the leader may perform. */
   record ActedAsLeader(EntryPath line, long token) implements CoordinationFact {
     @Override
     public String inWords() {
@@ -118,7 +118,7 @@ public sealed interface CoordinationFact extends Fact {
     }
   }
 
-  /** A client went past a barrier that waits for so many. */
+  /** A client passed a barrier for {@code parties} clients. */
   record PassedBarrier(EntryPath barrier, int parties) implements CoordinationFact {
     @Override
     public String inWords() {
@@ -126,7 +126,7 @@ public sealed interface CoordinationFact extends Fact {
     }
   }
 
-  /** How many sessions a leader knows of; 0 once it leads no more. */
+  /** A gauge: the number of sessions that the leader knows of; 0 after it steps down. */
   record LiveSessions(long value) implements CoordinationFact, Level {
     @Override
     public String level() {

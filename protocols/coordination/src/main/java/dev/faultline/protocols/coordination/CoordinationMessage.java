@@ -3,11 +3,11 @@ package dev.faultline.protocols.coordination;
 import dev.faultline.network.Envelope;
 import dev.faultline.protocols.logs.LogMessage;
 
-/** What the servers of the coordination service and their clients send. */
+/** The messages between the servers of the coordination service and their clients. */
 public sealed interface CoordinationMessage {
-  /** Of the log, which carries calls, heartbeats and their answers too. */
+  /** Wraps a message of the replicated log, which also carries calls, heartbeats and responses. */
   record OfLog(LogMessage content) implements CoordinationMessage, Envelope {}
 
-  /** A watch has fired. If this is lost, the next answer to the session tells the same. */
+  /** A watch notification. If it is lost, the next response to the session repeats it. */
   record Notify(long session, Notice notice) implements CoordinationMessage {}
 }

@@ -1,44 +1,41 @@
 package dev.faultline.protocols.coordination;
 
 /**
- * The rules of watches and recipes, one method each, with their sources: the programmer's guide of
- * ZooKeeper, "Watches", and its "Recipes and Solutions". A flawed variant overrides the one rule
- * that it breaks.
+ * The decisions of watches and recipes, one method each, after "Watches" in ZooKeeper's
+ * programmer's guide and its "Recipes and Solutions". A flaw overrides the one rule that it breaks.
  */
 public class CoordinationRules {
-  /**
-   * Servers keep a notice until its client has handed it on: a message may be lost, a leader too.
-   */
+  /** Servers retain a notification until it is delivered, to survive message loss and failover. */
   public boolean keepsNotices() {
     return true;
   }
 
   /**
-   * A client hands on notices in the order of the changes (guide).
+   * A client delivers notifications in the order of the changes (guide).
    *
-   * @param delivered the number of the last one that it handed on
+   * @param delivered the number of the last notification that it delivered
    */
   public boolean isNext(long number, long delivered) {
     return number == delivered + 1;
   }
 
   /**
-   * A contender whose entry is gone has no place in line, whoever is ahead of it or not. It went
-   * with its session (etcd issue 9921).
+   * A contender whose entry was deleted with its session is no longer queued, even if it has no
+   * predecessor (etcd issue 9921).
    */
   public boolean isInLine(boolean entryIsThere) {
     return entryIsThere;
   }
 
   /**
-   * The winner of an election acts only while its own clock says that its session cannot have
-   * ended: it may be the last to hear of that.
+   * The winner of an election acts only while its own clock shows that its session cannot have
+   * expired, because it may be notified of the expiry too late.
    */
   public boolean mayLead(boolean leaseIsRunning) {
     return leaseIsRunning;
   }
 
-  /** An answer is served from a cache for its time to live, counted from when it was asked for. */
+  /** A cached response is valid for its time to live, counted from when the request was sent. */
   public boolean isFresh(long ageNanos, long timeToLiveNanos) {
     return ageNanos < timeToLiveNanos;
   }

@@ -25,23 +25,23 @@ import java.util.List;
 import java.util.function.BiFunction;
 
 /**
- * A server of the coordination service. While it leads the log it sends notices, and ends sessions
- * that are silent. It cannot know when its predecessor heard of them last, so all begin with a
- * whole lease: a change of leader makes sessions last longer, and never shorter.
+ * A server of the coordination service. The leader sends watch notifications and expires sessions.
+ * A new leader does not know when sessions were last renewed, so it grants each a full lease: a
+ * leader change can extend a session, but never shortens it.
  */
 public final class CoordinationServer implements Node<CoordinationMessage> {
   private final Context<CoordinationMessage> context;
   private final TreeMachine machine;
-  private final Timekeeper timekeeper;
+  private final SessionExpiry expiry;
   private final LogServer<LogMessage> log;
 
-  /** With which this server, which leads, asked for office; 0 while it does not lead. */
+  /** The random id of this leader's {@link TakeOffice} command; 0 while it is not the leader. */
   private long claim;
 
-  private boolean inOffice;
+  private boolean tracksLeases;
 
   /**
-   * @param logServer makes this server's part of the log
+   * @param logServer creates this server's replica of the log
    */
   CoordinationServer(
       Context<CoordinationMessage> context,
@@ -50,12 +50,12 @@ public final class CoordinationServer implements Node<CoordinationMessage> {
       int entries,
       CoordinationRules rules) {
     this.context = context;
-    machine = new TreeMachine(entries, rules, new Herald());
-    timekeeper = new Timekeeper(context, lease, this::expire);
-    log = logServer.apply(new TimedMachine(), new Program());
+    machine = new TreeMachine(entries, rules, new ChangeNotifier());
+    expiry = new SessionExpiry(context, lease, this::expire);
+    log = logServer.apply(new TimedMachine(), new LeaderCallbacks());
   }
 
-  private void askForOffice() {
+  private void proposeTakeover() {
     log.propose(new TakeOffice(claim));
   }
 
@@ -63,41 +63,41 @@ public final class CoordinationServer implements Node<CoordinationMessage> {
     log.propose(new Expire(machine.office(), session));
   }
 
-  private final class Program implements LeaderProgram {
+  private final class LeaderCallbacks implements LeaderProgram {
     @Override
     public void begin() {
       claim = context.random().nextLong() | 1;
-      askForOffice();
+      proposeTakeover();
     }
 
     @Override
     public void end() {
       claim = 0;
-      leaveOffice();
+      stopTrackingLeases();
     }
   }
 
-  /** Whoever executes a command first is a leader, so followers have nothing new to tell. */
-  private final class Herald implements Changes.Listener {
+  /** Reports changes on the leader only: a leader is always the first to execute a command. */
+  private final class ChangeNotifier implements TreeMutator.Listener {
     @Override
-    public void stepped(Step step) {
+    public void changed(Step step) {
       if (claim != 0) {
         context.report(step);
       }
-      if (inOffice && (step instanceof SessionBegan || step instanceof SessionEnded)) {
+      if (tracksLeases && (step instanceof SessionBegan || step instanceof SessionEnded)) {
         reportSessions();
       }
     }
 
     @Override
     public void fired(NodeId client, long session, Notice notice) {
-      if (inOffice) {
+      if (tracksLeases) {
         context.send(client, new Notify(session, notice));
       }
     }
   }
 
-  /** The replicated state, and this server's clock beside it, which changes no state. */
+  /** Adds this server's lease timers, which are not replicated, to the state machine. */
   private final class TimedMachine implements StateMachine<TreeCommand, TreeAnswer> {
     @Override
     public boolean isRead(TreeCommand command) {
@@ -107,12 +107,12 @@ public final class CoordinationServer implements Node<CoordinationMessage> {
     @Override
     public TreeAnswer execute(TreeCommand command) {
       TreeAnswer answer = machine.execute(command);
-      if (command instanceof TakeOffice taken) {
-        changeOffice(taken);
-      } else if (answer instanceof Opened(long session) && inOffice) {
-        timekeeper.grant(session);
+      if (command instanceof TakeOffice takeover) {
+        applyTakeover(takeover);
+      } else if (answer instanceof Opened(long session) && tracksLeases) {
+        expiry.grant(session);
       } else if (command instanceof KeepAlive heartbeat && answer instanceof Renewed) {
-        return timekeeper.renew(heartbeat.session()) ? answer : new NotRenewed();
+        return expiry.renew(heartbeat.session()) ? answer : new NotRenewed();
       }
       return answer;
     }
@@ -122,33 +122,31 @@ public final class CoordinationServer implements Node<CoordinationMessage> {
       return machine.snapshot();
     }
 
-    /** Somebody else may have taken office in what the snapshot stands for. */
+    /** The snapshot may cover another leader's takeover, so this server stops tracking leases. */
     @Override
     public void restore(List<Item> snapshot) {
-      leaveOffice();
+      stopTrackingLeases();
       machine.restore(snapshot);
     }
   }
 
-  /**
-   * A leader whose office goes to a predecessor's late claim asks again, or no session would end.
-   */
-  private void changeOffice(TakeOffice taken) {
-    boolean ousted = inOffice;
-    leaveOffice();
-    if (taken.claim() == claim) {
-      inOffice = true;
-      machine.sessions().forEach(timekeeper::grant);
+  /** If an old leader's delayed takeover displaces this one, it retries, or no session expires. */
+  private void applyTakeover(TakeOffice takeover) {
+    boolean displaced = tracksLeases;
+    stopTrackingLeases();
+    if (takeover.claim() == claim) {
+      tracksLeases = true;
+      machine.sessions().forEach(expiry::grant);
       reportSessions();
-    } else if (ousted) {
-      context.defer(this::askForOffice);
+    } else if (displaced) {
+      context.defer(this::proposeTakeover);
     }
   }
 
-  private void leaveOffice() {
-    if (inOffice) {
-      inOffice = false;
-      timekeeper.stop();
+  private void stopTrackingLeases() {
+    if (tracksLeases) {
+      tracksLeases = false;
+      expiry.stop();
       context.report(new LiveSessions(0));
     }
   }
@@ -171,14 +169,14 @@ public final class CoordinationServer implements Node<CoordinationMessage> {
   }
 
   /**
-   * @param log as its protocol shows it
-   * @param inOffice does it keep the time of sessions?
+   * @param log the view of the replicated log
+   * @param inOffice whether this server tracks the leases of sessions
    */
   private record View(Record log, boolean inOffice, long revision, int sessions, int entries) {}
 
   @Override
   public Record view() {
     return new View(
-        log.view(), inOffice, machine.revision(), machine.sessions().size(), machine.entries());
+        log.view(), tracksLeases, machine.revision(), machine.sessions().size(), machine.entries());
   }
 }

@@ -5,7 +5,7 @@ import dev.faultline.protocols.logs.InnerLog;
 import dev.faultline.values.NodeId;
 import java.util.List;
 
-/** The servers of a coordination service, for the systems that are built on one. */
+/** An ensemble: the servers of a coordination service, on which other systems are built. */
 public final class Ensemble {
   private final EnsembleConfig config;
   private final List<NodeId> servers;
@@ -14,7 +14,7 @@ public final class Ensemble {
   private final InnerLog log;
 
   /**
-   * @param entries how many the tree has from the start, {@code /k1} onwards
+   * @param entries the initial number of entries in the tree, {@code /k1} onwards
    */
   public Ensemble(
       EnsembleConfig config, List<NodeId> servers, int entries, CoordinationRules rules) {
@@ -33,7 +33,7 @@ public final class Ensemble {
     return servers;
   }
 
-  /** How many the tree has from the start. */
+  /** Returns the initial number of entries in the tree. */
   public int entries() {
     return entries;
   }
@@ -42,12 +42,12 @@ public final class Ensemble {
     return rules;
   }
 
-  /** What the servers keep. */
+  /** Returns the replicated log of the servers. */
   public InnerLog log() {
     return log;
   }
 
-  /** The program of a server's next life. */
+  /** Creates the node for a new incarnation of a server. */
   public CoordinationServer server(Context<CoordinationMessage> context) {
     return new CoordinationServer(
         context,
@@ -58,7 +58,7 @@ public final class Ensemble {
         rules);
   }
 
-  /** For a node that uses the service; it has to start it, and to hand it its messages. */
+  /** Creates a connection. The calling node must start it and forward messages to it. */
   public Connection connect(Context<CoordinationMessage> context) {
     return new Connection(context, log, config.heartbeat(), rules);
   }

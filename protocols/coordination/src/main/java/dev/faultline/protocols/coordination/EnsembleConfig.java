@@ -13,7 +13,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 
-/** How the servers of a coordination service and their sessions are set up. */
+/** The configuration of the servers and sessions of a coordination service. */
 public record EnsembleConfig(
     @About(LogSettings.LOG) LogKind log,
     @About(LogSettings.ELECTION_TIMEOUT) DurationRange electionTimeout,
@@ -22,17 +22,17 @@ public record EnsembleConfig(
     @About(HEARTBEAT) Duration heartbeat,
     @About(LogSettings.CLIENT_RETRY) Duration clientRetry,
     @About(SharedSettings.COMPACT_EVERY) Optional<Integer> compactEvery) {
-  /** What the settings of systems on such servers say of themselves. */
+  /** The description of {@code lease}; like the next two, other configurations share it. */
   public static final String LEASE =
-      "How long a session lasts after the last heartbeat that a leader heard; two heartbeats at least. On a slow network the default is eight round trips; where it would be too short, four heartbeats.";
+      "The session timeout: how long a session lasts after the last heartbeat that a leader received; at least two heartbeats. On a slow network the default is eight round trips; if that is too short, four heartbeats.";
 
-  public static final String HEARTBEAT = "How often a client renews its session; 1ms at least.";
+  public static final String HEARTBEAT = "How often a client renews its session; at least 1ms.";
   public static final String CLOCK_ERROR =
-      "How much faster or slower a clock runs at most, as far as clients rely on it; 0% to 30%.";
+      "The maximum clock drift that clients assume; 0% to 30%.";
 
   public static final EnsembleConfig DEFAULT = fitting(Duration.ZERO);
 
-  private static final Drift GREATEST_ERROR = Drift.parse("30%");
+  private static final Drift MAX_CLOCK_ERROR = Drift.parse("30%");
 
   /** Creates a configuration without compaction. */
   public EnsembleConfig(
@@ -45,7 +45,7 @@ public record EnsembleConfig(
     this(log, electionTimeout, snapshotEvery, lease, heartbeat, clientRetry, Optional.empty());
   }
 
-  /** The default on a network with such round trips. */
+  /** Returns the defaults for a network with the given round-trip time. */
   public static EnsembleConfig fitting(Duration roundTrip) {
     return new EnsembleConfig(
         LogKind.RAFT,
@@ -56,54 +56,54 @@ public record EnsembleConfig(
         Waits.fitting(Duration.ofMillis(50), 3, roundTrip));
   }
 
-  /** A configuration with these settings among its own, whose default lease fits the heartbeat. */
+  /** Returns {@code config} with its default lease extended, if this heartbeat requires that. */
   public <C extends Record> C withFittingLease(C config, Set<String> stated) {
     return Waits.lengthened(
         config, "lease", stated, heartbeat.multipliedBy(2), heartbeat.multipliedBy(4));
   }
 
   /**
-   * Makes sure that the settings work together.
+   * Validates the settings.
    *
-   * @throws IllegalArgumentException when they do not, beginning with the name of one
+   * @throws IllegalArgumentException if one is invalid; the message begins with its name
    */
   public void check() {
     logSettings().check();
     SharedSettings.checkCompactEvery(compactEvery);
     Require.atLeast(Duration.ofMillis(1), "heartbeat", heartbeat);
     Require.withinADay("lease", lease);
-    Duration least = heartbeat.multipliedBy(2);
-    if (lease.compareTo(least) < 0) {
+    Duration minimum = heartbeat.multipliedBy(2);
+    if (lease.compareTo(minimum) < 0) {
       throw new IllegalArgumentException(
           "lease is at least two heartbeats, "
-              + Durations.format(least)
+              + Durations.format(minimum)
               + ", or sessions end between them, got "
               + Durations.format(lease));
     }
   }
 
   /**
-   * Limits how wrong clocks may be: what is left of two heartbeats then is still more than one.
+   * Limits the clock error, so that a two-heartbeat lease still outlasts one heartbeat interval.
    *
-   * @throws IllegalArgumentException when they may be more wrong
+   * @throws IllegalArgumentException if the error is out of range
    */
   public static void checkClocks(Drift clockError) {
     if (clockError.partsPerBillion() < 0
-        || clockError.partsPerBillion() > GREATEST_ERROR.partsPerBillion()) {
+        || clockError.partsPerBillion() > MAX_CLOCK_ERROR.partsPerBillion()) {
       throw new IllegalArgumentException(
-          "clockError is 0% to " + GREATEST_ERROR + ", got " + clockError);
+          "clockError is 0% to " + MAX_CLOCK_ERROR + ", got " + clockError);
     }
   }
 
   /**
-   * Makes sure that servers with these settings and with others get along.
+   * Checks that servers with these settings and with the upgraded ones can run together.
    *
-   * @throws IllegalArgumentException when they do not, saying which rule they break
+   * @throws IllegalArgumentException if they cannot
    */
   public void checkUpgrade(EnsembleConfig upgraded) {
     if (log != upgraded.log || !lease.equals(upgraded.lease)) {
       throw new IllegalArgumentException(
-          "an upgrade keeps log and lease: clients count on both, whichever server leads");
+          "an upgrade keeps log and lease: clients rely on both, whichever server is the leader");
     }
     logSettings().checkUpgrade(upgraded.logSettings());
   }

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Where an entry stands in the tree: {@code /config/database}.
+ * The path of an entry (a znode in ZooKeeper), such as {@code /config/database}.
  *
  * @param text {@code /}, or names that each follow a slash
  */
@@ -13,20 +13,20 @@ import java.util.stream.Stream;
 public record EntryPath(String text) implements Comparable<EntryPath> {
   public static final EntryPath ROOT = new EntryPath("/");
 
-  /** Below it are the entries of locks, elections, barriers and groups. */
+  /** The parent of the entries of locks, elections, barriers and groups. */
   public static final EntryPath RECIPES = new EntryPath("/recipes");
 
-  private static final int LONGEST = 1_000;
+  private static final int MAX_LENGTH = 1_000;
 
   /**
-   * Reads one. As in ZooKeeper it is absolute, and has one spelling only.
+   * Parses a path. As in ZooKeeper, it must be absolute and in canonical form.
    *
-   * @throws IllegalArgumentException when no entry can have it, saying why
+   * @throws IllegalArgumentException if the path is invalid
    */
   public static EntryPath parse(String text) {
-    if (text.length() > LONGEST) {
+    if (text.length() > MAX_LENGTH) {
       throw new IllegalArgumentException(
-          "a path has at most " + LONGEST + " characters, got " + text.length());
+          "a path has at most " + MAX_LENGTH + " characters, got " + text.length());
     }
     if (text.chars().anyMatch(Character::isISOControl)) {
       throw new IllegalArgumentException("a path has no control characters");
@@ -35,37 +35,37 @@ public record EntryPath(String text) implements Comparable<EntryPath> {
     if (names.contains(".") || names.contains("..")) {
       throw new IllegalArgumentException("a path has neither . nor .. in it, got '" + text + "'");
     }
-    String meant = "/" + String.join("/", names);
-    if (!meant.equals(text)) {
+    String canonical = "/" + String.join("/", names);
+    if (!canonical.equals(text)) {
       throw new IllegalArgumentException(
           "a path has one slash before each name and none at its end, got '"
               + text
               + "'; did you mean '"
-              + meant
+              + canonical
               + "'?");
     }
     return new EntryPath(text);
   }
 
-  /** The entry of this name below this one. Any text will do: slashes in it are escaped. */
+  /** Returns the path of a child. Any name is allowed: slashes in it are escaped. */
   public EntryPath child(String name) {
     String escaped = name.isEmpty() ? "%" : name.replace("%", "%25").replace("/", "%2F");
     return new EntryPath((isRoot() ? "/" : text + "/") + escaped);
   }
 
-  /** The same with a number at its end, so long that names sort as numbers do. */
+  /** Appends a sequence number, zero-padded so that names sort in numeric order. */
   EntryPath numbered(long number) {
     String digits = Long.toString(number);
     return new EntryPath(text + "0".repeat(Math.max(0, 10 - digits.length())) + digits);
   }
 
-  /** The entry above this one; the root for the root. */
+  /** Returns the parent path; the root is its own parent. */
   public EntryPath parent() {
     int slash = text.lastIndexOf('/');
     return slash == 0 ? ROOT : new EntryPath(text.substring(0, slash));
   }
 
-  /** What follows the last slash. */
+  /** Returns the last segment of the path. */
   public String name() {
     return text.substring(text.lastIndexOf('/') + 1);
   }
@@ -74,7 +74,7 @@ public record EntryPath(String text) implements Comparable<EntryPath> {
     return text.length() == 1;
   }
 
-  /** Is it somewhere below another one, which is not the root? */
+  /** Returns whether this path is a descendant of another, which must not be the root. */
   public boolean isBelow(EntryPath other) {
     return text.startsWith(other.text) && text.startsWith("/", other.text.length());
   }

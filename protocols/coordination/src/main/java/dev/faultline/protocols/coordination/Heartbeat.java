@@ -13,8 +13,8 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /**
- * Keeps a client's session alive, and knows until when it cannot have ended. It asks beside the
- * client's calls, so that neither waits for the other.
+ * Keeps a client's session alive, and tracks when it was last renewed. It has its own log client,
+ * so that heartbeats and calls never wait for each other.
  */
 final class Heartbeat {
   private final Context<?> context;
@@ -22,41 +22,41 @@ final class Heartbeat {
   private final Duration interval;
   private final Timer timer;
   private final LongSupplier delivered;
-  private final Consumer<TreeAnswer> answered;
+  private final Consumer<TreeAnswer> onResponse;
 
-  /** 0 while there is none. */
+  /** The session id; 0 if there is no session. */
   private long session;
 
   /** When the last heartbeat that renewed the lease was first sent. */
   private long renewedAt;
 
   /**
-   * @param delivered tells the number of the last notice that was handed on
-   * @param answered gets the answers about the present session
+   * @param delivered returns the number of the last delivered notification
+   * @param onResponse receives the responses for the current session
    */
   Heartbeat(
       Context<?> context,
       LogClient<LogMessage, TreeCommand, TreeAnswer> log,
       Duration interval,
       LongSupplier delivered,
-      Consumer<TreeAnswer> answered) {
+      Consumer<TreeAnswer> onResponse) {
     this.context = context;
     this.log = log;
     this.interval = interval;
     this.delivered = delivered;
-    this.answered = answered;
-    this.timer = context.timer("heartbeat", this::beat);
+    this.onResponse = onResponse;
+    this.timer = context.timer("heartbeat", this::send);
   }
 
   /**
-   * A session has begun.
+   * Starts heartbeats for a new session.
    *
-   * @param askedAt when the client first asked for it
+   * @param requestedAt when the client first requested the session
    */
-  void begin(long opened, long askedAt) {
+  void begin(long opened, long requestedAt) {
     session = opened;
-    renewedAt = askedAt;
-    beatAfter(askedAt, TimerPhase.firstDelay(context, interval));
+    renewedAt = requestedAt;
+    scheduleNext(requestedAt, TimerPhase.firstDelay(context, interval));
   }
 
   void end() {
@@ -64,13 +64,13 @@ final class Heartbeat {
     timer.cancel();
   }
 
-  /** Was the lease renewed less than so long ago? */
+  /** Returns whether the lease was renewed within the given time. */
   boolean isRenewedWithin(Duration time) {
     return session != 0 && context.nanoTime() - renewedAt < time.toNanos();
   }
 
-  /** One at a time: where answers take longer than the interval, the next would abandon each. */
-  private void beat() {
+  /** Sends one heartbeat at a time; on a slow network, each would otherwise cancel the last. */
+  private void send() {
     long sentAt = context.nanoTime();
     long renewing = session;
     log.invoke(
@@ -80,13 +80,13 @@ final class Heartbeat {
             if (answer instanceof Renewed) {
               renewedAt = sentAt;
             }
-            beatAfter(sentAt, interval);
-            answered.accept(answer);
+            scheduleNext(sentAt, interval);
+            onResponse.accept(answer);
           }
         });
   }
 
-  private void beatAfter(long sentAt, Duration delay) {
+  private void scheduleNext(long sentAt, Duration delay) {
     timer.restart(Math.max(0, delay.toNanos() - (context.nanoTime() - sentAt)));
   }
 }

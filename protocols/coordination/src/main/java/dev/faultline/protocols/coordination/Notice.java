@@ -1,9 +1,9 @@
 package dev.faultline.protocols.coordination;
 
 /**
- * Tells a session that one of its watches has fired.
+ * A watch notification: one of a session's watches has fired.
  *
- * @param number counts the notices of the session, from 1
- * @param revision of the change
+ * @param number the sequence number within the session, from 1
+ * @param revision the revision of the change
  */
 public record Notice(long number, Watch watch, long revision) {}

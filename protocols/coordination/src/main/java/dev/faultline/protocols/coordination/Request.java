@@ -2,18 +2,18 @@ package dev.faultline.protocols.coordination;
 
 import java.util.Optional;
 
-/** What a session asks of the tree. */
+/** A request from a session to the tree. */
 public sealed interface Request {
-  /** Does it change nothing, so that it needs no place in the log? */
+  /** Returns whether the request is read-only, and so needs no log entry. */
   default boolean isRead() {
     return this instanceof Look look && !look.watching();
   }
 
   /**
-   * Makes an entry, and those above it that are missing.
+   * Creates an entry and any missing ancestors.
    *
-   * @param ephemeral does it end with the session? Such a one has no children
-   * @param sequential does its name get the revision of its making at its end?
+   * @param ephemeral whether it is deleted when the session ends; it then cannot have children
+   * @param sequential whether the creation revision is appended to its name
    */
   record Create(EntryPath path, String data, boolean ephemeral, boolean sequential)
       implements Request {}
@@ -21,14 +21,14 @@ public sealed interface Request {
   /**
    * Replaces the data of an entry.
    *
-   * @param version that it has to have
+   * @param version the version that the entry must have, for a conditional update
    */
   record Update(EntryPath path, String data, Optional<Long> version) implements Request {}
 
   /**
-   * Replaces the data of an entry, or makes it.
+   * Replaces the data of an entry, or creates the entry.
    *
-   * @param guard an entry that has to be there: that of a leader fences what it writes
+   * @param guard an entry that must exist; a leader fences its writes with its election entry
    */
   record Put(EntryPath path, String data, Optional<EntryPath> guard) implements Request {}
 
@@ -38,10 +38,10 @@ public sealed interface Request {
   /**
    * Reads an entry or its children.
    *
-   * @param watching does it set a watch in the same step, whether or not the entry is there?
+   * @param watching whether to set a watch atomically, even if the entry does not exist
    */
   record Look(Watch at, boolean watching) implements Request {}
 
-  /** Finds the sibling whose name comes just before that of an entry, and watches it. */
+  /** Finds and watches the predecessor of an entry: the previous sibling in name order. */
   record FindAhead(EntryPath path) implements Request {}
 }

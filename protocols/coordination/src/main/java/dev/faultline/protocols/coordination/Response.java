@@ -3,11 +3,11 @@ package dev.faultline.protocols.coordination;
 import java.util.List;
 import java.util.Optional;
 
-/** What the tree answers to a {@link Request}. */
+/** The response to a {@link Request}. */
 public sealed interface Response {
   /**
-   * @param path that it got
-   * @param revision of its making: greater than that of every earlier entry
+   * @param path the actual path, with any sequence number
+   * @param revision the creation revision, which is greater than that of every earlier entry
    */
   record Made(EntryPath path, long revision) implements Response {}
 
@@ -20,7 +20,7 @@ public sealed interface Response {
 
   record Found(String data, long version) implements Response {}
 
-  /** The children, by name. */
+  /** The children of an entry, sorted by name. */
   record Listed(List<Child> children) implements Response {
     public Listed {
       children = List.copyOf(children);
@@ -28,15 +28,15 @@ public sealed interface Response {
   }
 
   /**
-   * @param present is the entry itself there?
-   * @param ahead the sibling before it, which is watched now
+   * @param present whether the entry itself exists
+   * @param ahead its predecessor, which is now watched
    */
   record Standing(boolean present, Optional<EntryPath> ahead) implements Response {}
 
-  /** Nothing was changed. */
+  /** The request was rejected, and nothing was changed. */
   record Refused(Reason reason) implements Response {}
 
-  /** An entry below another. */
+  /** The name and data of a child entry. */
   record Child(String name, String data) {}
 
   /** Why a request is refused. */
@@ -49,7 +49,7 @@ public sealed interface Response {
     NO_GUARD
   }
 
-  /** The data of the children that were listed, each text once, in the order of their names. */
+  /** Returns the distinct data of the listed children, in the order of the children's names. */
   default List<String> dataOfChildren() {
     return this instanceof Listed(List<Child> children)
         ? children.stream().map(Child::data).distinct().toList()

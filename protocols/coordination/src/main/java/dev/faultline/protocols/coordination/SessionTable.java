@@ -18,12 +18,12 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** The sessions, with what each owns, watches and has yet to hear. */
+/** The sessions, each with its ephemeral entries, watches and undelivered notifications. */
 final class SessionTable {
-  /** In the order of their numbers. */
+  /** The sessions by id, in ascending order. */
   private final Map<Long, State> sessions = new LinkedHashMap<>();
 
-  /** Who watches what, by their numbers; looked up only. */
+  /** For each watch, the sessions that have set it, by id; never iterated. */
   private final Map<Watch, SortedMap<Long, State>> watchers = new HashMap<>();
 
   /** One session. */
@@ -33,7 +33,7 @@ final class SessionTable {
     private final SortedSet<EntryPath> owned = new TreeSet<>();
     private final SortedSet<Watch> watches = new TreeSet<>();
 
-    /** The latest notices, without a gap. */
+    /** The latest notifications, with consecutive numbers. */
     private final List<Notice> outbox = new ArrayList<>();
 
     private long notices;
@@ -51,7 +51,7 @@ final class SessionTable {
       return client;
     }
 
-    /** Its ephemeral entries; whoever makes or deletes one keeps this true. */
+    /** Returns its ephemeral entries. Callers that create or delete one must update the set. */
     SortedSet<EntryPath> owned() {
       return owned;
     }
@@ -64,24 +64,26 @@ final class SessionTable {
       outbox.add(notice);
     }
 
-    /** The notices that it keeps after the one of this number. */
+    /** Returns the retained notifications with numbers above {@code delivered}. */
     List<Notice> after(long delivered) {
-      return delivered >= notices ? List.of() : outbox.subList(keptUpTo(delivered), outbox.size());
+      return delivered >= notices
+          ? List.of()
+          : outbox.subList(retainedUpTo(delivered), outbox.size());
     }
 
-    /** The client needs the notices up to this number no more. */
-    void forget(long delivered) {
+    /** Discards the notifications up to this number, which the client has delivered. */
+    void acknowledge(long delivered) {
       if (!outbox.isEmpty()) {
-        outbox.subList(0, keptUpTo(delivered)).clear();
+        outbox.subList(0, retainedUpTo(delivered)).clear();
       }
     }
 
-    private int keptUpTo(long delivered) {
+    private int retainedUpTo(long delivered) {
       return Math.clamp(outbox.size() - (notices - delivered), 0, outbox.size());
     }
   }
 
-  /** A session as a snapshot has it; its entries say that they are its own. */
+  /** A session in a snapshot. Its ephemeral entries are restored from their owner field. */
   record Saved(long number, NodeId client, List<Watch> watches, List<Notice> outbox, long notices) {
     Saved {
       watches = List.copyOf(watches);
@@ -99,7 +101,7 @@ final class SessionTable {
     return sessions.get(number);
   }
 
-  /** Forgets a session and its watches. */
+  /** Removes a session and its watches. */
   void close(State session) {
     sessions.remove(session.number);
     for (Watch watch : session.watches) {
@@ -111,13 +113,13 @@ final class SessionTable {
     }
   }
 
-  /** Sets a watch; false when the session has it already. */
+  /** Sets a watch; returns false if the session has set it already. */
   boolean watch(State session, Watch watch) {
     watchers.computeIfAbsent(watch, none -> new TreeMap<>()).put(session.number, session);
     return session.watches.add(watch);
   }
 
-  /** Who had set a watch; now nobody has. */
+  /** Removes a watch from all sessions, and returns the sessions that had set it. */
   Collection<State> fire(Watch watch) {
     SortedMap<Long, State> fired = watchers.remove(watch);
     if (fired == null) {
@@ -127,7 +129,7 @@ final class SessionTable {
     return fired.values();
   }
 
-  /** The numbers of all, ascending. */
+  /** Returns the ids of all sessions, in ascending order. */
   Set<Long> numbers() {
     return Collections.unmodifiableSet(sessions.keySet());
   }

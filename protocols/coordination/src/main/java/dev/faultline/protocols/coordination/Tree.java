@@ -16,25 +16,25 @@ import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** The entries. It knows nothing of sessions and watches, and what is asked of it can be done. */
+/** The tree of entries, without sessions or watches. Callers must validate each change. */
 final class Tree {
-  /** The owner of entries that outlast sessions. */
-  static final long NOBODY = 0;
+  /** The owner of persistent entries. */
+  static final long NO_OWNER = 0;
 
   private static final Pattern INITIAL_PATH = Pattern.compile("/k[1-9][0-9]{0,8}");
 
-  /** In the order of their making, so each is after its parent. */
+  /** The entries in creation order, so that each follows its parent. */
   private final Map<String, Entry> entries = new LinkedHashMap<>();
 
   /**
-   * The numbers of the entries from the start that are still there. Each server may have a million,
-   * so one becomes an object only when somebody asks for it. They come before all others.
+   * The numbers of the initial entries that still exist. There may be a million on each server, so
+   * their objects are created lazily. They precede all other entries.
    */
   private final BitSet initial = new BitSet();
 
   private int initialCount;
 
-  /** Those of them that are objects, by their number; never iterated. */
+  /** The initial entries whose objects have been created, by number; never iterated. */
   private final Map<Integer, Entry> initialEntries = new HashMap<>();
 
   /** One node of the tree. */
@@ -44,7 +44,7 @@ final class Tree {
     private String data;
     private long version;
 
-    /** By their paths. Most entries never have any, and few are ever asked for their order. */
+    /** The children by path. The map is created and sorted lazily, since few entries need it. */
     private @Nullable Map<String, Entry> children;
 
     private Entry(Saved saved) {
@@ -85,7 +85,7 @@ final class Tree {
           .toList();
     }
 
-    /** Sorts the children when first asked, and keeps them so. */
+    /** Returns the children in order. They are sorted on the first call, and stay sorted. */
     private NavigableMap<String, Entry> sorted() {
       if (path.isRoot() && !(children instanceof NavigableMap)) {
         Map<String, Entry> all = children == null ? new TreeMap<>() : new TreeMap<>(children);
@@ -104,11 +104,11 @@ final class Tree {
     }
   }
 
-  /** An entry as a snapshot has it. */
+  /** An entry in a snapshot. */
   record Saved(EntryPath path, String data, long version, long owner) {}
 
   /**
-   * @param count how many entries there are from the start, {@code /k1} onwards
+   * @param count the initial number of entries, {@code /k1} onwards
    */
   Tree(int count) {
     clear();
@@ -116,13 +116,13 @@ final class Tree {
     initialCount = count;
   }
 
-  /** Leaves the root alone. */
+  /** Removes all entries except the root. */
   void clear() {
     entries.clear();
     initial.clear();
     initialCount = 0;
     initialEntries.clear();
-    entries.put(EntryPath.ROOT.text(), new Entry(new Saved(EntryPath.ROOT, "", 0, NOBODY)));
+    entries.put(EntryPath.ROOT.text(), new Entry(new Saved(EntryPath.ROOT, "", 0, NO_OWNER)));
   }
 
   @Nullable Entry get(EntryPath path) {
@@ -131,7 +131,7 @@ final class Tree {
     return number > 0 ? initialEntry(number) : entry;
   }
 
-  /** The number of the entry from the start that is at a path; 0 where there is none. */
+  /** Returns the number of the initial entry at a path, or 0 if there is none. */
   private int initialNumber(EntryPath path) {
     String text = path.text();
     if (initial.isEmpty() || !INITIAL_PATH.matcher(text).matches()) {
@@ -146,10 +146,10 @@ final class Tree {
   }
 
   private static Saved untouched(int number) {
-    return new Saved(new EntryPath("/k" + number), "", 0, NOBODY);
+    return new Saved(new EntryPath("/k" + number), "", 0, NO_OWNER);
   }
 
-  /** Adds an entry below one that is there. */
+  /** Adds an entry whose parent exists. */
   void add(Saved saved) {
     Entry parent = requireNonNull(get(saved.path().parent()));
     if (parent.children == null) {
@@ -160,7 +160,7 @@ final class Tree {
     entries.put(saved.path().text(), entry);
   }
 
-  /** Takes out an entry that is there and has no children. */
+  /** Removes an existing entry that has no children. */
   Entry remove(EntryPath path) {
     Entry entry = requireNonNull(get(path));
     Map<String, Entry> siblings = requireNonNull(get(path.parent())).children;
@@ -176,14 +176,14 @@ final class Tree {
     return entry;
   }
 
-  /** The sibling just before a path, whether or not an entry has that path. */
+  /** Returns the sibling that precedes a path, whether or not an entry exists at that path. */
   Optional<EntryPath> before(EntryPath path) {
     return Optional.ofNullable(get(path.parent()))
         .map(parent -> parent.sorted().lowerEntry(path.text()))
         .map(sibling -> sibling.getValue().path);
   }
 
-  /** Hands on all but the root, each after its parent. */
+  /** Passes all entries except the root to a consumer, each after its parent. */
   void save(Consumer<Saved> to) {
     initial.stream()
         .forEach(number -> {

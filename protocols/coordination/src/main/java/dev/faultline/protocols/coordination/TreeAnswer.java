@@ -6,25 +6,25 @@ import java.util.List;
 public sealed interface TreeAnswer {
   record Opened(long session) implements TreeAnswer {}
 
-  /** To a call. */
+  /** The response to a call. */
   record Served(News news, Response response) implements TreeAnswer {}
 
-  /** To a heartbeat: the session lasts for a lease from when that was sent. */
+  /** The response to a heartbeat: the session lasts for one lease from when that was sent. */
   record Renewed(News news) implements TreeAnswer {}
 
-  /** To a heartbeat: the leader cannot promise that. */
+  /** The response to a heartbeat that the leader could not use to renew the lease. */
   record NotRenewed() implements TreeAnswer {}
 
-  /** The session has ended, and nothing was done. */
+  /** The session has expired, and the command had no effect. */
   record Expired() implements TreeAnswer {}
 
-  /** To a leader's own command. */
+  /** The response to a leader's own command. */
   record Noted() implements TreeAnswer {}
 
   /**
-   * What a session has to hear before it sees the tree as of a revision.
+   * The notifications that a client must deliver before it observes the tree at a revision.
    *
-   * @param notices all that it has not handed on, in order
+   * @param notices all undelivered notifications, in order
    */
   record News(long revision, List<Notice> notices) {
     public News {

@@ -4,33 +4,33 @@ import dev.faultline.values.NodeId;
 
 /** The operations of the replicated state machine. */
 public sealed interface TreeCommand {
-  /** A client begins a session, whose number is the revision of this command. */
+  /** Opens a session, whose id is the revision of this command. */
   record Open(NodeId client) implements TreeCommand {}
 
   /**
-   * A heartbeat. It changes nothing in the tree, and is answered as reads are: by a server that is
-   * sure to lead.
+   * A heartbeat. It does not change the tree, so it is served like a linearizable read: by a server
+   * that has confirmed its leadership.
    *
-   * @param delivered the number of the last notice that the client has handed on
+   * @param delivered the number of the last notification that the client has delivered
    */
   record KeepAlive(long session, long delivered) implements TreeCommand {}
 
   /**
-   * @param delivered the number of the last notice that the client has handed on
+   * @param delivered the number of the last notification that the client has delivered
    */
   record Call(long session, long delivered, Request request) implements TreeCommand {}
 
   /**
-   * A leader keeps the time of sessions from now on, and nobody who did before.
+   * A new leader takes over session expiry from all earlier leaders.
    *
-   * @param claim tells it from all others
+   * @param claim a random id by which the leader recognizes its own command
    */
   record TakeOffice(long claim) implements TreeCommand {}
 
   /**
-   * A session has been silent for a lease.
+   * Expires a session that was not renewed within its lease.
    *
-   * @param office of the leader that says so; the word of an earlier one is void
+   * @param office the takeover count of the proposing leader; the command is ignored if it is stale
    */
   record Expire(long office, long session) implements TreeCommand {}
 }

@@ -22,26 +22,26 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * What all servers agree on: the tree, the sessions, their watches and the notices that they have
- * yet to hear. So a new leader loses none of it. Time is no part of it; see {@link Timekeeper}.
+ * The replicated state machine: the tree, sessions, watches and undelivered notifications, all of
+ * which survive a leader change. Lease timers are not replicated; see {@link SessionExpiry}.
  */
 final class TreeMachine implements StateMachine<TreeCommand, TreeAnswer> {
   private final Tree tree;
   private final SessionTable sessions = new SessionTable();
-  private final Changes changes;
-  private final Requests requests;
+  private final TreeMutator mutator;
+  private final RequestProcessor requests;
   private long office;
 
-  /** What a snapshot begins with. */
+  /** The first item of a snapshot. */
   private record Counts(long revision, long office) {}
 
   /**
-   * @param entries how many there are from the start, {@code /k1} onwards
+   * @param entries the initial number of entries, {@code /k1} onwards
    */
-  TreeMachine(int entries, CoordinationRules rules, Changes.Listener listener) {
+  TreeMachine(int entries, CoordinationRules rules, TreeMutator.Listener listener) {
     tree = new Tree(entries);
-    changes = new Changes(tree, sessions, rules, listener);
-    requests = new Requests(tree, changes);
+    mutator = new TreeMutator(tree, sessions, rules, listener);
+    requests = new RequestProcessor(tree, mutator);
   }
 
   @Override
@@ -53,7 +53,7 @@ final class TreeMachine implements StateMachine<TreeCommand, TreeAnswer> {
   @Override
   public TreeAnswer execute(TreeCommand command) {
     return switch (command) {
-      case Open(NodeId client) -> new Opened(changes.open(client));
+      case Open(NodeId client) -> new Opened(mutator.open(client));
       case KeepAlive heartbeat -> keepAlive(heartbeat);
       case Call call -> serve(call);
       case TakeOffice taken -> {
@@ -75,38 +75,38 @@ final class TreeMachine implements StateMachine<TreeCommand, TreeAnswer> {
       return new Expired();
     }
     if (!call.request().isRead()) {
-      session.forget(call.delivered());
+      session.acknowledge(call.delivered());
     }
     Response response = requests.serve(session, call.request());
     return new Served(news(session, call.delivered()), response);
   }
 
   private News news(State session, long delivered) {
-    return new News(changes.revision(), session.after(delivered));
+    return new News(mutator.revision(), session.after(delivered));
   }
 
   /**
-   * Multi-Paxos may choose what a deposed leader proposed after its successor has renewed the
-   * session. By then that one has taken office.
+   * Ignores stale expiries: Multi-Paxos may choose a deposed leader's proposal after the new leader
+   * has taken over and renewed the session.
    */
   private TreeAnswer expire(Expire expiry) {
     State session = sessions.get(expiry.session());
     if (session != null && expiry.office() == office) {
-      changes.end(session);
+      mutator.end(session);
     }
     return new Noted();
   }
 
-  /** How many leaders have taken office. */
+  /** Returns the number of takeovers so far, which fences the expiries of earlier leaders. */
   long office() {
     return office;
   }
 
   long revision() {
-    return changes.revision();
+    return mutator.revision();
   }
 
-  /** The numbers of the sessions, ascending. */
+  /** Returns the ids of the sessions, in ascending order. */
   Set<Long> sessions() {
     return sessions.numbers();
   }
@@ -118,7 +118,7 @@ final class TreeMachine implements StateMachine<TreeCommand, TreeAnswer> {
   @Override
   public List<Item> snapshot() {
     List<Item> items = new ArrayList<>();
-    items.add(new Item.Piece(new Counts(changes.revision(), office)));
+    items.add(new Item.Piece(new Counts(mutator.revision(), office)));
     sessions.save(session -> items.add(new Item.Piece(session)));
     tree.save(entry -> items.add(new Item.Piece(entry)));
     return items;
@@ -131,7 +131,7 @@ final class TreeMachine implements StateMachine<TreeCommand, TreeAnswer> {
     for (Item item : snapshot) {
       switch (item) {
         case Item.Piece(Counts counts) -> {
-          changes.goOnFrom(counts.revision());
+          mutator.restoreRevision(counts.revision());
           office = counts.office();
         }
         case Item.Piece(SessionTable.Saved session) -> sessions.add(session);
@@ -143,7 +143,7 @@ final class TreeMachine implements StateMachine<TreeCommand, TreeAnswer> {
 
   private void restore(Tree.Saved entry) {
     tree.add(entry);
-    if (entry.owner() != Tree.NOBODY) {
+    if (entry.owner() != Tree.NO_OWNER) {
       requireNonNull(sessions.get(entry.owner())).owned().add(entry.path());
     }
   }

@@ -1,16 +1,13 @@
 package dev.faultline.protocols.coordination;
 
-/**
- * What a session wants to hear of, once: the next change of an entry, or of the list of its
- * children.
- */
+/** A one-time watch on the next change of an entry, or of its list of children. */
 public record Watch(EntryPath path, boolean ofChildren) implements Comparable<Watch> {
-  /** The entry is created, changed or deleted. */
+  /** Returns a watch that fires when the entry is created, changed or deleted. */
   public static Watch entry(EntryPath path) {
     return new Watch(path, false);
   }
 
-  /** A child is created or deleted, or the entry itself. */
+  /** Returns a watch that fires when a child, or the entry itself, is created or deleted. */
   public static Watch children(EntryPath path) {
     return new Watch(path, true);
   }

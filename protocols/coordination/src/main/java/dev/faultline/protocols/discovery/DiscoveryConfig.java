@@ -11,7 +11,7 @@ import dev.faultline.values.Durations;
 import dev.faultline.values.Require;
 import java.time.Duration;
 
-/** How the registry, the instances of the service and those who call them are set up. */
+/** The configuration of the registry, the service instances and their clients. */
 public record DiscoveryConfig(
     @About(LogSettings.LOG) LogKind log,
     @About(LogSettings.ELECTION_TIMEOUT) DurationRange electionTimeout,
@@ -21,16 +21,16 @@ public record DiscoveryConfig(
     @About(LogSettings.CLIENT_RETRY) Duration clientRetry,
     @About(EnsembleConfig.CLOCK_ERROR) Drift clockError,
     @About(
-            "The time to live: how long a client uses the endpoints that it asked for; 1ms at least, or 0s for no cache, so that each operation asks the registry. On a slow network the default is six round trips.")
+            "The time to live: how long a client caches endpoints; at least 1ms, or 0s for no cache, so that each operation queries the registry. On a slow network the default is six round trips.")
         Duration ttl,
     @About(
-            "Do clients also watch the registry, and drop their endpoints as soon as they hear of a change?")
+            "Whether clients also watch the registry, and invalidate their cache when they are notified of a change.")
         boolean watch,
     @About(
-            "How often an instance checks that its disk works; a check fails that is not done by the next. 1ms at least.")
+            "How often an instance runs a health check of its disk; a check fails if it is not done when the next one starts. At least 1ms.")
         Duration checkEvery,
     @About(
-            "How long a client waits for an instance that it called; 1ms at least. On a slow network the default is three round trips.")
+            "How long a client waits for the response of an instance; at least 1ms. On a slow network the default is three round trips.")
         Duration callTimeout) {
   public static final DiscoveryConfig DEFAULT = fitting(Duration.ZERO);
 
@@ -45,16 +45,16 @@ public record DiscoveryConfig(
     Require.atLeast(Duration.ofMillis(1), "callTimeout", callTimeout);
   }
 
-  /** The default on a network with such round trips. */
+  /** Returns the defaults for a network with the given round-trip time. */
   public static DiscoveryConfig fitting(Duration roundTrip) {
-    EnsembleConfig usual = EnsembleConfig.fitting(roundTrip);
+    EnsembleConfig defaults = EnsembleConfig.fitting(roundTrip);
     return new DiscoveryConfig(
-        usual.log(),
-        usual.electionTimeout(),
-        usual.snapshotEvery(),
-        usual.lease(),
-        usual.heartbeat(),
-        usual.clientRetry(),
+        defaults.log(),
+        defaults.electionTimeout(),
+        defaults.snapshotEvery(),
+        defaults.lease(),
+        defaults.heartbeat(),
+        defaults.clientRetry(),
         Drift.parse("1%"),
         Waits.fitting(Duration.ofSeconds(1), 6, roundTrip),
         false,
@@ -62,17 +62,17 @@ public record DiscoveryConfig(
         Waits.fitting(Duration.ofMillis(200), 3, roundTrip));
   }
 
-  /** What it says of servers and sessions. */
+  /** Returns the settings of servers and sessions. */
   public EnsembleConfig ensemble() {
     return new EnsembleConfig(log, electionTimeout, snapshotEvery, lease, heartbeat, clientRetry);
   }
 
-  /** Does an answer of the registry serve more operations than the one that asked? */
+  /** Returns whether clients cache endpoints. */
   boolean caches() {
     return !ttl.isZero();
   }
 
-  /** The time to live on a clock that may be slow. */
+  /** Returns the time to live, shortened to allow for a slow clock. */
   long ttlOnSlowClockNanos() {
     return (long) (ttl.toNanos() * (1 - clockError.partsPerBillion() / 1e9));
   }

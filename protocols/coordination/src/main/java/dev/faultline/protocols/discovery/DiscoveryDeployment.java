@@ -20,7 +20,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** The servers of the registry, and instances, of which one is enough. */
+/** The registry's servers and the service instances, of which one must be up. */
 record DiscoveryDeployment(
     Ensemble ensemble, DiscoveryConfig config, DeploymentSpec<DiscoveryMessage> spec)
     implements DeclaredDeployment<DiscoveryMessage> {
@@ -38,7 +38,7 @@ record DiscoveryDeployment(
                     instances,
                     instances.size() - 1,
                     context -> new Instance(context, ensemble, config.checkEvery()))
-                .client(context -> new Caller(context, ensemble, config))
+                .client(context -> new DiscoveryClient(context, ensemble, config))
                 .clocks(new ClockAssumption.Rates(config.clockError()))
                 .invariants(() -> List.of(new EndpointsExpire(config.ttl())))
                 .mustSee("resolved", DiscoveryFact.Resolved.class)
@@ -49,8 +49,8 @@ record DiscoveryDeployment(
   }
 
   /**
-   * A client asks again when an answer is too old, so it would ask without end. A lookup takes a
-   * round trip to the leader, and one from there to a majority.
+   * Rejects a time to live that is shorter than a lookup, since clients would retry forever. A
+   * lookup takes one round trip to the leader, and one from the leader to a majority.
    */
   @Override
   public List<Misfit> misfits(RunSettings run) {
@@ -76,7 +76,7 @@ record DiscoveryDeployment(
                 /* refused= */ true));
   }
 
-  /** Beside what the registry needs, an instance passes its check, caches run out and calls end. */
+  /** Adds time for an instance to pass its health check, caches to expire and calls to end. */
   @Override
   public Recovery recovery() {
     return DeclaredDeployment.super

@@ -6,9 +6,9 @@ import dev.faultline.trace.Level;
 import dev.faultline.values.NodeId;
 import java.util.List;
 
-/** What instances and their callers report. */
+/** The facts that service instances and their clients report. */
 public sealed interface DiscoveryFact extends Fact {
-  /** An instance passes its check, having failed it or just started. */
+  /** An instance became healthy, after a failed health check or after starting. */
   record CheckPassed() implements DiscoveryFact {
     @Override
     public String inWords() {
@@ -16,7 +16,7 @@ public sealed interface DiscoveryFact extends Fact {
     }
   }
 
-  /** An instance fails its check, having passed it. */
+  /** A healthy instance failed its health check. */
   record CheckFailed(NodeId suspect) implements DiscoveryFact, Detection {
     @Override
     public String inWords() {
@@ -24,7 +24,7 @@ public sealed interface DiscoveryFact extends Fact {
     }
   }
 
-  /** A client without a cache begins an operation, whose endpoints may be no older than this. */
+  /** A client without a cache began an operation, which must not use endpoints from before now. */
   record Resolving() implements DiscoveryFact {
     @Override
     public String inWords() {
@@ -32,7 +32,7 @@ public sealed interface DiscoveryFact extends Fact {
     }
   }
 
-  /** A client handed endpoints to its user, or called one. */
+  /** A client returned endpoints to the application, or called one. */
   record Resolved(List<NodeId> instances) implements DiscoveryFact {
     public Resolved {
       instances = List.copyOf(instances);
@@ -44,7 +44,7 @@ public sealed interface DiscoveryFact extends Fact {
     }
   }
 
-  /** How many endpoints a client found when it asked last. */
+  /** A gauge: the number of endpoints that a client found in its last lookup. */
   record KnownEndpoints(long value) implements DiscoveryFact, Level {
     @Override
     public String level() {

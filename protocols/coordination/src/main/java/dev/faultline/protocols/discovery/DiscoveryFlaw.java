@@ -4,7 +4,7 @@ import dev.faultline.protocols.coordination.CoordinationRules;
 import dev.faultline.simulation.Flaw;
 import dev.faultline.simulation.KnownFlaw;
 
-/** The bugs that can be switched on, by their ids. */
+/** The flaws of the protocol {@code discovery}, by id. */
 public enum DiscoveryFlaw implements KnownFlaw<CoordinationRules> {
   D20;
 
@@ -22,7 +22,7 @@ public enum DiscoveryFlaw implements KnownFlaw<CoordinationRules> {
   public Flaw flaw() {
     return new Flaw(
         name(),
-        "Clients keep endpoints for ever, whatever their time to live.",
+        "Clients cache endpoints forever, ignoring their time to live.",
         "known from practice; no one publication");
   }
 }

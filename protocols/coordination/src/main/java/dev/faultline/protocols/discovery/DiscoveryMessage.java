@@ -3,18 +3,18 @@ package dev.faultline.protocols.discovery;
 import dev.faultline.network.Envelope;
 import dev.faultline.protocols.coordination.CoordinationMessage;
 
-/** What the registry, instances and their callers send. */
+/** The messages between the registry, service instances and their clients. */
 public sealed interface DiscoveryMessage {
-  /** To and from the registry, and among its servers. */
+  /** Wraps a message of the coordination service that holds the registry. */
   record OfService(CoordinationMessage content) implements DiscoveryMessage, Envelope {}
 
   /**
-   * @param number tells the calls of a client apart
+   * @param number identifies the call among those of its client
    */
   record CallInstance(long number) implements DiscoveryMessage {}
 
   /**
-   * @param served false when the instance's disk failed it
+   * @param served false if the call failed because of a disk error
    */
   record InstanceAnswer(long number, boolean served) implements DiscoveryMessage {}
 }

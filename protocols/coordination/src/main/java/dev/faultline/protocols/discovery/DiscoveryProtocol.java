@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Service discovery under its name. */
+/** The protocol {@code discovery}: a service registry with health checks and client caches. */
 public final class DiscoveryProtocol extends DeclaredProtocol<DiscoveryConfig>
     implements Protocol<DiscoveryConfig> {
   static final String NAME = "discovery";
@@ -25,7 +25,7 @@ public final class DiscoveryProtocol extends DeclaredProtocol<DiscoveryConfig>
     super(
         ProtocolSpec.named(
                 NAME,
-                "A registry on a replicated log: instances are in it while their sessions live and their health checks pass, and clients cache them for a time to live.")
+                "A service registry on a replicated log: instances stay registered while their sessions are alive and their health checks pass, and clients cache them for a time to live.")
             .services(EndpointsService.NAME)
             .tiers(Tier.SERVERS, INSTANCES)
             .flaws(DiscoveryFlaw.values(), DiscoveryFlaw::flaw, DiscoveryFlaw::rules));

@@ -18,13 +18,13 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * No endpoint is served later than its time to live after it left the registry: with its session,
- * or for a failed check. Without a cache, none is served that had left when the operation began.
+ * Checks that no endpoint is served more than its time to live after it left the registry. Without
+ * a cache, checks that none is served that had left before the operation began.
  */
 final class EndpointsExpire extends TreeRule {
   private final Duration ttl;
 
-  /** By instance, how many entries it has, and when it lost one last; looked up only. */
+  /** For each instance, its number of entries and its latest removal; never iterated. */
   private final Map<String, Integer> entries = new HashMap<>();
 
   private final Map<String, Sighting> removals = new HashMap<>();
@@ -35,7 +35,7 @@ final class EndpointsExpire extends TreeRule {
   EndpointsExpire(Duration ttl) {
     super(
         DiscoveryProtocol.NAME + "/endpoints-expire",
-        "Operators count on the time to live when they take a machine away. An endpoint that is served longer sends calls to nobody, or to a stranger.",
+        "Operators rely on the time to live when they remove a machine. An endpoint that is served for longer sends calls to a dead or reassigned address.",
         List.of(EntryCreated.class, EntryDeleted.class, Resolving.class, Resolved.class));
     this.ttl = ttl;
   }

@@ -18,7 +18,7 @@ public final class EndpointsService implements Service {
           Kind.writing("call", Call.class, new Share(0.9), choose -> new Call()),
           Kind.reading("resolve", Resolve.class, new Share(0.1), choose -> new Resolve()));
 
-  /** What clients ask. */
+  /** The operations of this service. */
   public sealed interface Operation {}
 
   @About("Finds the instances and calls one of them at random, once.")
@@ -49,7 +49,7 @@ public final class EndpointsService implements Service {
     return KINDS;
   }
 
-  /** None: answers come from caches, and may be as old as their time to live. */
+  /** Returns no model: results come from caches, and may be stale by up to the time to live. */
   @Override
   public Optional<Model<?, ?, ?>> model() {
     return Optional.empty();

@@ -20,11 +20,11 @@ import java.time.Duration;
 import java.util.function.Consumer;
 
 /**
- * One instance of the service. It needs its disk for each call, checks that disk regularly, and is
- * in the registry while the check passes. If it dies, its session takes it out.
+ * A service instance. Each call needs its disk, so its health check tests the disk. It is
+ * registered while the check passes. If it dies, the expiry of its session deregisters it.
  */
 final class Instance implements Node<DiscoveryMessage> {
-  /** Below it are the instances that may be called. */
+  /** The parent of the entries of registered instances. */
   static final EntryPath REGISTRY = EntryPath.RECIPES.child("instances");
 
   private final Context<DiscoveryMessage> context;
@@ -36,13 +36,13 @@ final class Instance implements Node<DiscoveryMessage> {
   private long writes;
   private boolean healthy;
 
-  /** Is a check under way, and has it taken too long? */
+  /** Whether a health check is in progress, and whether it has timed out. */
   private boolean checking;
 
-  private boolean late;
+  private boolean timedOut;
 
-  /** The first interval is shorter than the others, so a check that outlasts it is not late. */
-  private boolean opening;
+  /** Whether this is the first interval, which is shorter and so must not time out a check. */
+  private boolean firstInterval;
 
   Instance(Context<DiscoveryMessage> context, Ensemble ensemble, Duration interval) {
     this.context = context;
@@ -57,29 +57,29 @@ final class Instance implements Node<DiscoveryMessage> {
   public void start() {
     connection.start();
     check(TimerPhase.firstDelay(context, interval));
-    opening = TimerPhase.isDrawn(context);
+    firstInterval = TimerPhase.isDrawn(context);
   }
 
   private void check(Duration untilNext) {
     timer.restart(untilNext);
-    boolean early = opening && checking;
-    opening = false;
+    boolean early = firstInterval && checking;
+    firstInterval = false;
     if (early) {
       return;
     }
-    late = checking;
-    if (late) {
-      become(false);
+    timedOut = checking;
+    if (timedOut) {
+      setHealthy(false);
     } else {
       checking = true;
       useDisk(works -> {
         checking = false;
-        become(works && !late);
+        setHealthy(works && !timedOut);
       });
     }
   }
 
-  private void become(boolean passing) {
+  private void setHealthy(boolean passing) {
     if (passing != healthy) {
       healthy = passing;
       context.report(passing ? new CheckPassed() : new CheckFailed(context.self()));

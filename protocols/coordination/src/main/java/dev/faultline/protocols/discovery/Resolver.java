@@ -14,9 +14,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A client's cache of endpoints. Their age counts from when they were asked for, since the answer
- * may have been long on its way. Endpoints that are too old are not served, even if the registry
- * cannot be reached.
+ * A client's cache of endpoints. Their age counts from when the request was sent, since the
+ * response may have been delayed. Expired endpoints are not served, even if the registry is
+ * unreachable.
  */
 final class Resolver {
   private final Context<?> context;
@@ -25,7 +25,7 @@ final class Resolver {
   private final long ttlNanos;
   private final boolean watches;
   private @Nullable List<NodeId> endpoints;
-  private long askedAt;
+  private long requestedAt;
 
   Resolver(
       Context<?> context, Connection connection, CoordinationRules rules, DiscoveryConfig config) {
@@ -36,20 +36,20 @@ final class Resolver {
     this.watches = config.watch() && config.caches();
   }
 
-  /** The endpoints, if it has any that may be served. That there are none is not remembered. */
+  /** Returns the cached endpoints, unless they have expired. An empty result is never cached. */
   Optional<List<NodeId>> fresh() {
     return Optional.ofNullable(endpoints)
-        .filter(known -> rules.isFresh(context.nanoTime() - askedAt, ttlNanos));
+        .filter(known -> rules.isFresh(context.nanoTime() - requestedAt, ttlNanos));
   }
 
-  /** Asks the registry. What it answers may be too old again by the time that it arrives. */
+  /** Queries the registry. The response may have expired by the time that it arrives. */
   void refresh(Consumer<List<NodeId>> then) {
     long now = context.nanoTime();
-    Consumer<Response> note =
+    Consumer<Response> onResponse =
         listed -> {
           List<NodeId> found = listed.dataOfChildren().stream().map(NodeId::of).toList();
           endpoints = found;
-          askedAt = now;
+          requestedAt = now;
           context.report(new KnownEndpoints(found.size()));
           then.accept(found);
           if (found.isEmpty()) {
@@ -58,9 +58,9 @@ final class Resolver {
         };
     Watch registry = Watch.children(Instance.REGISTRY);
     if (watches) {
-      connection.watch(registry, note, () -> endpoints = null);
+      connection.watch(registry, onResponse, () -> endpoints = null);
     } else {
-      connection.call(new Request.Look(registry, false), note);
+      connection.call(new Request.Look(registry, false), onResponse);
     }
   }
 }

@@ -1,7 +1,4 @@
-/**
- * Service discovery on a coordination service: instances with health checks, and clients with
- * caches.
- */
+/** Service discovery on a coordination service, with health checks and client-side caches. */
 @API(status = API.Status.INTERNAL)
 @NullMarked
 package dev.faultline.protocols.discovery;

@@ -3,9 +3,9 @@ package dev.faultline.protocols.exclusion;
 import dev.faultline.trace.Fact;
 import dev.faultline.trace.Level;
 
-/** What resources and holders report. */
+/** The facts that resources and lock holders report. */
 public sealed interface ExclusionFact extends Fact {
-  /** A client takes itself for the holder of a lock. */
+  /** A client believes that it holds a lock. */
   record Locked(String lock, Tenure tenure) implements ExclusionFact {
     @Override
     public String inWords() {
@@ -13,7 +13,7 @@ public sealed interface ExclusionFact extends Fact {
     }
   }
 
-  /** A resource told a holder its number. */
+  /** A resource served a holder's read. */
   record ValueRead(String lock, Tenure tenure, long value) implements ExclusionFact {
     @Override
     public String inWords() {
@@ -21,7 +21,7 @@ public sealed interface ExclusionFact extends Fact {
     }
   }
 
-  /** A resource has a holder's number on its disk. */
+  /** A resource persisted a holder's write. */
   record ValueStored(String lock, Tenure tenure, long value) implements ExclusionFact {
     @Override
     public String inWords() {
@@ -29,7 +29,7 @@ public sealed interface ExclusionFact extends Fact {
     }
   }
 
-  /** A resource refused a holder, having seen a greater token. */
+  /** A resource rejected a holder because it has seen a higher fencing token. */
   record HolderFenced(String lock, Tenure tenure, long token, long greatest)
       implements ExclusionFact {
     @Override
@@ -45,10 +45,10 @@ public sealed interface ExclusionFact extends Fact {
     }
   }
 
-  /** The disk lost a record that it had synced; the resource takes no further part. */
+  /** The resource's disk lost a synced record, so the resource no longer participates. */
   record FoundDamage(long position) implements ExclusionFact {}
 
-  /** 1 while a client takes itself for a holder. */
+  /** A gauge: 1 while a client believes that it holds a lock. */
   record Holding(long value) implements ExclusionFact, Level {
     @Override
     public String level() {
@@ -56,7 +56,7 @@ public sealed interface ExclusionFact extends Fact {
     }
   }
 
-  /** 1 while a client waits for a lock. */
+  /** A gauge: 1 while a client waits for a lock. */
   record Queueing(long value) implements ExclusionFact, Level {
     @Override
     public String level() {

@@ -9,16 +9,16 @@ import dev.faultline.values.NodeId;
 import java.util.List;
 import java.util.Map;
 
-/** A holder that reports a failure has not written, and its write never arrives later. */
+/** Checks that the write of a holder that reports a failure is never stored, even later. */
 public final class FailedMeansNoWrite extends CauseInvariant {
   /** The write or the failure, whichever came first; never iterated. */
   private final Map<Tenure, Sighting> first = new RecentTenures<>();
 
-  /** Under the name of a system. */
+  /** Creates the invariant, named after the given system. */
   public FailedMeansNoWrite(String system) {
     super(
         system + "/failed-means-no-effect",
-        "A client that is told of a failure does the work again. If the resource has its write, the work is done twice.",
+        "A client retries work that was reported as failed. If the resource has stored its write, the work is done twice.",
         List.of(ValueStored.class, HoldFailed.class));
   }
 

@@ -1,19 +1,19 @@
 package dev.faultline.protocols.exclusion;
 
-/** Tells whom a later holder has overtaken. */
+/** A fencing check, with which a resource rejects stale lock holders. */
 @FunctionalInterface
 public interface Fence {
   /**
-   * Whoever carries a smaller token than one that was seen is refused (Kleppmann, "How to do
-   * distributed locking", 2016). It takes no clock, and holds however long anybody stood still.
+   * Rejects a token that is lower than one seen before (Kleppmann, "How to do distributed locking",
+   * 2016). This needs no clock, and is safe under pauses of any length.
    */
   Fence BY_TOKEN = (token, greatest) -> token < greatest;
 
-  /** Tokens are not looked at. */
+  /** Accepts every token. */
   Fence NONE = (token, greatest) -> false;
 
   /**
-   * @param greatest of the tokens that were seen so far
+   * @param greatest the highest token seen so far
    */
   boolean refuses(long token, long greatest);
 }

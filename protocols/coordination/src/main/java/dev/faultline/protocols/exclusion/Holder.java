@@ -27,72 +27,71 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A client of the service {@code locks}: it takes a lock, reads, works, writes and releases. After
- * its work it writes without asking whether it still holds the lock. No answer would help: it could
- * stand still right after getting it.
+ * A client of the service {@code locks}: it acquires a lock, reads, works, writes and releases. It
+ * does not check the lock again before it writes, since it could pause right after any such check.
  *
- * @param <M> the messages of its system; an {@link Envelope} carries those of resources
+ * @param <M> the system's messages; those of resources are wrapped in an {@link Envelope}
  */
 public final class Holder<M> extends ErrandClient<M, Hold, Raised> {
   private final Context<ResourceMessage> context;
   private final Locker<M> locker;
   private final List<NodeId> resources;
-  private final Duration patience;
+  private final Duration retryTimeout;
   private final Timer retry;
   private final Timer work;
   private Session session;
   private long tenures;
-  private @Nullable Section section;
+  private @Nullable CriticalSection section;
 
   /**
-   * @param patience how long it waits for a resource before it asks again
+   * @param retryTimeout how long it waits for a resource before it retries
    */
   public Holder(
       Context<ResourceMessage> context,
       Locker<M> locker,
       List<NodeId> resources,
-      Duration patience) {
+      Duration retryTimeout) {
     super(context);
     this.context = context;
     this.locker = locker;
     this.resources = resources;
-    this.patience = patience;
-    this.retry = context.timer("resource retry", () -> requireNonNull(section).askAgain());
+    this.retryTimeout = retryTimeout;
+    this.retry = context.timer("resource retry", () -> requireNonNull(section).resend());
     this.work = context.timer("work", () -> requireNonNull(section).write());
     this.session = new Session(context.self(), 0);
   }
 
-  /** Which of several servers is in charge of a lock. */
+  /** Returns the server that is responsible for a lock, by the hash of the lock's name. */
   public static NodeId inChargeOf(String lock, List<NodeId> servers) {
     return servers.get(Math.floorMod(Hash.of(lock), servers.size()));
   }
 
   @Override
-  protected void run(Hold hold, Errand<Raised> errand) {
-    Section begun = new Section(hold, errand);
+  protected void run(Hold hold, Errand<Raised> operation) {
+    CriticalSection begun = new CriticalSection(hold, operation);
     section = begun;
-    errand.whenGivenUp(begun::leave);
+    operation.whenGivenUp(begun::leave);
     context.report(new Queueing(1));
     locker.acquire(hold.lock(), begun::enter);
   }
 
   /** One critical section, and the wait before it. */
-  private final class Section {
+  private final class CriticalSection {
     private final Hold hold;
-    private final Errand<Raised> errand;
+    private final Errand<Raised> operation;
     private final Tenure tenure = new Tenure(session, ++tenures);
     private boolean entered;
     private long token;
 
-    /** What it will write; 0 until it has read. */
+    /** The value to write; 0 until the read has completed. */
     private long next;
 
-    /** What the resource has not answered yet. */
-    private @Nullable ResourceMessage open;
+    /** The request that the resource has not yet responded to. */
+    private @Nullable ResourceMessage pending;
 
-    Section(Hold hold, Errand<Raised> errand) {
+    CriticalSection(Hold hold, Errand<Raised> operation) {
       this.hold = hold;
-      this.errand = errand;
+      this.operation = operation;
     }
 
     void enter(long granted) {
@@ -101,23 +100,24 @@ public final class Holder<M> extends ErrandClient<M, Hold, Raised> {
       context.report(new Queueing(0));
       context.report(new Holding(1));
       context.report(new Locked(hold.lock(), tenure));
-      ask(new ReadValue(tenure, hold.lock(), token));
+      send(new ReadValue(tenure, hold.lock(), token));
     }
 
     void receive(ResourceMessage answer) {
       if (answer instanceof TokenRefused) {
-        open = null;
+        pending = null;
         end(new Outcome.Failed<>("the resource refused its token"));
-      } else if (answer instanceof ValueIs(Tenure same, long value) && open instanceof ReadValue) {
+      } else if (answer instanceof ValueIs(Tenure same, long value)
+          && pending instanceof ReadValue) {
         workOn(value);
       } else if (answer instanceof ValueWritten) {
-        open = null;
+        pending = null;
         end(new Outcome.Ok<>(new Raised(next)));
       }
     }
 
     private void workOn(long value) {
-      open = null;
+      pending = null;
       retry.cancel();
       next = value + 1;
       if (locker.lastsFor(hold.work())) {
@@ -128,19 +128,19 @@ public final class Holder<M> extends ErrandClient<M, Hold, Raised> {
     }
 
     void write() {
-      ask(new WriteValue(tenure, hold.lock(), token, next));
+      send(new WriteValue(tenure, hold.lock(), token, next));
     }
 
-    private void ask(ResourceMessage request) {
-      open = request;
+    private void send(ResourceMessage request) {
+      pending = request;
       context.send(inChargeOf(hold.lock(), resources), request);
-      retry.restart(patience);
+      retry.restart(retryTimeout);
     }
 
-    void askAgain() {
+    void resend() {
       if (locker.lastsFor(Duration.ZERO)) {
-        ask(requireNonNull(open));
-      } else if (open instanceof WriteValue) {
+        send(requireNonNull(pending));
+      } else if (pending instanceof WriteValue) {
         end(new Outcome.Unknown<>());
       } else {
         end(new Outcome.Failed<>("the lock ran out before the resource answered"));
@@ -151,7 +151,7 @@ public final class Holder<M> extends ErrandClient<M, Hold, Raised> {
       if (outcome instanceof Outcome.Failed) {
         context.report(new HoldFailed(tenure));
       }
-      errand.answer(outcome);
+      operation.answer(outcome);
       leave();
     }
 
@@ -160,10 +160,10 @@ public final class Holder<M> extends ErrandClient<M, Hold, Raised> {
       retry.cancel();
       work.cancel();
       context.report(entered ? new Holding(0) : new Queueing(0));
-      if (open instanceof WriteValue) {
-        locker.abandon(errand::end);
+      if (pending instanceof WriteValue) {
+        locker.abandon(operation::end);
       } else {
-        locker.release(errand::end);
+        locker.release(operation::end);
       }
     }
   }
@@ -187,8 +187,8 @@ public final class Holder<M> extends ErrandClient<M, Hold, Raised> {
   }
 
   /**
-   * @param holds the lock that it takes for its own
-   * @param locker as its system shows it
+   * @param holds the lock that the client believes it holds
+   * @param locker the view of the lock client
    */
   private record View(Optional<String> holds, Record locker) {}
 

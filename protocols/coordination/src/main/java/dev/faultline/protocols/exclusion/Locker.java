@@ -5,27 +5,27 @@ import java.time.Duration;
 import java.util.function.LongConsumer;
 
 /**
- * A client's way to take one lock at a time.
+ * A lock client, which holds at most one lock at a time.
  *
- * @param <M> the messages of its system
+ * @param <M> the system's messages
  */
 public interface Locker<M> extends Node<M> {
   /**
    * Waits for a lock.
    *
-   * @param granted gets its fencing token; 0 where there are none
+   * @param granted receives the fencing token, or 0 if the lock has no tokens
    */
   void acquire(String lock, LongConsumer granted);
 
-  /** May the holder begin work of this length, and send its write at the end? */
+  /** Returns whether the lock will stay valid for work of this length and the write after it. */
   boolean lastsFor(Duration work);
 
-  /** Gives up the lock, or the wait for it. */
+  /** Releases the lock, or stops waiting for it. */
   void release(Runnable released);
 
   /**
-   * Gives up a lock under which a write may still be on its way. One without a token must not be
-   * released then: the next holder could read before that write arrives.
+   * Gives up a lock while a write may still be in flight. A lock without fencing tokens must be
+   * left to expire, or the next holder could read before that write arrives.
    */
   void abandon(Runnable abandoned);
 }

@@ -13,7 +13,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** The service {@code locks}: work on a resource that only one may do at a time. */
+/** The service {@code locks}: mutually exclusive work on a resource. */
 public final class LocksService implements Service {
   public static final String NAME = "locks";
 
@@ -24,7 +24,7 @@ public final class LocksService implements Service {
 
   /** The only operation. */
   @About(
-      "Takes a lock, reads the number that it guards, works, writes the next number, and releases.")
+      "Acquires a lock, reads the number that it guards, works, writes the number plus one, and releases the lock.")
   public record Hold(
       @Key @About("its name, any text") String lock,
       @About("the time between reading and writing") Duration work) {
@@ -38,7 +38,7 @@ public final class LocksService implements Service {
     }
   }
 
-  /** The only result: the resource took this number. */
+  /** The only result: the value that the resource stored. */
   public record Raised(long value) {}
 
   @Override
@@ -48,7 +48,7 @@ public final class LocksService implements Service {
 
   @Override
   public String about() {
-    return "Locks: each guards a number at a resource, which its holder reads and raises.";
+    return "Locks: each guards a number at a resource, which the holder reads and increments.";
   }
 
   @Override
@@ -56,7 +56,7 @@ public final class LocksService implements Service {
     return KINDS;
   }
 
-  /** None: holders that die tell no history what they did, so the resource is asked instead. */
+  /** Returns no model: the history lacks crashed holders' writes, so resources are checked. */
   @Override
   public Optional<Model<?, ?, ?>> model() {
     return Optional.empty();

@@ -17,26 +17,26 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Between a holder's read and its write, nobody else writes. It is judged at the resource: two
- * clients may well believe that they hold a lock, as long as only one of them gets through. Each
- * writes one more than it read, so the numbers that are stored have to grow.
+ * Checks that no other client writes between a holder's read and its write. Only the resource is
+ * checked: two clients may believe that they hold a lock, as long as only one can write. Each
+ * holder increments what it read, so the stored values must increase.
  */
 public final class MutualExclusion extends NamedInvariant {
-  /** By lock; looked up only. */
+  /** The last write under each lock; never iterated. */
   private final Map<String, Sighting> lastStored = new HashMap<>();
 
-  /** By client, the read that its next write goes on from; looked up only. */
+  /** The read on which each client's next write is based; never iterated. */
   private final Map<NodeId, Sighting> reads = new HashMap<>();
 
-  /** Under the name of a system. */
+  /** Creates the invariant, named after the given system. */
   public MutualExclusion(String system) {
     super(
         system + "/mutual-exclusion",
-        "A lock is taken so that nobody changes the resource between a holder's read and its write. Otherwise one write wipes out the other.",
+        "A lock must keep others from changing the resource between a holder's read and its write. Otherwise one write overwrites the other.",
         List.of(ValueRead.class, ValueStored.class));
   }
 
-  /** What a campaign should see happen at a resource. */
+  /** Returns the required coverage goal that a resource stores a write. */
   public static Sometimes written(String system) {
     return new Sign<>(system + "/written", true, ValueStored.class, any -> true);
   }
@@ -66,12 +66,12 @@ public final class MutualExclusion extends NamedInvariant {
     } else if (fact instanceof ValueStored stored) {
       Sighting before = lastStored.put(stored.lock(), verdicts.sighting());
       if (before != null && ((ValueStored) before.fact()).value() >= stored.value()) {
-        overwrote(stored, before, verdicts);
+        reportLostUpdate(stored, before, verdicts);
       }
     }
   }
 
-  private void overwrote(ValueStored stored, Sighting before, Verdicts verdicts) {
+  private void reportLostUpdate(ValueStored stored, Sighting before, Verdicts verdicts) {
     NodeId client = stored.tenure().session().client();
     ValueStored lost = (ValueStored) before.fact();
     Sighting read = reads.get(client);

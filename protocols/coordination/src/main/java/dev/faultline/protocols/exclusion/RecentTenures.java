@@ -3,12 +3,12 @@ package dev.faultline.protocols.exclusion;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** What an invariant keeps of the latest tenures, so that its memory does not grow with a run. */
+/** A map of only the latest lock acquisitions, which bounds the memory of an invariant. */
 final class RecentTenures<V> extends LinkedHashMap<Tenure, V> {
-  private static final int REMEMBERED = 4096;
+  private static final int CAPACITY = 4096;
 
   @Override
   protected boolean removeEldestEntry(Map.Entry<Tenure, V> eldest) {
-    return size() > REMEMBERED;
+    return size() > CAPACITY;
   }
 }

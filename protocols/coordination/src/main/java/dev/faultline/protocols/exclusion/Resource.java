@@ -23,12 +23,12 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A server with what locks guard: a number for each. It knows nothing of who holds a lock but the
- * tokens that it is shown. A read raises the fence too, or an earlier holder could write between a
- * later one's read and its write.
+ * A server that stores the number that each lock guards. It knows holders only by their fencing
+ * tokens. Reads also raise the highest token; otherwise a stale holder could write between a later
+ * holder's read and write.
  */
 public final class Resource extends DurableNode<ResourceMessage> {
-  /** Of all systems with resources. */
+  /** The tier of resources, which all lock protocols share. */
   public static final Tier TIER = new Tier("resources", 'r', 1, 1);
 
   /** Creates a resource without log compaction. */
@@ -87,7 +87,8 @@ public final class Resource extends DurableNode<ResourceMessage> {
     }
 
     private void read(NodeId from, ReadValue read) {
-      if (!hasWritten(read.tenure()) && admits(from, read.tenure(), read.lock(), read.token())) {
+      if (!hasWritten(read.tenure())
+          && checkToken(from, read.tenure(), read.lock(), read.token())) {
         long value = values.getOrDefault(read.lock(), 0L);
         log.whenDurable(() -> {
           context.report(new ValueRead(read.lock(), read.tenure(), value));
@@ -99,7 +100,7 @@ public final class Resource extends DurableNode<ResourceMessage> {
     private void write(NodeId from, WriteValue write) {
       if (hasWritten(write.tenure())) {
         log.whenDurable(() -> context.send(from, new ValueWritten(write.tenure())));
-      } else if (admits(from, write.tenure(), write.lock(), write.token())) {
+      } else if (checkToken(from, write.tenure(), write.lock(), write.token())) {
         log.append(new Stored(write.lock(), write.tenure(), write.value()));
         log.whenDurable(() -> {
           context.report(new ValueStored(write.lock(), write.tenure(), write.value()));
@@ -108,13 +109,13 @@ public final class Resource extends DurableNode<ResourceMessage> {
       }
     }
 
-    /** Or a later one of its client has, which then waits for this one no more. */
+    /** Returns whether this acquisition, or a later one of the same session, has written. */
     private boolean hasWritten(Tenure tenure) {
       return tenure.number() <= written.lastNumber(tenure.session());
     }
 
-    /** Notes the token, or refuses its holder: for good, so only once the fence is durable. */
-    private boolean admits(NodeId from, Tenure tenure, String lock, long token) {
+    /** Records or rejects the token. A rejection is final, so it waits for a durable log. */
+    private boolean checkToken(NodeId from, Tenure tenure, String lock, long token) {
       long greatest = tokens.getOrDefault(lock, 0L);
       if (fence.refuses(token, greatest)) {
         log.whenDurable(() -> {

@@ -1,17 +1,17 @@
 package dev.faultline.protocols.exclusion;
 
-/** What holders and resources send. */
+/** The messages between lock holders and resources. */
 public sealed interface ResourceMessage {
-  /** Whom it is from, or for. */
+  /** Returns the lock acquisition that the message belongs to. */
   Tenure tenure();
 
   /**
-   * @param token of the lock; 0 from locks that have none
+   * @param token the fencing token, or 0 if the lock has no tokens
    */
   record ReadValue(Tenure tenure, String lock, long token) implements ResourceMessage {}
 
   /**
-   * @param token of the lock; 0 from locks that have none
+   * @param token the fencing token, or 0 if the lock has no tokens
    */
   record WriteValue(Tenure tenure, String lock, long token, long value)
       implements ResourceMessage {}
@@ -20,6 +20,6 @@ public sealed interface ResourceMessage {
 
   record ValueWritten(Tenure tenure) implements ResourceMessage {}
 
-  /** A later holder was there; nothing of this tenure was written, or ever will be. */
+  /** The resource has seen a later holder. No write of this acquisition was or will be stored. */
   record TokenRefused(Tenure tenure) implements ResourceMessage {}
 }

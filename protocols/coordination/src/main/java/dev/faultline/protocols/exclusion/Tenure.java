@@ -4,9 +4,9 @@ import dev.faultline.protocols.replicated.Labels;
 import dev.faultline.protocols.replicated.Session;
 
 /**
- * One time that a client holds a lock, or tries to.
+ * Identifies one acquisition of a lock by a client, or one attempt at it.
  *
- * @param number counts those of the client's life, from 1
+ * @param number the sequence number within the client's incarnation, from 1
  */
 public record Tenure(Session session, long number) {
   @Override

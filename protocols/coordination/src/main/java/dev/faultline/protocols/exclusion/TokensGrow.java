@@ -13,19 +13,19 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** A resource that fences serves no holder after one with a greater token, also after a restart. */
+/** Checks that a resource never serves a lower fencing token after a higher, even after a crash. */
 public final class TokensGrow extends CauseInvariant {
-  // Never iterated.
+  // The token of each acquisition, and the highest served for each lock; never iterated.
   private final Map<Tenure, Long> tokens = new RecentTenures<>();
   private final Map<String, Served> greatest = new HashMap<>();
 
   private record Served(long token, Sighting sighting) {}
 
-  /** Under the name of a system. */
+  /** Creates the invariant, named after the given system. */
   public TokensGrow(String system) {
     super(
         system + "/tokens-grow",
-        "A holder may have lost its lock without knowing. Only the resource can stop it, by refusing its token.",
+        "A holder may have lost its lock without knowing it. Only the resource can stop it, by rejecting its fencing token.",
         List.of(Emitted.class, ValueRead.class, ValueStored.class));
   }
 

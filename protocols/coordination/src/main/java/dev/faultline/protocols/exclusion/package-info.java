@@ -1,6 +1,6 @@
 /**
- * What locks are for, whichever kind they are: the service {@code locks}, resources, and the judge
- * of mutual exclusion.
+ * What all lock protocols share: the service {@code locks}, its client, resources, fencing and the
+ * invariant of mutual exclusion.
  */
 @API(status = API.Status.INTERNAL)
 @NullMarked

@@ -4,10 +4,10 @@ import dev.faultline.protocols.exclusion.Fence;
 import dev.faultline.simulation.Flaw;
 import dev.faultline.simulation.KnownFlaw;
 
-/** The bugs that can be switched on, by their ids. */
+/** The flaws of the protocol {@code lock}, by id. */
 public enum LockFlaw implements KnownFlaw<LockRules> {
   L01(
-      "Resources check no fencing token, so a holder that stood still past its lease writes.",
+      "Resources do not check fencing tokens, so a holder that paused past its lease can still write.",
       "Kleppmann, How to do distributed locking, 2016") {
     @Override
     public LockRules rules() {

@@ -4,11 +4,11 @@ import dev.faultline.network.Envelope;
 import dev.faultline.protocols.coordination.CoordinationMessage;
 import dev.faultline.protocols.exclusion.ResourceMessage;
 
-/** What the nodes of a system of fenced locks send. */
+/** The messages of the protocol {@code lock}. */
 public sealed interface LockMessage extends Envelope {
-  /** Between clients and the servers of the service, and among those. */
+  /** Wraps a message of the coordination service. */
   record OfService(CoordinationMessage content) implements LockMessage {}
 
-  /** Between holders and resources. */
+  /** Wraps a message between a holder and a resource. */
   record OfResource(ResourceMessage content) implements LockMessage {}
 }

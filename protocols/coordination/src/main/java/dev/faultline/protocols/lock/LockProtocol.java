@@ -34,7 +34,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/** Fenced locks under their name. */
+/** The protocol {@code lock}: locks with fencing tokens, whose safety does not depend on timing. */
 public final class LockProtocol extends DeclaredProtocol<EnsembleConfig>
     implements Protocol<EnsembleConfig> {
   static final String NAME = "lock";

@@ -3,9 +3,9 @@ package dev.faultline.protocols.lock;
 import dev.faultline.protocols.coordination.CoordinationRules;
 import dev.faultline.protocols.exclusion.Fence;
 
-/** The rules of fenced locks: those of standing in line, and what resources make of tokens. */
+/** The rules of fenced locks: those of the wait queue, and the resources' fencing check. */
 public class LockRules extends CoordinationRules {
-  /** Resources check tokens: a lease cannot keep a holder from standing still until it is over. */
+  /** Resources check fencing tokens, because a holder can pause until its lease has expired. */
   protected Fence fence() {
     return Fence.BY_TOKEN;
   }

@@ -17,7 +17,7 @@ import java.time.Duration;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
-/** Takes a lock by standing in line for it. The revision of its entry is the fencing token. */
+/** Acquires a lock by queueing in the tree. The revision of its entry is the fencing token. */
 final class QueueLocker implements Locker<LockMessage> {
   private static final EntryPath LOCKS = EntryPath.RECIPES.child("locks");
 
@@ -44,7 +44,7 @@ final class QueueLocker implements Locker<LockMessage> {
     contender.stand();
   }
 
-  /** Heartbeats keep the lock for as long as it takes; where they fail, the resource decides. */
+  /** Always true: heartbeats extend the lock, and if they fail, the resource fences the holder. */
   @Override
   public boolean lastsFor(Duration work) {
     return true;
@@ -69,7 +69,7 @@ final class QueueLocker implements Locker<LockMessage> {
   public void receive(NodeId from, LockMessage message) {
     switch (message) {
       case OfService(CoordinationMessage content) -> connection.receive(from, content);
-      case OfResource answer -> {} // the holder's
+      case OfResource answer -> {} // handled by the holder
     }
   }
 

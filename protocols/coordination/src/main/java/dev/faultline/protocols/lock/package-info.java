@@ -1,4 +1,4 @@
-/** Locks on a coordination service, with fencing tokens: messages, client, rules, flaws, name. */
+/** The protocol {@code lock}: locks with fencing tokens on a coordination service. */
 @API(status = API.Status.INTERNAL)
 @NullMarked
 package dev.faultline.protocols.lock;

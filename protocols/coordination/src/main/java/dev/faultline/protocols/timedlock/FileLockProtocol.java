@@ -1,16 +1,16 @@
 package dev.faultline.protocols.timedlock;
 
 import dev.faultline.protocols.kit.ProtocolSpec;
-import dev.faultline.protocols.timedlock.TimedLockDeployment.Keeping;
+import dev.faultline.protocols.timedlock.TimedLockDeployment.LockStorage;
 
-/** A lock in a file, under its name. */
+/** The protocol {@code file-lock}: a lock file on a shared server. */
 public final class FileLockProtocol extends TimedLockProtocol {
   public FileLockProtocol() {
     super(
         ProtocolSpec.named(
             "file-lock",
-            "A lock as a file on a shared server, with its owner and the time in it, without fencing; safe only while holders are prompt and clocks do not jump."),
-        Keeping.FILES,
+            "A lock file on a shared server that contains the owner and a timestamp, without fencing; safe only while pauses and delays are short and clocks do not jump."),
+        LockStorage.FILES,
         1,
         TimedLockFlaw.L05,
         TimedLockFlaw.L20);

@@ -14,9 +14,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A file server on which a lock is a file with its owner and the time in it. Files outlast crashes,
- * so that time is the wall clock's. Looking at a file and replacing or deleting it is one step
- * here, which is more than most file systems offer.
+ * A file server on which each lock is a file with an owner and a timestamp. Files survive crashes,
+ * so timestamps use the wall clock. Checking and then replacing or deleting a file is atomic here,
+ * which is more than most file systems offer.
  */
 final class FileServer extends DurableServer<TimedLockMessage, FileServer.Change> {
   private final LockTable table;
@@ -31,7 +31,7 @@ final class FileServer extends DurableServer<TimedLockMessage, FileServer.Change
     this.table = new LockTable(context, rules, config.lease());
   }
 
-  /** A node's wall clock, in nanoseconds. */
+  /** Returns a node's wall-clock time in nanoseconds. */
   static long wallTime(Context<?> context) {
     return Duration.between(Instant.EPOCH, context.clock().instant()).toNanos();
   }
@@ -62,7 +62,7 @@ final class FileServer extends DurableServer<TimedLockMessage, FileServer.Change
 
   private void create(NodeId from, Take take) {
     long now = wallTime(context);
-    if (!table.isRepeated(take)) {
+    if (!table.isDuplicate(take)) {
       if (!table.take(take, now)) {
         context.send(from, new Taken(take.owner(), false));
         return;

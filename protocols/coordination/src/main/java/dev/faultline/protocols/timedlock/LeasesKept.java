@@ -19,37 +19,37 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A server keeps a lock that it has granted until its owner releases it or the lease is over, also
- * across a restart; and a client holds a lock only while enough servers keep it for that client.
+ * Checks that a server keeps a granted lock until it is released or expires, even across a restart,
+ * and that a client only acquires a lock that enough servers have granted to it.
  */
 final class LeasesKept extends CauseInvariant {
   private final List<NodeId> servers;
   private final int needed;
 
-  /** The shortest that a lease can be in true time, on a clock that runs fast. */
+  /** The shortest real duration of a lease, on a server whose clock runs fast. */
   private final long leaseNanos;
 
-  // Never iterated.
-  private final Map<Place, Sighting> granted = new HashMap<>();
+  // The acknowledged grants. Neither map is ever iterated.
+  private final Map<LockAtServer, Sighting> granted = new HashMap<>();
 
-  /** What servers have taken and not yet confirmed: a crash may lose that. */
-  private final Map<Offer, Sighting> unconfirmed = new HashMap<>();
+  /** The grants that servers have not yet acknowledged, which a crash may lose. */
+  private final Map<PendingGrant, Sighting> unconfirmed = new HashMap<>();
 
-  private record Place(NodeId server, String lock) {}
+  private record LockAtServer(NodeId server, String lock) {}
 
-  private record Offer(NodeId server, Tenure owner) {}
+  private record PendingGrant(NodeId server, Tenure owner) {}
 
   /**
-   * @param needed how many of the servers have to grant a lock
+   * @param needed the number of servers that must grant a lock
    */
   LeasesKept(String system, List<NodeId> servers, int needed, Duration lease) {
     super(
         system + "/leases-kept",
-        "A holder relies on its lock for the length of the lease. If servers give it to another before, two write to the resource.",
+        "A holder relies on its lock for the whole lease. If servers grant it to another client earlier, both write to the resource.",
         List.of(LockTaken.class, LockRemoved.class, Locked.class, Emitted.class));
     this.servers = List.copyOf(servers);
     this.needed = needed;
-    // Twice the drift that the fault budget allows.
+    // The margin of 2% is twice the drift that the fault budget allows.
     this.leaseNanos = lease.minus(lease.dividedBy(50)).toNanos();
   }
 
@@ -62,28 +62,28 @@ final class LeasesKept extends CauseInvariant {
   public void on(Fact fact, NodeId node, Verdicts verdicts) {
     switch (fact) {
       case LockTaken taken -> {
-        requireOver(node, taken.lock(), "gave %s to %s", taken.owner(), verdicts);
-        unconfirmed.put(new Offer(node, taken.owner()), verdicts.sighting());
+        requireExpired(node, taken.lock(), "gave %s to %s", taken.owner(), verdicts);
+        unconfirmed.put(new PendingGrant(node, taken.owner()), verdicts.sighting());
       }
       case Emitted<?> sent when sent.content() instanceof Taken answer && answer.granted() -> {
-        Sighting taken = unconfirmed.remove(new Offer(node, answer.owner()));
+        Sighting taken = unconfirmed.remove(new PendingGrant(node, answer.owner()));
         if (taken != null) {
-          granted.put(new Place(node, ((LockTaken) taken.fact()).lock()), taken);
+          granted.put(new LockAtServer(node, ((LockTaken) taken.fact()).lock()), taken);
         }
       }
       case LockRemoved removed -> {
         if (!removed.owner().equals(removed.by())) {
-          requireOver(node, removed.lock(), "released %s for %s", removed.by(), verdicts);
+          requireExpired(node, removed.lock(), "released %s for %s", removed.by(), verdicts);
         }
-        unconfirmed.remove(new Offer(node, removed.owner()));
-        granted.remove(new Place(node, removed.lock()));
+        unconfirmed.remove(new PendingGrant(node, removed.owner()));
+        granted.remove(new LockAtServer(node, removed.lock()));
       }
       case Locked locked -> requireGrants(locked, verdicts);
       default -> {}
     }
   }
 
-  private void requireOver(
+  private void requireExpired(
       NodeId server, String lock, String action, Tenure other, Verdicts verdicts) {
     Sighting now = verdicts.sighting();
     Sighting grant = liveGrant(server, lock, now.time());
@@ -122,7 +122,7 @@ final class LeasesKept extends CauseInvariant {
   }
 
   private @Nullable Sighting liveGrant(NodeId server, String lock, long now) {
-    Sighting grant = granted.get(new Place(server, lock));
+    Sighting grant = granted.get(new LockAtServer(server, lock));
     return grant != null && now - grant.time() < leaseNanos ? grant : null;
   }
 

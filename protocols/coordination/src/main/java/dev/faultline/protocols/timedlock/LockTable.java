@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
 
-/** The locks that one server keeps, each with its owner and the time at which it was taken. */
+/** The locks on one server, each with its owner and the time at which it was granted. */
 final class LockTable {
   private final Context<?> context;
   private final TimedLockRules rules;
@@ -22,11 +22,11 @@ final class LockTable {
   private final Map<String, Held> locks = new LinkedHashMap<>();
 
   /**
-   * @param since nanoseconds on the clock that the server goes by
+   * @param since the time of the grant on the server's clock, in nanoseconds
    */
   record Held(Tenure owner, long since) {}
 
-  /** What a server has. */
+  /** The view of a lock server. */
   record View(int locks) {}
 
   LockTable(Context<?> context, TimedLockRules rules, Duration lease) {
@@ -35,13 +35,13 @@ final class LockTable {
     this.lease = lease;
   }
 
-  /** Has this request come before, and been granted? */
-  boolean isRepeated(Take take) {
+  /** Returns whether the request is a duplicate of one that was granted. */
+  boolean isDuplicate(Take take) {
     Held held = locks.get(take.lock());
     return held != null && held.owner().equals(take.owner());
   }
 
-  /** Gives a lock away unless somebody has it; says whether it did. */
+  /** Grants a lock if it is free or has expired, and returns whether it did. */
   boolean take(Take take, long now) {
     Held held = locks.get(take.lock());
     if (held != null) {
@@ -55,7 +55,7 @@ final class LockTable {
     return true;
   }
 
-  /** Removes a lock if the rules allow; says whether it did. */
+  /** Removes a lock if the rules allow it, and returns whether it did. */
   boolean release(Release release, long now) {
     Held held = locks.get(release.lock());
     if (held == null || !rules.isReleasedBy(release.owner(), held.owner(), now - held.since())) {
@@ -66,7 +66,7 @@ final class LockTable {
     return true;
   }
 
-  /** A lock is as an earlier life left it. */
+  /** Sets the state of a lock from a log record. */
   void restore(String lock, Optional<Held> held) {
     held.ifPresentOrElse(kept -> locks.put(lock, kept), () -> locks.remove(lock));
   }

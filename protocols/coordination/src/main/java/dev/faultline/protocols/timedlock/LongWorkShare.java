@@ -7,17 +7,17 @@ import dev.faultline.simulation.RunSettings;
 import java.time.Duration;
 import java.util.stream.LongStream;
 
-/** Works out how many holds of a run have too much work for a lease. */
+/** Estimates the fraction of {@code hold} operations whose work does not fit in the lease. */
 final class LongWorkShare {
-  /** The tail of most distributions reaches any length; a smaller share is worth no warning. */
-  static final double NOTABLE = 0.001;
+  /** The threshold for a warning; above 0 because most distributions have an unbounded tail. */
+  static final double WARNING_THRESHOLD = 0.001;
 
-  /** The quantiles that are tried are the multiples of one in 2^BITS. */
+  /** The distribution is sampled at 2^BITS evenly spaced quantiles. */
   private static final int BITS = 12;
 
   private LongWorkShare() {}
 
-  /** The share of holds whose work takes so long or longer. */
+  /** Returns the fraction of holds whose work takes at least the given time. */
   static double of(RunSettings run, Duration length) {
     if (!run.operations().isEmpty()) {
       long count =

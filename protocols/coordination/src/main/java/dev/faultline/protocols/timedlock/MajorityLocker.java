@@ -18,14 +18,14 @@ import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes a lock at more than half of its servers: "The Redlock Algorithm", steps 1 to 5. A lock in a
- * file has one server. The time that asking took comes off the time for which the lock counts.
+ * Acquires a lock on a majority of its servers ("The Redlock Algorithm", steps 1 to 5). A file lock
+ * has one server. The time spent acquiring the lock is subtracted from its validity.
  */
 final class MajorityLocker implements Locker<TimedLockMessage> {
   private final Context<TimedLockMessage> context;
   private final TimedLockConfig config;
   private final Function<String, List<NodeId>> serversOf;
-  private final Timer patience;
+  private final Timer attemptTimer;
   private final Timer backOff;
   private Session session;
   private long attempts;
@@ -33,7 +33,7 @@ final class MajorityLocker implements Locker<TimedLockMessage> {
   private LongConsumer granted = token -> {};
   private @Nullable Attempt attempt;
 
-  /** One round of asking; sets are counted, never iterated. */
+  /** One attempt to acquire the lock. Its sets are never iterated. */
   private static final class Attempt {
     private final Tenure owner;
     private final long began;
@@ -48,7 +48,7 @@ final class MajorityLocker implements Locker<TimedLockMessage> {
   }
 
   /**
-   * @param serversOf tells who keeps a lock
+   * @param serversOf returns the servers that store a lock
    */
   MajorityLocker(
       Context<TimedLockMessage> context,
@@ -57,8 +57,8 @@ final class MajorityLocker implements Locker<TimedLockMessage> {
     this.context = context;
     this.config = config;
     this.serversOf = serversOf;
-    this.patience = context.timer("retry", this::tryLater);
-    this.backOff = context.timer("back-off", this::ask);
+    this.attemptTimer = context.timer("retry", this::retryAfterBackOff);
+    this.backOff = context.timer("back-off", this::startAttempt);
     this.session = new Session(context.self(), 0);
   }
 
@@ -66,13 +66,13 @@ final class MajorityLocker implements Locker<TimedLockMessage> {
   public void acquire(String wanted, LongConsumer whenGranted) {
     lock = wanted;
     granted = whenGranted;
-    ask();
+    startAttempt();
   }
 
-  private void ask() {
+  private void startAttempt() {
     attempt = new Attempt(new Tenure(session, ++attempts), context.nanoTime());
     sendToAll(new Take(lock, attempt.owner));
-    patience.restart(config.clientRetry());
+    attemptTimer.restart(config.clientRetry());
   }
 
   @Override
@@ -90,22 +90,22 @@ final class MajorityLocker implements Locker<TimedLockMessage> {
     int servers = serversOf.apply(lock).size();
     if (2 * open.granting.size() > servers && lastsFor(Duration.ZERO)) {
       open.won = true;
-      patience.cancel();
+      attemptTimer.cancel();
       granted.accept(0);
     } else if (2 * open.refusing.size() >= servers) {
-      tryLater();
+      retryAfterBackOff();
     }
   }
 
-  /** The wait is drawn, so that clients who split the servers do not meet again. */
-  private void tryLater() {
-    withdraw();
+  /** The backoff is random, so that clients that split the vote do not collide again. */
+  private void retryAfterBackOff() {
+    unlockAll();
     backOff.restart(config.backOff().draw(context.random().nextLong()));
   }
 
-  /** Unlocks wherever the lock may have been given, also where no answer came from (step 5). */
-  private void withdraw() {
-    patience.cancel();
+  /** Unlocks on all servers, including those that did not respond but may have granted (step 5). */
+  private void unlockAll() {
+    attemptTimer.cancel();
     backOff.cancel();
     if (attempt != null
         && (!attempt.granting.isEmpty()
@@ -121,18 +121,18 @@ final class MajorityLocker implements Locker<TimedLockMessage> {
 
   @Override
   public boolean lastsFor(Duration work) {
-    long foreseen = config.beginsLongWork() ? 0 : work.toNanos();
+    long plannedWork = config.beginsLongWork() ? 0 : work.toNanos();
     return attempt != null
-        && context.nanoTime() - attempt.began + foreseen < config.validity().toNanos();
+        && context.nanoTime() - attempt.began + plannedWork < config.validity().toNanos();
   }
 
   @Override
   public void release(Runnable released) {
-    withdraw();
+    unlockAll();
     released.run();
   }
 
-  /** It runs out by itself. */
+  /** Leaves the lock to expire. */
   @Override
   public void abandon(Runnable abandoned) {
     attempt = null;
@@ -145,7 +145,7 @@ final class MajorityLocker implements Locker<TimedLockMessage> {
   }
 
   /**
-   * @param granting how many servers gave it the lock in its present attempt
+   * @param granting the number of servers that have granted the lock in the current attempt
    */
   private record View(long attempts, int granting) {}
 

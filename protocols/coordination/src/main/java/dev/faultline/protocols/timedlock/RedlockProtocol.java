@@ -1,16 +1,16 @@
 package dev.faultline.protocols.timedlock;
 
 import dev.faultline.protocols.kit.ProtocolSpec;
-import dev.faultline.protocols.timedlock.TimedLockDeployment.Keeping;
+import dev.faultline.protocols.timedlock.TimedLockDeployment.LockStorage;
 
-/** Redlock under its name. */
+/** The protocol {@code redlock}: expiring keys on a majority of independent servers. */
 public final class RedlockProtocol extends TimedLockProtocol {
   public RedlockProtocol() {
     super(
         ProtocolSpec.named(
             "redlock",
-            "Redlock as Redis's documentation gives it: a key that expires at a majority of independent servers, without fencing; safe only while holders are prompt."),
-        Keeping.MEMORIES,
+            "Redlock as described in Redis's documentation: an expiring key on a majority of independent servers, without fencing; safe only while pauses and delays are short."),
+        LockStorage.MEMORY,
         5,
         TimedLockFlaw.L02,
         TimedLockFlaw.L05,

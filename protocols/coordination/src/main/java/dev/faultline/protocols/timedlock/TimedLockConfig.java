@@ -9,19 +9,19 @@ import dev.faultline.values.Require;
 import java.time.Duration;
 import java.util.Optional;
 
-/** How a lock that runs out by itself is set up. */
+/** The configuration of a lock that expires after a fixed lease. */
 public record TimedLockConfig(
     @About(
-            "How long a server keeps a lock that is not released; 10ms to 24h. Holders leave a quarter of it unused. On a slow network the default is twenty round trips.")
+            "How long a server keeps a lock that is not released; 10ms to 24h. Holders leave the last quarter unused as a safety margin. On a slow network the default is twenty round trips.")
         Duration lease,
     @About(
-            "How long a client waits before it tries again for a lock that it did not get; drawn anew each time.")
+            "How long a client waits before it retries a lock that it did not get; drawn at random for each retry.")
         DurationRange backOff,
     @About(
-            "How long a client waits for an answer before it tries again; 1ms at least. On a slow network the default is three round trips.")
+            "How long a client waits for a response before it retries; at least 1ms. On a slow network the default is three round trips.")
         Duration clientRetry,
     @About(
-            "What a holder does with work that would last into the last quarter of the lease: refuse it, as when left out, or begin it, so that the lock may run out under it.")
+            "What a holder does with work that would extend into the last quarter of the lease: refuse it (the default), or begin it, although the lock may expire during the work.")
         Optional<LongWork> longWork,
     @About(SharedSettings.COMPACT_EVERY) Optional<Integer> compactEvery) {
   public static final TimedLockConfig DEFAULT = fitting(Duration.ZERO);
@@ -46,12 +46,12 @@ public record TimedLockConfig(
     this(lease, backOff, clientRetry, longWork, Optional.empty());
   }
 
-  /** One whose holders refuse work that would not fit. */
+  /** Creates a configuration whose holders refuse work that does not fit in the lease. */
   public TimedLockConfig(Duration lease, DurationRange backOff, Duration clientRetry) {
     this(lease, backOff, clientRetry, Optional.empty());
   }
 
-  /** The default on a network with such round trips. */
+  /** Returns the defaults for a network with the given round-trip time. */
   public static TimedLockConfig fitting(Duration roundTrip) {
     return new TimedLockConfig(
         Waits.fitting(Duration.ofSeconds(1), 20, roundTrip),
@@ -63,20 +63,20 @@ public record TimedLockConfig(
     return longWork.equals(Optional.of(LongWork.BEGIN));
   }
 
-  /** For how long after asking a client counts on a lock: time is left for all that may be late. */
+  /** Returns how long a client relies on a lock after its request: the lease less a margin. */
   Duration validity() {
     return lease.minus(lease.dividedBy(4));
   }
 
   /**
-   * The longest pause of a holder, and the longest way of its write. With clocks that are off by
-   * {@link #clockError} both ways, the two stay within what the validity leaves of the lease.
+   * Returns the longest tolerated pause of a holder, and the longest delay of its write. Both
+   * together fit in the safety margin, even if clocks drift apart by {@link #clockError} each.
    */
-  Duration bound() {
+  Duration maxDelay() {
     return lease.dividedBy(10);
   }
 
-  /** How much faster or slower than true time a clock may run. */
+  /** Returns the maximum tolerated clock drift. */
   static Drift clockError() {
     return Drift.parse("1%");
   }

@@ -26,47 +26,42 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * Lock servers and resources. What it promises holds only while holders and their writes are
- * prompt.
- */
+/** Lock servers and resources. Safety depends on bounded pauses and bounded write delays. */
 final class TimedLockDeployment implements DeclaredDeployment<TimedLockMessage> {
   private static final Duration LATENCY = Duration.ofNanos(100_000);
 
-  /**
-   * Servers stay away for one, and each request that faults held back takes the lock for another.
-   */
-  private static final int LEASES = 50;
+  /** The recovery bound in leases: one for a restart, and one for each delayed lock request. */
+  private static final int RECOVERY_LEASES = 50;
 
-  /** So many attempts are left to each client, where they get into each other's way. */
+  /** The number of attempts that each client may need under contention. */
   private static final int ATTEMPTS = 20;
 
   private final String name;
-  private final Keeping keeping;
+  private final LockStorage storage;
   private final TimedLockConfig config;
   private final List<NodeId> servers;
   private final DeploymentSpec<TimedLockMessage> spec;
 
-  /** Where locks are kept. */
-  enum Keeping {
-    /** In the memories of all servers, of which a majority counts. */
-    MEMORIES,
-    /** Each in a file on one of the servers. */
+  /** Where locks are stored. */
+  enum LockStorage {
+    /** In memory on all servers; a majority must grant a lock. */
+    MEMORY,
+    /** In one file per lock, on one of the servers. */
     FILES
   }
 
   TimedLockDeployment(
       String name,
-      Keeping keeping,
+      LockStorage storage,
       TimedLockConfig config,
       List<NodeId> nodes,
       TimedLockRules rules) {
     this.name = name;
-    this.keeping = keeping;
+    this.storage = storage;
     this.config = config;
     this.servers = Tier.SERVERS.among(nodes);
     List<NodeId> resources = Resource.TIER.among(nodes);
-    boolean redlock = keeping == Keeping.MEMORIES;
+    boolean redlock = storage == LockStorage.MEMORY;
     int quorum = redlock ? servers.size() / 2 + 1 : 1;
     int compactEvery = config.compactEvery().orElse(0);
     Duration retry = config.clientRetry();
@@ -78,7 +73,7 @@ final class TimedLockDeployment implements DeclaredDeployment<TimedLockMessage> 
                 redlock ? servers.size() - quorum : 0,
                 context ->
                     redlock
-                        ? new MemoryServer(context, rules, config.lease())
+                        ? new RedlockServer(context, rules, config.lease())
                         : new FileServer(context, rules, config))
             .role(
                 Resource.TIER.name(),
@@ -121,27 +116,27 @@ final class TimedLockDeployment implements DeclaredDeployment<TimedLockMessage> 
   }
 
   private List<NodeId> serversOf(String lock) {
-    return switch (keeping) {
-      case MEMORIES -> servers;
+    return switch (storage) {
+      case MEMORY -> servers;
       case FILES -> List.of(Holder.inChargeOf(lock, servers));
     };
   }
 
-  /** The time in a file is the wall clock's. */
+  /** File locks also assume no clock jumps, because their timestamps use the wall clock. */
   @Override
   public FaultBudget budget() {
-    TimingAssumption prompt = TimingAssumption.NONE.pausesWithin(config.bound());
-    return switch (keeping) {
-      case MEMORIES -> budget((servers.size() - 1) / 2, prompt);
-      case FILES -> budget(0, prompt.withoutClockJumps());
+    TimingAssumption shortPauses = TimingAssumption.NONE.pausesWithin(config.maxDelay());
+    return switch (storage) {
+      case MEMORY -> budget((servers.size() - 1) / 2, shortPauses);
+      case FILES -> budget(0, shortPauses.withoutClockJumps());
     };
   }
 
-  /** What is late on its way to a lock server costs validity; only a late write does harm. */
+  /** Bounds message delay for resources only: a late lock request just shortens the validity. */
   @Override
   public FaultBudget budget(String group) {
     return group.equals(Resource.TIER.name())
-        ? budget(0, TimingAssumption.NONE.messagesWithin(config.bound()))
+        ? budget(0, TimingAssumption.NONE.messagesWithin(config.maxDelay()))
         : budget();
   }
 
@@ -153,7 +148,7 @@ final class TimedLockDeployment implements DeclaredDeployment<TimedLockMessage> 
   @Override
   public List<Misfit> misfits(RunSettings run) {
     double share = run.replayed() ? 0 : LongWorkShare.of(run, config.validity());
-    if (share < LongWorkShare.NOTABLE) {
+    if (share < LongWorkShare.WARNING_THRESHOLD) {
       return List.of();
     }
     String work =
@@ -177,7 +172,7 @@ final class TimedLockDeployment implements DeclaredDeployment<TimedLockMessage> 
     return new Recovery(
         new Distribution.Constant(LATENCY),
         new Distribution.Constant(LATENCY),
-        config.lease().multipliedBy(LEASES),
+        config.lease().multipliedBy(RECOVERY_LEASES),
         Duration.ZERO,
         attempt.multipliedBy(ATTEMPTS),
         spec.requiredServers(),

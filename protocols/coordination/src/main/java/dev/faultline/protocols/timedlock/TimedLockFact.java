@@ -3,9 +3,9 @@ package dev.faultline.protocols.timedlock;
 import dev.faultline.protocols.exclusion.Tenure;
 import dev.faultline.trace.Fact;
 
-/** What lock servers report. */
+/** The facts that lock servers report. */
 public sealed interface TimedLockFact extends Fact {
-  /** It keeps a lock for an owner from now on. */
+  /** The server granted a lock to an owner. */
   record LockTaken(String lock, Tenure owner) implements TimedLockFact {
     @Override
     public String inWords() {
@@ -13,7 +13,7 @@ public sealed interface TimedLockFact extends Fact {
     }
   }
 
-  /** It found that a lock had run out, by its clock. */
+  /** The server found that a lock had expired, by its own clock. */
   record LockRanOut(String lock, Tenure owner) implements TimedLockFact {
     @Override
     public String inWords() {
@@ -21,7 +21,7 @@ public sealed interface TimedLockFact extends Fact {
     }
   }
 
-  /** It removed a lock at somebody's request. */
+  /** The server removed a lock on a release request. */
   record LockRemoved(String lock, Tenure owner, Tenure by) implements TimedLockFact {
     @Override
     public String inWords() {

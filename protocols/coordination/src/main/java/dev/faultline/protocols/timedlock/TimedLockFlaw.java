@@ -6,10 +6,10 @@ import dev.faultline.simulation.Flaw;
 import dev.faultline.simulation.KnownFlaw;
 import java.time.Duration;
 
-/** The bugs that can be switched on, by their ids. */
+/** The flaws of the protocols {@code redlock} and {@code file-lock}, by id. */
 public enum TimedLockFlaw implements KnownFlaw<TimedLockRules> {
   L02(
-      "Keys expire by the wall clock, as in Redis, so that a jump of it frees a lock early.",
+      "Keys expire by the wall clock, as in Redis, so a clock jump frees a lock early.",
       "Kleppmann, How to do distributed locking, 2016") {
     @Override
     public TimedLockRules rules() {
@@ -35,7 +35,7 @@ public enum TimedLockFlaw implements KnownFlaw<TimedLockRules> {
     }
   },
   L20(
-      "A lock has no lease, and is released only when the time written in it equals the present: never.",
+      "A lock has no lease, and is released only if its timestamp equals the current time, which never happens.",
       "the sketch that articles print") {
     @Override
     public TimedLockRules rules() {
@@ -53,7 +53,7 @@ public enum TimedLockFlaw implements KnownFlaw<TimedLockRules> {
     }
   },
   L21(
-      "A server that restarted without its keys gives locks away at once.",
+      "A server that lost its keys in a restart grants locks immediately.",
       "Redis's documentation, Distributed Locks with Redis") {
     @Override
     public TimedLockRules rules() {

@@ -11,14 +11,14 @@ import dev.faultline.values.NodeId;
 import java.time.Duration;
 import java.util.List;
 
-/** The rules of locks that expire. */
+/** The invariants of locks that expire. */
 final class TimedLockInvariants {
   private TimedLockInvariants() {}
 
   /**
-   * All of them, for one run.
+   * Creates all invariants for one run.
    *
-   * @param needed how many of the servers have to grant a lock
+   * @param needed the number of servers that must grant a lock
    */
   static List<Invariant> of(String system, List<NodeId> servers, int needed, Duration lease) {
     return List.of(

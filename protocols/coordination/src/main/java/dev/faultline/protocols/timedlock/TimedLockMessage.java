@@ -4,21 +4,21 @@ import dev.faultline.network.Envelope;
 import dev.faultline.protocols.exclusion.ResourceMessage;
 import dev.faultline.protocols.exclusion.Tenure;
 
-/** What clients, lock servers and resources send. */
+/** The messages between clients, lock servers and resources. */
 public sealed interface TimedLockMessage {
   /**
-   * {@code SET lock owner NX PX lease}; or: create the file, unless it is there.
+   * Requests a lock: {@code SET lock owner NX PX lease}, or the exclusive creation of its file.
    *
-   * @param owner unique to this attempt
+   * @param owner an id that is unique to this attempt
    */
   record Take(String lock, Tenure owner) implements TimedLockMessage {}
 
-  /** Whether the server now keeps the lock for this owner. */
+  /** The response to {@link Take}: whether the server has granted the lock to this owner. */
   record Taken(Tenure owner, boolean granted) implements TimedLockMessage {}
 
-  /** Deletes the key, or the file. Nobody waits for an answer: what stays runs out. */
+  /** Deletes the key or file. There is no response: if this is lost, the lock expires. */
   record Release(String lock, Tenure owner) implements TimedLockMessage {}
 
-  /** Between holders and resources. */
+  /** Wraps a message between a holder and a resource. */
   record OfResource(ResourceMessage content) implements TimedLockMessage, Envelope {}
 }

@@ -4,7 +4,7 @@ import dev.faultline.protocols.exclusion.LocksService;
 import dev.faultline.protocols.exclusion.Resource;
 import dev.faultline.protocols.kit.DeclaredProtocol;
 import dev.faultline.protocols.kit.ProtocolSpec;
-import dev.faultline.protocols.timedlock.TimedLockDeployment.Keeping;
+import dev.faultline.protocols.timedlock.TimedLockDeployment.LockStorage;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.Protocol;
 import dev.faultline.simulation.Tier;
@@ -13,20 +13,20 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** What the two kinds of lock that run out have in common. */
+/** The base class of the protocols {@code redlock} and {@code file-lock}. */
 abstract class TimedLockProtocol extends DeclaredProtocol<TimedLockConfig>
     implements Protocol<TimedLockConfig> {
-  private final Keeping keeping;
+  private final LockStorage storage;
 
   TimedLockProtocol(
-      ProtocolSpec spec, Keeping keeping, int defaultServers, TimedLockFlaw... flaws) {
+      ProtocolSpec spec, LockStorage storage, int defaultServers, TimedLockFlaw... flaws) {
     super(
         spec.services(LocksService.NAME)
             .tiers(
                 new Tier(Tier.SERVERS.name(), Tier.SERVERS.letter(), defaultServers, 1),
                 Resource.TIER)
             .flaws(flaws, TimedLockFlaw::flaw, TimedLockFlaw::rules));
-    this.keeping = keeping;
+    this.storage = storage;
   }
 
   @Override
@@ -42,7 +42,7 @@ abstract class TimedLockProtocol extends DeclaredProtocol<TimedLockConfig>
   @Override
   public final void checkUpgrade(TimedLockConfig config, TimedLockConfig upgraded) {
     if (!config.lease().equals(upgraded.lease())) {
-      throw new IllegalArgumentException("an upgrade keeps lease: clients count on it");
+      throw new IllegalArgumentException("an upgrade keeps lease: clients rely on it");
     }
   }
 
@@ -50,6 +50,6 @@ abstract class TimedLockProtocol extends DeclaredProtocol<TimedLockConfig>
   public final Deployment<?> deploy(
       TimedLockConfig config, List<NodeId> nodes, Optional<String> flaw) {
     return new TimedLockDeployment(
-        name(), keeping, config, nodes, rules(flaw, TimedLockRules::new));
+        name(), storage, config, nodes, rules(flaw, TimedLockRules::new));
   }
 }

@@ -1,6 +1,4 @@
-/**
- * Locks that only time protects: Redlock, and a lock in a file. They have no tokens and no queue.
- */
+/** Locks that rely on timing alone: Redlock and a lock file. They have no fencing and no queue. */
 @API(status = API.Status.INTERNAL)
 @NullMarked
 package dev.faultline.protocols.timedlock;

@@ -2,16 +2,20 @@ package dev.faultline.protocols.controller;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.faultline.node.Node;
 import dev.faultline.protocols.controller.ControllerFact.Obeyed;
 import dev.faultline.protocols.controller.ControllerMessage.EpochRefused;
 import dev.faultline.protocols.controller.ControllerMessage.OrderTaken;
 import dev.faultline.protocols.controller.ControllerMessage.RunRelease;
 import dev.faultline.protocols.coordination.CoordinationFact.EntryChanged;
-import dev.faultline.protocols.exclusion.Fence;
+import dev.faultline.protocols.coordination.EnsembleConfig;
+import dev.faultline.simulation.Deployment;
 import dev.faultline.testkit.FakeContext;
 import dev.faultline.testkit.InvariantHarness;
+import dev.faultline.testkit.Settings;
 import dev.faultline.values.NodeId;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
@@ -20,8 +24,12 @@ class FleetTest {
 
   private final FakeContext<ControllerMessage> context = new FakeContext<>("w1");
 
-  private Worker newLife() {
-    Worker worker = new Worker(context, Fence.BY_TOKEN, 3);
+  @SuppressWarnings("unchecked")
+  private Node<ControllerMessage> newLife() {
+    EnsembleConfig config = Settings.with(EnsembleConfig.DEFAULT, "compactEvery", Optional.of(3));
+    List<NodeId> nodes = List.of(NodeId.of("n1"), CONTROLLER, context.self());
+    Deployment<?> system = new ControllerProtocol().deploy(config, nodes, Optional.empty());
+    Node<ControllerMessage> worker = ((Deployment<ControllerMessage>) system).node(context);
     worker.start();
     return worker;
   }
@@ -32,7 +40,7 @@ class FleetTest {
     assertThat(context.takeSent()).as("before the order is durable").isEmpty();
     context.fakeDisk().completeSyncs();
     context.takeSent();
-    Worker again = newLife();
+    Node<ControllerMessage> again = newLife();
     context.fakeDisk().completeSyncs();
 
     again.receive(CONTROLLER, new RunRelease(4, 9, "v9"));
@@ -71,11 +79,11 @@ class FleetTest {
 
   @Test
   void allRunWhatIsWantedAtRest() {
-    EntryChanged wanted = new EntryChanged(9, FleetEntries.WANTED, "v2");
+    EntryChanged wanted = new EntryChanged(9, FleetPaths.DESIRED, "v2");
     Supplier<InvariantHarness> court =
         () ->
             new InvariantHarness(new FleetConverges(List.of(context.self())))
-                .sees("n1", wanted, new EntryChanged(10, FleetEntries.DONE, "1"));
+                .sees("n1", wanted, new EntryChanged(10, FleetPaths.APPLIED, "1"));
     court.get().sees("w1", new Obeyed(7, "v2")).atRest().findsNothing();
     court
         .get()

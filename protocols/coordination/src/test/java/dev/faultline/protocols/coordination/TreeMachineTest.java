@@ -48,9 +48,9 @@ class TreeMachineTest {
     return new TreeMachine(
         2,
         new CoordinationRules(),
-        new Changes.Listener() {
+        new TreeMutator.Listener() {
           @Override
-          public void stepped(Step step) {}
+          public void changed(Step step) {}
 
           @Override
           public void fired(NodeId client, long session, Notice notice) {

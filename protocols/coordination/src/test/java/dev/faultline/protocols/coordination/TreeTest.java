@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The entries from the start behave as if they had been added one by one. */
 class TreeTest {
   private static Tree.Saved entry(String path) {
-    return new Tree.Saved(new EntryPath(path), "", 0, Tree.NOBODY);
+    return new Tree.Saved(new EntryPath(path), "", 0, Tree.NO_OWNER);
   }
 
   private static List<Object> afterChanges(Tree tree, boolean listsEarly) {

@@ -117,22 +117,22 @@ class TimedLockTest {
         .doesNotHaveAnyElementsOfTypes(Release.class);
   }
 
-  private MemoryServer newServer() {
-    MemoryServer server = new MemoryServer(context, new TimedLockRules(), CONFIG.lease());
+  private RedlockServer newServer() {
+    RedlockServer server = new RedlockServer(context, new TimedLockRules(), CONFIG.lease());
     server.start();
     context.fakeDisk().completeSyncs();
     context.runFor(Duration.ZERO);
     return server;
   }
 
-  private boolean grants(MemoryServer server, String client) {
+  private boolean grants(RedlockServer server, String client) {
     server.receive(NodeId.of(client), new Take("k", tenure(client)));
     return ((Taken) sent().getLast()).granted();
   }
 
   @Test
   void aKeyIsItsOwnersUntilItRunsOut() {
-    MemoryServer server = newServer();
+    RedlockServer server = newServer();
     assertThat(grants(server, "c1")).isTrue();
     server.receive(NodeId.of("c2"), new Release("k", tenure("c2")));
     context.runFor(CONFIG.lease().minusNanos(1));
@@ -147,7 +147,7 @@ class TimedLockTest {
   @Test
   void aServerThatRestartedStaysAwayForALease() {
     newServer();
-    MemoryServer again = newServer();
+    RedlockServer again = newServer();
     context.runFor(CONFIG.lease().minusNanos(1));
     assertThat(grants(again, "c1")).isFalse();
 

@@ -12,7 +12,7 @@ import dev.faultline.values.NodeId;
 import dev.faultline.workload.Client;
 import java.util.function.Consumer;
 
-/** A client of the service {@code counters}, however they are kept. */
+/** A client of the service {@code counters}, for every kind of counter. */
 final class CounterClient implements Client<CounterMessage, CounterOperation, CounterValue> {
   private final Context<CounterMessage> context;
   private final Kind kind;
@@ -21,7 +21,7 @@ final class CounterClient implements Client<CounterMessage, CounterOperation, Co
   private final CounterRules.Servers servers;
 
   /**
-   * @param node gets the messages that {@code servers} waits for
+   * @param node the underlying client, which receives the responses to {@code servers}
    */
   CounterClient(
       Context<CounterMessage> context,
@@ -57,7 +57,7 @@ final class CounterClient implements Client<CounterMessage, CounterOperation, Co
           done.accept(outcome);
         };
     if (kind.gossips()) {
-      servers.ask(add, confirm); // they can do nothing else
+      servers.ask(add, confirm); // these servers support no Store
     } else {
       rules.add(add, servers, confirm);
     }

@@ -1,10 +1,10 @@
 package dev.faultline.protocols.counter;
 
-/** What servers are asked. */
+/** A command from a client to a counter server. */
 public sealed interface CounterCommand {
   String counter();
 
-  /** The value of the counter afterwards. */
+  /** Returns the value of the counter after this command. */
   default long after(long before) {
     return switch (this) {
       case Add add -> before + add.delta();
@@ -17,6 +17,6 @@ public sealed interface CounterCommand {
 
   record Load(String counter) implements CounterCommand {}
 
-  /** Any store of numbers can do this, but for those that gossip. */
+  /** Overwrites the value. Gossip-based counters do not support it. */
   record Store(String counter, long value) implements CounterCommand {}
 }

@@ -11,20 +11,20 @@ import dev.faultline.values.DurationRange;
 import java.time.Duration;
 import java.util.Optional;
 
-/** How counters are kept. */
+/** The configuration of the protocol {@code counter}. */
 public record CounterConfig(
     @About(
-            "How they are kept: on a single server with a lock, replicated on a log, or by gossip as a g-counter, which only grows, or a pn-counter.")
+            "How counters are stored: on a single server with a lock, in a replicated log, or by gossip as a g-counter, which only grows, or a pn-counter.")
         Kind kind,
     @About(LogSettings.LOG) LogKind log,
     @About(LogSettings.ELECTION_TIMEOUT) DurationRange electionTimeout,
     @About(LogSettings.SNAPSHOTS) int snapshotEvery,
     @About(
-            "How often a server gossips; 1ms at least. On a slow network the default is four round trips.")
+            "How often a server gossips; at least 1ms. On a slow network the default is four round trips.")
         Duration round,
-    @About("How many others a server tells in each round; at least 1.") int fanOut,
+    @About("How many peers a server gossips to in each round; at least 1.") int fanOut,
     @About(
-            "How servers that gossip find out who is down: by SWIM's probes, or by phi accrual over gossiped heartbeats.")
+            "The failure detector of gossiping servers: SWIM's probes, or phi accrual over gossiped heartbeats.")
         GossipSettings.Detector detector,
     @About("The phi accrual detector.") PhiSettings phi,
     @About(LogSettings.CLIENT_RETRY) Duration clientRetry,
@@ -55,20 +55,20 @@ public record CounterConfig(
         Optional.empty());
   }
 
-  /** Where a counter is. */
+  /** How counters are stored. */
   public enum Kind {
     SINGLE,
     REPLICATED,
     G_COUNTER,
     PN_COUNTER;
 
-    /** Does each server answer by itself, and tell the others later? */
+    /** Returns whether each server responds on its own, and propagates changes by gossip. */
     public boolean gossips() {
       return this == G_COUNTER || this == PN_COUNTER;
     }
   }
 
-  /** The default on a network with such round trips. */
+  /** Returns the defaults for a network with the given round-trip time. */
   public static CounterConfig fitting(Duration roundTrip) {
     return new CounterConfig(
         Kind.REPLICATED,
@@ -82,15 +82,15 @@ public record CounterConfig(
         Waits.fitting(Duration.ofMillis(200), 3, roundTrip));
   }
 
-  /** What it says of the log. */
+  /** Returns the settings of the replicated log. */
   public LogSettings logSettings() {
     return new LogSettings(electionTimeout, snapshotEvery, clientRetry);
   }
 
   /**
-   * What it says of gossip.
+   * Returns the gossip settings.
    *
-   * @throws IllegalArgumentException when nobody can gossip so
+   * @throws IllegalArgumentException if they are invalid
    */
   public GossipSettings gossip() {
     return new GossipSettings(round, fanOut, detector, phi);

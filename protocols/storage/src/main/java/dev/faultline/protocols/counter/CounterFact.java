@@ -2,9 +2,9 @@ package dev.faultline.protocols.counter;
 
 import dev.faultline.trace.Fact;
 
-/** What servers of counters and their clients report. */
+/** The facts that counter servers and their clients report. */
 public sealed interface CounterFact extends Fact {
-  /** A client asked for a change, which may take effect from now on. */
+  /** A client requested a change, which may take effect from now on. */
   record ChangeAsked(String counter, long delta) implements CounterFact {
     @Override
     public String inWords() {
@@ -12,7 +12,7 @@ public sealed interface CounterFact extends Fact {
     }
   }
 
-  /** A client was told that its change took effect. */
+  /** A client received the acknowledgement of its change. */
   record ChangeConfirmed(String counter, long delta, long value) implements CounterFact {
     @Override
     public String inWords() {
@@ -24,7 +24,7 @@ public sealed interface CounterFact extends Fact {
     }
   }
 
-  /** A life of a server begins; all its counters are 0 until it says otherwise. */
+  /** A server started; each of its counters is 0 until it reports another value. */
   record CountersEmpty() implements CounterFact {
     @Override
     public String inWords() {

@@ -14,7 +14,7 @@ import java.util.Map;
 final class CounterMachine implements StateMachine<CounterCommand, CounterValue> {
   private final Context<?> context;
 
-  /** In the order of their first change, which is the same on every server. */
+  /** The counters in the order of their first change, which is the same on every server. */
   private final Map<String, Long> values = new LinkedHashMap<>();
 
   CounterMachine(Context<?> context) {

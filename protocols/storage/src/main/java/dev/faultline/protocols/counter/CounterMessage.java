@@ -6,25 +6,25 @@ import dev.faultline.protocols.logs.LogMessage;
 import dev.faultline.protocols.replicated.Session;
 import java.util.List;
 
-/** What servers of counters and their clients send. */
+/** The messages between counter servers and their clients. */
 public sealed interface CounterMessage {
-  /** Where counters are replicated: of the log, which carries commands and answers too. */
+  /** Wraps a message of the replicated log, which also carries commands and responses. */
   record OfLog(LogMessage content) implements CounterMessage, Envelope {}
 
-  /** Where they gossip: who is up. */
+  /** Wraps a message of the gossip membership protocol. */
   record OfGossip(GossipMessage content) implements CounterMessage, Envelope {}
 
   /**
-   * To a server that keeps counters on its own disk.
+   * A request to a server that stores counters on its own disk.
    *
-   * @param number of the command in its session, from 1
+   * @param number the sequence number of the command in its session, from 1
    */
   record CounterRequest(Session session, long number, CounterCommand command)
       implements CounterMessage {}
 
   record CounterAnswer(Session session, long number, long value) implements CounterMessage {}
 
-  /** All that a server knows of all counters. */
+  /** A gossip message with a server's full state of all counters. */
   record Rumour(List<PnCounter.State> counters) implements CounterMessage {
     public Rumour {
       counters = List.copyOf(counters);

@@ -7,9 +7,7 @@ import dev.faultline.protocols.counter.CounterOperation.Decrement;
 import dev.faultline.protocols.counter.CounterOperation.Increment;
 import java.util.Optional;
 
-/**
- * What one copy of a counter does. Counters do not affect each other, so the state is one number.
- */
+/** The sequential specification of a counter. Counters are independent: the state is one number. */
 final class CounterModel implements Model<Long, CounterOperation, CounterValue> {
   @Override
   public Long initial() {
@@ -42,7 +40,7 @@ final class CounterModel implements Model<Long, CounterOperation, CounterValue> 
       return new Effect.Nothing<>();
     }
     return result
-        .<Effect<Long>>map(told -> new Effect.Leaves<>(told.value()))
+        .<Effect<Long>>map(returned -> new Effect.Leaves<>(returned.value()))
         .orElseGet(() ->
             new Effect.Varies<>(state -> true, state -> Optional.of(state - operation.delta())));
   }
@@ -58,15 +56,15 @@ final class CounterModel implements Model<Long, CounterOperation, CounterValue> 
     return switch (operation) {
       case Increment increment ->
           result
-              .map(told -> "raised " + counter + " to " + told.value())
+              .map(returned -> "raised " + counter + " to " + returned.value())
               .orElse("asked to raise " + counter);
       case Decrement decrement ->
           result
-              .map(told -> "lowered " + counter + " to " + told.value())
+              .map(returned -> "lowered " + counter + " to " + returned.value())
               .orElse("asked to lower " + counter);
       case Count count ->
           result
-              .map(told -> "read " + counter + " = " + told.value())
+              .map(returned -> "read " + counter + " = " + returned.value())
               .orElse("asked for " + counter);
     };
   }

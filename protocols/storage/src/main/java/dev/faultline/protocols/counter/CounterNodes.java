@@ -16,7 +16,7 @@ import dev.faultline.workload.Client;
 import java.util.List;
 import java.util.Optional;
 
-/** Makes the programs of servers and clients, for each way of keeping counters. */
+/** Creates the server and client nodes for each kind of counter. */
 public final class CounterNodes {
   private static final int ATTEMPTS = 3;
 
@@ -35,12 +35,12 @@ public final class CounterNodes {
             : Optional.empty();
   }
 
-  /** On which counters are replicated, if they are. */
+  /** Returns the replicated log, if the counters are replicated. */
   public Optional<InnerLog> log() {
     return log;
   }
 
-  /** The program of a server's next life. */
+  /** Creates the node for a new incarnation of a server. */
   public Node<CounterMessage> server(Context<CounterMessage> context) {
     int compactEvery = config.compactEvery().orElse(0);
     return switch (config.kind()) {
@@ -51,7 +51,7 @@ public final class CounterNodes {
     };
   }
 
-  /** The program of a client. */
+  /** Creates a client. */
   public Client<CounterMessage, CounterOperation, CounterValue> client(
       Context<CounterMessage> context) {
     if (log.isEmpty()) {

@@ -3,11 +3,11 @@ package dev.faultline.protocols.counter;
 import dev.faultline.service.Key;
 import dev.faultline.values.About;
 
-/** What clients ask of counters. Each begins at 0. */
+/** The operations of the service {@code counters}. Each counter starts at 0. */
 public sealed interface CounterOperation {
   String counter();
 
-  /** What it adds. */
+  /** Returns the amount that the operation adds to the counter. */
   default long delta() {
     return switch (this) {
       case Increment increment -> 1;
@@ -16,10 +16,10 @@ public sealed interface CounterOperation {
     };
   }
 
-  @About("Adds one to a counter; the answer is its new value.")
+  @About("Increments a counter, and returns its new value.")
   record Increment(@Key @About("its name, any text") String counter) implements CounterOperation {}
 
-  @About("Takes one from a counter; the answer is its new value.")
+  @About("Decrements a counter, and returns its new value.")
   record Decrement(@Key @About("its name, any text") String counter) implements CounterOperation {}
 
   @About("Reads a counter.")

@@ -6,30 +6,27 @@ import dev.faultline.values.NodeId;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** The rules of counters, one method each. A flawed variant overrides the one that it breaks. */
+/** The decisions of counters, one method each. A flaw overrides the one rule that it breaks. */
 public class CounterRules {
-  /** Where a client's commands go. */
+  /** A client's connection to the counter servers. */
   public interface Servers {
-    /** Has a command carried out; it abandons the one before. */
+    /** Sends a command, and abandons any pending one. */
     void ask(CounterCommand command, Consumer<Outcome<CounterValue>> done);
   }
 
-  /** A client has the server add: nobody can come between the read and the write there. */
+  /** A client lets the server add, which makes the read-modify-write atomic. */
   protected void add(Add add, Servers servers, Consumer<Outcome<CounterValue>> done) {
     servers.ask(add, done);
   }
 
-  /**
-   * A single server changes a counter under its lock, from reading it until the new value is on the
-   * disk.
-   */
+  /** A single server holds a counter's lock from the read until the new value is durable. */
   protected boolean mustWait(boolean locked) {
     return locked;
   }
 
   /**
-   * Each server that gossips counts in a slot of its own. A slot has one writer and only grows, so
-   * the greater of two values is the later (Shapiro, Preguiça, Baquero and Zawirski, "Conflict-free
+   * Each gossiping server counts in its own slot. A slot has one writer and only grows, so the
+   * greater of two values is the newer (Shapiro, Preguiça, Baquero and Zawirski, "Conflict-free
    * Replicated Data Types", 2011).
    */
   protected NodeId slotOf(NodeId server, List<NodeId> all) {

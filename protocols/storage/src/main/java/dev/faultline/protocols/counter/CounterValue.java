@@ -1,4 +1,4 @@
 package dev.faultline.protocols.counter;
 
-/** The answer to every operation: the value of its counter afterwards. */
+/** The result of every operation: the value of the counter after it. */
 public record CounterValue(long value) {}

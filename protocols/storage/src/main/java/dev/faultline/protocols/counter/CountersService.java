@@ -14,7 +14,7 @@ import java.util.Optional;
 public final class CountersService implements Service {
   public static final String NAME = "counters";
 
-  /** The name of the operation that a G-counter cannot do. */
+  /** The name of the operation that a G-counter does not support. */
   public static final String DECREMENT = "decrement";
 
   private static final List<Kind> KINDS =
@@ -32,7 +32,7 @@ public final class CountersService implements Service {
 
   @Override
   public String about() {
-    return "Counters: numbers under names, raised or lowered by one, and read.";
+    return "Counters: named numbers that are incremented, decremented and read.";
   }
 
   @Override

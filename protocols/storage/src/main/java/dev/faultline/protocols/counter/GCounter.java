@@ -5,21 +5,21 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** A counter that only grows, and whose copies can be merged in any order, any number of times. */
+/** A grow-only counter (a CRDT). Merging replicas is commutative and idempotent. */
 public final class GCounter {
   private final Map<NodeId, Long> slots = new LinkedHashMap<>();
   private long value;
 
-  /** What one server has counted. */
+  /** The count of one server. */
   public record Slot(NodeId server, long count) {}
 
-  /** Counts in a server's slot. */
+  /** Adds to a server's slot. */
   void add(NodeId server, long count) {
     slots.merge(server, count, Long::sum);
     value += count;
   }
 
-  /** Takes the greater of each slot; says whether anything was new. */
+  /** Keeps the maximum of each slot, and returns whether anything changed. */
   boolean merge(List<Slot> others) {
     long before = value;
     for (Slot slot : others) {

@@ -20,16 +20,16 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A server that counts by itself and gossips all that it knows. Only its own changes are on its
- * disk; those of others it hears again after a restart. It tells of none that is not durable, or a
- * later life would count up to the same number again and the others would take that for old news.
+ * A CRDT replica that gossips its full state. It persists only its own changes, and relearns the
+ * others' after a restart. It gossips only durable changes; otherwise a later incarnation would
+ * reuse a count, and peers would discard that update as stale.
  */
-final class GossipingServer extends OwnDiskServer {
+final class GossipingServer extends DurableCounterServer {
   private final NodeId slot;
   private final Gossip gossip;
   private final Map<String, PnCounter> counters = new LinkedHashMap<>();
 
-  /** Null when it is to be made anew. */
+  /** The cached gossip message; null if it must be rebuilt. */
   private @Nullable Rumour rumour;
 
   GossipingServer(
@@ -50,7 +50,7 @@ final class GossipingServer extends OwnDiskServer {
   }
 
   @Override
-  void admit(CounterRequest request) {
+  void onNewRequest(CounterRequest request) {
     change(request, () -> {});
   }
 
@@ -106,7 +106,7 @@ final class GossipingServer extends OwnDiskServer {
   private void merge(PnCounter.State state) {
     if (counters.computeIfAbsent(state.counter(), PnCounter::new).merge(state)) {
       rumour = null;
-      tell(state.counter());
+      reportValue(state.counter());
     }
   }
 

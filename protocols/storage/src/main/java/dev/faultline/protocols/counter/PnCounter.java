@@ -5,19 +5,16 @@ import dev.faultline.values.NodeId;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A counter that goes both ways: one {@link GCounter} of what was added, less one of what was
- * taken.
- */
+/** A PN-counter: a {@link GCounter} of increments minus one of decrements. */
 public final class PnCounter {
   private final String name;
   private final GCounter added = new GCounter();
   private final GCounter taken = new GCounter();
 
-  /** Null when it is to be made anew. */
+  /** The cached state; null if it must be rebuilt. */
   private @Nullable State state;
 
-  /** A copy as it travels. That of a G-counter has nothing taken. */
+  /** The state of a replica in a gossip message. For a G-counter, {@code taken} is empty. */
   public record State(String counter, List<Slot> added, List<Slot> taken) {
     public State {
       added = List.copyOf(added);
@@ -29,13 +26,13 @@ public final class PnCounter {
     this.name = name;
   }
 
-  /** Counts up or down in a server's slot. */
+  /** Adds a positive or negative amount to a server's slot. */
   void add(NodeId server, long delta) {
     (delta > 0 ? added : taken).add(server, Math.abs(delta));
     state = null;
   }
 
-  /** Learns what another copy knows; says whether anything was new. */
+  /** Merges the state of another replica, and returns whether anything changed. */
   boolean merge(State other) {
     boolean moreAdded = added.merge(other.added());
     boolean moreTaken = taken.merge(other.taken());

@@ -8,15 +8,15 @@ import dev.faultline.protocols.logs.LogMessage;
 import dev.faultline.protocols.replicated.LeaderProgram;
 import dev.faultline.values.NodeId;
 
-/** A server of the log on which counters are replicated. */
+/** A server that keeps counters in a replicated log. */
 final class ReplicatedServer implements Node<CounterMessage> {
   private final Context<CounterMessage> context;
   private final Node<LogMessage> log;
 
-  ReplicatedServer(Context<CounterMessage> context, InnerLog kept) {
+  ReplicatedServer(Context<CounterMessage> context, InnerLog innerLog) {
     this.context = context;
     this.log =
-        kept.server(context.embed(OfLog::new), new CounterMachine(context), LeaderProgram.NONE);
+        innerLog.server(context.embed(OfLog::new), new CounterMachine(context), LeaderProgram.NONE);
   }
 
   @Override

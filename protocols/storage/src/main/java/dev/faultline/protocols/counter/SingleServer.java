@@ -10,13 +10,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** The one server that has all counters, with a lock for each. */
-final class SingleServer extends OwnDiskServer {
+/** An unreplicated server that stores all counters, with a lock for each. */
+final class SingleServer extends DurableCounterServer {
   private final CounterRules rules;
 
   private final Map<String, Long> values = new LinkedHashMap<>();
 
-  /** The counters that are locked, each with who waits for it; never iterated. */
+  /** The locked counters, each with its waiting requests; never iterated. */
   private final Map<String, Deque<CounterRequest>> locks = new HashMap<>();
 
   SingleServer(Context<CounterMessage> context, CounterRules rules, int compactEvery) {
@@ -30,23 +30,23 @@ final class SingleServer extends OwnDiskServer {
   }
 
   @Override
-  void admit(CounterRequest request) {
+  void onNewRequest(CounterRequest request) {
     String counter = request.command().counter();
     boolean locked = locks.containsKey(counter);
     Deque<CounterRequest> waiting = locks.computeIfAbsent(counter, free -> new ArrayDeque<>());
     if (rules.mustWait(locked)) {
       waiting.add(request);
     } else {
-      change(request, () -> handOn(counter, waiting));
+      change(request, () -> serveNextWaiter(counter, waiting));
     }
   }
 
-  private void handOn(String counter, Deque<CounterRequest> waiting) {
+  private void serveNextWaiter(String counter, Deque<CounterRequest> waiting) {
     CounterRequest next = waiting.poll();
     if (next == null) {
       locks.remove(counter);
     } else {
-      change(next, () -> handOn(counter, waiting));
+      change(next, () -> serveNextWaiter(counter, waiting));
     }
   }
 

@@ -1,7 +1,4 @@
-/**
- * Counters: on one server, on a replicated log, and as G-counter and PN-counter that converge by
- * gossip.
- */
+/** Counters on one server, on a replicated log, or as CRDTs that converge by gossip. */
 @API(status = API.Status.INTERNAL)
 @NullMarked
 package dev.faultline.protocols.counter;

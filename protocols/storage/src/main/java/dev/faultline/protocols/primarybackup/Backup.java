@@ -14,128 +14,127 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A backup as its primary sees it. One batch is on its way at a time, and what comes meanwhile goes
- * with the next. Only an answer to a later question has a batch sent again, so a narrow link is not
- * filled with copies.
+ * The primary's replication state for one backup. One batch is in flight at a time, and new entries
+ * wait for the next. A batch is resent only after the backup has responded to a later probe, so
+ * that duplicates do not saturate a slow link.
  */
 final class Backup {
-  private final Seat seat;
+  private final ServerContext node;
   private final long epoch;
   private final NodeId id;
   private final LongSupplier rounds;
   private final Suspicion suspicion;
-  private final Timer overdue;
+  private final Timer probeTimer;
   private boolean suspected;
   private long sentAt;
 
-  /** How long a batch may take before the backup is asked about it, nanoseconds. */
-  private long patience;
+  /** How long a batch may stay unacknowledged before the backup is probed, in nanoseconds. */
+  private long probeTimeoutNanos;
 
-  /** Where its log ends, if it has said so. */
+  /** The end of the backup's log; null until the backup has reported it. */
   private @Nullable Position end;
 
-  /** Up to which index its disk has the primary's log. */
+  /** The index up to which the backup has persisted the primary's log (Raft's match index). */
   private long matched;
 
   private long sentRound;
   private long confirmedRound;
 
-  /**
-   * From when it follows in this epoch until it is suspected: the index at which it has caught up.
-   */
-  private OptionalLong target = OptionalLong.empty();
+  /** The index at which it has caught up; empty until it follows, and after a suspicion. */
+  private OptionalLong catchUpIndex = OptionalLong.empty();
 
   /**
-   * @param end where its log ended when it was fenced; null if it did not answer
-   * @param rounds numbers the primary's messages
+   * @param end the end of its log when it was fenced; null if it did not respond
+   * @param rounds supplies the sequence numbers of the primary's messages
    */
-  Backup(Seat seat, long epoch, NodeId id, @Nullable Position end, LongSupplier rounds) {
-    this.seat = seat;
+  Backup(ServerContext node, long epoch, NodeId id, @Nullable Position end, LongSupplier rounds) {
+    this.node = node;
     this.epoch = epoch;
     this.id = id;
     this.end = end;
     this.rounds = rounds;
-    matched = end != null && seat.log().continues(end) ? end.index() : 0;
-    suspicion = new FixedTimeout(seat.config().silence(), seat.now());
-    overdue = seat.context().timer("batch overdue", this::askAgain);
-    patience = seat.config().heartbeat().toNanos();
+    matched = end != null && node.log().canResumeFrom(end) ? end.index() : 0;
+    suspicion = new FixedTimeout(node.config().silence(), node.now());
+    probeTimer = node.context().timer("batch overdue", this::probeAgain);
+    probeTimeoutNanos = node.config().heartbeat().toNanos();
   }
 
-  void beat() {
-    if (!suspected && suspicion.suspects(seat.now())) {
+  void heartbeat() {
+    if (!suspected && suspicion.suspects(node.now())) {
       suspected = true;
-      target = OptionalLong.empty();
-      seat.report(new Suspected(id));
+      catchUpIndex = OptionalLong.empty();
+      node.report(new Suspected(id));
     }
-    ask();
+    probe();
   }
 
-  private void ask() {
-    seat.send(id, new Ship(epoch, rounds.getAsLong(), seat.log().end(), List.of(), seat.bytes(0)));
+  private void probe() {
+    node.send(id, new Ship(epoch, rounds.getAsLong(), node.log().end(), List.of(), node.bytes(0)));
   }
 
-  private void askAgain() {
-    ask();
-    patience += patience / 2;
-    await();
+  private void probeAgain() {
+    probe();
+    probeTimeoutNanos += probeTimeoutNanos / 2;
+    startProbeTimer();
   }
 
-  /** On a fast link, a lost batch should not hold up all clients until the next heartbeat. */
-  private void await() {
-    if (patience < seat.config().heartbeat().toNanos()) {
-      overdue.restart(patience);
+  /** Starts the probe timer, so that a lost batch does not block clients until a heartbeat. */
+  private void startProbeTimer() {
+    if (probeTimeoutNanos < node.config().heartbeat().toNanos()) {
+      probeTimer.restart(probeTimeoutNanos);
     }
   }
 
-  /** Sends what it lacks, or just asks, if it has yet to confirm that round. */
+  /** Sends the missing entries, or an empty batch if the backup has yet to confirm that round. */
   void ship(long wantedRound) {
-    ReplicaLog log = seat.log();
+    ReplicaLog log = node.log();
     if (end == null || sentRound > confirmedRound || has(log.end().index(), wantedRound)) {
       return;
     }
     sentRound = rounds.getAsLong();
-    sentAt = seat.now();
-    await();
-    if (log.continues(end)) {
-      List<Entry> entries = log.after(end, seat.config().batch());
-      seat.send(id, new Ship(epoch, sentRound, end, entries, seat.bytes(entries.size())));
+    sentAt = node.now();
+    startProbeTimer();
+    if (log.canResumeFrom(end)) {
+      List<Entry> entries = log.after(end, node.config().batch());
+      node.send(id, new Ship(epoch, sentRound, end, entries, node.bytes(entries.size())));
     } else {
       Snapshot snapshot = log.snapshot();
-      seat.send(id, new Copy(epoch, sentRound, snapshot, seat.bytes(snapshot.pairs().size())));
+      node.send(id, new Copy(epoch, sentRound, snapshot, node.bytes(snapshot.pairs().size())));
     }
   }
 
   void confirmed(Confirm confirm) {
-    suspicion.heard(seat.now());
+    suspicion.heard(node.now());
     suspected = false;
     confirmedRound = Math.max(confirmedRound, confirm.round());
     if (confirm.round() == sentRound) {
-      patience = Math.max(3 * (seat.now() - sentAt), seat.config().heartbeat().toNanos() / 10);
+      probeTimeoutNanos =
+          Math.max(3 * (node.now() - sentAt), node.config().heartbeat().toNanos() / 10);
     }
     if (confirmedRound >= sentRound) {
-      overdue.cancel();
+      probeTimer.cancel();
     }
     if (end == null || confirm.end().isAfter(end) || confirm.round() == confirmedRound) {
       end = confirm.end();
     }
     if (end.epoch() == epoch) {
       matched = Math.max(matched, end.index());
-      target = OptionalLong.of(target.orElse(seat.log().end().index()));
+      catchUpIndex = OptionalLong.of(catchUpIndex.orElse(node.log().end().index()));
     }
   }
 
-  /** Does it have the log up to an index, and did it still follow in that round or a later one? */
+  /** Returns whether it has the log up to an index, and has confirmed that round or a later one. */
   boolean has(long index, long round) {
     return matched >= index && confirmedRound >= round;
   }
 
-  /** One that follows is waited for before it is in sync, or it might never catch up. */
+  /** Returns whether it follows this epoch. If so it is waited for, or it might never catch up. */
   boolean follows() {
-    return target.isPresent();
+    return catchUpIndex.isPresent();
   }
 
   boolean hasCaughtUp() {
-    return follows() && matched >= target.getAsLong();
+    return follows() && matched >= catchUpIndex.getAsLong();
   }
 
   boolean isSuspected() {
@@ -143,7 +142,7 @@ final class Backup {
   }
 
   long lag() {
-    return seat.log().end().index() - matched;
+    return node.log().end().index() - matched;
   }
 
   long matched() {

@@ -2,7 +2,7 @@ package dev.faultline.protocols.primarybackup;
 
 import dev.faultline.service.KvOperation;
 
-/** An operation of a client. A read has the id of the write before it. */
+/** A client's operation with its id. A read carries the id of the preceding write. */
 public record Command(WriteId id, KvOperation operation) {
   boolean isRead() {
     return operation instanceof KvOperation.Get;

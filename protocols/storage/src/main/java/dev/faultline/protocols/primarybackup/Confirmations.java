@@ -4,65 +4,68 @@ import java.util.Collection;
 import java.util.function.Predicate;
 
 /**
- * Counts the backups that meet a condition, such as having a write. It is kept up to date backup by
- * backup, so that an answer of one costs the same in a group of any size.
+ * Counts the backups that meet a condition, such as having a write. The counts are updated
+ * incrementally, so that each response takes constant time, whatever the size of the group.
  */
 final class Confirmations {
-  private final Seat seat;
-  private final Mandate mandate;
+  private final ServerContext node;
+  private final PrimaryLease lease;
   private final Predicate<Backup> confirmed;
   private final Count inSync = new Count();
   private final Count proposed = new Count();
 
-  /** Those on either roster, and those that are catching up. */
+  /** The backups on the current or the proposed roster, and those that are catching up. */
   private final Count awaited = new Count();
 
   private static final class Count {
     private int all;
     private int confirming;
 
-    void add(int times, boolean confirms) {
-      all += times;
-      confirming += confirms ? times : 0;
+    void add(int weight, boolean confirms) {
+      all += weight;
+      confirming += confirms ? weight : 0;
     }
   }
 
-  /** Valid until a roster changes. */
+  /** Counts the given backups. The counts are valid until a roster changes. */
   Confirmations(
-      Seat seat, Mandate mandate, Collection<Backup> backups, Predicate<Backup> confirmed) {
-    this.seat = seat;
-    this.mandate = mandate;
+      ServerContext node,
+      PrimaryLease lease,
+      Collection<Backup> backups,
+      Predicate<Backup> confirmed) {
+    this.node = node;
+    this.lease = lease;
     this.confirmed = confirmed;
     backups.forEach(backup -> count(backup, 1));
   }
 
   /**
-   * Counts a backup, or takes it out.
+   * Adds a backup to the counts, or removes it.
    *
-   * @param times -1 before the backup changes, 1 afterwards
+   * @param weight -1 before the backup's state changes, 1 afterwards
    */
-  void count(Backup backup, int times) {
+  void count(Backup backup, int weight) {
     boolean confirms = confirmed.test(backup);
-    boolean isInSync = mandate.isInSync(backup.id());
-    boolean isProposed = mandate.isProposed(backup.id());
-    inSync.add(isInSync ? times : 0, confirms);
-    proposed.add(isProposed ? times : 0, confirms);
-    awaited.add(isInSync || isProposed || backup.follows() ? times : 0, confirms);
+    boolean isInSync = lease.isInSync(backup.id());
+    boolean isProposed = lease.isProposed(backup.id());
+    inSync.add(isInSync ? weight : 0, confirms);
+    proposed.add(isProposed ? weight : 0, confirms);
+    awaited.add(isInSync || isProposed || backup.follows() ? weight : 0, confirms);
   }
 
   /**
-   * May the primary answer? That has to hold by both rosters that a successor can find, and for
-   * backups that are catching up.
+   * Returns whether the primary may respond. The condition must hold for both rosters that a
+   * successor could find, and for the backups that are catching up.
    */
-  boolean suffice() {
-    return switch (seat.config().mode()) {
-      case SYNCHRONOUS -> seat.rules().allHaveIt(awaited.confirming, awaited.all);
+  boolean areSufficient() {
+    return switch (node.config().mode()) {
+      case SYNCHRONOUS -> node.rules().allHaveIt(awaited.confirming, awaited.all);
       case SEMI_SYNCHRONOUS -> isEnough(inSync) && isEnough(proposed) && isEnough(awaited);
-      case ASYNCHRONOUS -> seat.rules().mayAnswerAlone(mandate.holdsLease());
+      case ASYNCHRONOUS -> node.rules().mayAnswerAlone(lease.holdsLease());
     };
   }
 
   private boolean isEnough(Count count) {
-    return seat.rules().enoughHaveIt(count.confirming, count.all, seat.config().awaitedBackups());
+    return node.rules().enoughHaveIt(count.confirming, count.all, node.config().awaitedBackups());
   }
 }

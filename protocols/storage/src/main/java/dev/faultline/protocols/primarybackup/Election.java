@@ -17,72 +17,72 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The way from backup to primary: have a majority of monitors grant an epoch, fence the servers
- * that are in sync, and give way if one of them has a later log.
+ * The promotion of a backup: it obtains an epoch from a majority of monitors, fences the in-sync
+ * servers, and yields to any of them that has a more recent log.
  */
 final class Election {
-  private final Seat seat;
+  private final ServerContext node;
   private final BiConsumer<Roster, SortedMap<NodeId, Position>> won;
 
-  /** When each monitor last called for a primary that this server could be. */
-  private final SortedMap<NodeId, Long> calls = new TreeMap<>();
+  /** When each monitor last announced a vacancy that this server could fill. */
+  private final SortedMap<NodeId, Long> vacancies = new TreeMap<>();
 
-  /** The highest epoch that it has heard of. */
-  private long highest;
+  /** The highest epoch that this server has seen. */
+  private long highestEpoch;
 
-  private long quietUntil;
+  private long backOffUntil;
   private @Nullable Candidacy candidacy;
 
-  /** Tells {@code won} the first roster of the epoch, and where the logs end that were compared. */
-  Election(Seat seat, BiConsumer<Roster, SortedMap<NodeId, Position>> won) {
-    this.seat = seat;
+  /** On success, {@code won} receives the epoch's first roster and the compared log ends. */
+  Election(ServerContext node, BiConsumer<Roster, SortedMap<NodeId, Position>> won) {
+    this.node = node;
     this.won = won;
-    quietUntil = seat.now();
+    backOffUntil = node.now();
   }
 
-  boolean isStanding() {
+  boolean isCandidate() {
     return candidacy != null;
   }
 
-  /** It waits for a majority of calls, so that one monitor with a bad link disturbs nobody. */
-  void called(NodeId monitor, Vacant call) {
-    highest = Math.max(highest, call.granted());
-    long now = seat.now();
-    if (!isStanding()
-        && now - quietUntil >= 0
-        && seat.rules().mayTakeOver(seat.self(), call.roster())) {
-      calls.put(monitor, now);
-      calls.values().removeIf(time -> now - time > seat.config().silence().toNanos());
-      if (calls.size() >= seat.majority()) {
-        stand(0, Optional.empty());
+  /** Runs only once a majority reports a vacancy, so one badly connected monitor is harmless. */
+  void onVacancy(NodeId monitor, Vacant vacancy) {
+    highestEpoch = Math.max(highestEpoch, vacancy.granted());
+    long now = node.now();
+    if (!isCandidate()
+        && now - backOffUntil >= 0
+        && node.rules().mayTakeOver(node.self(), vacancy.roster())) {
+      vacancies.put(monitor, now);
+      vacancies.values().removeIf(time -> now - time > node.config().silence().toNanos());
+      if (vacancies.size() >= node.majority()) {
+        campaign(0, Optional.empty());
       }
     }
   }
 
-  void handedOver(NodeId from, long epoch) {
-    if (epoch >= seat.log().epoch() && (candidacy == null || candidacy.bid.released() < epoch)) {
-      stand(epoch, Optional.of(from));
+  void onHandOver(NodeId from, long epoch) {
+    if (epoch >= node.log().epoch() && (candidacy == null || candidacy.bid.released() < epoch)) {
+      campaign(epoch, Optional.of(from));
     }
   }
 
   /**
-   * Bids for the next epoch of its own: the servers of a group take turns, so no two share one.
+   * Requests this server's next epoch. Epochs are assigned round-robin, so no two share one.
    *
-   * @param released primaries up to this epoch are known to have stopped
-   * @param giver who has just said so, and is therefore worth waiting for
+   * @param released the epoch up to which all primaries are known to have stopped
+   * @param handedOverBy the server that has just handed over, which is up and so worth waiting for
    */
-  void stand(long released, Optional<NodeId> giver) {
-    long known = Math.max(Math.max(highest, released), seat.log().epoch());
-    List<NodeId> members = seat.members();
-    highest = known + 1 + Math.floorMod(members.indexOf(seat.self()) - known, members.size());
-    calls.clear();
-    candidacy = new Candidacy(new Bid(highest, released), giver);
+  void campaign(long released, Optional<NodeId> handedOverBy) {
+    long known = Math.max(Math.max(highestEpoch, released), node.log().epoch());
+    List<NodeId> members = node.members();
+    highestEpoch = known + 1 + Math.floorMod(members.indexOf(node.self()) - known, members.size());
+    vacancies.clear();
+    candidacy = new Candidacy(new Bid(highestEpoch, released), handedOverBy);
     candidacy.tick();
   }
 
-  /** Whoever has a later epoch is left time to use it. */
-  void heardOf(long epoch) {
-    highest = Math.max(highest, epoch);
+  /** Withdraws from a lower epoch, which gives the later candidate time to finish. */
+  void observeEpoch(long epoch) {
+    highestEpoch = Math.max(highestEpoch, epoch);
     if (candidacy != null && epoch > candidacy.bid.epoch()) {
       withdraw();
     }
@@ -90,7 +90,7 @@ final class Election {
 
   private void withdraw() {
     candidacy = null;
-    quietUntil = seat.now() + seat.config().silence().toNanos();
+    backOffUntil = node.now() + node.config().silence().toNanos();
   }
 
   void tick() {
@@ -113,118 +113,119 @@ final class Election {
 
   private final class Candidacy {
     private final Bid bid;
-    private final Optional<NodeId> giver;
+    private final Optional<NodeId> handedOverBy;
     private final SortedMap<NodeId, Roster> grants = new TreeMap<>();
-    private final SortedMap<NodeId, Position> ends = new TreeMap<>();
-    private long deadline = seat.now() + seat.config().patience().toNanos();
+    private final SortedMap<NodeId, Position> logEnds = new TreeMap<>();
+    private long deadline = node.now() + node.config().promotionTimeout().toNanos();
 
-    /** The latest that a majority knows; null until the epoch is granted and on the disk. */
+    /** The latest roster of a majority; null until the epoch is granted and durable. */
     private @Nullable Roster roster;
 
-    Candidacy(Bid bid, Optional<NodeId> giver) {
+    Candidacy(Bid bid, Optional<NodeId> handedOverBy) {
       this.bid = bid;
-      this.giver = giver;
+      this.handedOverBy = handedOverBy;
     }
 
     void tick() {
-      boolean late = seat.now() - deadline >= 0;
+      boolean late = node.now() - deadline >= 0;
       if (roster != null) {
         if (late
-            && seat.rules()
+            && node.rules()
                 .hasHeardEnough(
-                    seat.config().mode(),
+                    node.config().mode(),
                     roster,
                     missing(roster).toList(),
-                    seat.config().awaitedBackups())) {
+                    node.config().awaitedBackups())) {
           conclude(roster);
         } else {
-          missing(roster).forEach(server -> seat.send(server, new Fence(bid.epoch())));
+          missing(roster).forEach(server -> node.send(server, new Fence(bid.epoch())));
         }
       } else if (late) {
         withdraw();
       } else {
-        seat.tellMonitors(bid);
+        node.sendToMonitors(bid);
       }
     }
 
     private Stream<NodeId> missing(Roster latest) {
-      return latest.inSync().stream().filter(server -> !ends.containsKey(server));
+      return latest.inSync().stream().filter(server -> !logEnds.containsKey(server));
     }
 
     void granted(NodeId monitor, Roster known) {
-      if (grants.putIfAbsent(monitor, known) != null || grants.size() != seat.majority()) {
+      if (grants.putIfAbsent(monitor, known) != null || grants.size() != node.majority()) {
         return;
       }
       Roster latest = grants.values().stream().reduce(known, Roster::orNewer);
-      seat.log().enter(bid.epoch());
-      seat.log().whenDurable(() -> entered(latest));
+      node.log().advanceEpoch(bid.epoch());
+      node.log().whenDurable(() -> onEpochDurable(latest));
     }
 
-    /** Also an epoch that is handed on is on the disk first, or a later life could lead in it. */
-    private void entered(Roster latest) {
+    /** Runs once the epoch is durable, even to hand it over, or a restart could reuse it. */
+    private void onEpochDurable(Roster latest) {
       if (!equals(candidacy)) {
         return;
       }
-      if (seat.rules().mayTakeOver(seat.self(), latest)) {
+      if (node.rules().mayTakeOver(node.self(), latest)) {
         fence(latest);
       } else {
-        giveWay(latest.inSync().get(seat.context().random().nextInt(latest.inSync().size())));
+        yieldTo(latest.inSync().get(node.context().random().nextInt(latest.inSync().size())));
       }
     }
 
     private void fence(Roster latest) {
       roster = latest;
-      deadline = seat.now() + seat.config().silence().toNanos();
-      ends.put(seat.self(), seat.log().end());
+      deadline = node.now() + node.config().silence().toNanos();
+      logEnds.put(node.self(), node.log().end());
       tick();
       concludeIfComplete(latest);
     }
 
     void stopped(NodeId server, Position end) {
       if (roster != null) {
-        ends.put(server, end);
+        logEnds.put(server, end);
         concludeIfComplete(roster);
       }
     }
 
-    /** A primary that is suspected is not waited for. */
+    /** Concludes once all in-sync servers have responded, except for a suspected primary. */
     private void concludeIfComplete(Roster latest) {
       if (missing(latest)
-          .allMatch(
-              server -> server.equals(latest.primary()) && !giver.equals(Optional.of(server)))) {
+          .allMatch(server ->
+              server.equals(latest.primary()) && !handedOverBy.equals(Optional.of(server)))) {
         conclude(latest);
       }
     }
 
     private void conclude(Roster latest) {
-      Map.Entry<NodeId, Position> best = Map.entry(seat.self(), seat.log().end());
-      for (Map.Entry<NodeId, Position> other : ends.entrySet()) {
-        if (seat.rules().givesWay(best.getValue(), other.getValue())) {
+      Map.Entry<NodeId, Position> best = Map.entry(node.self(), node.log().end());
+      for (Map.Entry<NodeId, Position> other : logEnds.entrySet()) {
+        if (node.rules().givesWay(best.getValue(), other.getValue())) {
           best = other;
         }
       }
-      if (best.getKey().equals(seat.self())) {
+      if (best.getKey().equals(node.self())) {
         withdraw();
-        won.accept(new Roster(bid.epoch(), 0, seat.self(), firstInSync(latest)), ends);
+        won.accept(new Roster(bid.epoch(), 0, node.self(), firstInSync(latest)), logEnds);
       } else {
-        giveWay(best.getKey());
+        yieldTo(best.getKey());
       }
     }
 
     /**
-     * A silent server may have a copy that a semi-synchronous write needs, and stays until enough
-     * other backups have it.
+     * Returns the first in-sync set. An unresponsive server may hold a required copy of a
+     * semi-synchronous write, so it stays in the set until enough other backups have that write.
      */
     private List<NodeId> firstInSync(Roster latest) {
-      List<NodeId> left = seat.without(latest.inSync(), server -> !ends.containsKey(server));
-      return seat.config().mode() == Mode.SEMI_SYNCHRONOUS && left.size() > 1
+      List<NodeId> left =
+          node.shrinkInSync(latest.inSync(), server -> !logEnds.containsKey(server));
+      return node.config().mode() == Mode.SEMI_SYNCHRONOUS && left.size() > 1
           ? latest.inSync()
           : left;
     }
 
-    private void giveWay(NodeId server) {
+    private void yieldTo(NodeId server) {
       withdraw();
-      seat.send(server, new HandOver(bid.epoch()));
+      node.send(server, new HandOver(bid.epoch()));
     }
   }
 }

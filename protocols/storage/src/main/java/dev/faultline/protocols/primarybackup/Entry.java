@@ -2,5 +2,5 @@ package dev.faultline.protocols.primarybackup;
 
 import java.util.Optional;
 
-/** A write in the log; the first entry of each epoch has none. */
+/** A log entry. It holds a write, except for the no-op that begins each epoch. */
 public record Entry(Position position, Optional<Command> write) {}

@@ -13,15 +13,15 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.IntStream;
 
-/** Who is in which group, and which group has which key. Groups are numbered from 1. */
+/** The assignment of servers and keys to replica groups, which are numbered from 1. */
 public final class Layout {
   private final List<List<NodeId>> groups;
   private final List<NodeId> monitors;
 
-  /** By rendezvous hashing, so that the keys of a dead group spread over all others. */
+  /** Uses rendezvous hashing, so that the keys of a failed group spread over all others. */
   private final Placement placement;
 
-  /** Looked up only. */
+  /** The group of each server; never iterated. */
   private final Map<NodeId, Integer> groupOf = new HashMap<>();
 
   /** Divides the servers, in their order, into groups whose sizes differ by one at most. */
@@ -46,7 +46,7 @@ public final class Layout {
     return IntStream.rangeClosed(1, groups.size());
   }
 
-  /** The first is the preferred primary. */
+  /** Returns the servers of a group; the first is the preferred primary. */
   public List<NodeId> members(int group) {
     return groups.get(group - 1);
   }
@@ -55,7 +55,7 @@ public final class Layout {
     return monitors;
   }
 
-  /** Of the monitors. */
+  /** Returns the size of a majority of the monitors. */
   public int majority() {
     return monitors.size() / 2 + 1;
   }
@@ -64,19 +64,19 @@ public final class Layout {
     return Objects.requireNonNull(groupOf.get(server));
   }
 
-  /** The group that keeps a key. */
-  int home(String key) {
+  /** Returns the group that owns a key. */
+  int groupOfKey(String key) {
     return placement.owner(Hash.of(key)) + 1;
   }
 
-  /** Who may stand in for the primary of a key: its own group first, which has the data. */
+  /** Returns the fallback servers for a key, starting with its own group, which has the data. */
   List<NodeId> standIns(String key) {
     long hash = Hash.of(key);
     List<NodeId> order = new ArrayList<>();
-    BitSet passed = new BitSet();
+    BitSet visited = new BitSet();
     for (int i = 0; i < groups.size(); i++) {
-      int next = placement.first(hash, place -> !passed.get(place));
-      passed.set(next);
+      int next = placement.first(hash, place -> !visited.get(place));
+      visited.set(next);
       order.addAll(groups.get(next));
     }
     return order;

@@ -1,11 +1,11 @@
 package dev.faultline.protocols.primarybackup;
 
-/** Whom a primary waits for before it answers. */
+/** The replication mode: which backups a primary waits for before it responds. */
 public enum Mode {
-  /** Every backup that is in sync. */
+  /** The primary waits for every in-sync backup. */
   SYNCHRONOUS,
-  /** A number of backups that are in sync, or all of them if there are fewer. */
+  /** The primary waits for a number of in-sync backups, or for all if there are fewer. */
   SEMI_SYNCHRONOUS,
-  /** None. */
+  /** The primary waits for no backup. */
   ASYNCHRONOUS
 }

@@ -20,18 +20,18 @@ import dev.faultline.values.NodeId;
 import java.util.List;
 
 /**
- * Watches the primaries, and keeps for each group who is in sync. It holds no data. Monitors are
- * the acceptors of Paxos, with epochs for ballots and rosters for values.
+ * A monitor detects failed primaries, and stores each group's roster but no data. Monitors act as
+ * Paxos acceptors, with epochs as ballots and rosters as values.
  */
 final class Monitor implements Role<PrimaryBackupMessage> {
-  private static final int CHANGES_KEPT = 100;
+  private static final int COMPACT_EVERY = 100;
 
   private final Context<PrimaryBackupMessage> context;
   private final Setup setup;
   private final WriteAheadLog<List<Kept>> wal;
-  private final List<Watch> watches;
+  private final List<GroupMonitor> groupMonitors;
 
-  /** What is on the disk about a group. */
+  /** The durable state for one group: the highest granted epoch and the latest roster. */
   record Kept(int group, long granted, Roster roster) {}
 
   record View(List<Kept> groups) {
@@ -44,68 +44,69 @@ final class Monitor implements Role<PrimaryBackupMessage> {
     this.context = context;
     this.setup = setup;
     wal = new WriteAheadLog<>(context.disk());
-    watches = setup.layout().groups().mapToObj(Watch::new).toList();
+    groupMonitors = setup.layout().groups().mapToObj(GroupMonitor::new).toList();
   }
 
   @Override
   public void start() throws LostWriteException {
-    wal.recover(changed -> changed.forEach(kept -> watches.get(kept.group() - 1).kept = kept));
-    // An earlier life may have renewed a lease a moment ago.
-    watches.forEach(Watch::trust);
+    wal.recover(
+        changed -> changed.forEach(kept -> groupMonitors.get(kept.group() - 1).kept = kept));
+    // The previous incarnation may have renewed a lease just before it crashed.
+    groupMonitors.forEach(GroupMonitor::resetSuspicion);
   }
 
   @Override
   public void receive(NodeId from, PrimaryBackupMessage message) {
     if (message instanceof ToMonitor request) {
-      Watch watch = watches.get(setup.layout().groupOf(from) - 1);
+      GroupMonitor group = groupMonitors.get(setup.layout().groupOf(from) - 1);
       switch (request) {
-        case Heartbeat heartbeat -> watch.note(from, heartbeat);
-        case Bid bid -> watch.grant(from, bid);
+        case Heartbeat heartbeat -> group.onHeartbeat(from, heartbeat);
+        case Bid bid -> group.grant(from, bid);
       }
     }
   }
 
   @Override
   public View view() {
-    return new View(watches.stream().map(watch -> watch.kept).toList());
+    return new View(groupMonitors.stream().map(group -> group.kept).toList());
   }
 
-  /** Its part in one group. */
-  private final class Watch {
-    private final Timer alarm = context.timer("suspicion", this::suspect);
+  /** The monitor's state and failure detector for one group. */
+  private final class GroupMonitor {
+    private final Timer timer = context.timer("suspicion", this::suspect);
     private Suspicion suspicion = setup.config().suspicion(context.nanoTime());
     private Kept kept;
     private boolean vacant;
 
-    /** The first interval of an epoch is shorter than the others, and would mislead phi accrual. */
-    private boolean opening;
+    /** Whether the next interval is an epoch's short first one, which would skew phi accrual. */
+    private boolean firstInterval;
 
-    Watch(int group) {
+    GroupMonitor(int group) {
       List<NodeId> members = setup.layout().members(group);
       kept = new Kept(group, 0, new Roster(0, 0, members.getFirst(), members));
     }
 
-    void note(NodeId primary, Heartbeat heartbeat) {
+    void onHeartbeat(NodeId primary, Heartbeat heartbeat) {
       Roster roster = heartbeat.roster();
       if (setup.rules().isFenced(roster.epoch(), kept.granted())) {
         context.send(primary, new Superseded(kept.granted()));
         return;
       }
       boolean first = roster.epoch() > kept.roster().epoch();
-      if (first || opening) {
+      if (first || firstInterval) {
         suspicion = setup.config().suspicion(context.nanoTime());
       } else {
         suspicion.heard(context.nanoTime());
       }
-      opening = first && TimerPhase.isDrawn(context);
-      trust();
-      keep(Math.max(kept.granted(), roster.epoch()), kept.roster().orNewer(roster));
-      answer(primary, new Noted(roster.epoch(), roster.version(), heartbeat.sent()));
+      firstInterval = first && TimerPhase.isDrawn(context);
+      resetSuspicion();
+      persist(Math.max(kept.granted(), roster.epoch()), kept.roster().orNewer(roster));
+      respondWhenDurable(primary, new Noted(roster.epoch(), roster.version(), heartbeat.sent()));
     }
 
-    void trust() {
+    void resetSuspicion() {
       vacant = false;
-      alarm.restart(
+      timer.restart(
           Math.max(
               suspicion.deadline() - context.nanoTime(),
               setup.config().leaseAtMonitors().toNanos()));
@@ -116,9 +117,9 @@ final class Monitor implements Role<PrimaryBackupMessage> {
         vacant = true;
         context.report(new Suspected(kept.roster().primary()));
       }
-      Vacant call = new Vacant(kept.granted(), kept.roster());
-      setup.layout().members(kept.group()).forEach(server -> context.send(server, call));
-      alarm.restart(setup.config().heartbeat());
+      Vacant vacancy = new Vacant(kept.granted(), kept.roster());
+      setup.layout().members(kept.group()).forEach(server -> context.send(server, vacancy));
+      timer.restart(setup.config().heartbeat());
     }
 
     void grant(NodeId candidate, Bid bid) {
@@ -126,27 +127,27 @@ final class Monitor implements Role<PrimaryBackupMessage> {
         context.send(candidate, new Superseded(kept.granted()));
       } else if (vacant || bid.released() >= kept.roster().epoch()) {
         if (bid.epoch() > kept.granted()) {
-          alarm.restart(setup.config().patience());
+          timer.restart(setup.config().promotionTimeout());
         }
-        keep(bid.epoch(), kept.roster());
-        answer(candidate, new Grant(bid.epoch(), kept.roster()));
+        persist(bid.epoch(), kept.roster());
+        respondWhenDurable(candidate, new Grant(bid.epoch(), kept.roster()));
       }
     }
 
-    private void keep(long granted, Roster roster) {
+    private void persist(long granted, Roster roster) {
       Kept next = new Kept(kept.group(), granted, roster);
       if (next.equals(kept)) {
         return;
       }
       kept = next;
-      if (wal.size() < CHANGES_KEPT + watches.size()) {
+      if (wal.size() < COMPACT_EVERY + groupMonitors.size()) {
         wal.append(List.of(kept));
       } else {
         wal.startAfresh(view().groups());
       }
     }
 
-    private void answer(NodeId server, ToReplica answer) {
+    private void respondWhenDurable(NodeId server, ToReplica answer) {
       wal.whenDurable(() -> context.send(server, answer));
     }
   }

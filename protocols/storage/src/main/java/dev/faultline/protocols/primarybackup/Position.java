@@ -1,10 +1,10 @@
 package dev.faultline.protocols.primarybackup;
 
 /**
- * A place in a group's log. An epoch has one primary, so logs that share a position are the same up
- * to there.
+ * A position in a group's log. Each epoch has one primary, so two logs that contain the same
+ * position are identical up to it.
  *
- * @param epoch in which the entry was written
+ * @param epoch the epoch in which the entry was written
  */
 public record Position(long epoch, long index) implements Comparable<Position> {
   static final Position START = new Position(0, 0);

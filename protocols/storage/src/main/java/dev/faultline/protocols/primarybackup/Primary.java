@@ -19,80 +19,80 @@ import java.util.Optional;
 import java.util.SortedMap;
 
 /**
- * A server in one epoch of its own. It executes at once, and holds the answer back until the mode
- * allows it.
+ * The primary role for one epoch. It executes requests immediately, and delays each response until
+ * the replication mode allows it.
  */
 final class Primary {
-  private final Seat seat;
+  private final ServerContext node;
   private final long epoch;
   private final List<NodeId> consulted;
-  private final Mandate mandate;
+  private final PrimaryLease lease;
   private final Replication replication;
-  private final Deque<Held> held = new ArrayDeque<>();
+  private final Deque<PendingResponse> pending = new ArrayDeque<>();
   private Phase phase = Phase.ELECTED;
-  private long durable;
+  private long durableIndex;
   private long failbackAt;
   private long lag = -1;
   private boolean active;
 
   private enum Phase {
-    /** The monitors have yet to note its first roster. */
+    /** The monitors have not yet acknowledged its first roster. */
     ELECTED,
     SERVING,
-    /** It takes no requests, so that the preferred server gets all of its log. */
+    /** It accepts no requests, so that the preferred server can catch up for a failback. */
     DRAINING,
-    OVER
+    STEPPED_DOWN
   }
 
-  /** An answer that rests on the log up to an index, and on a round of confirmations. */
-  private record Held(
-      long index, long round, List<Done> writes, NodeId to, PrimaryBackupMessage answer) {}
+  /** A response that waits for replication up to an index, and for a confirmation round. */
+  private record PendingResponse(
+      long index, long round, List<ExecutedWrite> writes, NodeId to, PrimaryBackupMessage answer) {}
 
-  /** A write that took effect: just now if {@code fresh}, or else before. */
-  private record Done(WriteId id, Position position, boolean fresh) {}
+  /** An executed write; {@code fresh} is false if the request was a duplicate. */
+  private record ExecutedWrite(WriteId id, Position position, boolean fresh) {}
 
-  Primary(Seat seat, Roster roster, SortedMap<NodeId, Position> ends) {
-    this.seat = seat;
+  Primary(ServerContext node, Roster roster, SortedMap<NodeId, Position> ends) {
+    this.node = node;
     epoch = roster.epoch();
     consulted = List.copyOf(ends.keySet());
-    mandate = new Mandate(seat, roster);
-    replication = new Replication(seat, epoch, mandate, ends);
+    lease = new PrimaryLease(node, roster);
+    replication = new Replication(node, epoch, lease, ends);
   }
 
   long epoch() {
     return epoch;
   }
 
-  boolean tookOffice() {
+  boolean hasStartedServing() {
     return phase != Phase.ELECTED;
   }
 
   void tick() {
-    if (tookOffice()) {
-      replication.beat();
+    if (hasStartedServing()) {
+      replication.heartbeat();
       considerFailback();
       advance();
     }
-    mandate.beat();
+    lease.heartbeat();
   }
 
   void noted(NodeId monitor, Noted note) {
-    mandate.noted(monitor, note);
-    replication.recount();
+    lease.noted(monitor, note);
+    replication.invalidateCounts();
     if (phase == Phase.ELECTED
-        && mandate.isSettled()
-        && (mandate.holdsLease() || !seat.config().hasLeases())) {
-      takeOffice();
+        && lease.isRosterCommitted()
+        && (lease.holdsLease() || !node.config().hasLeases())) {
+      startServing();
     }
     advance();
   }
 
-  /** Its first entry makes its log later than all that it may have to replace. */
-  private void takeOffice() {
+  /** Appends a no-op, which makes this log more recent than any that it may have to replace. */
+  private void startServing() {
     phase = Phase.SERVING;
-    seat.report(new Promoted(seat.group(), epoch, seat.log().end(), consulted));
-    if (seat.group() == 1) {
-      seat.report(new PrimaryBackupFact.Leads(epoch));
+    node.report(new Promoted(node.group(), epoch, node.log().end(), consulted));
+    if (node.group() == 1) {
+      node.report(new PrimaryBackupFact.Leads(epoch));
     }
     postponeFailback();
     append(Optional.empty());
@@ -108,19 +108,19 @@ final class Primary {
       return;
     }
     Command command = request.command();
-    Data data = seat.log().data();
+    ReplicaData data = node.log().data();
     if (command.isRead()) {
-      hold(List.of(), client, request.answer(data.read(command.operation().key())));
-    } else if (!data.isOvertaken(command.id())) {
-      Done done = execute(command);
-      hold(List.of(done), client, request.answer(data.result(command.id())));
+      enqueueResponse(List.of(), client, request.answer(data.read(command.operation().key())));
+    } else if (!data.isSuperseded(command.id())) {
+      ExecutedWrite done = execute(command);
+      enqueueResponse(List.of(done), client, request.answer(data.result(command.id())));
     }
   }
 
   void accept(NodeId standIn, Deliver deliver) {
     if (canAnswer()) {
-      List<Done> done = deliver.writes().stream().map(this::execute).toList();
-      hold(done, standIn, new Delivered(done.stream().map(Done::id).toList()));
+      List<ExecutedWrite> done = deliver.writes().stream().map(this::execute).toList();
+      enqueueResponse(done, standIn, new Delivered(done.stream().map(ExecutedWrite::id).toList()));
     }
   }
 
@@ -128,26 +128,26 @@ final class Primary {
     return phase == Phase.SERVING && replication.enoughRespond();
   }
 
-  private Done execute(Command write) {
-    boolean fresh = seat.rules().executes(seat.log().data().hasExecuted(write.id()));
+  private ExecutedWrite execute(Command write) {
+    boolean fresh = node.rules().executes(node.log().data().hasExecuted(write.id()));
     if (fresh) {
       append(Optional.of(write));
     }
-    return new Done(write.id(), seat.log().data().position(write.id()), fresh);
+    return new ExecutedWrite(write.id(), node.log().data().position(write.id()), fresh);
   }
 
   private void append(Optional<Command> write) {
-    seat.log().append(new Entry(new Position(epoch, seat.log().end().index() + 1), write));
+    node.log().append(new Entry(new Position(epoch, node.log().end().index() + 1), write));
   }
 
-  private void hold(List<Done> writes, NodeId to, PrimaryBackupMessage answer) {
-    long index = seat.log().end().index();
-    held.add(new Held(index, replication.nextRound(), writes, to, answer));
+  private void enqueueResponse(List<ExecutedWrite> writes, NodeId to, PrimaryBackupMessage answer) {
+    long index = node.log().end().index();
+    pending.add(new PendingResponse(index, replication.nextRound(), writes, to, answer));
     advance();
-    if (index > durable) {
-      seat.log()
+    if (index > durableIndex) {
+      node.log()
           .whenDurable(() -> {
-            durable = Math.max(durable, index);
+            durableIndex = Math.max(durableIndex, index);
             advance();
           });
     }
@@ -156,71 +156,71 @@ final class Primary {
   private void advance() {
     if (phase == Phase.SERVING || phase == Phase.DRAINING) {
       replication.ship();
-      tell(replication.lag(), canAnswer());
-      while (!held.isEmpty() && isSafe(held.getFirst())) {
-        release(held.removeFirst());
+      reportGauges(replication.lag(), canAnswer());
+      while (!pending.isEmpty() && isSafe(pending.getFirst())) {
+        respond(pending.removeFirst());
       }
     }
   }
 
-  private boolean isSafe(Held answer) {
-    return durable >= answer.index() && replication.enoughHave(answer.index(), answer.round());
+  private boolean isSafe(PendingResponse answer) {
+    return durableIndex >= answer.index() && replication.enoughHave(answer.index(), answer.round());
   }
 
-  private void release(Held answer) {
+  private void respond(PendingResponse answer) {
     replication.commit(answer.index());
-    for (Done write : answer.writes()) {
+    for (ExecutedWrite write : answer.writes()) {
       if (write.fresh()) {
-        seat.report(new Executed(write.id(), write.position()));
+        node.report(new Executed(write.id(), write.position()));
       }
-      seat.report(
+      node.report(
           new Acknowledged(
               write.id(), epoch, write.position(), replication.copies(answer.index())));
     }
-    seat.send(answer.to(), answer.answer());
+    node.send(answer.to(), answer.answer());
   }
 
-  private void tell(long lagNow, boolean activeNow) {
+  private void reportGauges(long lagNow, boolean activeNow) {
     if (lag != lagNow) {
       lag = lagNow;
-      seat.report(new Lag(seat.group(), lag));
+      node.report(new Lag(node.group(), lag));
     }
     if (active != activeNow) {
       active = activeNow;
-      seat.report(new ActiveGroups(active ? 1 : 0));
+      node.report(new ActiveGroups(active ? 1 : 0));
     }
   }
 
   private void considerFailback() {
-    if (!seat.config().failback().enabled() || seat.self().equals(seat.members().getFirst())) {
+    if (!node.config().failback().enabled() || node.self().equals(node.members().getFirst())) {
       return;
     }
     if (!replication.isInSync(preferred()) || !preferred().hasCaughtUp()) {
       phase = Phase.SERVING;
       postponeFailback();
-    } else if (seat.now() - failbackAt >= 0) {
+    } else if (node.now() - failbackAt >= 0) {
       phase = Phase.DRAINING;
     }
   }
 
   private void postponeFailback() {
-    failbackAt = seat.now() + seat.config().failback().after().toNanos();
+    failbackAt = node.now() + node.config().failback().after().toNanos();
   }
 
   private Backup preferred() {
-    return replication.backup(seat.members().getFirst());
+    return replication.backup(node.members().getFirst());
   }
 
-  /** Is it time to fail back, and would nothing be lost? */
+  /** Returns whether a failback is due and would lose no writes. */
   boolean isDrained() {
-    return phase == Phase.DRAINING && preferred().lag() == 0 && held.isEmpty();
+    return phase == Phase.DRAINING && preferred().lag() == 0 && pending.isEmpty();
   }
 
   void stepDown() {
-    if (tookOffice()) {
-      seat.report(new SteppedDown(seat.group(), epoch));
-      tell(0, false);
+    if (hasStartedServing()) {
+      node.report(new SteppedDown(node.group(), epoch));
+      reportGauges(0, false);
     }
-    phase = Phase.OVER;
+    phase = Phase.STEPPED_DOWN;
   }
 }

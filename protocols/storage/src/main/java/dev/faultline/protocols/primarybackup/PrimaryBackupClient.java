@@ -20,39 +20,39 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks the server that answered last for a key's group, and all of the group when that one is
- * silent. A group that stays silent is unreachable: it is sent only reads, to see when it is back,
- * and its operations fail or go to a stand-in.
+ * A client that sends each request to the server that last responded for the key's group, and to
+ * the whole group after a timeout. A group that stays unresponsive counts as unreachable: it only
+ * gets probes, and its operations fail or go to a fallback server (hinted handoff).
  */
 public final class PrimaryBackupClient
     implements Client<PrimaryBackupMessage, KvOperation, KvResult> {
-  /** The number of a request whose result nobody wants. */
+  /** The request number of a probe, a read whose result is ignored. */
   private static final long PROBE = 0;
 
   private final Context<PrimaryBackupMessage> context;
   private final PrimaryBackupConfig config;
   private final Layout layout;
-  private final long patienceNanos;
+  private final long unreachableAfterNanos;
   private final Timer retry;
 
-  /** By group; looked up only. */
+  /** The route to each group; never iterated. */
   private final Map<Integer, Route> routes = new HashMap<>();
 
-  /** Servers that have answered as stand-ins, and not been silent since; looked up only. */
+  /** The fallback servers that have responded and not timed out since; never iterated. */
   private final Set<NodeId> standIns = new HashSet<>();
 
   private Session session;
   private long number;
-  private @Nullable Call open;
+  private @Nullable Call pending;
 
-  /** What it knows of a group. */
+  /** The client's routing state for one group. */
   private static final class Route {
-    private List<NodeId> toAsk;
+    private List<NodeId> targets;
     private long writes;
     private OptionalLong unansweredSince = OptionalLong.empty();
 
     Route(NodeId primary) {
-      toAsk = List.of(primary);
+      targets = List.of(primary);
     }
   }
 
@@ -60,7 +60,7 @@ public final class PrimaryBackupClient
     private final Command command;
     private final Consumer<Outcome<KvResult>> done;
 
-    /** May a server have got it? */
+    /** Whether any server may have received the request. */
     private boolean sent;
 
     private @Nullable NodeId standIn;
@@ -71,14 +71,14 @@ public final class PrimaryBackupClient
     }
   }
 
-  /** A client at one moment. */
+  /** The view of a client. */
   public record View(long number, boolean waiting) {}
 
   public PrimaryBackupClient(Context<PrimaryBackupMessage> context, Setup setup) {
     this.context = context;
     config = setup.config();
     layout = setup.layout();
-    patienceNanos = config.patience().toNanos();
+    unreachableAfterNanos = config.promotionTimeout().toNanos();
     retry = context.timer("retry", this::retry);
     session = new Session(context.self(), 0);
   }
@@ -99,37 +99,38 @@ public final class PrimaryBackupClient
 
   @Override
   public void invoke(KvOperation operation, Consumer<Outcome<KvResult>> done) {
-    if (open != null) {
-      standIns.remove(open.standIn);
+    if (pending != null) {
+      standIns.remove(pending.standIn);
     }
-    int group = layout.home(operation.key());
+    int group = layout.groupOfKey(operation.key());
     Route route = route(group);
     route.writes += operation instanceof KvOperation.Get ? 0 : 1;
     number++;
-    open = new Call(new Command(new WriteId(session, group, route.writes), operation), done);
-    ask(open);
+    pending = new Call(new Command(new WriteId(session, group, route.writes), operation), done);
+    send(pending);
   }
 
-  private void ask(Call call) {
+  private void send(Call call) {
     int group = call.command.id().group();
     Route route = route(group);
     long since = route.unansweredSince.orElse(context.nanoTime());
-    if (context.nanoTime() - since < patienceNanos) {
+    if (context.nanoTime() - since < unreachableAfterNanos) {
       call.sent = true;
-      route.toAsk.forEach(server -> context.send(server, new Request(number, call.command, false)));
+      route.targets.forEach(
+          server -> context.send(server, new Request(number, call.command, false)));
     } else {
-      route.toAsk.forEach(server -> probe(server, call, false));
+      route.targets.forEach(server -> probe(server, call, false));
       if (config.whenUnreachable() == PrimaryBackupConfig.Unreachable.DIVERGE) {
-        askStandIn(call);
+        sendToFallback(call);
       }
     }
-    route.toAsk = layout.members(group);
+    route.targets = layout.members(group);
     route.unansweredSince = OptionalLong.of(since);
     retry.restart(config.clientRetry());
   }
 
-  /** The first in the key's order that is known to answer. If there is none, it looks for some. */
-  private void askStandIn(Call call) {
+  /** Sends to the key's first responsive fallback server, or probes all if none is known. */
+  private void sendToFallback(Call call) {
     List<NodeId> order = layout.standIns(call.command.operation().key());
     call.standIn = order.stream().filter(standIns::contains).findFirst().orElse(null);
     if (call.standIn == null) {
@@ -147,14 +148,14 @@ public final class PrimaryBackupClient
   }
 
   private void retry() {
-    if (open == null) {
+    if (pending == null) {
       return;
     }
-    if (!open.sent && config.whenUnreachable() == PrimaryBackupConfig.Unreachable.REFUSE) {
-      finish(open, new Outcome.Failed<>("its group is unreachable"));
+    if (!pending.sent && config.whenUnreachable() == PrimaryBackupConfig.Unreachable.REFUSE) {
+      finish(pending, new Outcome.Failed<>("its group is unreachable"));
     } else {
-      standIns.remove(open.standIn);
-      ask(open);
+      standIns.remove(pending.standIn);
+      send(pending);
     }
   }
 
@@ -167,28 +168,28 @@ public final class PrimaryBackupClient
       standIns.add(from);
     } else {
       Route route = route(layout.groupOf(from));
-      route.toAsk = List.of(from);
+      route.targets = List.of(from);
       route.unansweredSince = OptionalLong.empty();
     }
-    if (open == null) {
+    if (pending == null) {
       return;
     }
-    boolean reachable = route(open.command.id().group()).unansweredSince.isEmpty();
+    boolean reachable = route(pending.command.id().group()).unansweredSince.isEmpty();
     if (answer.number() == number) {
-      finish(open, new Outcome.Ok<>(answer.result()));
-    } else if (answer.standIn() ? open.standIn == null : (reachable && !open.sent)) {
-      ask(open);
+      finish(pending, new Outcome.Ok<>(answer.result()));
+    } else if (answer.standIn() ? pending.standIn == null : (reachable && !pending.sent)) {
+      send(pending);
     }
   }
 
   private void finish(Call call, Outcome<KvResult> outcome) {
-    open = null;
+    pending = null;
     retry.cancel();
     call.done.accept(outcome);
   }
 
   @Override
   public View view() {
-    return new View(number, open != null);
+    return new View(number, pending != null);
   }
 }

@@ -14,49 +14,49 @@ import dev.faultline.values.Require;
 import java.time.Duration;
 import java.util.Optional;
 
-/** How primaries, backups and monitors are set up. */
+/** The configuration of primaries, backups and monitors. */
 public record PrimaryBackupConfig(
     @About(
-            "Whom a primary waits for before it answers: every backup that is in sync, as many as acknowledgements says, or none.")
+            "Which backups a primary waits for before it responds: all in-sync backups, as many as acknowledgements says, or none.")
         Mode mode,
     @About(
-            "Among how many groups the keys are divided. Each has a primary, and its share of the servers in their order.")
+            "The number of groups over which the keys are sharded. Each has its own primary, and the servers are divided among them in order.")
         int groups,
     @About(
-            "How many servers of a group stay in sync at least, the primary included; unless it is said, half of them, rounded up, and more than acknowledgements where that is above 1.")
+            "The minimum number of in-sync servers in a group, including the primary. The default is half of the group, rounded up, and more than acknowledgements if that is above 1.")
         Optional<Integer> minInSync,
     @About(
-            "What clients do once a group has not answered for twice the silence: fail its operations, or have any other server stand in, which is not linearizable.")
+            "What clients do when a group has not responded for twice the failureTimeout: fail its operations, or send them to any other server (hinted handoff), which is not linearizable.")
         Unreachable whenUnreachable,
-    @About("How often a primary tells monitors and backups that it is up; 1ms at least.")
+    @About("How often a primary sends heartbeats to monitors and backups; at least 1ms.")
         Duration heartbeat,
-    @About("How monitors come to suspect a primary: after the silence, or by phi accrual.")
+    @About("The monitors' failure detector: a fixed failureTimeout, or phi accrual.")
         Detector detector,
     @About(
-            "After how long a silent server is suspected; two heartbeats at least. On a slow network the default is five round trips; where it would be too short, five heartbeats.")
+            "How long a server may be unresponsive before it is suspected; at least two heartbeats. On a slow network the default is five round trips; if that is too short, five heartbeats.")
         Duration silence,
     @About("The phi accrual detector.") PhiSettings phi,
     @About(
-            "For how long an asynchronous primary may answer after sending a heartbeat that a majority of monitors noted; two heartbeats at least. On a slow network the default is four round trips; where it would be too short, 4/5 of the silence.")
+            "How long an asynchronous primary may respond after sending a heartbeat that a majority of monitors acknowledged; at least two heartbeats. On a slow network the default is four round trips; if that is too short, 4/5 of the failureTimeout.")
         Duration lease,
     @About("Whether and when the first server of a group becomes its primary again.")
         Failback failback,
-    @About("How many writes one message between servers carries at most, 1 to 100000.") int batch,
+    @About("The maximum number of writes in one message between servers; 1 to 100000.") int batch,
     @About(
-            "How many writes a server keeps at least for backups that are behind, 1 to 1000000. One that needs more gets a snapshot.")
+            "The minimum number of writes that a server retains for lagging backups; 1 to 1000000. A backup that is further behind gets a snapshot.")
         int logLength,
     @About(
-            "The bytes of a write, and of a key in a snapshot, on links with a bandwidth; 0 to 100000000.")
+            "The size in bytes of a write, and of a key in a snapshot, on links with a bandwidth; 0 to 100000000.")
         int writeBytes,
     @About(
-            "How long a client waits for an answer before it asks again; above 0. On a slow network the default is four round trips.")
+            "How long a client waits for a response before it retries; above 0. On a slow network the default is four round trips.")
         Duration clientRetry,
     @About(
-            "How many backups in sync have to confirm a semi-synchronous write; all of them while fewer are in sync. At least 1, and at most the backups of a group.")
+            "How many in-sync backups must acknowledge a semi-synchronous write; all of them if fewer are in sync. At least 1, and at most the number of backups in a group.")
         int acknowledgements) {
   public static final PrimaryBackupConfig DEFAULT = fitting(Duration.ZERO);
 
-  /** How monitors watch a primary. */
+  /** The failure detector with which monitors watch a primary. */
   public enum Detector {
     FIXED,
     PHI
@@ -68,10 +68,11 @@ public record PrimaryBackupConfig(
     DIVERGE
   }
 
-  /** The way back to the preferred primary. */
+  /** The settings of failback to the preferred primary. */
   public record Failback(
-      @About("Does a primary hand over to the first server of its group?") boolean enabled,
-      @About("For how long that one has to be in sync before; 0s to 24h.") Duration after) {
+      @About("Whether a primary hands over to the first server of its group.") boolean enabled,
+      @About("How long the first server must be in sync before the handover; 0s to 24h.")
+          Duration after) {
     @Defaults public static final Failback DEFAULT = new Failback(true, Duration.ofSeconds(2));
 
     public Failback {
@@ -83,7 +84,7 @@ public record PrimaryBackupConfig(
     Require.atLeast(1, "groups", groups);
     Require.atLeast(1, "acknowledgements", acknowledgements);
     minInSync.ifPresent(least -> Require.atLeast(1, "minInSync", least));
-    requireWait("heartbeat", heartbeat, Duration.ofMillis(1), "");
+    requireDuration("heartbeat", heartbeat, Duration.ofMillis(1), "");
     Require.between("batch", batch, 1, 100_000);
     Require.between("logLength", logLength, 1, 1_000_000);
     Require.between("writeBytes", writeBytes, 0, 100_000_000);
@@ -91,7 +92,7 @@ public record PrimaryBackupConfig(
     Require.withinADay("clientRetry", clientRetry);
   }
 
-  /** One in which a semi-synchronous primary waits for one backup. */
+  /** Creates a configuration in which a semi-synchronous primary waits for one backup. */
   public PrimaryBackupConfig(
       Mode mode,
       int groups,
@@ -125,7 +126,7 @@ public record PrimaryBackupConfig(
         1);
   }
 
-  /** The default on a network with such round trips. */
+  /** Returns the defaults for a network with the given round-trip time. */
   public static PrimaryBackupConfig fitting(Duration roundTrip) {
     return new PrimaryBackupConfig(
         Mode.SYNCHRONOUS,
@@ -144,15 +145,15 @@ public record PrimaryBackupConfig(
         Waits.fitting(Duration.ofMillis(200), 4, roundTrip));
   }
 
-  /** Refuses waits that would be over between two heartbeats. */
+  /** Rejects timeouts that are shorter than two heartbeat intervals. */
   public void requireTimeForHeartbeats() {
-    requireWait("silence", silence, heartbeat.multipliedBy(2), "two heartbeats, ");
+    requireDuration("silence", silence, heartbeat.multipliedBy(2), "two heartbeats, ");
     if (hasLeases()) {
-      requireWait("lease", lease, heartbeat.multipliedBy(2), "two heartbeats, ");
+      requireDuration("lease", lease, heartbeat.multipliedBy(2), "two heartbeats, ");
     }
   }
 
-  private static void requireWait(String what, Duration wait, Duration least, String why) {
+  private static void requireDuration(String what, Duration wait, Duration least, String why) {
     Require.withinADay(what, wait);
     if (wait.compareTo(least) < 0) {
       throw new IllegalArgumentException(
@@ -165,35 +166,33 @@ public record PrimaryBackupConfig(
     }
   }
 
-  /** In the other modes the backups stop a deposed primary, and no clock has to be right. */
+  /** Only asynchronous mode needs leases; in the others, backups fence a deposed primary. */
   public boolean hasLeases() {
     return mode == Mode.ASYNCHRONOUS;
   }
 
-  /** What {@link #leaseAtMonitors} allows for. */
+  /** Returns the clock drift that {@link #leaseAtMonitors} tolerates. */
   public ClockAssumption clocks() {
     return hasLeases() ? new ClockAssumption.Rates(Drift.parse("10%")) : new ClockAssumption.None();
   }
 
-  /** When a fast clock can be sure that a lease has ended on a slow one: 5/4 is above 1.1/0.9. */
+  /** Returns how long monitors wait for a lease to expire: 5/4 exceeds the drift ratio 1.1/0.9. */
   public Duration leaseAtMonitors() {
     return hasLeases() ? lease.multipliedBy(5).dividedBy(4) : Duration.ZERO;
   }
 
-  /** How long a promotion may take before others give up on it. */
-  Duration patience() {
+  /** Returns how long a promotion may take before other nodes give up on it. */
+  Duration promotionTimeout() {
     return silence.multipliedBy(2);
   }
 
-  /** The fewest in sync, in a group of so many. */
+  /** Returns the minimum size of the in-sync set for a group of the given size. */
   public int leastInSync(int servers) {
     int half = (servers + 1) / 2;
     return minInSync.orElse(awaitedBackups() > 1 ? Math.max(half, awaitedBackups() + 1) : half);
   }
 
-  /**
-   * The {@code acknowledgements} of a semi-synchronous primary; 1 in the modes that ignore them.
-   */
+  /** Returns {@code acknowledgements} in semi-synchronous mode, and 1 in the other modes. */
   public int awaitedBackups() {
     return mode == Mode.SEMI_SYNCHRONOUS ? acknowledgements : 1;
   }
@@ -205,7 +204,7 @@ public record PrimaryBackupConfig(
     };
   }
 
-  /** By when a monitor suspects a silent primary, whatever came before. */
+  /** Returns the longest time that a monitor can take to suspect a failed primary. */
   public Duration longestSilence() {
     return switch (detector) {
       case FIXED -> silence;

@@ -10,9 +10,9 @@ import dev.faultline.values.NodeId;
 import java.util.List;
 import java.util.Optional;
 
-/** What servers and monitors report. */
+/** The facts that servers and monitors report. */
 public sealed interface PrimaryBackupFact extends Fact {
-  /** A monitor takes a primary for failed, or a primary a backup. */
+  /** A monitor suspects a primary, or a primary suspects a backup. */
   record Suspected(NodeId suspect) implements PrimaryBackupFact, Detection {
     @Override
     public String inWords() {
@@ -21,10 +21,10 @@ public sealed interface PrimaryBackupFact extends Fact {
   }
 
   /**
-   * The server is primary from now on.
+   * The server became the primary.
    *
-   * @param base where its log ended
-   * @param consulted whose logs it compared with its own; itself among them
+   * @param base the end of its log at the promotion
+   * @param consulted the servers whose logs it compared, including itself
    */
   record Promoted(int group, long epoch, Position base, List<NodeId> consulted)
       implements PrimaryBackupFact {
@@ -48,7 +48,7 @@ public sealed interface PrimaryBackupFact extends Fact {
     }
   }
 
-  /** It is primary no more. */
+  /** The server is no longer the primary. */
   record SteppedDown(int group, long epoch) implements PrimaryBackupFact, Following {
     @Override
     public String inWords() {
@@ -56,7 +56,7 @@ public sealed interface PrimaryBackupFact extends Fact {
     }
   }
 
-  /** A majority of monitors has noted who is in sync. */
+  /** A majority of monitors has acknowledged a set of in-sync servers. */
   record InSync(int group, long epoch, List<NodeId> servers) implements PrimaryBackupFact {
     public InSync {
       servers = List.copyOf(servers);
@@ -68,10 +68,7 @@ public sealed interface PrimaryBackupFact extends Fact {
     }
   }
 
-  /**
-   * A write that this primary executed is as safe as the mode asks. Until then nobody has seen its
-   * effect.
-   */
+  /** A write that this primary executed is replicated as the mode requires, and becomes visible. */
   record Executed(WriteId write, Position position) implements PrimaryBackupFact, Effectuation {
     @Override
     public long requestKey() {
@@ -85,9 +82,9 @@ public sealed interface PrimaryBackupFact extends Fact {
   }
 
   /**
-   * The primary said that a write is done, perhaps again.
+   * The primary acknowledged a write, possibly for a retry.
    *
-   * @param copies the servers in sync that it knows to have it; itself among them
+   * @param copies the in-sync servers known to have the write, including the primary
    */
   record Acknowledged(WriteId write, long epoch, Position position, List<NodeId> copies)
       implements PrimaryBackupFact {
@@ -101,7 +98,7 @@ public sealed interface PrimaryBackupFact extends Fact {
     }
   }
 
-  /** A backup gave up its log for a snapshot of the primary. */
+  /** A backup replaced its log with a snapshot from the primary. */
   record Rewound(Position from, Position to) implements PrimaryBackupFact {
     @Override
     public String inWords() {
@@ -109,7 +106,7 @@ public sealed interface PrimaryBackupFact extends Fact {
     }
   }
 
-  /** A hash of the server's keys and values, within a heartbeat of each change. */
+  /** A hash of the server's keys and values, reported within a heartbeat of each change. */
   record Holds(int group, Position end, long digest) implements PrimaryBackupFact {
     @Override
     public String inWords() {
@@ -117,7 +114,7 @@ public sealed interface PrimaryBackupFact extends Fact {
     }
   }
 
-  /** A stand-in said that a write is done. */
+  /** A fallback server acknowledged a write, which it stores as a hint. */
   record Hinted(WriteId write) implements PrimaryBackupFact {
     @Override
     public String inWords() {
@@ -125,10 +122,10 @@ public sealed interface PrimaryBackupFact extends Fact {
     }
   }
 
-  /** The disk lost a record that it had synced; the server takes no further part. */
+  /** The server's disk lost a synced record, so the server no longer participates. */
   record FoundDamage(long position) implements PrimaryBackupFact {}
 
-  /** How many entries of a primary the slowest backup that could be promoted has not confirmed. */
+  /** A gauge: the replication lag, in entries, of the slowest backup that could be promoted. */
   record Lag(int group, long value) implements PrimaryBackupFact, Level {
     @Override
     public String level() {
@@ -141,7 +138,7 @@ public sealed interface PrimaryBackupFact extends Fact {
     }
   }
 
-  /** 1 for a primary that can answer: the sum is the capacity that remains, in groups. */
+  /** A gauge: 1 for a primary that can respond. The sum is the number of available groups. */
   record ActiveGroups(long value) implements PrimaryBackupFact, Level {
     @Override
     public String level() {
@@ -149,7 +146,7 @@ public sealed interface PrimaryBackupFact extends Fact {
     }
   }
 
-  /** How many writes a stand-in has that their group may not. */
+  /** A gauge: the number of hints that a fallback server has not yet handed off. */
   record Hints(long value) implements PrimaryBackupFact, Level {
     @Override
     public String level() {

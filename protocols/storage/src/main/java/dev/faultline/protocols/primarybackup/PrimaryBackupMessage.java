@@ -5,19 +5,19 @@ import dev.faultline.protocols.replicated.Session;
 import dev.faultline.service.KvResult;
 import java.util.List;
 
-/** What clients, servers and monitors say to each other. */
+/** The messages between clients, servers and monitors. */
 public sealed interface PrimaryBackupMessage {
-  /** What a server that keeps data is told. */
+  /** A message to a server that stores data. */
   sealed interface ToReplica extends PrimaryBackupMessage {}
 
-  /** What a monitor is told, about the group of the sender. */
+  /** A message to a monitor about the sender's group. */
   sealed interface ToMonitor extends PrimaryBackupMessage {}
 
   /**
-   * A client asks.
+   * A client's request.
    *
-   * @param number comes back with the answer
-   * @param standIn is the server to answer in the place of the primary?
+   * @param number is echoed in the response
+   * @param standIn whether the server should act as a fallback for the primary (hinted handoff)
    */
   record Request(long number, Command command, boolean standIn) implements ToReplica {
     Answer answer(KvResult result) {
@@ -29,23 +29,21 @@ public sealed interface PrimaryBackupMessage {
   record Answer(Session session, long number, KvResult result, boolean standIn)
       implements PrimaryBackupMessage {}
 
-  /** A stand-in hands writes to the group that they were meant for. */
+  /** A fallback server hands hinted writes off to the group that owns them. */
   record Deliver(List<Command> writes, long bytes) implements ToReplica, Sized {
     public Deliver {
       writes = List.copyOf(writes);
     }
   }
 
-  /** The stand-in may forget these. */
+  /** Acknowledges hinted writes, which the fallback server may now delete. */
   record Delivered(List<WriteId> writes) implements ToReplica {
     public Delivered {
       writes = List.copyOf(writes);
     }
   }
 
-  /**
-   * Entries for a backup whose log ends at {@code after}; without any, a question where it ends.
-   */
+  /** Entries for a backup whose log ends at {@code after}. An empty list probes its log end. */
   record Ship(long epoch, long round, Position after, List<Entry> entries, long bytes)
       implements ToReplica, Sized {
     public Ship {
@@ -53,39 +51,34 @@ public sealed interface PrimaryBackupMessage {
     }
   }
 
-  /** The primary's state, for a backup that is far behind or has gone another way. */
+  /** A snapshot of the primary, for a backup that is far behind or whose log has diverged. */
   record Copy(long epoch, long round, Snapshot snapshot, long bytes) implements ToReplica, Sized {}
 
-  /**
-   * The backup knew of no later epoch in this round, and its disk has the log up to {@code end}.
-   */
+  /** The backup knew of no later epoch in this round, and its log is durable to {@code end}. */
   record Confirm(long epoch, long round, Position end) implements ToReplica {}
 
-  /** The primary is up, and wants this roster kept; {@code sent} is by its own clock. */
+  /** The primary's heartbeat, with the roster to store; {@code sent} is by its own clock. */
   record Heartbeat(Roster roster, long sent) implements ToMonitor {}
 
-  /** The monitor's disk has the roster of that heartbeat. */
+  /** Acknowledges a heartbeat: the monitor has persisted its roster. */
   record Noted(long epoch, long version, long sent) implements ToReplica {}
 
   /** The monitor suspects the primary, and would grant an epoch above {@code granted}. */
   record Vacant(long granted, Roster roster) implements ToReplica {}
 
-  /**
-   * A candidate asks for an epoch. It knows that primaries up to epoch {@code released} have
-   * stopped.
-   */
+  /** A candidate requests an epoch; primaries up to epoch {@code released} have stopped. */
   record Bid(long epoch, long released) implements ToMonitor {}
 
-  /** The monitor notes no roster of an earlier epoch any more; this is its latest. */
+  /** The monitor promises to reject rosters of earlier epochs, and returns its latest roster. */
   record Grant(long epoch, Roster roster) implements ToReplica {}
 
-  /** A candidate was granted an epoch: earlier ones are to be refused. */
+  /** A candidate was granted an epoch; the receiver must reject earlier ones. */
   record Fence(long epoch) implements ToReplica {}
 
-  /** The server refuses them, and its log ends here. */
+  /** The response to {@link Fence}: the server rejects earlier epochs, and its log ends here. */
   record Stopped(long epoch, Position end) implements ToReplica {}
 
-  /** A refusal: there is this later epoch. */
+  /** Rejects a message because this later epoch exists. */
   record Superseded(long epoch) implements ToReplica {}
 
   /** The sender has given up its epoch, in favour of the receiver. */

@@ -4,7 +4,7 @@ import dev.faultline.node.Context;
 import dev.faultline.protocols.durable.DurableNode;
 import dev.faultline.protocols.primarybackup.PrimaryBackupFact.FoundDamage;
 
-/** One life of a server or of a monitor. */
+/** One incarnation of a server or a monitor. */
 public final class PrimaryBackupNode extends DurableNode<PrimaryBackupMessage> {
   public PrimaryBackupNode(Context<PrimaryBackupMessage> context, Setup setup) {
     super(

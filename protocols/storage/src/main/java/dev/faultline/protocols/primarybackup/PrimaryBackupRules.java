@@ -3,27 +3,27 @@ package dev.faultline.protocols.primarybackup;
 import dev.faultline.values.NodeId;
 import java.util.List;
 
-/** The rules of failover, a method each. A flawed variant overrides one. */
+/** The decisions of replication and failover, one method each. A flaw overrides one. */
 public class PrimaryBackupRules {
-  /** Only who is in sync has all that a synchronous primary acknowledged (PacificA). */
+  /** Only in-sync servers have every write that a synchronous primary acknowledged (PacificA). */
   protected boolean mayTakeOver(NodeId server, Roster roster) {
     return roster.inSync().contains(server);
   }
 
-  /** Fencing: a primary is refused, and steps down, where a later epoch is known. */
+  /** Fencing: a node that knows of a later epoch rejects the primary, which then steps down. */
   protected boolean isFenced(long epoch, long latest) {
     return epoch < latest;
   }
 
   /**
-   * No backup can stop a primary that waits for none. So it stops by itself, before the monitors
-   * grant another epoch.
+   * Backups cannot fence an asynchronous primary, so it stops when its lease expires, before the
+   * monitors grant another epoch.
    */
   protected boolean mayAnswerAlone(boolean holdsLease) {
     return holdsLease;
   }
 
-  /** A synchronous primary waits for all that are in sync, or may be by now (PacificA). */
+  /** A synchronous primary waits for all backups that are or may now be in sync (PacificA). */
   protected boolean allHaveIt(int confirmed, int awaited) {
     return confirmed == awaited;
   }
@@ -33,21 +33,19 @@ public class PrimaryBackupRules {
     return confirmed > 0 || inSync == 0;
   }
 
-  /** One that wants several confirmations waits for so many, or for all if fewer are in sync. */
+  /** A primary that needs several acknowledgements waits for them, or for all in-sync backups. */
   protected boolean enoughHaveIt(int confirmed, int inSync, int wanted) {
     return wanted == 1 ? anotherHasIt(confirmed, inSync) : confirmed >= Math.min(wanted, inSync);
   }
 
-  /**
-   * A candidate gives way to a server with a later log, which may hold the only copy of a write.
-   */
+  /** A candidate yields to a server with a more recent log, which may hold a write's only copy. */
   protected boolean givesWay(Position own, Position other) {
     return other.isAfter(own);
   }
 
   /**
-   * A semi-synchronous primary and any one backup can acknowledge writes that nobody else has. So a
-   * candidate has to fence that primary, or all of its backups.
+   * A semi-synchronous primary and any one backup can acknowledge writes that no other server has.
+   * A candidate must therefore fence that primary, or all of its backups.
    */
   protected boolean hasHeardEnough(Mode mode, Roster roster, List<NodeId> silent) {
     return mode != Mode.SEMI_SYNCHRONOUS
@@ -56,8 +54,8 @@ public class PrimaryBackupRules {
   }
 
   /**
-   * Where a write takes k backups, the primary and k - 1 of them may stay silent: those cannot
-   * acknowledge anything, and one of the others has each write.
+   * If a write needs k backups, the primary and k - 1 backups may be unresponsive: they cannot
+   * acknowledge a write by themselves, and each acknowledged write is on one of the others.
    */
   protected boolean hasHeardEnough(
       Mode mode, Roster roster, List<NodeId> silent, int awaitedBackups) {
@@ -65,7 +63,7 @@ public class PrimaryBackupRules {
         || (awaitedBackups > 1 && silent.size() <= awaitedBackups);
   }
 
-  /** A write that is sent again takes effect once. */
+  /** Deduplication: a retried write is executed only once. */
   protected boolean executes(boolean executedBefore) {
     return !executedBefore;
   }

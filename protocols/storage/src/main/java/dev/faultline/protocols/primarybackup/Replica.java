@@ -28,24 +28,24 @@ import java.util.SortedMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** A server that keeps the data of its group: a backup, and for some epochs the primary. */
+/** A server that stores its group's data: a backup, or in some epochs the primary. */
 final class Replica implements Role<PrimaryBackupMessage> {
-  private final Seat seat;
+  private final ServerContext node;
   private final ReplicaLog log;
   private final Election election;
-  private final StandIn standIn;
+  private final HintedHandoff standIn;
   private final Timer heartbeat;
   private @Nullable Primary primary;
-  private @Nullable Position told;
+  private @Nullable Position reportedEnd;
 
   record View(String role, int group, long epoch, Position end, int hints) {}
 
   Replica(Context<PrimaryBackupMessage> context, Setup setup) {
     log = new ReplicaLog(context.disk(), setup.config().logLength());
-    seat = new Seat(context, setup, setup.layout().groupOf(context.self()), log);
-    election = new Election(seat, this::lead);
-    standIn = new StandIn(seat);
-    heartbeat = context.timer("heartbeat", () -> tick(seat.config().heartbeat()));
+    node = new ServerContext(context, setup, setup.layout().groupOf(context.self()), log);
+    election = new Election(node, this::becomePrimary);
+    standIn = new HintedHandoff(node);
+    heartbeat = context.timer("heartbeat", () -> tick(node.config().heartbeat()));
   }
 
   @Override
@@ -53,13 +53,13 @@ final class Replica implements Role<PrimaryBackupMessage> {
     log.recover();
     standIn.recover();
     tick(firstDelay());
-    if (log.epoch() == 0 && seat.self().equals(seat.members().getFirst())) {
-      election.stand(0, Optional.empty());
+    if (log.epoch() == 0 && node.self().equals(node.members().getFirst())) {
+      election.campaign(0, Optional.empty());
     }
   }
 
   private Duration firstDelay() {
-    return TimerPhase.firstDelay(seat.context(), seat.config().heartbeat());
+    return TimerPhase.firstDelay(node.context(), node.config().heartbeat());
   }
 
   private void tick(Duration untilNext) {
@@ -67,16 +67,16 @@ final class Replica implements Role<PrimaryBackupMessage> {
     asPrimary(Primary::tick);
     election.tick();
     standIn.tick();
-    if (!log.end().equals(told)) {
-      told = log.end();
-      seat.report(new Holds(seat.group(), told, log.data().digest()));
+    if (!log.end().equals(reportedEnd)) {
+      reportedEnd = log.end();
+      node.report(new Holds(node.group(), reportedEnd, log.data().digest()));
     }
   }
 
   @Override
   public void receive(NodeId from, PrimaryBackupMessage message) {
-    if (message instanceof ToReplica mine) {
-      handle(from, mine);
+    if (message instanceof ToReplica toReplica) {
+      handle(from, toReplica);
     }
   }
 
@@ -90,32 +90,32 @@ final class Replica implements Role<PrimaryBackupMessage> {
       case Copy copy -> follow(from, copy.epoch(), copy.round(), () -> install(copy.snapshot()));
       case Confirm confirm -> asPrimaryOf(confirm.epoch(), it -> it.confirmed(from, confirm));
       case Noted note -> asPrimaryOf(note.epoch(), it -> it.noted(from, note));
-      case Vacant call -> {
+      case Vacant vacancy -> {
         if (primary == null) {
-          election.called(from, call);
+          election.onVacancy(from, vacancy);
         }
       }
       case Grant grant -> election.granted(from, grant);
       case Fence(long epoch) -> {
-        if (admits(from, epoch)) {
-          answer(from, new Stopped(epoch, log.end()));
+        if (acceptEpoch(from, epoch)) {
+          respondWhenDurable(from, new Stopped(epoch, log.end()));
         }
       }
       case Stopped stopped -> election.stopped(from, stopped);
       case Superseded(long epoch) -> superseded(epoch);
       case HandOver(long epoch) -> {
-        heardOf(epoch);
+        observeEpoch(epoch);
         if (primary == null) {
-          election.handedOver(from, epoch);
+          election.onHandOver(from, epoch);
         }
       }
     }
   }
 
   private void follow(NodeId from, long epoch, long round, Runnable write) {
-    if (admits(from, epoch) && primary == null) {
+    if (acceptEpoch(from, epoch) && primary == null) {
       write.run();
-      answer(from, new Confirm(epoch, round, log.end()));
+      respondWhenDurable(from, new Confirm(epoch, round, log.end()));
     }
   }
 
@@ -125,51 +125,51 @@ final class Replica implements Role<PrimaryBackupMessage> {
     }
   }
 
-  /** This is also how a deposed primary rejoins: what only it had is gone. */
+  /** Installs a snapshot. A deposed primary rejoins this way, and loses its unreplicated writes. */
   private void install(Snapshot snapshot) {
     if (snapshot.end().isAfter(log.end())) {
-      seat.report(new Rewound(log.end(), snapshot.end()));
+      node.report(new Rewound(log.end(), snapshot.end()));
       log.install(snapshot);
     }
   }
 
-  /** Enters the sender's epoch, or tells it of a later one. */
-  private boolean admits(NodeId from, long epoch) {
-    if (seat.rules().isFenced(epoch, log.epoch())) {
-      seat.send(from, new Superseded(log.epoch()));
+  /** Adopts the sender's epoch and returns true, or rejects it because a later one exists. */
+  private boolean acceptEpoch(NodeId from, long epoch) {
+    if (node.rules().isFenced(epoch, log.epoch())) {
+      node.send(from, new Superseded(log.epoch()));
       return false;
     }
-    heardOf(epoch);
-    log.enter(epoch);
+    observeEpoch(epoch);
+    log.advanceEpoch(epoch);
     return true;
   }
 
-  private void answer(NodeId to, ToReplica answer) {
-    log.whenDurable(() -> seat.send(to, answer));
+  private void respondWhenDurable(NodeId to, ToReplica answer) {
+    log.whenDurable(() -> node.send(to, answer));
   }
 
-  private void heardOf(long epoch) {
-    election.heardOf(epoch);
-    if (primary != null && seat.rules().isFenced(primary.epoch(), epoch)) {
+  private void observeEpoch(long epoch) {
+    election.observeEpoch(epoch);
+    if (primary != null && node.rules().isFenced(primary.epoch(), epoch)) {
       primary.stepDown();
       primary = null;
     }
   }
 
   /**
-   * The later epoch may have come to nothing. If it has a primary, monitors ignore the new bid. One
-   * that never took office waits to be called, or two would outbid each other for ever.
+   * A deposed primary campaigns again, since the later epoch may have no primary; if it has,
+   * monitors ignore the bid. One that never served waits for a vacancy, or two would duel forever.
    */
   private void superseded(long epoch) {
-    Primary before = primary != null && primary.tookOffice() ? primary : null;
-    heardOf(epoch);
+    Primary before = primary != null && primary.hasStartedServing() ? primary : null;
+    observeEpoch(epoch);
     if (before != null && primary == null) {
-      election.stand(before.epoch(), Optional.empty());
+      election.campaign(before.epoch(), Optional.empty());
     }
   }
 
-  private void lead(Roster roster, SortedMap<NodeId, Position> ends) {
-    primary = new Primary(seat, roster, ends);
+  private void becomePrimary(Roster roster, SortedMap<NodeId, Position> ends) {
+    primary = new Primary(node, roster, ends);
     primary.tick();
     heartbeat.restart(firstDelay());
   }
@@ -187,14 +187,14 @@ final class Replica implements Role<PrimaryBackupMessage> {
     action.accept(primary);
     if (primary.isDrained()) {
       primary.stepDown();
-      seat.send(seat.members().getFirst(), new HandOver(primary.epoch()));
+      node.send(node.members().getFirst(), new HandOver(primary.epoch()));
       primary = null;
     }
   }
 
   @Override
   public View view() {
-    String role = primary != null ? "primary" : election.isStanding() ? "candidate" : "backup";
-    return new View(role, seat.group(), log.epoch(), log.end(), standIn.size());
+    String role = primary != null ? "primary" : election.isCandidate() ? "candidate" : "backup";
+    return new View(role, node.group(), log.epoch(), log.end(), standIn.size());
   }
 }

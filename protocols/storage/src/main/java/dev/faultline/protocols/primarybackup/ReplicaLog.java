@@ -6,14 +6,14 @@ import dev.faultline.protocols.durable.WriteAheadLog;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What a server must not forget: its epoch, its data, and the latest entries that led to it. */
+/** A replica's durable state: its epoch, its data, and the most recent log entries. */
 final class ReplicaLog {
   private final WriteAheadLog<Change> wal;
   private final int length;
-  private final Data data = new Data();
+  private final ReplicaData data = new ReplicaData();
   private final List<Entry> entries = new ArrayList<>();
 
-  /** What comes before the first of the entries. */
+  /** The position just before the first retained entry. */
   private Position start = Position.START;
 
   private long epoch;
@@ -27,7 +27,7 @@ final class ReplicaLog {
     record Checkpoint(long epoch, Snapshot snapshot) implements Change {}
   }
 
-  /** Keeps from {@code length} entries to twice as many. */
+  /** Creates a log that retains between {@code length} entries and twice as many. */
   ReplicaLog(Disk disk, int length) {
     wal = new WriteAheadLog<>(disk);
     this.length = length;
@@ -73,14 +73,14 @@ final class ReplicaLog {
     }
   }
 
-  /** The larger a snapshot, the later the next one: their cost for each write stays the same. */
+  /** Compacts the log. The interval grows with the snapshot, for a constant amortized cost. */
   private void checkpoint(Snapshot snapshot) {
     wal.startAfresh(new Change.Checkpoint(epoch, snapshot));
     untilCheckpoint = Math.max(length, snapshot.pairs().size() + snapshot.sessions().size());
   }
 
-  /** Earlier epochs are refused from now on. */
-  void enter(long later) {
+  /** Advances to a later epoch, so that earlier ones are rejected from now on. */
+  void advanceEpoch(long later) {
     if (later > epoch) {
       write(new Change.Entered(later));
     }
@@ -103,7 +103,7 @@ final class ReplicaLog {
     return epoch;
   }
 
-  Data data() {
+  ReplicaData data() {
     return data;
   }
 
@@ -115,17 +115,17 @@ final class ReplicaLog {
     return entries.isEmpty() ? start : entries.getLast().position();
   }
 
-  /** Is it a position of this log, and all that follows still kept? */
-  boolean continues(Position position) {
+  /** Returns whether the position is in this log, and all later entries are still retained. */
+  boolean canResumeFrom(Position position) {
     long offset = position.index() - start.index();
     return (offset > 0 && offset <= entries.size())
         ? entries.get((int) offset - 1).position().equals(position)
         : start.equals(position);
   }
 
-  /** What follows a position that it {@link #continues}. */
-  List<Entry> after(Position position, int most) {
+  /** Returns up to {@code limit} entries after a position that {@link #canResumeFrom} accepts. */
+  List<Entry> after(Position position, int limit) {
     int from = (int) (position.index() - start.index());
-    return entries.subList(from, Math.min(entries.size(), from + most));
+    return entries.subList(from, Math.min(entries.size(), from + limit));
   }
 }

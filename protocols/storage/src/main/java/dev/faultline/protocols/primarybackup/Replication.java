@@ -11,47 +11,47 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** The backups of a primary: who is in sync, and when enough of them have a write. */
+/** Replicates a primary's log, and tracks which backups are in sync and have each write. */
 final class Replication {
-  private final Seat seat;
-  private final Mandate mandate;
+  private final ServerContext node;
+  private final PrimaryLease lease;
   private final SortedMap<NodeId, Backup> backups = new TreeMap<>();
   private long round;
   private long wantedRound;
 
-  /** Answers may rest on the log up to this index, those of earlier primaries too. */
+  /** The commit index: responses, also of earlier primaries, may depend on the log up to here. */
   private long committed;
 
-  // Each backup answers each batch, so no answer may make the primary go through all backups.
-  // What follows is kept from one answer to the next; null where it has to be worked out again.
+  // Every backup responds to every batch, so handling a response must not scan all backups. The
+  // fields below are therefore cached between responses; null means that one must be recomputed.
 
   private @Nullable Confirmations responsive;
 
-  /** The backups that have {@link #awaited}. */
-  private @Nullable Confirmations having;
+  /** Counts the backups that have reached {@link #awaited}. */
+  private @Nullable Confirmations replicated;
 
   private @Nullable Progress awaited;
 
-  /** What all backups were offered last, and those that have answered since. */
+  /** The progress last sent to all backups, and the backups that have responded since. */
   private @Nullable Progress shipped;
 
-  private final List<Backup> answered = new ArrayList<>();
+  private final List<Backup> responded = new ArrayList<>();
 
-  /** The least index that a backup which could be promoted has, and how many are there. */
+  /** The lowest match index of any promotable backup, and the number of backups at it. */
   private long slowestIndex;
 
-  private int slowest;
+  private int slowestCount;
 
-  /** The log up to an index, and a round of confirmations. */
+  /** A log index and a confirmation round. */
   private record Progress(long index, long round) {}
 
-  Replication(Seat seat, long epoch, Mandate mandate, Map<NodeId, Position> ends) {
-    this.seat = seat;
-    this.mandate = mandate;
-    committed = seat.log().end().index();
-    for (NodeId server : seat.members()) {
-      if (!server.equals(seat.self())) {
-        backups.put(server, new Backup(seat, epoch, server, ends.get(server), () -> ++round));
+  Replication(ServerContext node, long epoch, PrimaryLease lease, Map<NodeId, Position> ends) {
+    this.node = node;
+    this.lease = lease;
+    committed = node.log().end().index();
+    for (NodeId server : node.members()) {
+      if (!server.equals(node.self())) {
+        backups.put(server, new Backup(node, epoch, server, ends.get(server), () -> ++round));
       }
     }
   }
@@ -60,55 +60,54 @@ final class Replication {
     return Objects.requireNonNull(backups.get(server));
   }
 
-  /**
-   * Sends heartbeats, and proposes a roster with those that have caught up and without the silent.
-   */
-  void beat() {
-    backups.values().forEach(Backup::beat);
-    List<NodeId> able =
-        seat.members().stream()
-            .filter(server -> mandate.mayBeInSync(server) || backup(server).hasCaughtUp())
+  /** Sends heartbeats, and proposes a roster with caught-up backups and without suspects. */
+  void heartbeat() {
+    backups.values().forEach(Backup::heartbeat);
+    List<NodeId> eligible =
+        node.members().stream()
+            .filter(server -> lease.mayBeInSync(server) || backup(server).hasCaughtUp())
             .toList();
     List<NodeId> next =
-        seat.without(able, server -> !server.equals(seat.self()) && backup(server).isSuspected());
+        node.shrinkInSync(
+            eligible, server -> !server.equals(node.self()) && backup(server).isSuspected());
     // A backup that leaves may be among the few that have confirmed a write.
-    if (seat.config().mode() != Mode.SEMI_SYNCHRONOUS || enoughHaveCommitted(next)) {
-      mandate.propose(next);
+    if (node.config().mode() != Mode.SEMI_SYNCHRONOUS || enoughHaveCommitted(next)) {
+      lease.propose(next);
     }
-    recount();
+    invalidateCounts();
   }
 
   private boolean enoughHaveCommitted(List<NodeId> roster) {
-    List<NodeId> others = roster.stream().filter(server -> !server.equals(seat.self())).toList();
+    List<NodeId> others = roster.stream().filter(server -> !server.equals(node.self())).toList();
     int confirmed =
         (int) others.stream().filter(server -> backup(server).has(committed, 0)).count();
-    return seat.rules().enoughHaveIt(confirmed, others.size(), seat.config().awaitedBackups());
+    return node.rules().enoughHaveIt(confirmed, others.size(), node.config().awaitedBackups());
   }
 
-  /** A roster or a suspicion may have changed. */
-  void recount() {
+  /** Invalidates the cached counts after a roster or a suspicion may have changed. */
+  void invalidateCounts() {
     responsive = null;
-    having = null;
-    slowest = 0;
+    replicated = null;
+    slowestCount = 0;
   }
 
   void confirmed(NodeId server, Confirm confirm) {
     Backup backup = backup(server);
     boolean wasSlowest =
-        slowest > 0 && backup.matched() == slowestIndex && mandate.mayBeInSync(server);
+        slowestCount > 0 && backup.matched() == slowestIndex && lease.mayBeInSync(server);
     count(backup, -1);
     backup.confirmed(confirm);
     count(backup, 1);
-    slowest -= wasSlowest && backup.matched() > slowestIndex ? 1 : 0;
-    answered.add(backup);
+    slowestCount -= wasSlowest && backup.matched() > slowestIndex ? 1 : 0;
+    responded.add(backup);
   }
 
-  private void count(Backup backup, int times) {
+  private void count(Backup backup, int weight) {
     if (responsive != null) {
-      responsive.count(backup, times);
+      responsive.count(backup, weight);
     }
-    if (having != null) {
-      having.count(backup, times);
+    if (replicated != null) {
+      replicated.count(backup, weight);
     }
   }
 
@@ -116,74 +115,74 @@ final class Replication {
     committed = index;
   }
 
-  /** The round that shows that the primary was not deposed by now. Reads need that as writes do. */
+  /** Returns the round that will prove that the primary is still current, for reads and writes. */
   long nextRound() {
-    wantedRound = seat.config().hasLeases() ? 0 : round + 1;
+    wantedRound = node.config().hasLeases() ? 0 : round + 1;
     return wantedRound;
   }
 
-  /** Sends each backup what it lacks. Unless there is more to send, only an answer changes that. */
+  /** Sends missing entries: to all backups if there are new ones, else to recent responders. */
   void ship() {
-    Progress wanted = new Progress(seat.log().end().index(), wantedRound);
-    for (Backup backup : wanted.equals(shipped) ? answered : backups.values()) {
+    Progress wanted = new Progress(node.log().end().index(), wantedRound);
+    for (Backup backup : wanted.equals(shipped) ? responded : backups.values()) {
       backup.ship(wantedRound);
     }
     shipped = wanted;
-    answered.clear();
+    responded.clear();
   }
 
-  /** Could the primary answer, if all backups that it does not suspect confirmed? */
+  /** Returns whether the primary could respond if all unsuspected backups acknowledged. */
   boolean enoughRespond() {
     if (responsive == null) {
       responsive = confirmations(backup -> !backup.isSuspected());
     }
-    return responsive.suffice();
+    return responsive.areSufficient();
   }
 
-  /** May the primary give an answer that rests on the log up to an index, and on a round? */
+  /** Returns whether enough backups have the log up to an index and have confirmed a round. */
   boolean enoughHave(long index, long inRound) {
     Progress asked = new Progress(index, inRound);
-    if (having == null || !asked.equals(awaited)) {
+    if (replicated == null || !asked.equals(awaited)) {
       awaited = asked;
-      having = confirmations(backup -> backup.has(index, inRound));
+      replicated = confirmations(backup -> backup.has(index, inRound));
     }
-    return having.suffice();
+    return replicated.areSufficient();
   }
 
   private Confirmations confirmations(Predicate<Backup> confirmed) {
-    // An asynchronous primary waits for none.
+    // An asynchronous primary waits for no backup.
     return new Confirmations(
-        seat, mandate, seat.config().hasLeases() ? List.of() : backups.values(), confirmed);
+        node, lease, node.config().hasLeases() ? List.of() : backups.values(), confirmed);
   }
 
   boolean isInSync(Backup backup) {
-    return mandate.isInSync(backup.id());
+    return lease.isInSync(backup.id());
   }
 
-  /** The servers in sync that have the log up to an index. */
+  /** Returns the in-sync servers that have the log up to an index. */
   List<NodeId> copies(long index) {
     List<NodeId> copies = new ArrayList<>();
-    for (NodeId server : mandate.inSync()) {
-      if (server.equals(seat.self()) || backup(server).has(index, 0)) {
+    for (NodeId server : lease.inSync()) {
+      if (server.equals(node.self()) || backup(server).has(index, 0)) {
         copies.add(server);
       }
     }
     return List.copyOf(copies);
   }
 
-  /** Of the slowest backup that could be promoted. */
+  /** Returns the lag, in entries, of the slowest backup that could be promoted. */
   long lag() {
-    if (slowest == 0) {
+    if (slowestCount == 0) {
       findSlowest();
     }
-    return slowest == 0 ? 0 : Math.max(0, seat.log().end().index() - slowestIndex);
+    return slowestCount == 0 ? 0 : Math.max(0, node.log().end().index() - slowestIndex);
   }
 
   private void findSlowest() {
     slowestIndex = Long.MAX_VALUE;
     for (Backup backup : backups.values()) {
-      if (backup.matched() <= slowestIndex && mandate.mayBeInSync(backup.id())) {
-        slowest = backup.matched() == slowestIndex ? slowest + 1 : 1;
+      if (backup.matched() <= slowestIndex && lease.mayBeInSync(backup.id())) {
+        slowestCount = backup.matched() == slowestIndex ? slowestCount + 1 : 1;
         slowestIndex = backup.matched();
       }
     }

@@ -4,10 +4,11 @@ import dev.faultline.values.NodeId;
 import java.util.List;
 
 /**
- * What monitors keep of a group: PacificA's configuration. It counts once a majority has it.
+ * A group's primary and in-sync set: PacificA's configuration. It takes effect once a majority of
+ * monitors has stored it.
  *
  * @param version counts the changes within the epoch
- * @param inSync who may be promoted; the primary is one of them
+ * @param inSync the servers that may be promoted, including the primary
  */
 public record Roster(long epoch, long version, NodeId primary, List<NodeId> inSync) {
   public Roster {

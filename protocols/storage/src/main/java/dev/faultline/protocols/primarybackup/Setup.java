@@ -1,4 +1,4 @@
 package dev.faultline.protocols.primarybackup;
 
-/** What all nodes of a system are told. */
+/** The configuration, layout and rules that all nodes of a system share. */
 public record Setup(PrimaryBackupConfig config, Layout layout, PrimaryBackupRules rules) {}

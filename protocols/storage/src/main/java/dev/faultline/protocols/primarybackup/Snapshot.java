@@ -5,7 +5,7 @@ import dev.faultline.protocols.replicated.Session;
 import dev.faultline.service.KvResult;
 import java.util.List;
 
-/** All that a log amounts to, up to its end. */
+/** A snapshot of a replica's data and deduplication table, up to a log position. */
 public record Snapshot(Position end, List<Item> pairs, List<Used> sessions) {
   public Snapshot {
     pairs = List.copyOf(pairs);
@@ -13,10 +13,10 @@ public record Snapshot(Position end, List<Item> pairs, List<Used> sessions) {
   }
 
   /**
-   * The writes of a session that took effect.
+   * The executed writes of one session.
    *
-   * @param result of the one with the highest number
-   * @param latest where the last one to take effect stands
+   * @param result the result of the write with the highest sequence number
+   * @param latest the log position of the most recently executed write
    */
   public record Used(Session session, List<Run> runs, KvResult result, Position latest) {
     public Used {
@@ -24,6 +24,6 @@ public record Snapshot(Position end, List<Item> pairs, List<Used> sessions) {
     }
   }
 
-  /** Consecutive numbers, both included. */
+  /** An inclusive range of sequence numbers. */
   public record Run(long first, long last) {}
 }

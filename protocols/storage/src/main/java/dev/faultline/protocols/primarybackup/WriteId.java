@@ -4,9 +4,9 @@ import dev.faultline.protocols.replicated.Session;
 import dev.faultline.values.Hash;
 
 /**
- * The same for all attempts and copies of a write.
+ * Identifies a write across all of its retries and copies.
  *
- * @param sequence counts the writes of the session to the group
+ * @param sequence counts the session's writes to this group
  */
 public record WriteId(Session session, int group, long sequence) {
   long hash() {

@@ -44,11 +44,11 @@ class CountersTest {
     return new CounterRequest(new Session(NodeId.of(client), 1), 1, new Add("k", 1));
   }
 
-  private static void ask(OwnDiskServer server, String client) {
+  private static void ask(DurableCounterServer server, String client) {
     server.receive(NodeId.of(client), increment(client));
   }
 
-  private <S extends OwnDiskServer> S started(S server) {
+  private <S extends DurableCounterServer> S started(S server) {
     server.start();
     context.fakeDisk().completeSyncs();
     return server;
@@ -117,9 +117,9 @@ class CountersTest {
   }
 
   /** Sends two increments for each decrement, and retries each after a restart. */
-  private void compacts(int requests, Supplier<OwnDiskServer> servers) {
+  private void compacts(int requests, Supplier<DurableCounterServer> servers) {
     NodeId client = NodeId.of("c1");
-    OwnDiskServer server = started(servers.get());
+    DurableCounterServer server = started(servers.get());
     for (int i = 1; i <= requests; i++) {
       CounterRequest request =
           new CounterRequest(new Session(client, 1), i, new Add("k", i % 3 == 0 ? -1 : 1));

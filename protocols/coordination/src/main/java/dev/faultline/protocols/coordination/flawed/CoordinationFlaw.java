@@ -4,10 +4,10 @@ import dev.faultline.protocols.coordination.CoordinationRules;
 import dev.faultline.simulation.Flaw;
 import dev.faultline.simulation.KnownFlaw;
 
-/** The bugs that can be switched on, by their ids. */
+/** The flaws of the protocol {@code coordination}, by id. */
 public enum CoordinationFlaw implements KnownFlaw<CoordinationRules> {
   Z20(
-      "The notice of a watch is sent once and forgotten.",
+      "A watch notification is sent once and never resent.",
       "known from practice; against ZooKeeper's guide, Watches") {
     @Override
     public CoordinationRules rules() {
@@ -20,7 +20,7 @@ public enum CoordinationFlaw implements KnownFlaw<CoordinationRules> {
     }
   },
   Z21(
-      "Clients hand on notices as they arrive, without waiting for earlier ones.",
+      "Clients deliver watch notifications in arrival order, without waiting for earlier ones.",
       "known from practice; against ZooKeeper's guide, Watches") {
     @Override
     public CoordinationRules rules() {
@@ -33,7 +33,7 @@ public enum CoordinationFlaw implements KnownFlaw<CoordinationRules> {
     }
   },
   Z22(
-      "The winner of an election leads until it is told that its session has ended.",
+      "The winner of an election acts as leader until it is told that its session has expired.",
       "known from practice; no one publication") {
     @Override
     public CoordinationRules rules() {

@@ -1,4 +1,4 @@
-/** Bugs of watches and elections that can be switched on. */
+/** Flaws of watches and elections that a scenario can enable. */
 @API(status = API.Status.INTERNAL)
 @NullMarked
 package dev.faultline.protocols.coordination.flawed;

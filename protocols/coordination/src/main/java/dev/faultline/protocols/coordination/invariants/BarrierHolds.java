@@ -14,17 +14,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Nobody passes a barrier before as many clients as it takes were there at once. */
+/** Checks that no client passes a barrier before enough clients have waited at the same time. */
 final class BarrierHolds extends TreeRule {
-  /** By directory: how many entries each client has there, and the most clients so far. */
+  /** For each directory, the number of entries of each client, and the peak number of clients. */
   private final Map<EntryPath, Map<String, Integer>> waiting = new HashMap<>();
 
-  private final Map<EntryPath, Integer> most = new HashMap<>();
+  private final Map<EntryPath, Integer> peak = new HashMap<>();
 
   BarrierHolds(String system) {
     super(
         system + "/barrier-holds",
-        "Who passes a barrier counts on the others to be ready. One that passes early begins work that they are not there for.",
+        "A client that passes a barrier assumes that the others are ready. If it passes early, it starts work without them.",
         List.of(EntryCreated.class, EntryDeleted.class, PassedBarrier.class));
   }
 
@@ -43,14 +43,14 @@ final class BarrierHolds extends TreeRule {
       case EntryDeleted deleted when deleted.owner() != 0 ->
           count(deleted.path(), deleted.data(), -1);
       case PassedBarrier(EntryPath barrier, int parties) -> {
-        int came = most.getOrDefault(Barrier.waitingAt(barrier), 0);
-        if (came < parties) {
+        int arrived = peak.getOrDefault(Barrier.waitingAt(barrier), 0);
+        if (arrived < parties) {
           verdicts.violated(
               List.of(verdicts.sighting()),
               "%s passed %s, where no more than %d had waited at once",
               node,
               barrier,
-              came);
+              arrived);
         }
       }
       default -> {}
@@ -63,7 +63,7 @@ final class BarrierHolds extends TreeRule {
           waiting.computeIfAbsent(entry.parent(), none -> new HashMap<>());
       clients.merge(client, change, Integer::sum);
       clients.remove(client, 0);
-      most.merge(entry.parent(), clients.size(), Math::max);
+      peak.merge(entry.parent(), clients.size(), Math::max);
     }
   }
 }

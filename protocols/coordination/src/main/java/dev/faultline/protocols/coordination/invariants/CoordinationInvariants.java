@@ -5,33 +5,35 @@ import dev.faultline.check.SameRule;
 import java.util.List;
 
 /**
- * The rules of the service and its recipes, each for one run and under the name of a system. A run
- * that uses nothing of what a rule is about is judged by the others.
+ * Creates the invariants of the service and its recipes for one run, named after the given system.
+ * An invariant may stay idle in a run that does not use the feature that it checks.
  */
 public final class CoordinationInvariants {
   private CoordinationInvariants() {}
 
-  /** Of sessions and watches. */
+  /** Returns the invariants of sessions and watches. */
   public static List<Invariant> ofService(String system) {
     return List.of(
-        idle(new WatchesInOrder(system)),
-        idle(new WatchesNeverLost(system)),
-        idle(new EphemeralsVanish(system)),
-        idle(new DeadSessionsEnd(system)));
+        mayBeIdle(new WatchesInOrder(system)),
+        mayBeIdle(new WatchesNeverLost(system)),
+        mayBeIdle(new EphemeralsVanish(system)),
+        mayBeIdle(new DeadSessionsEnd(system)));
   }
 
-  /** Of those who stand in line. */
+  /** Returns the invariant of lock and election queues. */
   public static Invariant ofContenders(String system) {
-    return idle(new GrantedInTurn(system));
+    return mayBeIdle(new GrantedInTurn(system));
   }
 
-  /** Of leaders that go by their clocks, and of barriers. */
+  /** Returns the invariants of queues, lease-based leaders and barriers. */
   public static List<Invariant> ofRecipes(String system) {
     return List.of(
-        ofContenders(system), idle(new OneHolder(system)), idle(new BarrierHolds(system)));
+        ofContenders(system),
+        mayBeIdle(new OneHolder(system)),
+        mayBeIdle(new BarrierHolds(system)));
   }
 
-  private static Invariant idle(Invariant rule) {
-    return new SameRule(rule, true);
+  private static Invariant mayBeIdle(Invariant invariant) {
+    return new SameRule(invariant, true);
   }
 }

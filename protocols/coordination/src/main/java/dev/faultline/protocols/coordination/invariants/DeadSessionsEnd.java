@@ -14,17 +14,17 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * At rest, no client has two sessions. A client that came back from a crash has a new one, and
- * nobody renews the old: that is how a rule can tell a dead session from facts.
+ * Checks that no client has two sessions at quiescence. A client opens a new session after a crash
+ * and never renews the old one, so a second session shows that a dead one has not expired.
  */
 final class DeadSessionsEnd extends TreeRule {
-  /** By their numbers, which ascend. */
+  /** The open sessions by id, in ascending order. */
   private final Map<Long, Sighting> live = new LinkedHashMap<>();
 
   DeadSessionsEnd(String system) {
     super(
         system + "/dead-sessions-end",
-        "A session keeps its locks, its leadership and its endpoints. One that never ends keeps them for a client that is long dead.",
+        "A session holds locks, leadership and endpoints. If it never expires, a dead client holds them forever.",
         List.of(SessionBegan.class, SessionEnded.class));
   }
 

@@ -16,15 +16,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 
-/** When a session has ended, none of its ephemeral entries is left. */
+/** Checks that all ephemeral entries of a session are deleted when the session ends. */
 final class EphemeralsVanish extends TreeRule {
-  /** By session; looked up only. */
+  /** The ephemeral entries of each session; never iterated. */
   private final Map<Long, SequencedMap<EntryPath, Sighting>> owned = new HashMap<>();
 
   EphemeralsVanish(String system) {
     super(
         system + "/ephemerals-vanish",
-        "An ephemeral entry says that its owner is alive. One that outlasts its session keeps a lock or a name for the dead.",
+        "An ephemeral entry shows that its owner is alive. If it outlives its session, a dead client keeps a lock or a name.",
         List.of(EntryCreated.class, EntryDeleted.class, SessionEnded.class));
   }
 

@@ -19,20 +19,20 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Who takes itself for the holder had an entry that was first in line. It may be gone by the time
- * that the client hears so; no recipe can help that.
+ * Checks that a client only acquires a lock or leadership if its entry was first in the queue. The
+ * entry may have been deleted by the time the client learns this; no recipe can prevent that.
  */
 final class GrantedInTurn extends TreeRule {
-  /** By line, those who stand in it; looked up only. */
-  private final Map<EntryPath, NavigableMap<EntryPath, Sighting>> lines = new HashMap<>();
+  /** The entries of each queue; never iterated. */
+  private final Map<EntryPath, NavigableMap<EntryPath, Sighting>> queues = new HashMap<>();
 
-  /** By token, why an entry has not been first so far; looked up only. */
-  private final Map<Long, Sighting> behind = new HashMap<>();
+  /** By token, the evidence that an entry has never been first in its queue; never iterated. */
+  private final Map<Long, Sighting> neverFirst = new HashMap<>();
 
   GrantedInTurn(String system) {
     super(
         system + "/granted-in-turn",
-        "A client that never was first in line holds beside the one that is. Then two do the work of one, and only a fence can stop the second.",
+        "A client that was never first in the queue holds the lock together with the one that is. Only a fencing token can then stop the second holder.",
         List.of(EntryCreated.class, EntryDeleted.class, CameFirst.class));
   }
 
@@ -60,11 +60,11 @@ final class GrantedInTurn extends TreeRule {
   protected void judge(Fact fact, NodeId node, Verdicts verdicts) {
     switch (fact) {
       case EntryCreated created when isContender(created.path(), created.owner()) ->
-          lineUp(created, verdicts.sighting());
+          enqueue(created, verdicts.sighting());
       case EntryDeleted deleted when isContender(deleted.path(), deleted.owner()) ->
-          goes(deleted.path(), verdicts.sighting());
+          dequeue(deleted.path(), verdicts.sighting());
       case CameFirst first -> {
-        Sighting why = behind.get(first.token());
+        Sighting why = neverFirst.get(first.token());
         if (why != null) {
           verdicts.violated(
               List.of(why, verdicts.sighting()),
@@ -80,22 +80,22 @@ final class GrantedInTurn extends TreeRule {
     }
   }
 
-  private void lineUp(EntryCreated created, Sighting sighting) {
+  private void enqueue(EntryCreated created, Sighting sighting) {
     NavigableMap<EntryPath, Sighting> line =
-        lines.computeIfAbsent(created.path().parent(), none -> new TreeMap<>());
+        queues.computeIfAbsent(created.path().parent(), none -> new TreeMap<>());
     if (!line.isEmpty()) {
-      behind.put(created.revision(), sighting);
+      neverFirst.put(created.revision(), sighting);
     }
     line.put(created.path(), sighting);
   }
 
-  private void goes(EntryPath path, Sighting deletion) {
-    NavigableMap<EntryPath, Sighting> line = requireNonNull(lines.get(path.parent()));
-    behind.replace(token(requireNonNull(line.remove(path))), deletion);
+  private void dequeue(EntryPath path, Sighting deletion) {
+    NavigableMap<EntryPath, Sighting> line = requireNonNull(queues.get(path.parent()));
+    neverFirst.replace(token(requireNonNull(line.remove(path))), deletion);
     if (line.isEmpty()) {
-      lines.remove(path.parent());
+      queues.remove(path.parent());
     } else {
-      behind.remove(token(line.firstEntry().getValue()));
+      neverFirst.remove(token(line.firstEntry().getValue()));
     }
   }
 

@@ -14,15 +14,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Once an election has a later winner, no earlier one acts as its leader. */
+/** Checks that no earlier winner of an election acts as leader once there is a later winner. */
 final class OneHolder extends NamedInvariant {
-  /** By election, who came first with the greatest token; looked up only. */
+  /** The winner with the highest token in each election; never iterated. */
   private final Map<EntryPath, Sighting> latest = new HashMap<>();
 
   OneHolder(String system) {
     super(
         system + "/one-holder",
-        "An election is held so that one does the work alone. A leader that goes on beside its successor does it twice, or undoes it.",
+        "An election ensures that only one client does the work. An old leader that continues alongside its successor repeats or undoes that work.",
         List.of(CameFirst.class, ActedAsLeader.class));
   }
 

@@ -7,7 +7,7 @@ import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
 import java.util.List;
 
-/** A rule that follows the steps of the replicated state, each once, and what others make of it. */
+/** An invariant that sees each change of the replicated state once, and any other facts. */
 public abstract class TreeRule extends NamedInvariant {
   private long revision;
 
@@ -26,6 +26,6 @@ public abstract class TreeRule extends NamedInvariant {
     judge(fact, node, verdicts);
   }
 
-  /** Like {@link #on}, without the steps that a later leader tells again. */
+  /** Like {@link #on}, but skips the changes that a later leader reports again. */
   protected abstract void judge(Fact fact, NodeId node, Verdicts verdicts);
 }

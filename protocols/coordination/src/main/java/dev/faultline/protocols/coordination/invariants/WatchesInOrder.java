@@ -6,23 +6,23 @@ import dev.faultline.values.NodeId;
 import java.util.List;
 import java.util.Optional;
 
-/** A client hears of the changes that it watches once each, and in the order in which they were. */
-final class WatchesInOrder extends WatchRule {
+/** Checks that a client is notified of each watched change once, in the order of the changes. */
+final class WatchesInOrder extends WatchInvariant {
   WatchesInOrder(String system) {
     super(
         system + "/watches-in-order",
-        "Clients act on changes one by one. Told in another order or twice, they pass through states that the tree never had.");
+        "Clients act on each change in turn. With reordered or duplicate notifications, they see states that the tree never had.");
   }
 
   @Override
-  void heard(Notified heard, Optional<Due> first, NodeId client, Verdicts verdicts) {
+  void onNotified(Notified heard, Optional<Expected> first, NodeId client, Verdicts verdicts) {
     if (first.isEmpty()) {
       verdicts.violated(
           List.of(verdicts.sighting()),
           "%s heard of a change of %s that fired none of its watches",
           client,
           heard.watch());
-    } else if (!first.get().isToldBy(heard)) {
+    } else if (!first.get().matches(heard)) {
       verdicts.violated(
           List.of(first.get().change(), verdicts.sighting()),
           "%s heard of the change of %s at revision %d before that of %s at %d",

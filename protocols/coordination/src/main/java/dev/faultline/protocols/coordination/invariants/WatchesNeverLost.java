@@ -7,18 +7,18 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A client hears of a change that it watches before it sees the tree as of then. Heartbeats show
- * the tree's revision too, so a session that lives on hears of every one.
+ * Checks that a client is notified of a watched change before it observes that revision or a later
+ * one. Heartbeat responses carry the revision too, so a live session must get every notification.
  */
-final class WatchesNeverLost extends WatchRule {
+final class WatchesNeverLost extends WatchInvariant {
   WatchesNeverLost(String system) {
     super(
         system + "/watches-never-lost",
-        "Who has set a watch does not look again. Without its notice a client waits for ever, or goes on with what is no longer true.");
+        "A client that has set a watch does not poll. If the notification is lost, it waits forever or continues with stale data.");
   }
 
   @Override
-  void saw(SawRevision saw, Optional<Due> first, NodeId client, Verdicts verdicts) {
+  void onRevisionSeen(SawRevision saw, Optional<Expected> first, NodeId client, Verdicts verdicts) {
     first
         .filter(due -> due.revision() <= saw.revision())
         .ifPresent(due ->

@@ -1,4 +1,4 @@
-/** What a coordination service and its recipes promise. */
+/** The invariants of the coordination service and its recipes. */
 @API(status = API.Status.INTERNAL)
 @NullMarked
 package dev.faultline.protocols.coordination.invariants;

@@ -10,12 +10,12 @@ import dev.faultline.protocols.coordination.Response.Found;
 import dev.faultline.protocols.coordination.Watch;
 
 /**
- * Waits until so many clients are there at once: the way into ZooKeeper's recipe "Double Barriers".
- * Whoever finds enough makes the entry {@code ready}, which the others watch. It stays, so that
- * those who come later pass at once.
+ * A barrier: the entry half of ZooKeeper's recipe "Double Barriers". The client that finds enough
+ * waiters creates the entry {@code ready}, which the others watch. That entry is persistent, so
+ * later clients pass immediately.
  */
 public final class Barrier {
-  /** Below it is an entry for each barrier. */
+  /** The parent of all barriers. */
   public static final EntryPath ALL = EntryPath.RECIPES.child("barriers");
 
   private final Context<?> context;
@@ -23,10 +23,10 @@ public final class Barrier {
   private final EntryPath barrier;
   private final int parties;
   private final Runnable passed;
-  private final Place place;
+  private final EphemeralEntry ephemeral;
 
   /**
-   * @param parties how many clients it takes; those who name another number are at another barrier
+   * @param parties the number of clients required; a different number denotes a different barrier
    */
   public Barrier(
       Context<?> context, Connection connection, String name, int parties, Runnable passed) {
@@ -35,22 +35,22 @@ public final class Barrier {
     this.barrier = ALL.child(name + "-for-" + parties);
     this.parties = parties;
     this.passed = passed;
-    this.place = new Place(connection);
+    this.ephemeral = new EphemeralEntry(connection);
   }
 
-  /** Below it stand those who wait at a barrier. */
+  /** Returns the parent of the entries of the clients that wait at a barrier. */
   public static EntryPath waitingAt(EntryPath barrier) {
     return barrier.child("waiting");
   }
 
-  /** Takes a place among those who wait. */
+  /** Registers this client as a waiter. */
   public void arrive() {
-    if (!place.isLeft()) {
-      place.take(waitingAt(barrier), made -> count(), () -> {});
+    if (!ephemeral.isLeaving()) {
+      ephemeral.create(waitingAt(barrier), made -> count(), () -> {});
     }
   }
 
-  /** A client that crashed and came back has two entries for a while, and counts once. */
+  /** Counts distinct clients, since one that has restarted has two entries for a while. */
   private void count() {
     connection.call(
         new Request.Look(Watch.children(waitingAt(barrier)), false),
@@ -64,16 +64,16 @@ public final class Barrier {
   }
 
   private void watch() {
-    if (!place.isLeft()) {
+    if (!ephemeral.isLeaving()) {
       connection.watch(Watch.entry(ready()), this::await, this::watch);
     }
   }
 
-  /** One whose session has ended is no longer counted, and arrives again. */
+  /** A client whose session has expired is no longer counted, so it registers again. */
   private void await(Response ready) {
     if (ready instanceof Found) {
       pass();
-    } else if (!place.isTaken()) {
+    } else if (!ephemeral.exists()) {
       arrive();
     }
   }
@@ -83,14 +83,14 @@ public final class Barrier {
   }
 
   private void pass() {
-    if (!place.isLeft()) {
+    if (!ephemeral.isLeaving()) {
       context.report(new PassedBarrier(barrier, parties));
       passed.run();
     }
   }
 
-  /** Goes on, or waits no more. */
+  /** Deletes this client's entry, after it has passed or to stop waiting. */
   public void leave(Runnable then) {
-    place.leave(then);
+    ephemeral.leave(then);
   }
 }

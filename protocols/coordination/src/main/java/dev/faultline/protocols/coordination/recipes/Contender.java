@@ -10,9 +10,9 @@ import dev.faultline.protocols.coordination.Response.Standing;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stands in line for a lock or for leadership: ZooKeeper's recipes "Locks" and "Leader Election",
- * and etcd's mutex. Each contender makes an ephemeral, sequential entry and watches the one ahead;
- * the first in line holds. One that loses its place while it waits goes to the end of the line.
+ * A contender for a lock or leadership, after ZooKeeper's recipes "Locks" and "Leader Election" and
+ * etcd's mutex. It creates an ephemeral, sequential entry and watches its predecessor; the first in
+ * the queue is the holder. A waiter whose entry is lost rejoins at the end of the queue.
  */
 public final class Contender {
   private final Context<?> context;
@@ -20,28 +20,29 @@ public final class Contender {
   private final CoordinationRules rules;
   private final EntryPath line;
   private final Listener listener;
-  private final Place place;
+  private final EphemeralEntry ephemeral;
 
-  /** With which it waits. A watch that was set for an earlier one may still fire. */
+  /** The entry with which it is waiting. A watch for an earlier entry may still fire. */
   private @Nullable Made waiting;
 
   private boolean holds;
 
-  /** Hears what becomes of a contender, until that leaves. */
+  /** Receives the events of a contender until the contender leaves. */
   public interface Listener {
     /**
-     * It was first in line a moment ago.
+     * Called when the contender learns that it was first in the queue.
      *
-     * @param entry its own; the revision of that is greater than that of every earlier holder's
+     * @param entry the contender's entry, whose revision is greater than that of all earlier
+     *     holders
      */
     void cameFirst(Made entry);
 
-    /** It held, and has learnt that its session has ended. Another may have held for long. */
+    /** Called when the holder learns that its session expired, possibly long after a takeover. */
     default void deposed() {}
   }
 
   /**
-   * @param line the entry below which contenders stand
+   * @param line the parent of the contenders' entries
    */
   public Contender(
       Context<?> context,
@@ -54,27 +55,28 @@ public final class Contender {
     this.rules = rules;
     this.line = line;
     this.listener = listener;
-    this.place = new Place(connection);
+    this.ephemeral = new EphemeralEntry(connection);
   }
 
-  /** Goes to the end of the line: at first, or after it was deposed. */
+  /** Joins the end of the queue, initially or after being deposed. */
   public void stand() {
-    place.take(
+    ephemeral.create(
         line,
         entry -> {
           waiting = entry;
-          look(entry);
+          checkPredecessor(entry);
         },
-        this::lost);
+        this::onSessionExpired);
   }
 
-  private void look(Made entry) {
+  private void checkPredecessor(Made entry) {
     if (entry.equals(waiting)) {
-      connection.findAhead(entry.path(), standing -> decide(entry, standing), () -> look(entry));
+      connection.findAhead(
+          entry.path(), standing -> onPredecessor(entry, standing), () -> checkPredecessor(entry));
     }
   }
 
-  private void decide(Made entry, Standing standing) {
+  private void onPredecessor(Made entry, Standing standing) {
     if (!entry.equals(waiting)) {
       return;
     }
@@ -89,18 +91,18 @@ public final class Contender {
     }
   }
 
-  /** One that waits is woken by its watch, and finds out for itself. */
-  private void lost() {
+  /** Notifies only a holder; a waiter's watch fires, and it then sees that its entry is gone. */
+  private void onSessionExpired() {
     if (holds) {
       holds = false;
       listener.deposed();
     }
   }
 
-  /** Releases what it holds, or waits no more. */
+  /** Releases the lock or leadership, or stops waiting. */
   public void leave(Runnable then) {
     waiting = null;
     holds = false;
-    place.leave(then);
+    ephemeral.leave(then);
   }
 }

@@ -8,53 +8,52 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Keeps a client in a group for as long as it wants to be: ZooKeeper's "Group Membership". Members
- * are ephemeral entries, so the dead leave by themselves, and one that was taken for dead joins
- * again.
+ * Group membership, after ZooKeeper's recipe of that name. Members are ephemeral entries, so a dead
+ * client leaves automatically. A live client whose session expires joins again.
  */
 public final class Presence {
   private final Connection connection;
   private final EntryPath group;
-  private Place place;
-  private boolean wanted;
+  private EphemeralEntry ephemeral;
+  private boolean shouldBeMember;
   private boolean busy;
-  private Runnable settled = () -> {};
+  private Runnable onReconciled = () -> {};
 
   public Presence(Connection connection, EntryPath group) {
     this.connection = connection;
     this.group = group;
-    this.place = new Place(connection);
+    this.ephemeral = new EphemeralEntry(connection);
   }
 
   /**
-   * Joins or leaves.
+   * Joins or leaves the group.
    *
-   * @param then runs once it is so, unless something else is wanted before
+   * @param then runs when that is done, unless another call supersedes this one
    */
   public void want(boolean member, Runnable then) {
-    wanted = member;
-    settled = then;
+    shouldBeMember = member;
+    onReconciled = then;
     if (!busy) {
       reconcile();
     }
   }
 
   private void reconcile() {
-    busy = wanted != place.isTaken();
+    busy = shouldBeMember != ephemeral.exists();
     if (!busy) {
-      Runnable then = settled;
-      settled = () -> {};
+      Runnable then = onReconciled;
+      onReconciled = () -> {};
       then.run();
-    } else if (wanted) {
-      place.take(group, made -> reconcile(), this::reconcile);
+    } else if (shouldBeMember) {
+      ephemeral.create(group, made -> reconcile(), this::reconcile);
     } else {
-      Place old = place;
-      place = new Place(connection);
+      EphemeralEntry old = ephemeral;
+      ephemeral = new EphemeralEntry(connection);
       old.leave(this::reconcile);
     }
   }
 
-  /** Asks who is in a group, in the order in which they joined. */
+  /** Lists the members of a group, in the order in which they joined. */
   public static void members(Connection connection, EntryPath group, Consumer<List<String>> then) {
     connection.call(
         new Request.Look(Watch.children(group), false),

@@ -1,4 +1,4 @@
-/** What clients build from entries and watches: locks and elections, barriers, groups. */
+/** Client-side recipes on entries and watches: locks, elections, barriers and group membership. */
 @API(status = API.Status.INTERNAL)
 @NullMarked
 package dev.faultline.protocols.coordination.recipes;

@@ -48,25 +48,25 @@ public final class TreeClient extends ErrandClient<CoordinationMessage, TreeOper
   private final Context<CoordinationMessage> context;
   private final CoordinationRules rules;
   private final Connection connection;
-  private final Duration sure;
+  private final Duration safeLease;
   private final Timer work;
 
-  /** By the name of the group; looked up only. */
+  /** The membership in each group, by group name; never iterated. */
   private final Map<String, Presence> groups = new HashMap<>();
 
-  private @Nullable Term term;
+  private @Nullable ElectionAttempt election;
   private @Nullable Barrier barrier;
 
   /**
-   * @param clockError how much faster or slower than true time a clock runs at most
+   * @param clockError the maximum clock drift
    */
   public TreeClient(Context<CoordinationMessage> context, Ensemble ensemble, Drift clockError) {
     super(context);
     this.context = context;
     rules = ensemble.rules();
     connection = ensemble.connect(context);
-    sure = Lease.length(ensemble.config().lease(), clockError);
-    work = context.timer("work", () -> requireNonNull(term).workIsDone());
+    safeLease = Lease.length(ensemble.config().lease(), clockError);
+    work = context.timer("work", () -> requireNonNull(election).workIsDone());
   }
 
   @Override
@@ -85,8 +85,8 @@ public final class TreeClient extends ErrandClient<CoordinationMessage, TreeOper
       case WatchChildren(EntryPath path) ->
           connection.watch(Watch.children(path), answer, () -> {});
       case Elect elect -> {
-        term = new Term(context, connection, rules, sure, work, elect, errand);
-        term.begin();
+        election = new ElectionAttempt(context, connection, rules, safeLease, work, elect, errand);
+        election.begin();
       }
       case Await await -> await(await, errand);
       case Join(String group) -> presence(group).want(true, () -> errand.succeed(new Done()));

@@ -8,14 +8,15 @@ import dev.faultline.values.Require;
 import java.time.Duration;
 import java.util.Optional;
 
-/** What clients ask of a coordination service. */
+/** The operations of the service {@code tree}. */
 public sealed interface TreeOperation {
-  @About("Makes an entry, and those above it that are missing.")
+  @About("Creates an entry and any missing ancestors.")
   record Create(
-      @About("where, such as /config/database") EntryPath path,
+      @About("the path, such as /config/database") EntryPath path,
       @About("any text; empty when left out") Optional<String> data,
-      @About("does it end with the client's session?") Optional<Boolean> ephemeral,
-      @About("does its name get a growing number at its end?") Optional<Boolean> sequential)
+      @About("whether it is deleted when the client's session ends") Optional<Boolean> ephemeral,
+      @About("whether an increasing sequence number is appended to its name")
+          Optional<Boolean> sequential)
       implements TreeOperation {
     public Create {
       requireWritable(path);
@@ -32,11 +33,12 @@ public sealed interface TreeOperation {
     }
   }
 
-  @About("Replaces the data of an entry that is there.")
+  @About("Replaces the data of an existing entry.")
   record SetData(
-      @About("where, such as /config/database") EntryPath path,
+      @About("the path, such as /config/database") EntryPath path,
       @About("any text") String data,
-      @About("only if it was changed exactly so often before") Optional<Long> version)
+      @About("the expected version: the number of changes since the entry was created")
+          Optional<Long> version)
       implements TreeOperation {
     public SetData {
       requireWritable(path);
@@ -55,33 +57,33 @@ public sealed interface TreeOperation {
   }
 
   @About("Removes an entry without children.")
-  record Delete(@About("where, such as /config/database") EntryPath path) implements TreeOperation {
+  record Delete(@About("the path, such as /config/database") EntryPath path)
+      implements TreeOperation {
     public Delete {
       requireWritable(path);
     }
   }
 
   @About("Reads the data of an entry.")
-  record GetData(@About("where, such as /config/database") EntryPath path)
+  record GetData(@About("the path, such as /config/database") EntryPath path)
       implements TreeOperation {}
 
   @About("Lists the children of an entry.")
-  record Children(@About("where, such as /config") EntryPath path) implements TreeOperation {}
+  record Children(@About("the path, such as /config") EntryPath path) implements TreeOperation {}
 
-  @About(
-      "Reads an entry, and has the client told once when it is next created, changed or deleted.")
-  record WatchEntry(@About("where; the entry need not be there") EntryPath path)
+  @About("Reads an entry, and sets a one-time watch for its next creation, change or deletion.")
+  record WatchEntry(@About("the path; the entry need not exist") EntryPath path)
       implements TreeOperation {}
 
   @About(
-      "Lists the children of an entry, and has the client told once when one next comes or goes.")
-  record WatchChildren(@About("where; the entry need not be there") EntryPath path)
+      "Lists the children of an entry, and sets a one-time watch for the next creation or deletion of a child.")
+  record WatchChildren(@About("the path; the entry need not exist") EntryPath path)
       implements TreeOperation {}
 
-  @About("Stands in an election, leads for a time when its turn has come, and resigns.")
+  @About("Joins an election, acts as leader for a time once elected, and resigns.")
   record Elect(
       @Key @About("its name, any text") String election,
-      @About("for how long it leads") Duration work)
+      @About("how long it stays the leader") Duration work)
       implements TreeOperation {
     public Elect {
       Require.withinADay("work", work);
@@ -93,17 +95,18 @@ public sealed interface TreeOperation {
     }
   }
 
-  @About("Waits until so many clients are at a barrier at once; from then on it is open.")
+  @About(
+      "Waits until enough clients are at a barrier at the same time; the barrier then stays open.")
   record Await(
       @Key @About("its name, any text") String barrier,
-      @About("how many clients it takes, 1 or more") int parties)
+      @About("the number of clients required, at least 1") int parties)
       implements TreeOperation {
     public Await {
       Require.atLeast(1, "parties", parties);
     }
   }
 
-  @About("Becomes a member of a group, and again whenever its session has ended.")
+  @About("Joins a group, and rejoins it after each session expiry.")
   record Join(@Key @About("its name, any text") String group) implements TreeOperation {}
 
   @About("Leaves a group.")

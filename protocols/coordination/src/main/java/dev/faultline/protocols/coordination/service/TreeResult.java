@@ -5,14 +5,14 @@ import dev.faultline.history.OperationClass;
 import dev.faultline.protocols.coordination.Response;
 import java.util.List;
 
-/** What a coordination service answers. */
+/** The results of the service {@code tree}. */
 public sealed interface TreeResult extends Counted {
   @Override
   default String countedAs() {
     return "done";
   }
 
-  /** To an operation on entries. */
+  /** The result of an operation on entries. */
   record Answered(Response response) implements TreeResult {
     @Override
     public String countedAs() {
@@ -27,10 +27,10 @@ public sealed interface TreeResult extends Counted {
     }
   }
 
-  /** To a candidate: it led for its time. */
+  /** The candidate was elected, and stayed the leader until its work was done. */
   record Led(long epoch) implements TreeResult {}
 
-  /** To a candidate: it won, and stopped early because its session may have ended. */
+  /** The candidate was elected, but stopped early because its session may have expired. */
   record Deposed(long epoch) implements TreeResult {
     @Override
     public String countedAs() {
@@ -43,10 +43,10 @@ public sealed interface TreeResult extends Counted {
     }
   }
 
-  /** The client is past the barrier, in the group, or out of it. */
+  /** The client has passed the barrier, or has joined or left the group. */
   record Done() implements TreeResult {}
 
-  /** Who is in a group, in the order in which they joined. */
+  /** The members of a group, in the order in which they joined. */
   record Group(List<String> members) implements TreeResult {
     public Group {
       members = List.copyOf(members);

@@ -23,9 +23,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * The service {@code tree}. Generated operations meet at the entries of keys, and two below each.
- */
+/** The service {@code tree}. Generated operations use one entry per key, with two children. */
 public final class TreeService implements Service {
   public static final String NAME = "tree";
 
@@ -108,7 +106,7 @@ public final class TreeService implements Service {
     return true;
   }
 
-  /** None: sessions end by themselves and take entries with them, which no history shows. */
+  /** Returns no model: session expiry deletes entries, and the history does not record that. */
   @Override
   public Optional<Model<?, ?, ?>> model() {
     return Optional.empty();

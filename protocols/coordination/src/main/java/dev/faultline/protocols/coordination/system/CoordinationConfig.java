@@ -9,7 +9,7 @@ import dev.faultline.values.DurationRange;
 import dev.faultline.values.Require;
 import java.time.Duration;
 
-/** How the coordination service and its clients are set up. */
+/** The configuration of the coordination service and its clients. */
 public record CoordinationConfig(
     @About(LogSettings.LOG) LogKind log,
     @About(LogSettings.ELECTION_TIMEOUT) DurationRange electionTimeout,
@@ -18,8 +18,7 @@ public record CoordinationConfig(
     @About(EnsembleConfig.HEARTBEAT) Duration heartbeat,
     @About(LogSettings.CLIENT_RETRY) Duration clientRetry,
     @About(EnsembleConfig.CLOCK_ERROR) Drift clockError,
-    @About("How many entries the tree has from the start, /k1 onwards; 0 to 1000000.")
-        int entries) {
+    @About("The initial number of entries in the tree, /k1 onwards; 0 to 1000000.") int entries) {
   public static final CoordinationConfig DEFAULT = fitting(Duration.ZERO);
 
   public CoordinationConfig {
@@ -27,21 +26,21 @@ public record CoordinationConfig(
     Require.between("entries", entries, 0, 1_000_000);
   }
 
-  /** The default on a network with such round trips. */
+  /** Returns the defaults for a network with the given round-trip time. */
   public static CoordinationConfig fitting(Duration roundTrip) {
-    EnsembleConfig usual = EnsembleConfig.fitting(roundTrip);
+    EnsembleConfig defaults = EnsembleConfig.fitting(roundTrip);
     return new CoordinationConfig(
-        usual.log(),
-        usual.electionTimeout(),
-        usual.snapshotEvery(),
-        usual.lease(),
-        usual.heartbeat(),
-        usual.clientRetry(),
+        defaults.log(),
+        defaults.electionTimeout(),
+        defaults.snapshotEvery(),
+        defaults.lease(),
+        defaults.heartbeat(),
+        defaults.clientRetry(),
         Drift.parse("1%"),
         0);
   }
 
-  /** What it says of servers and sessions. */
+  /** Returns the settings of servers and sessions. */
   public EnsembleConfig ensemble() {
     return new EnsembleConfig(log, electionTimeout, snapshotEvery, lease, heartbeat, clientRetry);
   }

@@ -26,7 +26,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/** The coordination service under its name. */
+/** The protocol {@code coordination}: the service alone, with clients of the tree and recipes. */
 public final class CoordinationProtocol extends DeclaredProtocol<CoordinationConfig>
     implements Protocol<CoordinationConfig> {
   static final String NAME = "coordination";
@@ -65,7 +65,7 @@ public final class CoordinationProtocol extends DeclaredProtocol<CoordinationCon
     config.ensemble().checkUpgrade(upgraded.ensemble());
     if (config.entries() != upgraded.entries()) {
       throw new IllegalArgumentException(
-          "an upgrade keeps entries: all servers go on from the same tree");
+          "an upgrade keeps entries: all servers must start from the same tree");
     }
   }
 

@@ -17,10 +17,10 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * A system with the servers of a coordination service, and groups of nodes that use it. A subclass
- * says again that it implements {@link Deployment}: that is where scenarios look for its messages.
+ * A deployment of a coordination service and of groups of nodes that use it. A subclass must also
+ * declare {@code implements Deployment<M>}, because scenarios find the message type there.
  *
- * @param <M> its messages
+ * @param <M> the system's messages
  * @deprecated Use {@link EnsembleSpec}.
  */
 @Deprecated
@@ -31,16 +31,16 @@ public abstract class EnsembleDeployment<M> implements Deployment<M>, DeclaredDe
   private final ClockAssumption clocks;
 
   /**
-   * Servers that do the same.
+   * A group of servers with the same role.
    *
-   * @param mayStop how many of them the system can do without
+   * @param mayStop how many of them may be down while the system stays available
    */
   public record Group(String name, List<NodeId> nodes, int mayStop) {}
 
   /**
-   * @param name of the system
-   * @param others the servers that are not of the service
-   * @param clocks what the system relies on; the service itself needs no clock to be right
+   * @param name the name of the system
+   * @param others the servers outside the coordination service
+   * @param clocks the system's clock assumption; the service itself needs none
    */
   protected EnsembleDeployment(
       String name, Ensemble ensemble, List<Group> others, ClockAssumption clocks) {
@@ -50,22 +50,22 @@ public abstract class EnsembleDeployment<M> implements Deployment<M>, DeclaredDe
     this.others = List.copyOf(others);
   }
 
-  /** The rules of the system itself, for one run. */
+  /** Creates the system's own invariants for one run. */
   protected abstract List<Invariant> ownInvariants();
 
-  /** What a campaign should see of the system itself, for one run. */
+  /** Creates the system's own coverage goals for one run. */
   protected abstract List<Sometimes> ownSigns();
 
   protected final Ensemble ensemble() {
     return ensemble;
   }
 
-  /** Is a node one of the service? */
+  /** Returns whether a node is a server of the coordination service. */
   protected final boolean serves(NodeId node) {
     return ensemble.servers().contains(node);
   }
 
-  /** The program of a server of the service, in a system that has more messages. */
+  /** Creates a server of the service, whose messages are wrapped in those of the system. */
   protected final Node<M> server(Context<M> context, Function<CoordinationMessage, M> wrap) {
     return new InnerNode<>(ensemble.server(context.embed(wrap)), CoordinationMessage.class);
   }

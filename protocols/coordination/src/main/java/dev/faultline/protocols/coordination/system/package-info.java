@@ -1,4 +1,4 @@
-/** The coordination service under its name, and what the systems built on it share. */
+/** The protocol {@code coordination}, and the deployment that systems built on it share. */
 @API(status = API.Status.INTERNAL)
 @NullMarked
 package dev.faultline.protocols.coordination.system;

@@ -13,7 +13,7 @@ import dev.faultline.values.NodeId;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** The bugs that can be switched on, by their ids. Each is about some kinds of counter only. */
+/** The flaws of the protocol {@code counter}, by id. Each affects only some kinds of counter. */
 public enum CounterFlaw implements KnownFlaw<CounterRules> {
   N20(
       "Clients of a single or replicated counter read it, add, and write the sum back.",
@@ -46,7 +46,7 @@ public enum CounterFlaw implements KnownFlaw<CounterRules> {
     }
   },
   N22(
-      "Servers that gossip all count in one number, and take the greater when they meet.",
+      "Gossiping servers all share one count, and a merge keeps the greater value.",
       "known from practice; no one publication") {
     @Override
     public CounterRules rules() {
@@ -67,7 +67,7 @@ public enum CounterFlaw implements KnownFlaw<CounterRules> {
     this.source = source;
   }
 
-  /** Does it make a difference to counters of this kind? */
+  /** Returns whether the flaw affects counters of this kind. */
   public boolean isAbout(CounterConfig.Kind kind) {
     return switch (this) {
       case N20 -> !kind.gossips();

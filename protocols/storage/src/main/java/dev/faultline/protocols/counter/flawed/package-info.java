@@ -1,4 +1,4 @@
-/** Bugs of counters that can be switched on. */
+/** Flaws of counters that a scenario can enable. */
 @API(status = API.Status.INTERNAL)
 @NullMarked
 package dev.faultline.protocols.counter.flawed;

@@ -5,23 +5,23 @@ import dev.faultline.values.NodeId;
 import java.util.List;
 import java.util.Optional;
 
-/** At rest, all servers have the same value of each counter. */
-public final class Convergence extends RestingRule {
+/** Checks that, at quiescence, all servers have the same value for each counter. */
+public final class Convergence extends QuiescentInvariant {
   public Convergence(List<NodeId> servers) {
     super(
         "convergence",
-        "Servers that still differ when all is calm stay so, and what a client reads depends on whom it asks.",
+        "Servers that still differ after recovery will never converge, so the value that a client reads depends on the server that it asks.",
         servers);
   }
 
   @Override
-  boolean isBroken(String counter, List<Copy> copies, Verdicts verdicts) {
-    Copy first = copies.getFirst();
-    Optional<Copy> other =
+  boolean isViolated(String counter, List<ReplicaValue> copies, Verdicts verdicts) {
+    ReplicaValue first = copies.getFirst();
+    Optional<ReplicaValue> other =
         copies.stream().filter(copy -> copy.value() != first.value()).findFirst();
     other.ifPresent(second ->
         verdicts.violated(
-            both(first.evidence(), second.evidence()),
+            mergeEvidence(first.evidence(), second.evidence()),
             "at rest %s is %d at %s and %d at %s",
             counter,
             first.value(),

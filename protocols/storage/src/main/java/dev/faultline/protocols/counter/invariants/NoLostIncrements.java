@@ -12,23 +12,23 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * At rest, a counter is the sum of the changes that were confirmed. One whose client heard nothing
- * may count or not, so the value lies in a range: a single number where all were confirmed.
+ * Checks that, at quiescence, a counter is the sum of the acknowledged changes. A change with an
+ * unknown outcome may or may not count, so the expected value is a range.
  */
-public final class NoLostIncrements extends RestingRule {
-  /** By counter; looked up only. */
+public final class NoLostIncrements extends QuiescentInvariant {
+  /** The expected range of each counter; never iterated. */
   private final Map<String, Range> ranges = new HashMap<>();
 
   private static final class Range {
-    private long least;
-    private long most;
+    private long min;
+    private long max;
     private List<Sighting> lastConfirmed = List.of();
   }
 
   public NoLostIncrements(List<NodeId> servers) {
     super(
         "no-lost-increments",
-        "A client that was told that its change counts does not ask again. One that is lost, or counted twice, is wrong for ever.",
+        "A client does not repeat a change that was acknowledged. If that change is lost or counted twice, the counter stays wrong forever.",
         servers);
   }
 
@@ -37,12 +37,12 @@ public final class NoLostIncrements extends RestingRule {
     super.on(fact, node, verdicts);
     if (fact instanceof ChangeAsked(String counter, long delta)) {
       Range range = rangeOf(counter);
-      range.least += Math.min(0, delta);
-      range.most += Math.max(0, delta);
+      range.min += Math.min(0, delta);
+      range.max += Math.max(0, delta);
     } else if (fact instanceof ChangeConfirmed confirmed) {
       Range range = rangeOf(confirmed.counter());
-      range.least += Math.max(0, confirmed.delta());
-      range.most += Math.min(0, confirmed.delta());
+      range.min += Math.max(0, confirmed.delta());
+      range.max += Math.min(0, confirmed.delta());
       range.lastConfirmed = List.of(verdicts.sighting());
     }
   }
@@ -52,21 +52,21 @@ public final class NoLostIncrements extends RestingRule {
   }
 
   @Override
-  boolean isBroken(String counter, List<Copy> copies, Verdicts verdicts) {
+  boolean isViolated(String counter, List<ReplicaValue> copies, Verdicts verdicts) {
     Range range = rangeOf(counter);
-    Optional<Copy> wrong =
+    Optional<ReplicaValue> wrong =
         copies.stream()
-            .filter(copy -> copy.value() < range.least || copy.value() > range.most)
+            .filter(copy -> copy.value() < range.min || copy.value() > range.max)
             .findFirst();
     wrong.ifPresent(copy ->
         verdicts.violated(
-            both(range.lastConfirmed, copy.evidence()),
+            mergeEvidence(range.lastConfirmed, copy.evidence()),
             "at rest %s is %d at %s, and what clients did makes it %s %d",
             counter,
             copy.value(),
             copy.server(),
-            copy.value() < range.least ? "at least" : "at most",
-            copy.value() < range.least ? range.least : range.most));
+            copy.value() < range.min ? "at least" : "at most",
+            copy.value() < range.min ? range.min : range.max));
     return wrong.isPresent();
   }
 }

@@ -1,4 +1,4 @@
-/** What counters promise. */
+/** The invariants of counters. */
 @API(status = API.Status.INTERNAL)
 @NullMarked
 package dev.faultline.protocols.counter.invariants;

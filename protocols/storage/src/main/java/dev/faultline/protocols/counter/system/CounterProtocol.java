@@ -20,7 +20,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Counters under their name. */
+/** The protocol {@code counter}: single-server, replicated and gossip-based counters. */
 public final class CounterProtocol extends DeclaredProtocol<CounterConfig>
     implements Protocol<CounterConfig> {
   static final String NAME = "counter";

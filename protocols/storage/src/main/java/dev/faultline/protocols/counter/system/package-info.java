@@ -1,4 +1,4 @@
-/** Counters under their name: budget and recovery bound of each kind. */
+/** The protocol {@code counter}, with the fault budget and recovery bound of each kind. */
 @API(status = API.Status.INTERNAL)
 @NullMarked
 package dev.faultline.protocols.counter.system;

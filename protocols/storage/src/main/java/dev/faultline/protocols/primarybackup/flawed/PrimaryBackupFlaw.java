@@ -6,10 +6,10 @@ import dev.faultline.simulation.Flaw;
 import dev.faultline.simulation.KnownFlaw;
 import dev.faultline.values.NodeId;
 
-/** The bugs that can be switched on, by their ids. */
+/** The flaws of the protocol {@code primary-backup}, by id. */
 public enum PrimaryBackupFlaw implements KnownFlaw<PrimaryBackupRules> {
   A01(
-      "An asynchronous primary that is cut off goes on acknowledging writes.",
+      "An asynchronous primary that is cut off keeps acknowledging writes.",
       "Kingsbury, Jepsen: Redis, 2013") {
     @Override
     public PrimaryBackupRules rules() {
@@ -22,7 +22,7 @@ public enum PrimaryBackupFlaw implements KnownFlaw<PrimaryBackupRules> {
     }
   },
   A02(
-      "Nothing fences the old primary after a failover, so two take writes.",
+      "Nothing fences the old primary after a failover, so two primaries accept writes.",
       "known from practice as split brain; no one publication") {
     @Override
     public PrimaryBackupRules rules() {

@@ -1,4 +1,4 @@
-/** Known ways to get failover wrong. */
+/** Known failover bugs that a scenario can enable. */
 @API(status = API.Status.INTERNAL)
 @NullMarked
 package dev.faultline.protocols.primarybackup.flawed;

@@ -14,14 +14,14 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** At rest, the servers of a group have the same keys and values. */
-final class Convergence extends Promise {
+/** Checks that, at quiescence, the servers of a group have the same keys and values. */
+final class Convergence extends ReplicationInvariant {
   private final SortedMap<NodeId, Sighting> latest = new TreeMap<>();
 
   Convergence() {
     super(
         "convergence",
-        "Servers that still differ when all is calm stay so, and the next failover changes what clients read.",
+        "Servers that still differ after recovery will never converge, and the next failover changes what clients read.",
         List.of(Holds.class, FoundDamage.class));
   }
 

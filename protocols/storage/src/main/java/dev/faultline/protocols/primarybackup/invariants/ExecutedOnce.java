@@ -14,15 +14,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** No log has a write twice. One that was lost may be executed again. */
-final class ExecutedOnce extends Promise {
-  private final Map<Integer, Lineage> lineages = new HashMap<>();
+/** Checks that no log contains a write twice. A write that was lost may be executed again. */
+final class ExecutedOnce extends ReplicationInvariant {
+  private final Map<Integer, EpochHistory> histories = new HashMap<>();
   private final Map<WriteId, Sighting> executions = new HashMap<>();
 
   ExecutedOnce() {
     super(
         "executed-once",
-        "Clients and stand-ins send a write again when the answer is late. Executed twice, it can undo what others wrote in between.",
+        "Clients and fallback servers retry a write when the response is late. If it is executed twice, it can undo what others wrote in between.",
         List.of(Promoted.class, Executed.class));
   }
 
@@ -36,11 +36,11 @@ final class ExecutedOnce extends Promise {
   @Override
   public void on(Fact fact, NodeId node, Verdicts verdicts) {
     if (fact instanceof Promoted promoted) {
-      lineage(promoted.group()).add(promoted);
+      history(promoted.group()).add(promoted);
     } else if (fact instanceof Executed(WriteId write, Position position)) {
       Sighting before = executions.put(write, verdicts.sighting());
       if (before != null
-          && lineage(write.group()).includes(position, ((Executed) before.fact()).position())) {
+          && history(write.group()).includes(position, ((Executed) before.fact()).position())) {
         verdicts.violated(
             List.of(before, verdicts.sighting()),
             "%s executed %s, which its log had already",
@@ -50,7 +50,7 @@ final class ExecutedOnce extends Promise {
     }
   }
 
-  private Lineage lineage(int group) {
-    return lineages.computeIfAbsent(group, absent -> new Lineage());
+  private EpochHistory history(int group) {
+    return histories.computeIfAbsent(group, absent -> new EpochHistory());
   }
 }

@@ -16,15 +16,15 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
 
-/** At rest, a primary has acknowledged every write that a stand-in did. */
-final class HintsDelivered extends Promise {
-  private final SequencedMap<WriteId, Sighting> open = new LinkedHashMap<>();
+/** Checks that, at quiescence, a primary has acknowledged every hinted write. */
+final class HintsDelivered extends ReplicationInvariant {
+  private final SequencedMap<WriteId, Sighting> pending = new LinkedHashMap<>();
   private final Set<WriteId> delivered = new HashSet<>();
 
   HintsDelivered() {
     super(
         "hints-delivered",
-        "A write that stays with a stand-in is never read again, though its client was told that it is done.",
+        "A write that stays on a fallback server is never read again, although it was acknowledged to its client.",
         List.of(Hinted.class, Acknowledged.class));
   }
 
@@ -37,9 +37,9 @@ final class HintsDelivered extends Promise {
   public void on(Fact fact, NodeId node, Verdicts verdicts) {
     if (fact instanceof Acknowledged done) {
       delivered.add(done.write());
-      open.remove(done.write());
+      pending.remove(done.write());
     } else if (fact instanceof Hinted(WriteId write) && !delivered.contains(write)) {
-      open.putIfAbsent(write, verdicts.sighting());
+      pending.putIfAbsent(write, verdicts.sighting());
     }
   }
 
@@ -50,7 +50,7 @@ final class HintsDelivered extends Promise {
 
   @Override
   public void atRest(Verdicts verdicts) {
-    Map.Entry<WriteId, Sighting> left = open.firstEntry();
+    Map.Entry<WriteId, Sighting> left = pending.firstEntry();
     if (left != null) {
       verdicts.violated(
           List.of(left.getValue()),

@@ -14,15 +14,15 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * A promotion loses no more acknowledged writes than the lag that the old primary had measured by
- * then. What that one acknowledges afterwards adds to the loss, and not to the lag.
+ * Checks that a promotion loses no more acknowledged writes than the lag that the old primary had
+ * last reported. Writes that it acknowledges after the promotion add to the loss, not to the lag.
  */
-final class LossWithinLag extends Promise {
-  private final Losses<Sighting> losses = new Losses<>();
+final class LossWithinLag extends ReplicationInvariant {
+  private final LostWriteDetector<Sighting> lostWrites = new LostWriteDetector<>();
   private final Map<Promoted, Allowance> allowances = new HashMap<>();
   private final Map<Promoted, Long> lost = new HashMap<>();
 
-  /** By group: its latest primary until that steps down, and what it measured last. */
+  /** For each group, its latest primary until that steps down, and its last reported lag. */
   private final Map<Integer, NodeId> primaries = new HashMap<>();
 
   private final Map<Integer, Long> lags = new HashMap<>();
@@ -32,7 +32,7 @@ final class LossWithinLag extends Promise {
   LossWithinLag() {
     super(
         "loss-within-lag",
-        "Operators read from the replication lag what a failover will cost. A primary that goes on beside its successor loses writes without limit.",
+        "Operators use the replication lag to estimate what a failover will lose. A primary that continues alongside its successor can lose any number of writes.",
         List.of(Promoted.class, SteppedDown.class, Lag.class, Acknowledged.class));
   }
 
@@ -49,7 +49,7 @@ final class LossWithinLag extends Promise {
           lags.put(group, value);
       default -> {}
     }
-    for (Losses.Loss<Sighting> loss : losses.on(fact, verdicts.sighting())) {
+    for (LostWriteDetector.Loss<Sighting> loss : lostWrites.on(fact, verdicts.sighting())) {
       Allowance allowed = Objects.requireNonNull(allowances.get(loss.by()));
       long count = lost.merge(loss.by(), 1L, Long::sum);
       if (count == allowed.lag() + 1) {

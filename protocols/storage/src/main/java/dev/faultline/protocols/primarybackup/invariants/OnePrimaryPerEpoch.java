@@ -9,8 +9,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Each epoch of a group is begun once. */
-final class OnePrimaryPerEpoch extends Promise {
+/** Checks that each epoch of a group has at most one promotion. */
+final class OnePrimaryPerEpoch extends ReplicationInvariant {
   private final Map<Epoch, Sighting> begun = new HashMap<>();
 
   private record Epoch(int group, long number) {}
@@ -18,7 +18,7 @@ final class OnePrimaryPerEpoch extends Promise {
   OnePrimaryPerEpoch() {
     super(
         "one-primary-per-epoch",
-        "Servers tell primaries apart by their epochs alone. Two with the same epoch cannot be fenced from each other.",
+        "Servers distinguish primaries only by their epochs. Two primaries with the same epoch cannot fence each other.",
         List.of(Promoted.class));
   }
 

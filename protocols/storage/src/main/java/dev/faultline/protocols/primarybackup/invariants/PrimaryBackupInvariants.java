@@ -19,15 +19,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Each mode is judged by what it promises. */
+/** Selects the invariants that match the guarantees of each replication mode. */
 public final class PrimaryBackupInvariants {
   private PrimaryBackupInvariants() {}
 
-  /** The rules for one run. */
+  /** Creates the invariants for one run. */
   public static List<Invariant> of(PrimaryBackupConfig config) {
-    List<Invariant> rules =
+    List<Invariant> invariants =
         new ArrayList<>(List.of(new OnePrimaryPerEpoch(), new ExecutedOnce(), new Convergence()));
-    rules.addAll(
+    invariants.addAll(
         switch (config.mode()) {
           case SYNCHRONOUS -> List.of(WritesSurvive.always());
           case SEMI_SYNCHRONOUS ->
@@ -35,13 +35,13 @@ public final class PrimaryBackupInvariants {
           case ASYNCHRONOUS -> List.of(WritesSurvive.withAnyCopy(), new LossWithinLag());
         });
     if (config.whenUnreachable() == PrimaryBackupConfig.Unreachable.DIVERGE) {
-      rules.add(new HintsDelivered());
+      invariants.add(new HintsDelivered());
     }
-    rules.addAll(List.of(durableFirst(), new PromisesKept(), new SameLogSameData()));
-    return rules;
+    invariants.addAll(List.of(durableFirst(), new PromisesKept(), new SameLogSameData()));
+    return invariants;
   }
 
-  /** A stand-in keeps its hints in a journal of their own, which other answers do not wait for. */
+  /** Hints have their own journal, which other responses do not wait for. */
   private static Invariant durableFirst() {
     return new DurableFirst(
         "primary-backup",
@@ -50,9 +50,9 @@ public final class PrimaryBackupInvariants {
             emitted.unsynced().contains(emitted.content() instanceof Hinted ? "hints/wal" : "wal"));
   }
 
-  /** Counts what the rules call lost, for one run. */
+  /** Creates the counter of lost writes for one run, with the same definition as the invariants. */
   public static LostWrites lostWrites() {
-    Losses<NodeId> losses = new Losses<>();
+    LostWriteDetector<NodeId> lostWrites = new LostWriteDetector<>();
     Map<NodeId, Long> hints = new TreeMap<>();
     return new LostWrites() {
       @Override
@@ -65,7 +65,7 @@ public final class PrimaryBackupInvariants {
         if (fact instanceof Hints(long held)) {
           hints.put(node, held);
         }
-        return losses.on(fact, node).size();
+        return lostWrites.on(fact, node).size();
       }
 
       @Override

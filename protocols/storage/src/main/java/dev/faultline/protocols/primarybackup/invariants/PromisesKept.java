@@ -18,23 +18,23 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A server or a monitor that has answered in an epoch answers in no earlier one, also after a
- * restart; and within an epoch, a backup never confirms less than before.
+ * Checks that a server or monitor never responds in an earlier epoch than before, even after a
+ * restart, and that a backup's confirmed log end never moves back within an epoch.
  */
 final class PromisesKept extends CauseInvariant {
-  // Never iterated.
+  // The group of each server, and the latest response of each node; never iterated.
   private final Map<NodeId, Integer> groups = new HashMap<>();
-  private final Map<Party, Promised> latest = new HashMap<>();
+  private final Map<Responder, Promised> latest = new HashMap<>();
 
   /** A monitor has an epoch for each group. */
-  private record Party(NodeId node, int group) {}
+  private record Responder(NodeId node, int group) {}
 
   private record Promised(long epoch, Optional<Position> end, Sighting sighting) {}
 
   PromisesKept() {
     super(
         "primary-backup/promises-kept",
-        "A new primary relies on it that those who answered it refuse the old one and keep what they confirmed. Otherwise both acknowledge writes, and some are lost.",
+        "A new primary relies on the nodes that responded to it to reject the old primary and to keep what they confirmed. Otherwise both primaries acknowledge writes, and some are lost.",
         List.of(Holds.class, Emitted.class));
   }
 
@@ -48,19 +48,20 @@ final class PromisesKept extends CauseInvariant {
     if (fact instanceof Holds holds) {
       groups.put(node, holds.group());
     } else if (fact instanceof Emitted<?> emitted && emitted.to().isPresent()) {
-      Party party = new Party(node, groups.getOrDefault(emitted.to().get(), 0));
+      Responder responder = new Responder(node, groups.getOrDefault(emitted.to().get(), 0));
       switch (emitted.content()) {
-        case Confirm it -> answered(party, it.epoch(), Optional.of(it.end()), verdicts);
-        case Stopped it -> answered(party, it.epoch(), Optional.of(it.end()), verdicts);
-        case Noted it -> answered(party, it.epoch(), Optional.empty(), verdicts);
-        case Grant it -> answered(party, it.epoch(), Optional.empty(), verdicts);
+        case Confirm it -> onResponse(responder, it.epoch(), Optional.of(it.end()), verdicts);
+        case Stopped it -> onResponse(responder, it.epoch(), Optional.of(it.end()), verdicts);
+        case Noted it -> onResponse(responder, it.epoch(), Optional.empty(), verdicts);
+        case Grant it -> onResponse(responder, it.epoch(), Optional.empty(), verdicts);
         default -> {}
       }
     }
   }
 
-  private void answered(Party party, long epoch, Optional<Position> end, Verdicts verdicts) {
-    Promised before = latest.put(party, new Promised(epoch, end, verdicts.sighting()));
+  private void onResponse(
+      Responder responder, long epoch, Optional<Position> end, Verdicts verdicts) {
+    Promised before = latest.put(responder, new Promised(epoch, end, verdicts.sighting()));
     if (before == null) {
       return;
     }
@@ -68,7 +69,7 @@ final class PromisesKept extends CauseInvariant {
       verdicts.violated(
           List.of(before.sighting(), verdicts.sighting()),
           "%s answered in epoch %d after it had answered in epoch %d",
-          party.node(),
+          responder.node(),
           epoch,
           before.epoch());
     } else if (epoch == before.epoch()
@@ -77,7 +78,7 @@ final class PromisesKept extends CauseInvariant {
       verdicts.violated(
           List.of(before.sighting(), verdicts.sighting()),
           "the log of %s ends at %s after it had confirmed %s",
-          party.node(),
+          responder.node(),
           end.get(),
           before.end().orElseThrow());
     }

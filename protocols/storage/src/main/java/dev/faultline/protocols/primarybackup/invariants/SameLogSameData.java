@@ -14,12 +14,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Servers whose logs end at the same position have the same keys and values. */
+/** Checks that servers whose logs end at the same position have the same keys and values. */
 final class SameLogSameData extends CauseInvariant {
-  /** Never iterated. */
-  private final Map<Place, Sighting> first = new HashMap<>();
+  /** The first digest that was reported at each position; never iterated. */
+  private final Map<GroupPosition, Sighting> first = new HashMap<>();
 
-  private record Place(int group, Position end) {}
+  private record GroupPosition(int group, Position end) {}
 
   SameLogSameData() {
     super(
@@ -31,8 +31,8 @@ final class SameLogSameData extends CauseInvariant {
   @Override
   public Optional<Claim> claim(Fact fact, NodeId node) {
     return switch (fact) {
-      case Holds holds -> Promise.ofLog(holds.group(), holds.end());
-      case Promoted promoted -> Promise.ofLog(promoted.group(), promoted.base());
+      case Holds holds -> ReplicationInvariant.ofLog(holds.group(), holds.end());
+      case Promoted promoted -> ReplicationInvariant.ofLog(promoted.group(), promoted.base());
       default -> Optional.empty();
     };
   }
@@ -40,7 +40,8 @@ final class SameLogSameData extends CauseInvariant {
   @Override
   public void on(Fact fact, NodeId node, Verdicts verdicts) {
     Holds holds = (Holds) fact;
-    Sighting before = first.putIfAbsent(new Place(holds.group(), holds.end()), verdicts.sighting());
+    Sighting before =
+        first.putIfAbsent(new GroupPosition(holds.group(), holds.end()), verdicts.sighting());
     if (before != null && ((Holds) before.fact()).digest() != holds.digest()) {
       verdicts.violated(
           List.of(before, verdicts.sighting()),

@@ -10,13 +10,13 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A write is acknowledged only when so many backups in sync have it as the primary waits for, or
- * all of them where the monitors know that there are fewer.
+ * Checks that a write is acknowledged only when the required number of in-sync backups have it, or
+ * all of them if the roster has fewer.
  */
-final class SecondCopy extends Promise {
+final class SecondCopy extends ReplicationInvariant {
   private final int awaited;
 
-  /** By primary, the backups on its latest roster; never iterated. */
+  /** The number of backups on each primary's latest roster; never iterated. */
   private final Map<NodeId, Integer> backups = new HashMap<>();
 
   SecondCopy(int awaited) {

@@ -13,29 +13,29 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.BiPredicate;
 
-/** A promotion keeps the acknowledged writes: all of them, or all that it could have found. */
-final class WritesSurvive extends Promise {
-  private final BiPredicate<Acknowledged, Promoted> excused;
-  private final Losses<Sighting> losses = new Losses<>();
+/** Checks that a promotion keeps all acknowledged writes, or all that it could have found. */
+final class WritesSurvive extends ReplicationInvariant {
+  private final BiPredicate<Acknowledged, Promoted> mayBeLost;
+  private final LostWriteDetector<Sighting> lostWrites = new LostWriteDetector<>();
   private final Map<Promoted, Sighting> promotions = new HashMap<>();
 
-  private WritesSurvive(String name, String reason, BiPredicate<Acknowledged, Promoted> excused) {
+  private WritesSurvive(String name, String reason, BiPredicate<Acknowledged, Promoted> mayBeLost) {
     super(name, reason, List.of(Promoted.class, Acknowledged.class));
-    this.excused = excused;
+    this.mayBeLost = mayBeLost;
   }
 
   static WritesSurvive always() {
     return new WritesSurvive(
         "nothing-lost",
-        "Clients wait for the backups so that no failover takes back what they were told is done.",
+        "Clients wait for the backups so that no failover can lose a write that was acknowledged.",
         (write, promoted) -> false);
   }
 
-  /** This covers failing back too, where the old primary takes part. */
+  /** Requires the writes that any consulted server had; in a failback, that is the old primary. */
   static WritesSurvive withAnyCopy() {
     return new WritesSurvive(
         "copies-survive",
-        "A copy of a write is of no use if the server that has it takes part in a promotion and is passed over.",
+        "A copy of a write is useless if the server that has it takes part in a promotion and its log is ignored.",
         (write, promoted) -> Collections.disjoint(write.copies(), promoted.consulted()));
   }
 
@@ -44,8 +44,8 @@ final class WritesSurvive extends Promise {
     if (fact instanceof Promoted promoted) {
       promotions.put(promoted, verdicts.sighting());
     }
-    for (Losses.Loss<Sighting> loss : losses.on(fact, verdicts.sighting())) {
-      if (!excused.test(loss.write(), loss.by())) {
+    for (LostWriteDetector.Loss<Sighting> loss : lostWrites.on(fact, verdicts.sighting())) {
+      if (!mayBeLost.test(loss.write(), loss.by())) {
         Sighting promotion = Objects.requireNonNull(promotions.get(loss.by()));
         verdicts.violated(
             inOrder(loss.evidence(), promotion),

@@ -1,4 +1,4 @@
-/** What primaries and backups promise. */
+/** The invariants of primary-backup replication. */
 @API(status = API.Status.INTERNAL)
 @NullMarked
 package dev.faultline.protocols.primarybackup.invariants;

@@ -29,15 +29,12 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 
-/** The groups and their monitors. */
+/** The deployment of the replica groups and their monitors. */
 final class PrimaryBackupDeployment implements DeclaredDeployment<PrimaryBackupMessage> {
   private static final Duration LATENCY = Duration.ofNanos(100_000);
 
-  /**
-   * A batch goes from a stand-in to a primary, to a backup and its disk, and back, with room to
-   * spare.
-   */
-  private static final Duration BATCH = Duration.ofMillis(4);
+  /** A generous bound on a hint batch's round trip through the primary and a backup's disk. */
+  private static final Duration BATCH_ROUND_TRIP = Duration.ofMillis(4);
 
   private final PrimaryBackupConfig config;
   private final Layout layout;
@@ -90,18 +87,19 @@ final class PrimaryBackupDeployment implements DeclaredDeployment<PrimaryBackupM
   }
 
   /**
-   * One of the smallest roster has to be left, and enough servers to fill the next. A
-   * semi-synchronous write may be only on the primary and the backups that it waited for.
+   * Returns how many nodes of a group may be down. One server of the smallest roster must remain,
+   * and enough to fill the next. A semi-synchronous write may be only on the primary and the
+   * backups that it waited for.
    */
   private int mayStop(List<NodeId> group) {
     if (group.equals(layout.monitors())) {
       return group.size() - layout.majority();
     }
-    int least = config.leastInSync(group.size());
-    int spare = Math.min(least - 1, group.size() - least);
+    int minInSync = config.leastInSync(group.size());
+    int tolerated = Math.min(minInSync - 1, group.size() - minInSync);
     return config.mode() == Mode.SEMI_SYNCHRONOUS
-        ? Math.min(config.awaitedBackups(), spare)
-        : spare;
+        ? Math.min(config.awaitedBackups(), tolerated)
+        : tolerated;
   }
 
   @Override
@@ -124,8 +122,8 @@ final class PrimaryBackupDeployment implements DeclaredDeployment<PrimaryBackupM
   }
 
   /**
-   * The primary is suspected; a candidacy from before lapses; the next waits for a dead backup and
-   * may give way; the roster is mended. Each takes up to three silences.
+   * Allows for suspecting the primary, an earlier candidacy timing out, the next waiting for a dead
+   * backup and yielding, and repairing the roster. Each takes up to three failure timeouts.
    */
   @Override
   public Recovery recovery() {
@@ -141,7 +139,7 @@ final class PrimaryBackupDeployment implements DeclaredDeployment<PrimaryBackupM
         new Distribution.Constant(LATENCY),
         DiskSettings.DEFAULT.sync(),
         bound,
-        BATCH.dividedBy(config.batch()),
+        BATCH_ROUND_TRIP.dividedBy(config.batch()),
         nodes - groups.stream().mapToInt(this::mayStop).min().orElseThrow());
   }
 }

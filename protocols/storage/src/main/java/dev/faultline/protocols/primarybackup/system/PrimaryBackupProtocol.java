@@ -26,7 +26,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/** Primary and backups under their name. */
+/** The protocol {@code primary-backup}: a key-value store with failover decided by monitors. */
 public final class PrimaryBackupProtocol extends DeclaredProtocol<PrimaryBackupConfig>
     implements Protocol<PrimaryBackupConfig> {
   static final String NAME = "primary-backup";
@@ -70,7 +70,7 @@ public final class PrimaryBackupProtocol extends DeclaredProtocol<PrimaryBackupC
         .toList();
   }
 
-  /** Monitors wait for 5/4 of a lease, so one of 4/5 of the silence does not delay a failover. */
+  /** Monitors wait 5/4 of a lease, so a lease of 4/5 of the failure timeout delays no failover. */
   @Override
   public PrimaryBackupConfig adaptDefaults(PrimaryBackupConfig config, Set<String> stated) {
     Duration least = config.heartbeat().multipliedBy(2);
@@ -88,13 +88,13 @@ public final class PrimaryBackupProtocol extends DeclaredProtocol<PrimaryBackupC
 
   @Override
   public void checkUpgrade(PrimaryBackupConfig config, PrimaryBackupConfig upgraded) {
-    if (!agreed(config).equals(agreed(upgraded))) {
+    if (!fixedSettings(config).equals(fixedSettings(upgraded))) {
       throw new IllegalArgumentException(
-          "an upgrade keeps mode, acknowledgements, groups, minInSync, whenUnreachable and lease: what is promised rests on them");
+          "an upgrade keeps mode, acknowledgements, groups, minInSync, whenUnreachable and lease: the guarantees depend on them");
     }
   }
 
-  private static List<Object> agreed(PrimaryBackupConfig config) {
+  private static List<Object> fixedSettings(PrimaryBackupConfig config) {
     return List.of(
         config.mode(),
         config.acknowledgements(),

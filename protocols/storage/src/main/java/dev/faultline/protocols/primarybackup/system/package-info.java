@@ -1,4 +1,4 @@
-/** Primary and backups under their name, with budget and recovery bound. */
+/** The protocol {@code primary-backup}, with its fault budget and recovery bound. */
 @API(status = API.Status.INTERNAL)
 @NullMarked
 package dev.faultline.protocols.primarybackup.system;

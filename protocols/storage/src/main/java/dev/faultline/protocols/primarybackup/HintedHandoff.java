@@ -19,21 +19,21 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Hinted handoff: answers in the place of a primary that a client cannot reach, keeps the writes on
- * its disk, and hands them to that primary when it can. Of another group's keys it knows only what
- * was written here.
+ * Hinted handoff: the server acts as a fallback for a primary that a client cannot reach, persists
+ * the writes as hints, and hands them off to that primary later. For another group's keys, it knows
+ * only the values that were written here.
  */
-final class StandIn {
-  private static final int MOST_HINTS = 100_000;
+final class HintedHandoff {
+  private static final int MAX_HINTS = 100_000;
 
-  private final Seat seat;
+  private final ServerContext node;
   private final WriteAheadLog<Change> wal;
 
-  /** By the group that they are for; none is empty. */
+  /** The pending hints by destination group; no backlog is empty. */
   private final SortedMap<Integer, Backlog> backlogs = new TreeMap<>();
 
   sealed interface Change {
-    /** A write, and what its client is told. */
+    /** A hinted write, and the result that its client received. */
     record Hint(Command write, KvResult result) implements Change {}
 
     record Dropped(List<WriteId> writes) implements Change {
@@ -49,20 +49,20 @@ final class StandIn {
     }
   }
 
-  /** Hints in their order, and the values that they leave under their keys. */
+  /** The hints in arrival order, and the values that result from them. */
   private record Backlog(SequencedMap<WriteId, Change.Hint> hints, KvStore values) {}
 
-  StandIn(Seat seat) {
-    this.seat = seat;
+  HintedHandoff(ServerContext node) {
+    this.node = node;
     wal =
         new WriteAheadLog<>(
-            seat.context().<PrimaryBackupMessage>embed("hints", message -> message).disk());
+            node.context().<PrimaryBackupMessage>embed("hints", message -> message).disk());
   }
 
   void recover() throws LostWriteException {
     wal.recover(this::apply);
-    if (seat.config().whenUnreachable() == PrimaryBackupConfig.Unreachable.DIVERGE) {
-      seat.report(new Hints(size()));
+    if (node.config().whenUnreachable() == PrimaryBackupConfig.Unreachable.DIVERGE) {
+      node.report(new Hints(size()));
     }
   }
 
@@ -99,7 +99,7 @@ final class StandIn {
   private void write(Change change) {
     apply(change);
     wal.append(change);
-    seat.report(new Hints(size()));
+    node.report(new Hints(size()));
   }
 
   private Optional<Change.Hint> hint(WriteId write) {
@@ -111,29 +111,27 @@ final class StandIn {
     KvOperation.Get get = new KvOperation.Get(command.operation().key());
     return Optional.ofNullable(backlogs.get(command.id().group()))
         .flatMap(backlog -> ((KvResult.Found) backlog.values().execute(get)).value())
-        .or(() -> seat.log().data().read(get.key()).value());
+        .or(() -> node.log().data().read(get.key()).value());
   }
 
   void serve(NodeId client, Request request) {
     Command command = request.command();
     Optional<Change.Hint> before = hint(command.id());
     if (command.isRead()) {
-      seat.send(client, request.answer(new KvResult.Found(read(command))));
+      node.send(client, request.answer(new KvResult.Found(read(command))));
     } else if (before.isPresent()) {
       acknowledge(client, request, before.get());
     } else if (command.operation() instanceof KvOperation.CompareAndSet swap
         && !read(command).equals(Optional.of(swap.expected()))) {
-      seat.send(client, request.answer(new KvResult.Swapped(false)));
-    } else if (size() < MOST_HINTS) {
+      node.send(client, request.answer(new KvResult.Swapped(false)));
+    } else if (size() < MAX_HINTS) {
       Change.Hint hint = asHint(command);
       write(hint);
       acknowledge(client, request, hint);
     }
   }
 
-  /**
-   * The client of a compare-and-set is told that it matched, so the primary must not compare again.
-   */
+  /** Stores a matched compare-and-set as a put, because the primary must not compare again. */
   private static Change.Hint asHint(Command write) {
     return write.operation() instanceof KvOperation.CompareAndSet swap
         ? new Change.Hint(
@@ -144,25 +142,25 @@ final class StandIn {
 
   private void acknowledge(NodeId client, Request request, Change.Hint hint) {
     wal.whenDurable(() -> {
-      seat.report(new Hinted(hint.write().id()));
-      seat.send(client, request.answer(hint.result()));
+      node.report(new Hinted(hint.write().id()));
+      node.send(client, request.answer(hint.result()));
     });
   }
 
-  /** One hint finds out whether the group is back; the others follow in batches. */
+  /** Sends one hint to probe whether each group is back; the rest then follow in batches. */
   void tick() {
     backlogs
         .keySet()
         .forEach(
-            group -> seat.setup().layout().members(group).forEach(server -> deliver(server, 1)));
+            group -> node.setup().layout().members(group).forEach(server -> deliver(server, 1)));
   }
 
-  private void deliver(NodeId server, int most) {
-    Backlog backlog = backlogs.get(seat.setup().layout().groupOf(server));
+  private void deliver(NodeId server, int limit) {
+    Backlog backlog = backlogs.get(node.setup().layout().groupOf(server));
     if (backlog != null) {
       List<Command> writes =
-          backlog.hints().values().stream().limit(most).map(Change.Hint::write).toList();
-      seat.send(server, new Deliver(writes, seat.bytes(writes.size())));
+          backlog.hints().values().stream().limit(limit).map(Change.Hint::write).toList();
+      node.send(server, new Deliver(writes, node.bytes(writes.size())));
     }
   }
 
@@ -171,14 +169,14 @@ final class StandIn {
       return;
     }
     write(new Change.Dropped(delivered.writes()));
-    if (wal.size() > 2L * size() + seat.config().logLength()) {
+    if (wal.size() > 2L * size() + node.config().logLength()) {
       wal.startAfresh(
           new Change.Checkpoint(
               backlogs.values().stream()
                   .flatMap(backlog -> backlog.hints().values().stream())
                   .toList()));
     }
-    deliver(primary, seat.config().batch());
+    deliver(primary, node.config().batch());
   }
 
   int size() {

@@ -16,11 +16,11 @@ import dev.faultline.protocols.coordination.Watch;
 import dev.faultline.values.NodeId;
 import java.util.Optional;
 
-/** A client of the service {@code fleet}. It speaks to the tree, and never to a controller. */
-final class Operator extends ErrandClient<ControllerMessage, Deploy, Deployed> {
+/** A client of the service {@code fleet}. It uses only the tree, and never calls a controller. */
+final class FleetClient extends ErrandClient<ControllerMessage, Deploy, Deployed> {
   private final Connection connection;
 
-  Operator(Context<ControllerMessage> context, Ensemble ensemble) {
+  FleetClient(Context<ControllerMessage> context, Ensemble ensemble) {
     super(context);
     connection = ensemble.connect(context.embed(OfService::new));
   }
@@ -28,7 +28,7 @@ final class Operator extends ErrandClient<ControllerMessage, Deploy, Deployed> {
   @Override
   protected void run(Deploy deploy, Errand<Deployed> errand) {
     connection.call(
-        new Request.Put(FleetEntries.WANTED, deploy.release(), Optional.empty()),
+        new Request.Put(FleetPaths.DESIRED, deploy.release(), Optional.empty()),
         response -> {
           if (errand.isAwaited()) {
             errand.whenGivenUp(errand::end);
@@ -42,7 +42,7 @@ final class Operator extends ErrandClient<ControllerMessage, Deploy, Deployed> {
   private void await(long version, Errand<Deployed> errand) {
     if (errand.isAwaited()) {
       connection.watch(
-          Watch.entry(FleetEntries.DONE),
+          Watch.entry(FleetPaths.APPLIED),
           done -> {
             if (errand.isAwaited()
                 && done instanceof Found found

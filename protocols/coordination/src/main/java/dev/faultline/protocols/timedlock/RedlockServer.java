@@ -12,30 +12,30 @@ import dev.faultline.protocols.timedlock.TimedLockMessage.Taken;
 import dev.faultline.values.NodeId;
 import java.time.Duration;
 
-/** One of Redlock's independent servers. Its keys are in memory, and a crash takes them. */
-final class MemoryServer implements Node<TimedLockMessage> {
+/** One of Redlock's independent servers. Its keys are in memory, so a crash loses them. */
+final class RedlockServer implements Node<TimedLockMessage> {
   private final Context<TimedLockMessage> context;
   private final TimedLockRules rules;
   private final Duration lease;
   private final LockTable table;
   private boolean serving;
 
-  MemoryServer(Context<TimedLockMessage> context, TimedLockRules rules, Duration lease) {
+  RedlockServer(Context<TimedLockMessage> context, TimedLockRules rules, Duration lease) {
     this.context = context;
     this.rules = rules;
     this.lease = lease;
     this.table = new LockTable(context, rules, lease);
   }
 
-  /** The disk says only whether there was an earlier life. */
+  /** The disk records only whether the server has run before, to delay its restart. */
   @Override
   public void start() {
     Cell<Boolean> started = context.disk().cell("started");
     Duration absence =
         started.read() instanceof Stored.Empty ? Duration.ZERO : rules.absence(lease);
-    Timer back = context.timer("absence", () -> serving = true);
+    Timer restartDelay = context.timer("absence", () -> serving = true);
     started.write(true);
-    context.disk().sync(() -> back.restart(absence));
+    context.disk().sync(() -> restartDelay.restart(absence));
   }
 
   @Override
@@ -49,7 +49,7 @@ final class MemoryServer implements Node<TimedLockMessage> {
   }
 
   private boolean grants(Take take) {
-    return serving && (table.isRepeated(take) || table.take(take, rules.now(context)));
+    return serving && (table.isDuplicate(take) || table.take(take, rules.now(context)));
   }
 
   @Override

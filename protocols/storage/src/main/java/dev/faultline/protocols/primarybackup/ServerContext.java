@@ -7,9 +7,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** What the parts of one server share. */
-record Seat(Context<PrimaryBackupMessage> context, Setup setup, int group, ReplicaLog log) {
-  /** Above 0, or a heartbeat would overtake a batch on a narrow link, and have it sent again. */
+/** The context, configuration and log that the components of one server share. */
+record ServerContext(
+    Context<PrimaryBackupMessage> context, Setup setup, int group, ReplicaLog log) {
+  /** Must be positive, or on a slow link a heartbeat would overtake a batch and cause a resend. */
   private static final int HEADER_BYTES = 32;
 
   NodeId self() {
@@ -28,12 +29,12 @@ record Seat(Context<PrimaryBackupMessage> context, Setup setup, int group, Repli
     return setup.rules();
   }
 
-  /** Of its group; the first is the preferred primary. */
+  /** Returns the servers of its group; the first is the preferred primary. */
   List<NodeId> members() {
     return setup.layout().members(group);
   }
 
-  /** Of the monitors. */
+  /** Returns the size of a majority of the monitors. */
   int majority() {
     return setup.layout().majority();
   }
@@ -42,7 +43,7 @@ record Seat(Context<PrimaryBackupMessage> context, Setup setup, int group, Repli
     context.send(to, message);
   }
 
-  void tellMonitors(ToMonitor message) {
+  void sendToMonitors(ToMonitor message) {
     setup.layout().monitors().forEach(monitor -> send(monitor, message));
   }
 
@@ -54,11 +55,11 @@ record Seat(Context<PrimaryBackupMessage> context, Setup setup, int group, Repli
     return HEADER_BYTES + (long) writes * config().writeBytes();
   }
 
-  /** Those in sync without the silent ones, as far as {@code minInSync} allows. */
-  List<NodeId> without(List<NodeId> inSync, Predicate<NodeId> silent) {
-    int spare = Math.max(0, inSync.size() - config().leastInSync(members().size()));
-    List<NodeId> left = new ArrayList<>(inSync);
-    inSync.stream().filter(silent).limit(spare).forEach(left::remove);
-    return left;
+  /** Returns the in-sync set without unresponsive servers, as far as {@code minInSync} allows. */
+  List<NodeId> shrinkInSync(List<NodeId> inSync, Predicate<NodeId> unresponsive) {
+    int removable = Math.max(0, inSync.size() - config().leastInSync(members().size()));
+    List<NodeId> remaining = new ArrayList<>(inSync);
+    inSync.stream().filter(unresponsive).limit(removable).forEach(remaining::remove);
+    return remaining;
   }
 }

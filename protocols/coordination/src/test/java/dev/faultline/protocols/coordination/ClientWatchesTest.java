@@ -8,10 +8,10 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-class WatchersTest {
+class ClientWatchesTest {
   private final List<String> heard = new ArrayList<>();
-  private final Watchers watchers =
-      new Watchers(new FakeContext<>("c1"), new CoordinationRules(), 1);
+  private final ClientWatches watchers =
+      new ClientWatches(new FakeContext<>("c1"), new CoordinationRules(), 1);
   private final Notice first = watched(1, "/a", 10);
   private final Notice second = watched(2, "/b", 20);
 

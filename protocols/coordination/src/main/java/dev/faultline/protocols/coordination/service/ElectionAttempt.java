@@ -15,51 +15,49 @@ import dev.faultline.protocols.coordination.service.TreeResult.Led;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
 
-/**
- * One candidacy of a client: it stands, acts at the beginning and the end of its time, and resigns.
- */
-final class Term implements Contender.Listener {
+/** One election: the client queues, acts as leader before and after its work, and resigns. */
+final class ElectionAttempt implements Contender.Listener {
   private static final EntryPath ELECTIONS = EntryPath.RECIPES.child("elections");
 
   private final Context<?> context;
   private final BooleanSupplier mayLead;
   private final Timer work;
   private final Duration length;
-  private final Errand<TreeResult> errand;
+  private final Errand<TreeResult> operation;
   private final EntryPath line;
   private final Contender contender;
   private long epoch;
 
   /**
-   * @param sure for how long after a renewal the session cannot have ended
-   * @param work calls {@link #workIsDone}
+   * @param safeLease the time after a renewal during which the session cannot expire
+   * @param work a timer that calls {@link #workIsDone}
    */
-  Term(
+  ElectionAttempt(
       Context<?> context,
       Connection connection,
       CoordinationRules rules,
-      Duration sure,
+      Duration safeLease,
       Timer work,
       TreeOperation.Elect elect,
-      Errand<TreeResult> errand) {
+      Errand<TreeResult> operation) {
     this.context = context;
-    this.mayLead = () -> rules.mayLead(connection.isRenewedWithin(sure));
+    this.mayLead = () -> rules.mayLead(connection.isRenewedWithin(safeLease));
     this.work = work;
     this.length = elect.work();
-    this.errand = errand;
+    this.operation = operation;
     this.line = ELECTIONS.child(elect.election());
     this.contender = new Contender(context, connection, rules, line, this);
   }
 
   void begin() {
-    errand.whenGivenUp(this::resign);
+    operation.whenGivenUp(this::resign);
     contender.stand();
   }
 
   @Override
   public void cameFirst(Made entry) {
     epoch = entry.revision();
-    if (act()) {
+    if (actAsLeader()) {
       work.restart(length);
     } else {
       deposed();
@@ -67,10 +65,10 @@ final class Term implements Contender.Listener {
   }
 
   void workIsDone() {
-    end(act() ? new Led(epoch) : new Deposed(epoch));
+    end(actAsLeader() ? new Led(epoch) : new Deposed(epoch));
   }
 
-  private boolean act() {
+  private boolean actAsLeader() {
     boolean may = mayLead.getAsBoolean();
     if (may) {
       context.report(new ActedAsLeader(line, epoch));
@@ -84,12 +82,12 @@ final class Term implements Contender.Listener {
   }
 
   private void end(TreeResult result) {
-    errand.answer(new Outcome.Ok<>(result));
+    operation.answer(new Outcome.Ok<>(result));
     resign();
   }
 
   private void resign() {
     work.cancel();
-    contender.leave(errand::end);
+    contender.leave(operation::end);
   }
 }

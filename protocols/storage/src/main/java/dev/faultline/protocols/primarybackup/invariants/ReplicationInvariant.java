@@ -11,13 +11,13 @@ import dev.faultline.values.NodeId;
 import java.util.List;
 import java.util.Optional;
 
-/** A rule of primaries and backups. */
-abstract class Promise extends NamedInvariant {
-  Promise(String name, String reason, List<Class<? extends Fact>> observed) {
+/** The base class of the invariants of primary-backup replication. */
+abstract class ReplicationInvariant extends NamedInvariant {
+  ReplicationInvariant(String name, String reason, List<Class<? extends Fact>> observed) {
     super("primary-backup/" + name, reason, observed);
   }
 
-  /** Most rules compare what servers make of the log of a group. */
+  /** Most of these invariants compare the servers' views of a group's log. */
   @Override
   public Optional<Claim> claim(Fact fact, NodeId node) {
     return switch (fact) {

@@ -18,24 +18,24 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** A rule about the values that servers have at rest. */
-abstract class RestingRule extends NamedInvariant {
+/** An invariant on the values that servers have at quiescence. */
+abstract class QuiescentInvariant extends NamedInvariant {
   private final List<NodeId> servers;
 
-  /** By server and counter, what the server said last; looked up only. */
+  /** The last reported value, by server and counter; never iterated. */
   private final Map<NodeId, Map<String, Sighting>> values = new HashMap<>();
 
-  /** All counters that anybody named, in the order of that. */
+  /** All counters, in the order of their first appearance. */
   private final Set<String> counters = new LinkedHashSet<>();
 
   /**
    * A server's value of a counter.
    *
-   * @param evidence that it said so; nothing where it never had the counter
+   * @param evidence the fact that reported the value; empty if the server never had the counter
    */
-  record Copy(NodeId server, long value, List<Sighting> evidence) {}
+  record ReplicaValue(NodeId server, long value, List<Sighting> evidence) {}
 
-  RestingRule(String name, String reason, List<NodeId> servers) {
+  QuiescentInvariant(String name, String reason, List<NodeId> servers) {
     super(
         "counter/" + name,
         reason,
@@ -47,8 +47,8 @@ abstract class RestingRule extends NamedInvariant {
   public final Optional<Claim> claim(Fact fact, NodeId node) {
     return switch (fact) {
       case CounterIs is -> Optional.of(new Claim(is.counter(), Long.toString(is.value())));
-      case ChangeConfirmed told ->
-          Optional.of(new Claim(told.counter(), Long.toString(told.value())));
+      case ChangeConfirmed confirmed ->
+          Optional.of(new Claim(confirmed.counter(), Long.toString(confirmed.value())));
       default -> Optional.empty();
     };
   }
@@ -76,25 +76,25 @@ abstract class RestingRule extends NamedInvariant {
   @Override
   public final void atRest(Verdicts verdicts) {
     for (String counter : counters) {
-      if (isBroken(
+      if (isViolated(
           counter, servers.stream().map(server -> copy(server, counter)).toList(), verdicts)) {
         return;
       }
     }
   }
 
-  private Copy copy(NodeId server, String counter) {
-    Sighting said = values.getOrDefault(server, Map.of()).get(counter);
-    return said == null
-        ? new Copy(server, 0, List.of())
-        : new Copy(server, ((CounterIs) said.fact()).value(), List.of(said));
+  private ReplicaValue copy(NodeId server, String counter) {
+    Sighting reported = values.getOrDefault(server, Map.of()).get(counter);
+    return reported == null
+        ? new ReplicaValue(server, 0, List.of())
+        : new ReplicaValue(server, ((CounterIs) reported.fact()).value(), List.of(reported));
   }
 
-  /** Judges one counter, and says whether it found a violation. */
-  abstract boolean isBroken(String counter, List<Copy> copies, Verdicts verdicts);
+  /** Checks one counter, and returns whether it reported a violation. */
+  abstract boolean isViolated(String counter, List<ReplicaValue> copies, Verdicts verdicts);
 
-  /** Two lists of evidence in one. */
-  static List<Sighting> both(List<Sighting> one, List<Sighting> other) {
+  /** Merges two lists of evidence in chronological order. */
+  static List<Sighting> mergeEvidence(List<Sighting> one, List<Sighting> other) {
     return inOrder(Stream.concat(one.stream(), other.stream()).toArray(Sighting[]::new));
   }
 }

@@ -17,19 +17,19 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Keys, values, and which writes have taken effect. Those that come through stand-ins overtake each
- * other, so the last number of a session is not enough.
+ * A replica's key-value state and deduplication table. Hinted writes can arrive out of order, so
+ * the table stores ranges of executed sequence numbers, not only the last one of each session.
  */
-final class Data {
+final class ReplicaData {
   private final KvStore store = new KvStore();
   private final Map<Session, Writes> sessions = new LinkedHashMap<>();
 
-  // The digest is updated when it is asked for: values grow, and a restart replays every write.
+  // The digest is computed lazily, because values grow and a restart replays the logged writes.
   private final Map<String, Long> digestByKey = new LinkedHashMap<>();
   private final Set<String> changedKeys = new LinkedHashSet<>();
   private long digest;
 
-  /** A {@link Snapshot.Used} whose runs can grow: the last number of each by its first. */
+  /** A mutable {@link Snapshot.Used}; {@code runs} maps the start of each range to its end. */
   private record Writes(NavigableMap<Long, Long> runs, KvResult result, Position latest) {}
 
   KvResult.Found read(String key) {
@@ -42,7 +42,7 @@ final class Data {
     WriteId id = write.id();
     Writes before = sessions.get(id.session());
     NavigableMap<Long, Long> runs = before == null ? new TreeMap<>() : before.runs();
-    sessions.put(id.session(), new Writes(runs, isOvertaken(id) ? result(id) : result, position));
+    sessions.put(id.session(), new Writes(runs, isSuperseded(id) ? result(id) : result, position));
     add(runs, id.sequence());
   }
 
@@ -58,23 +58,23 @@ final class Data {
     return run != null && run.getValue() >= id.sequence();
   }
 
-  /** Has a later write of its session taken effect? */
-  boolean isOvertaken(WriteId id) {
+  /** Returns whether a later write of the same session has been executed. */
+  boolean isSuperseded(WriteId id) {
     Writes writes = sessions.get(id.session());
     return writes != null && writes.runs().lastEntry().getValue() > id.sequence();
   }
 
-  /** Of a write that was executed and not overtaken. */
+  /** Returns the result of a write that was executed and is not superseded. */
   KvResult result(WriteId id) {
     return Objects.requireNonNull(sessions.get(id.session())).result();
   }
 
-  /** Up to where a log has to reach to be sure to have a write that was executed. */
+  /** Returns a log position at or after that of an executed write. */
   Position position(WriteId id) {
     return Objects.requireNonNull(sessions.get(id.session())).latest();
   }
 
-  /** A hash of all keys and values. */
+  /** Returns a hash of all keys and values. */
   long digest() {
     for (String key : changedKeys) {
       long current = digest(key);

@@ -13,68 +13,66 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** What a primary has from the monitors: its roster, and its lease. */
-final class Mandate {
-  private final Seat seat;
+/** A primary's lease and roster (its in-sync set), as acknowledged by the monitors. */
+final class PrimaryLease {
+  private final ServerContext node;
 
-  /** When the latest heartbeat was sent that each monitor noted. */
+  /** For each monitor, the send time of the latest heartbeat that it has acknowledged. */
   private final SortedMap<NodeId, Long> renewed = new TreeMap<>();
 
-  /** Who has the proposed roster. */
+  /** The monitors that have acknowledged the proposed roster. */
   private final Set<NodeId> noted = new TreeSet<>();
 
   private Roster proposed;
   private List<NodeId> inSync = List.of();
   private long leaseEnds;
 
-  // The servers of both rosters, to ask for one in constant time; never iterated.
+  // The servers of both rosters as sets, for constant-time lookup; never iterated.
   private Set<NodeId> inSyncSet = Set.of();
   private Set<NodeId> proposedSet;
 
-  Mandate(Seat seat, Roster first) {
-    this.seat = seat;
+  PrimaryLease(ServerContext node, Roster first) {
+    this.node = node;
     proposed = first;
     proposedSet = new HashSet<>(first.inSync());
-    leaseEnds = seat.now();
+    leaseEnds = node.now();
   }
 
-  void beat() {
-    seat.tellMonitors(new Heartbeat(proposed, seat.now()));
+  void heartbeat() {
+    node.sendToMonitors(new Heartbeat(proposed, node.now()));
   }
 
   void noted(NodeId monitor, Noted note) {
     renewed.merge(monitor, note.sent(), Math::max);
-    if (renewed.size() >= seat.majority()) {
+    if (renewed.size() >= node.majority()) {
       List<Long> times = new ArrayList<>(renewed.values());
       Collections.sort(times);
-      leaseEnds = times.get(times.size() - seat.majority()) + seat.config().lease().toNanos();
+      leaseEnds = times.get(times.size() - node.majority()) + node.config().lease().toNanos();
     }
     if (note.version() == proposed.version()
         && noted.add(monitor)
-        && noted.size() == seat.majority()) {
+        && noted.size() == node.majority()) {
       inSync = proposed.inSync();
       inSyncSet = proposedSet;
-      seat.report(new InSync(seat.group(), proposed.epoch(), inSync));
+      node.report(new InSync(node.group(), proposed.epoch(), inSync));
     }
   }
 
-  /** Has a majority noted the roster that was proposed last? */
-  boolean isSettled() {
-    return noted.size() >= seat.majority();
+  /** Returns whether a majority has acknowledged the most recently proposed roster. */
+  boolean isRosterCommitted() {
+    return noted.size() >= node.majority();
   }
 
-  /**
-   * Goes out with the next heartbeat. One change at a time: a successor finds one of two rosters.
-   */
+  /** Proposes a roster in the next heartbeat. Only one change is pending at a time. */
   void propose(List<NodeId> servers) {
-    if (isSettled() && !servers.equals(inSync)) {
+    if (isRosterCommitted() && !servers.equals(inSync)) {
       proposed = proposed.with(servers);
       proposedSet = new HashSet<>(servers);
       noted.clear();
     }
   }
 
-  /** By the latest roster that a majority has noted. */
+  /** Returns the in-sync servers of the latest roster that a majority has acknowledged. */
   List<NodeId> inSync() {
     return inSync;
   }
@@ -83,17 +81,17 @@ final class Mandate {
     return inSyncSet.contains(server);
   }
 
-  /** Is it on the roster that was proposed last? */
+  /** Returns whether a server is on the most recently proposed roster. */
   boolean isProposed(NodeId server) {
     return proposedSet.contains(server);
   }
 
-  /** Could a successor find this server in sync? */
+  /** Returns whether a server is on either of the two rosters that a successor could find. */
   boolean mayBeInSync(NodeId server) {
     return isInSync(server) || isProposed(server);
   }
 
   boolean holdsLease() {
-    return seat.now() - leaseEnds < 0;
+    return node.now() - leaseEnds < 0;
   }
 }

@@ -6,8 +6,8 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Which log each primary of a group began with. Logs form a tree, which branches at promotions. */
-final class Lineage {
+/** The log with which each primary of a group began. Logs form a tree that forks at promotions. */
+final class EpochHistory {
   private final NavigableMap<Long, Promoted> promotions = new TreeMap<>();
 
   /** Returns whether it is the first promotion of its epoch. */
@@ -15,7 +15,7 @@ final class Lineage {
     return promotions.put(promoted.epoch(), promoted) == null;
   }
 
-  /** Does the log that ends here have that entry? */
+  /** Returns whether the log that ends at {@code end} contains an entry. */
   boolean includes(Position end, Position entry) {
     Position reached = end;
     while (reached.epoch() > entry.epoch()) {
@@ -28,7 +28,7 @@ final class Lineage {
     return reached.epoch() == entry.epoch() && reached.index() >= entry.index();
   }
 
-  /** The first promotion after an epoch that did without an entry. */
+  /** Returns the first promotion after an epoch whose log lacks an entry. */
   Optional<Promoted> firstWithout(Position entry, long epoch) {
     if (promotions.higherKey(epoch) == null) {
       return Optional.empty();

@@ -18,49 +18,49 @@ import dev.faultline.protocols.coordination.SessionTable.State;
 import dev.faultline.protocols.coordination.Tree.Entry;
 import java.util.Optional;
 
-/** Decides on the requests of sessions: what is refused, what changes, and what is answered. */
-final class Requests {
+/** Validates and executes the requests of sessions, and builds the responses. */
+final class RequestProcessor {
   private final Tree tree;
-  private final Changes changes;
+  private final TreeMutator mutator;
 
-  Requests(Tree tree, Changes changes) {
+  RequestProcessor(Tree tree, TreeMutator mutator) {
     this.tree = tree;
-    this.changes = changes;
+    this.mutator = mutator;
   }
 
   Response serve(State session, Request request) {
     return switch (request) {
-      case Create create -> create(create, create.ephemeral() ? session.number() : Tree.NOBODY);
+      case Create create -> create(create, create.ephemeral() ? session.number() : Tree.NO_OWNER);
       case Update update -> update(update);
       case Put put -> put(put);
       case Delete delete -> delete(delete);
-      case Look look -> look(session, look);
+      case Look look -> read(session, look);
       case FindAhead(EntryPath path) -> findAhead(session, path);
     };
   }
 
   private Response create(Create create, long owner) {
-    if (!makeDirectory(create.path().parent())) {
+    if (!ensureDirectory(create.path().parent())) {
       return new Refused(Reason.BELOW_EPHEMERAL);
     }
     EntryPath path =
-        create.sequential() ? create.path().numbered(changes.revision() + 1) : create.path();
+        create.sequential() ? create.path().numbered(mutator.revision() + 1) : create.path();
     if (tree.get(path) != null) {
       return new Refused(Reason.EXISTS);
     }
-    changes.create(path, create.data(), owner);
-    return new Made(path, changes.revision());
+    mutator.create(path, create.data(), owner);
+    return new Made(path, mutator.revision());
   }
 
-  /** Sees to it that there is an entry which may have children; false when there can be none. */
-  private boolean makeDirectory(EntryPath path) {
+  /** Creates an entry and its ancestors if missing; returns false if one is ephemeral. */
+  private boolean ensureDirectory(EntryPath path) {
     Entry entry = tree.get(path);
     if (entry != null) {
-      return entry.owner() == Tree.NOBODY;
+      return entry.owner() == Tree.NO_OWNER;
     }
-    boolean possible = makeDirectory(path.parent());
+    boolean possible = ensureDirectory(path.parent());
     if (possible) {
-      changes.create(path, "", Tree.NOBODY);
+      mutator.create(path, "", Tree.NO_OWNER);
     }
     return possible;
   }
@@ -73,7 +73,7 @@ final class Requests {
     if (update.version().orElse(entry.version()) != entry.version()) {
       return new Refused(Reason.OTHER_VERSION);
     }
-    changes.set(update.path(), entry, update.data());
+    mutator.set(update.path(), entry, update.data());
     return new Written(entry.version());
   }
 
@@ -84,7 +84,7 @@ final class Requests {
     if (tree.get(put.path()) != null) {
       return update(new Update(put.path(), put.data(), Optional.empty()));
     }
-    Response made = create(new Create(put.path(), put.data(), false, false), Tree.NOBODY);
+    Response made = create(new Create(put.path(), put.data(), false, false), Tree.NO_OWNER);
     return made instanceof Made ? new Written(0) : made;
   }
 
@@ -97,13 +97,13 @@ final class Requests {
     if (entry.hasChildren()) {
       return new Refused(Reason.HAS_CHILDREN);
     }
-    changes.delete(delete.path());
+    mutator.delete(delete.path());
     return new Removed();
   }
 
-  private Response look(State session, Look look) {
+  private Response read(State session, Look look) {
     if (look.watching()) {
-      changes.watch(session, look.at());
+      mutator.watch(session, look.at());
     }
     Entry entry = tree.get(look.at().path());
     if (entry == null) {
@@ -114,10 +114,10 @@ final class Requests {
         : new Found(entry.data(), entry.version());
   }
 
-  /** Each waits for one other, so that a release wakes one and not a herd (recipes, "Locks"). */
+  /** Each waiter watches only its predecessor, to avoid the herd effect (recipes, "Locks"). */
   private Response findAhead(State session, EntryPath path) {
     Optional<EntryPath> ahead = tree.before(path);
-    ahead.ifPresent(sibling -> changes.watch(session, Watch.entry(sibling)));
+    ahead.ifPresent(sibling -> mutator.watch(session, Watch.entry(sibling)));
     return new Standing(tree.get(path) != null, ahead);
   }
 }

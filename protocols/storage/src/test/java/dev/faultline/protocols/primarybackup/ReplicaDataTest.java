@@ -8,19 +8,19 @@ import dev.faultline.values.NodeId;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
-class DataTest {
+class ReplicaDataTest {
   private static WriteId id(long sequence) {
     return new WriteId(new Session(NodeId.of("c1"), 0), 1, sequence);
   }
 
   @Test
   void writesInAnyOrderAreRememberedAsRuns() {
-    Data data = new Data();
+    ReplicaData data = new ReplicaData();
     LongStream.of(3, 5, 1, 2)
         .forEach(i ->
             data.execute(new Command(id(i), new KvOperation.Append("k", "v")), Position.START));
     Snapshot snapshot = data.snapshot(Position.START);
-    Data copy = new Data();
+    ReplicaData copy = new ReplicaData();
     copy.restore(snapshot);
 
     assertThat(snapshot.sessions().getFirst().runs())

@@ -8,69 +8,69 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 
-/** The watches of one session at its client: who waits for what, and the notices that have come. */
-final class Watchers {
+/** The client side of one session's watches: their callbacks and the received notifications. */
+final class ClientWatches {
   private final Context<?> context;
   private final CoordinationRules rules;
   private final long session;
-  private final Map<Watch, Runnable> waiting = new LinkedHashMap<>();
+  private final Map<Watch, Runnable> callbacks = new LinkedHashMap<>();
 
-  /** What has come and is not handed on yet, by number. */
+  /** The notifications that were received and not yet delivered, by number. */
   private final NavigableMap<Long, Notice> inbox = new TreeMap<>();
 
   private long delivered;
 
-  Watchers(Context<?> context, CoordinationRules rules, long session) {
+  ClientWatches(Context<?> context, CoordinationRules rules, long session) {
     this.context = context;
     this.rules = rules;
     this.session = session;
   }
 
-  /** The number of the last notice that was handed on. */
+  /** Returns the number of the last delivered notification. */
   long delivered() {
     return delivered;
   }
 
-  /** A watch was set; its action takes the place of an earlier one for the same. */
+  /** Registers the callback of a watch, replacing any earlier callback for the same watch. */
   void add(Watch watch, Runnable changed) {
-    waiting.put(watch, changed);
+    callbacks.put(watch, changed);
   }
 
-  /** A notice has come, perhaps again, perhaps before an earlier one. */
+  /** Buffers a notification, which may be a duplicate or out of order. */
   void receive(Notice notice) {
     if (notice.number() > delivered) {
       inbox.put(notice.number(), notice);
     }
   }
 
-  /** Hands on what has to be heard before the client sees the tree as of an answer. */
+  /** Delivers the notifications that must precede a response. */
   void catchUp(TreeAnswer.News news) {
     news.notices().forEach(this::receive);
     deliverUpTo(news.revision());
-    if (!waiting.isEmpty()) {
+    if (!callbacks.isEmpty()) {
       context.report(new SawRevision(session, news.revision()));
     }
   }
 
-  /** Hands on the notices whose turn has come, of changes up to a revision. */
+  /** Delivers the buffered notifications in order, up to a revision. */
   void deliverUpTo(long revision) {
-    while (!inbox.isEmpty() && isDue(inbox.firstEntry().getValue(), revision)) {
+    while (!inbox.isEmpty() && isDeliverable(inbox.firstEntry().getValue(), revision)) {
       Notice notice = inbox.pollFirstEntry().getValue();
       delivered = notice.number();
       context.report(new Notified(session, notice.watch(), notice.revision()));
-      Runnable changed = waiting.remove(notice.watch());
+      Runnable changed = callbacks.remove(notice.watch());
       if (changed != null) {
         changed.run();
       }
     }
   }
 
-  private boolean isDue(Notice notice, long revision) {
+  private boolean isDeliverable(Notice notice, long revision) {
     return notice.revision() <= revision && rules.isNext(notice.number(), delivered);
   }
 
-  /** The session has ended: anything may change unheard, so all had better look again. */
+  /** Runs all callbacks after a session expiry, because changes may now be missed. */
   void wakeAll() {
-    waiting.values().forEach(Runnable::run);
+    callbacks.values().forEach(Runnable::run);
   }
 }

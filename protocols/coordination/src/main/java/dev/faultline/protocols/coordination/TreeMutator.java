@@ -11,52 +11,50 @@ import dev.faultline.protocols.coordination.SessionTable.State;
 import dev.faultline.protocols.coordination.Tree.Entry;
 import dev.faultline.values.NodeId;
 
-/**
- * Makes every change of the replicated state: each gets a revision, is told, and fires its watches.
- */
-final class Changes {
+/** Applies all changes to the replicated state. Each gets a revision and triggers its watches. */
+final class TreeMutator {
   private final Tree tree;
   private final SessionTable sessions;
   private final CoordinationRules rules;
   private final Listener listener;
   private long revision;
 
-  /** Hears of what happens; nothing that it does changes the state. */
+  /** Observes changes and triggered watches. It must not modify the state. */
   interface Listener {
-    void stepped(Step step);
+    void changed(Step step);
 
     void fired(NodeId client, long session, Notice notice);
   }
 
-  Changes(Tree tree, SessionTable sessions, CoordinationRules rules, Listener listener) {
+  TreeMutator(Tree tree, SessionTable sessions, CoordinationRules rules, Listener listener) {
     this.tree = tree;
     this.sessions = sessions;
     this.rules = rules;
     this.listener = listener;
   }
 
-  /** Of the latest change. */
+  /** Returns the revision of the latest change. */
   long revision() {
     return revision;
   }
 
-  /** Goes on after the revision of a snapshot. */
-  void goOnFrom(long saved) {
+  /** Continues from the revision of a snapshot. */
+  void restoreRevision(long saved) {
     revision = saved;
   }
 
-  /** Opens a session, and tells its number. */
+  /** Opens a session and returns its id. */
   long open(NodeId client) {
     sessions.open(++revision, client);
-    listener.stepped(new SessionBegan(revision, client));
+    listener.changed(new SessionBegan(revision, client));
     return revision;
   }
 
-  /** Ends a session, and all that ends with it. */
+  /** Closes a session, and deletes its watches and ephemeral entries. */
   void end(State session) {
     sessions.close(session);
     session.owned().forEach(this::delete);
-    listener.stepped(new SessionEnded(++revision, session.number(), session.client()));
+    listener.changed(new SessionEnded(++revision, session.number(), session.client()));
   }
 
   void create(EntryPath path, String data, long owner) {
@@ -65,13 +63,13 @@ final class Changes {
     if (session != null) {
       session.owned().add(path);
     }
-    listener.stepped(new EntryCreated(++revision, path, data, owner));
-    fireAround(path);
+    listener.changed(new EntryCreated(++revision, path, data, owner));
+    fireCreatedOrDeleted(path);
   }
 
   void set(EntryPath path, Entry entry, String data) {
     entry.set(data);
-    listener.stepped(new EntryChanged(++revision, path, data));
+    listener.changed(new EntryChanged(++revision, path, data));
     fire(Watch.entry(path));
   }
 
@@ -81,18 +79,18 @@ final class Changes {
     if (session != null) {
       session.owned().remove(path);
     }
-    listener.stepped(new EntryDeleted(++revision, path, entry.data(), entry.owner()));
-    fireAround(path);
+    listener.changed(new EntryDeleted(++revision, path, entry.data(), entry.owner()));
+    fireCreatedOrDeleted(path);
   }
 
   void watch(State session, Watch watch) {
     if (sessions.watch(session, watch)) {
-      listener.stepped(new WatchSet(++revision, session.number(), watch));
+      listener.changed(new WatchSet(++revision, session.number(), watch));
     }
   }
 
-  /** An entry has come or gone. */
-  private void fireAround(EntryPath path) {
+  /** Triggers the watches that the creation or deletion of an entry affects. */
+  private void fireCreatedOrDeleted(EntryPath path) {
     fire(Watch.entry(path));
     fire(Watch.children(path));
     fire(Watch.children(path.parent()));

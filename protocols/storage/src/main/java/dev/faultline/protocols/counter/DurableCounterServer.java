@@ -15,16 +15,17 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * A server that keeps changes on its own disk. Nobody sees one before it is durable, and one that
- * comes again is answered again and not made again.
+ * A counter server with its own write-ahead log. A change becomes visible only when it is durable,
+ * and a reply cache deduplicates retries.
  */
-abstract class OwnDiskServer extends DurableServer<CounterMessage, OwnDiskServer.Change> {
+abstract class DurableCounterServer
+    extends DurableServer<CounterMessage, DurableCounterServer.Change> {
   private final ReplyCache<Long> replies = new ReplyCache<>();
 
   /** A record of the log. Only snapshots have one without a command or without a request. */
   record Change(Optional<RequestId> request, Optional<CounterCommand> command, long value) {}
 
-  OwnDiskServer(Context<CounterMessage> context, int compactEvery) {
+  DurableCounterServer(Context<CounterMessage> context, int compactEvery) {
     super(context, compactEvery);
   }
 
@@ -35,7 +36,7 @@ abstract class OwnDiskServer extends DurableServer<CounterMessage, OwnDiskServer
   abstract Set<String> counters();
 
   /** Handles a new request, by calling {@link #change} now or later. */
-  abstract void admit(CounterRequest request);
+  abstract void onNewRequest(CounterRequest request);
 
   /** Applies a durable command, which computed this value. */
   abstract void update(CounterCommand command, long value);
@@ -71,7 +72,7 @@ abstract class OwnDiskServer extends DurableServer<CounterMessage, OwnDiskServer
 
   @Override
   protected final void recovered() {
-    counters().forEach(this::tell);
+    counters().forEach(this::reportValue);
     log.whenDurable(this::ready);
   }
 
@@ -80,11 +81,11 @@ abstract class OwnDiskServer extends DurableServer<CounterMessage, OwnDiskServer
     if (message instanceof CounterRequest request) {
       RequestId id = new RequestId(request.session(), request.number());
       if (request.command() instanceof Load(String counter)) {
-        log.whenDurable(() -> answer(id, valueOf(counter)));
+        log.whenDurable(() -> respond(id, valueOf(counter)));
       } else if (replies.begin(id)) {
-        admit(request);
+        onNewRequest(request);
       } else {
-        replies.reply(id).ifPresent(value -> log.whenDurable(() -> answer(id, value)));
+        replies.reply(id).ifPresent(value -> log.whenDurable(() -> respond(id, value)));
       }
     }
   }
@@ -97,18 +98,18 @@ abstract class OwnDiskServer extends DurableServer<CounterMessage, OwnDiskServer
     log.commit(
         new Change(Optional.of(id), Optional.of(request.command()), value),
         () -> {
-          tell(counter);
-          answer(id, valueOf(counter));
+          reportValue(counter);
+          respond(id, valueOf(counter));
           then.run();
         });
   }
 
   /** Reports the value of a counter. */
-  final void tell(String counter) {
+  final void reportValue(String counter) {
     context.report(new CounterIs(counter, valueOf(counter)));
   }
 
-  private void answer(RequestId id, long value) {
+  private void respond(RequestId id, long value) {
     context.send(id.session().client(), new CounterAnswer(id.session(), id.number(), value));
   }
 }

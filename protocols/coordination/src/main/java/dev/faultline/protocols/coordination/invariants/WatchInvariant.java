@@ -24,21 +24,21 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Works out from watches and changes what each session has to hear, and in which order. */
-abstract class WatchRule extends TreeRule {
-  /** Looked up only, both. */
+/** Derives from watches and changes which notifications each session must get, in which order. */
+abstract class WatchInvariant extends TreeRule {
+  /** The sessions that set each watch, and the notifications due to each; never iterated. */
   private final Map<Watch, List<Long>> watchers = new HashMap<>();
 
-  private final Map<Long, Deque<Due>> unheard = new HashMap<>();
+  private final Map<Long, Deque<Expected>> undelivered = new HashMap<>();
 
   /** A change that fired a watch. */
-  record Due(Watch watch, long revision, Sighting change) {
-    boolean isToldBy(Notified heard) {
+  record Expected(Watch watch, long revision, Sighting change) {
+    boolean matches(Notified heard) {
       return watch.equals(heard.watch()) && revision == heard.revision();
     }
   }
 
-  WatchRule(String name, String reason) {
+  WatchInvariant(String name, String reason) {
     super(
         name,
         reason,
@@ -52,7 +52,7 @@ abstract class WatchRule extends TreeRule {
             SessionLost.class));
   }
 
-  /** All is about one sequence of changes, and about how far somebody has come in it. */
+  /** All claims have one subject: the revision of the tree that a node has reached. */
   @Override
   public final Optional<Claim> claim(Fact fact, NodeId node) {
     return switch (fact) {
@@ -72,20 +72,22 @@ abstract class WatchRule extends TreeRule {
     switch (fact) {
       case WatchSet set ->
           watchers.computeIfAbsent(set.watch(), none -> new ArrayList<>(1)).add(set.session());
-      case EntryCreated created -> fireAround(created.path(), created.revision(), verdicts);
-      case EntryDeleted deleted -> fireAround(deleted.path(), deleted.revision(), verdicts);
+      case EntryCreated created ->
+          fireCreatedOrDeleted(created.path(), created.revision(), verdicts);
+      case EntryDeleted deleted ->
+          fireCreatedOrDeleted(deleted.path(), deleted.revision(), verdicts);
       case EntryChanged changed -> fire(Watch.entry(changed.path()), changed.revision(), verdicts);
       case Notified heard -> {
-        heard(heard, firstUnheard(heard.session()), node, verdicts);
-        unheard.computeIfPresent(heard.session(), (session, due) -> without(heard, due));
+        onNotified(heard, firstUndelivered(heard.session()), node, verdicts);
+        undelivered.computeIfPresent(heard.session(), (session, due) -> without(heard, due));
       }
-      case SawRevision saw -> saw(saw, firstUnheard(saw.session()), node, verdicts);
-      case SessionLost lost -> unheard.remove(lost.session());
+      case SawRevision saw -> onRevisionSeen(saw, firstUndelivered(saw.session()), node, verdicts);
+      case SessionLost lost -> undelivered.remove(lost.session());
       default -> {}
     }
   }
 
-  private void fireAround(EntryPath path, long revision, Verdicts verdicts) {
+  private void fireCreatedOrDeleted(EntryPath path, long revision, Verdicts verdicts) {
     fire(Watch.entry(path), revision, verdicts);
     fire(Watch.children(path), revision, verdicts);
     fire(Watch.children(path.parent()), revision, verdicts);
@@ -94,30 +96,31 @@ abstract class WatchRule extends TreeRule {
   private void fire(Watch watch, long revision, Verdicts verdicts) {
     List<Long> sessions = watchers.remove(watch);
     if (sessions != null) {
-      Due due = new Due(watch, revision, verdicts.sighting());
+      Expected due = new Expected(watch, revision, verdicts.sighting());
       for (Long session : sessions) {
-        unheard.computeIfAbsent(session, none -> new ArrayDeque<>(1)).add(due);
+        undelivered.computeIfAbsent(session, none -> new ArrayDeque<>(1)).add(due);
       }
     }
   }
 
-  private Optional<Due> firstUnheard(long session) {
-    return Optional.ofNullable(unheard.get(session)).map(Deque::peek);
+  private Optional<Expected> firstUndelivered(long session) {
+    return Optional.ofNullable(undelivered.get(session)).map(Deque::peek);
   }
 
-  /** Null when nothing is left: most sessions have heard all, and take no room. */
-  private static @Nullable Deque<Due> without(Notified heard, Deque<Due> due) {
-    due.stream().filter(each -> each.isToldBy(heard)).findFirst().ifPresent(due::remove);
+  /** Returns null if nothing is left, so that sessions that are up to date use no memory. */
+  private static @Nullable Deque<Expected> without(Notified heard, Deque<Expected> due) {
+    due.stream().filter(each -> each.matches(heard)).findFirst().ifPresent(due::remove);
     return due.isEmpty() ? null : due;
   }
 
   /**
-   * @param first the oldest change that the session had yet to hear of
+   * @param first the oldest change that was undelivered before this notification
    */
-  void heard(Notified heard, Optional<Due> first, NodeId client, Verdicts verdicts) {}
+  void onNotified(Notified heard, Optional<Expected> first, NodeId client, Verdicts verdicts) {}
 
   /**
-   * @param first the oldest change that the session has yet to hear of
+   * @param first the oldest change that is still undelivered
    */
-  void saw(SawRevision saw, Optional<Due> first, NodeId client, Verdicts verdicts) {}
+  void onRevisionSeen(
+      SawRevision saw, Optional<Expected> first, NodeId client, Verdicts verdicts) {}
 }

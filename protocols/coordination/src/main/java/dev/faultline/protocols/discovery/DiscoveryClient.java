@@ -24,27 +24,27 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** A client of the service {@code endpoints}. It calls once, so that each dead endpoint shows. */
-final class Caller extends ErrandClient<DiscoveryMessage, Operation, Endpoints> {
+/** A client of {@code endpoints}. It never retries, so that each dead endpoint is visible. */
+final class DiscoveryClient extends ErrandClient<DiscoveryMessage, Operation, Endpoints> {
   private final Context<DiscoveryMessage> context;
   private final Connection connection;
   private final Resolver resolver;
   private final boolean caches;
-  private final Duration patience;
-  private final Timer silence;
+  private final Duration callTimeout;
+  private final Timer callTimer;
   private long calls;
 
-  /** Whose call an instance has not answered yet. */
-  private @Nullable Errand<Endpoints> calling;
+  /** The operation that is waiting for the response of an instance. */
+  private @Nullable Errand<Endpoints> pendingCall;
 
-  Caller(Context<DiscoveryMessage> context, Ensemble ensemble, DiscoveryConfig config) {
+  DiscoveryClient(Context<DiscoveryMessage> context, Ensemble ensemble, DiscoveryConfig config) {
     super(context);
     this.context = context;
     connection = ensemble.connect(context.embed(OfService::new));
     resolver = new Resolver(context, connection, ensemble.rules(), config);
     caches = config.caches();
-    patience = config.callTimeout();
-    silence = context.timer("call", () -> endCall(new Outcome.Unknown<>()));
+    callTimeout = config.callTimeout();
+    callTimer = context.timer("call", () -> endCall(new Outcome.Unknown<>()));
   }
 
   @Override
@@ -74,7 +74,7 @@ final class Caller extends ErrandClient<DiscoveryMessage, Operation, Endpoints> 
   }
 
   private void call(List<NodeId> endpoints, Errand<Endpoints> errand) {
-    calling = errand;
+    pendingCall = errand;
     if (endpoints.isEmpty()) {
       endCall(new Outcome.Failed<>("no instance is registered"));
       return;
@@ -82,13 +82,13 @@ final class Caller extends ErrandClient<DiscoveryMessage, Operation, Endpoints> 
     NodeId instance = endpoints.get(context.random().nextInt(endpoints.size()));
     context.report(new Resolved(List.of(instance)));
     context.send(instance, new CallInstance(++calls));
-    silence.restart(patience);
+    callTimer.restart(callTimeout);
   }
 
   private void endCall(Outcome<Endpoints> outcome) {
-    Errand<Endpoints> errand = requireNonNull(calling);
-    calling = null;
-    silence.cancel();
+    Errand<Endpoints> errand = requireNonNull(pendingCall);
+    pendingCall = null;
+    callTimer.cancel();
     errand.answer(outcome);
     errand.end();
   }
@@ -104,7 +104,7 @@ final class Caller extends ErrandClient<DiscoveryMessage, Operation, Endpoints> 
     switch (message) {
       case OfService(CoordinationMessage content) -> connection.receive(from, content);
       case InstanceAnswer(long number, boolean served) -> {
-        if (calling != null && number == calls) {
+        if (pendingCall != null && number == calls) {
           endCall(
               served
                   ? new Outcome.Ok<>(new Endpoints(List.of(from)))
