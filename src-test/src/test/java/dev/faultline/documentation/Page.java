@@ -49,7 +49,7 @@ record Page(Path file, List<String> lines) {
     return new Page(file, Files.readAllLines(file));
   }
 
-  /** Every page: those at the root, and those under {@code docs}. */
+  /** Every page: those at the root, those under {@code docs}, and the READMEs of modules. */
   static List<Page> all() throws IOException {
     List<Path> files = new ArrayList<>();
     try (Stream<Path> root = Files.list(ROOT);
@@ -59,6 +59,10 @@ record Page(Path file, List<String> lines) {
           .sorted()
           .forEach(files::add);
     }
+    Modules.ofProduct().stream()
+        .map(module -> ROOT.resolve(module).resolve("README.md"))
+        .filter(Files::exists)
+        .forEach(files::add);
     List<Page> pages = new ArrayList<>();
     for (Path file : files) {
       pages.add(read(file));

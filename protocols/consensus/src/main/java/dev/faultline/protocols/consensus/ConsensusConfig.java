@@ -27,7 +27,7 @@ public record ConsensusConfig(
         Quorum quorum,
     @About(
             "How long a proposer waits for a group's leader before it tries the next"
-                + " member; at least 5ms and below patience. Each of the first three consecutive"
+                + " member; at least 5ms and below timeout. Each of the first three consecutive"
                 + " timeouts doubles it. On a slow network the default is three round trips.")
         Duration groupPatience,
     @About(
