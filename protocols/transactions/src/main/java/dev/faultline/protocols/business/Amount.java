@@ -5,10 +5,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * So much of something: {@code 30 money}.
+ * A quantity of a resource, such as {@code 30 money}.
  *
  * @param count above 0
- * @param what one word, which stands for itself
+ * @param what the name of the resource: any single word
  */
 @AsText(what = "an amount such as 1 item", pattern = "^ *[0-9]{1,15} +[^ ]+ *$")
 public record Amount(long count, String what) {
@@ -21,9 +21,9 @@ public record Amount(long count, String what) {
   }
 
   /**
-   * Reads one.
+   * Parses an amount.
    *
-   * @throws IllegalArgumentException when it is none
+   * @throws IllegalArgumentException if the text is not an amount
    */
   public static Amount parse(String text) {
     Matcher matcher = TEXT.matcher(text);

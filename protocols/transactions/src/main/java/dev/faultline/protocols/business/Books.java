@@ -14,8 +14,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * What the services of one server have, and what they did for orders that are not over: the sum of
- * the {@linkplain Entry entries} that the server wrote down.
+ * The ledger of one server: the balances of its services, and their {@linkplain Entry entries} for
+ * unfinished orders.
  */
 public final class Books {
   private static final SequencedMap<String, List<Entry>> NONE =
@@ -23,44 +23,44 @@ public final class Books {
 
   private final long opening;
 
-  /** What is left of everything that somebody took from; looked up only. */
+  /** The balances that have been used; never iterated. */
   private final Map<String, Long> left = new HashMap<>();
 
-  /** What orders took that are not over and may be undone; looked up only. */
+  /** The amount of each resource that compensations may still return; never iterated. */
   private final Map<String, Long> unsettled = new HashMap<>();
 
-  /** The lines about each step; the last one holds. */
+  /** The entries of each step; the last one is current. */
   private final SortedMap<Txid, SequencedMap<String, List<Entry>>> orders = new TreeMap<>();
 
   private Txid oldest = new Txid(0, 0);
   private long count;
   private long held;
 
-  /** What became of a step. */
+  /** The state of a step. */
   public enum State {
-    /** It was done, and may be undone. */
+    /** Executed, and may still be compensated. */
     DONE,
-    /** It was done, and cannot be undone before somebody has mended something. */
+    /** Executed, and its compensation fails until the order is resumed. */
     STUCK,
-    /** It was done, and the order is completed. */
+    /** Executed, and the order is completed. */
     SETTLED,
-    /** It was not done, and never will be. */
+    /** Refused, and will never be executed. */
     REFUSED,
-    /** It was undone; or had to be before it was done, and now never will be. */
+    /** Compensated; or the compensation arrived first, and the step will never be executed. */
     UNDONE;
 
-    private boolean mayComeBack() {
+    private boolean isReversible() {
       return this == DONE || this == STUCK;
     }
   }
 
   /**
-   * How something changed.
+   * A change of a balance.
    *
-   * @param shelf where it is kept
-   * @param taken how much the step takes
-   * @param found how much there was before
-   * @param left how much there is afterwards
+   * @param shelf the key of the balance
+   * @param taken the amount that the step takes
+   * @param found the balance before
+   * @param left the balance afterwards
    */
   public record Shift(String shelf, long taken, long found, long left) {
     @Override
@@ -70,11 +70,11 @@ public final class Books {
   }
 
   /**
-   * A line of the books.
+   * A ledger entry.
    *
-   * @param number counts the lines, from 1
-   * @param oldest all orders before this one were over
-   * @param shift empty when the step takes nothing
+   * @param number counts the entries, from 1
+   * @param oldest the low-water mark when it was written: all earlier orders had ended
+   * @param shift empty if the step takes nothing
    */
   public record Entry(
       long number, Txid oldest, Txid id, String step, State state, Optional<Shift> shift)
@@ -92,13 +92,13 @@ public final class Books {
       implements Change {}
 
   /**
-   * @param opening what there is of everything at first
+   * @param opening the initial balance of every resource
    */
   public Books(long opening) {
     this.opening = opening;
   }
 
-  /** The next line. */
+  /** Creates the next entry without applying it. */
   Entry next(Txid id, String step, State state, Optional<Shift> shift) {
     return new Entry(count + 1, oldest, id, step, state, shift);
   }
@@ -124,31 +124,31 @@ public final class Books {
     return changes;
   }
 
-  /** Takes a line into account. */
+  /** Applies an entry. */
   public void enter(Entry entry) {
     count = entry.number();
     allOverBefore(entry.oldest());
-    List<Entry> ofStep =
+    List<Entry> history =
         orders
             .computeIfAbsent(entry.id(), id -> new LinkedHashMap<>())
             .computeIfAbsent(entry.step(), step -> new ArrayList<>(2));
-    if (!ofStep.isEmpty()) {
-      hold(ofStep.getLast(), -1);
+    if (!history.isEmpty()) {
+      hold(history.getLast(), -1);
     }
     entry.shift().ifPresent(shift -> left.put(shift.shelf(), shift.left()));
     hold(entry, 1);
-    ofStep.add(entry);
+    history.add(entry);
   }
 
   private void hold(Entry entry, int times) {
-    if (entry.state().mayComeBack() && entry.shift().isPresent()) {
+    if (entry.state().isReversible() && entry.shift().isPresent()) {
       Shift shift = entry.shift().get();
       unsettled.merge(shift.shelf(), times * shift.taken(), Long::sum);
       held += times * shift.taken();
     }
   }
 
-  /** All orders before this one are over: nobody will ask about them any more. */
+  /** Advances the low-water mark, and drops the entries of earlier orders. */
   public void allOverBefore(Txid first) {
     if (first.compareTo(oldest) > 0) {
       oldest = first;
@@ -158,28 +158,28 @@ public final class Books {
     }
   }
 
-  /** Is an order over, so that a request about it has come too late? */
+  /** Returns whether an order is below the low-water mark, so that requests for it are stale. */
   public boolean isOver(Txid id) {
     return id.compareTo(oldest) < 0;
   }
 
-  /** The orders before this one for which something was done that may come back. */
+  /** Returns the earlier orders that still have a step to compensate or settle. */
   List<Txid> unsettledBefore(Txid first) {
     return orders.headMap(first).keySet().stream()
-        .filter(id -> entries(id).stream().anyMatch(entry -> entry.state().mayComeBack()))
+        .filter(id -> entries(id).stream().anyMatch(entry -> entry.state().isReversible()))
         .toList();
   }
 
-  /** The last word about a step. */
+  /** Returns the latest entry of a step. */
   public Optional<Entry> entry(Txid id, String step) {
     return Optional.ofNullable(steps(id).get(step)).map(List::getLast);
   }
 
-  /** The last word about each step that was asked for. */
+  /** Returns the latest entry of each step of an order. */
   public List<Entry> entries(Txid id) {
     List<Entry> latest = new ArrayList<>();
-    for (List<Entry> ofStep : steps(id).values()) {
-      latest.add(ofStep.getLast());
+    for (List<Entry> history : steps(id).values()) {
+      latest.add(history.getLast());
     }
     return Collections.unmodifiableList(latest);
   }
@@ -189,8 +189,8 @@ public final class Books {
   }
 
   /**
-   * All lines about orders that are not over, in their order. Whoever comes back reports them: a
-   * crash may have come between a line and the report of it.
+   * Returns the entries of all unfinished orders in sequence. A restarted server reports them,
+   * because it may have crashed between logging an entry and reporting it.
    */
   public List<Entry> entries() {
     return orders.values().stream()
@@ -200,16 +200,16 @@ public final class Books {
         .toList();
   }
 
-  /** How much there is. */
+  /** Returns a balance. */
   public long left(String shelf) {
     return left.getOrDefault(shelf, opening);
   }
 
-  /** How much of what other orders took may still come back. */
+  /** Returns the amount of a resource that other orders may still return. */
   public long unsettled(String shelf, Txid own) {
     long mine =
         entries(own).stream()
-            .filter(entry -> entry.state().mayComeBack())
+            .filter(entry -> entry.state().isReversible())
             .flatMap(entry -> entry.shift().stream())
             .filter(shift -> shift.shelf().equals(shelf))
             .mapToLong(Shift::taken)
@@ -217,7 +217,7 @@ public final class Books {
     return unsettled.getOrDefault(shelf, 0L) - mine;
   }
 
-  /** How much of everything may still come back. */
+  /** Returns the total amount that compensations may still return. */
   public long held() {
     return held;
   }

@@ -5,18 +5,17 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What is done for orders, whichever protocol sees to it; the constants are a shop, for scenarios
- * without a business of their own.
+ * A workflow, independent of the protocol that runs it. The constants describe the default, a shop.
  *
- * @param services that take part
- * @param steps of each order
- * @param opening what there is of everything at first
+ * @param services the participating services
+ * @param steps the steps of each order
+ * @param opening the initial balance of every resource
  */
 public record Business(List<String> services, List<Step> steps, long opening) {
-  /** The services that take part. */
+  /** The default services. */
   public static final List<String> SERVICES = List.of("orders", "payment", "stock", "shipping");
 
-  /** What there is of everything at first. */
+  /** The default initial balance of every resource. */
   public static final long OPENING = OrdersOperation.OPENING;
 
   private static final Step OPEN = Step.plain("open", Optional.of("cancel"), "orders");
@@ -29,28 +28,27 @@ public record Business(List<String> services, List<Step> steps, long opening) {
       Step.plain("reserve", Optional.of("release"), "stock")
           .taking(new Amount(1, "piece"), Owner.ITEM);
 
-  /** The order is noted, paid, taken from stock and shipped; then it is closed. */
+  /** The default steps: an order is opened, paid, taken from stock, shipped and closed. */
   public static final List<Step> STEPS =
       List.of(
           OPEN,
           CHARGE,
           RESERVE,
-          Step.plain("ship", Optional.empty(), "shipping").deciding(),
+          Step.plain("ship", Optional.empty(), "shipping").asPivot(),
           Step.plain("close", Optional.empty(), "orders"));
 
-  /** The same where all of it is reserved at once: nothing decides, and nothing is left to do. */
+  /** The default steps for try-confirm-cancel, which has no pivot and no steps after it. */
   public static final List<Step> AT_ONCE =
       List.of(OPEN, CHARGE, RESERVE, Step.plain("ship", Optional.of("recall"), "shipping"));
 
-  /** All of them. */
+  /** The default countermeasures: all of them. */
   public static final List<Countermeasure> ISOLATION = List.of(Countermeasure.values());
 
   /**
-   * Makes sure that an order can be done, and that faults can aim at each service.
+   * Checks that an order can succeed, and that faults can target each service by name.
    *
-   * @param other what the server is called that runs no service
-   * @throws IllegalArgumentException when it cannot, or they cannot, beginning with the place of
-   *     the setting
+   * @param other the group name of the server that runs no service
+   * @throws IllegalArgumentException if not; the message begins with the path of the setting
    */
   public void requirePossible(String other) {
     requireEnough();
@@ -73,9 +71,9 @@ public record Business(List<String> services, List<Step> steps, long opening) {
   }
 
   /**
-   * Makes sure that servers which are upgraded one after the other agree on what they do.
+   * Checks that a rolling upgrade keeps the workflow.
    *
-   * @throws IllegalArgumentException when they do not, beginning with the name of the setting
+   * @throws IllegalArgumentException if not; the message begins with the name of the setting
    */
   public void requireSame(Business upgraded) {
     requireSame("services", services, upgraded.services);

@@ -8,10 +8,10 @@ import dev.faultline.trace.Fact;
 import dev.faultline.trace.Level;
 import java.util.Optional;
 
-/** What those report who take part in long transactions. */
+/** The facts of sagas and try-confirm-cancel. */
 public sealed interface BusinessFact extends Fact {
   /**
-   * A server found that its disk lost a record which a sync had covered. It takes no further part.
+   * A server's disk lost a synced record. The server takes no further part.
    *
    * @param position of the record in the server's write-ahead log
    */
@@ -22,12 +22,12 @@ public sealed interface BusinessFact extends Fact {
     }
   }
 
-  /** About one order. */
+  /** A fact about one order. */
   sealed interface About extends BusinessFact {
     Txid id();
   }
 
-  /** Whoever sees to an order will not forget that there is one. */
+  /** The server that manages an order has durably recorded it. */
   record Recorded(Txid id) implements About {
     @Override
     public String inWords() {
@@ -35,7 +35,7 @@ public sealed interface BusinessFact extends Fact {
     }
   }
 
-  /** Somebody asks a service for a step. */
+  /** A server requested a step. */
   record Asked(Txid id, String step) implements About {
     @Override
     public String inWords() {
@@ -43,7 +43,7 @@ public sealed interface BusinessFact extends Fact {
     }
   }
 
-  /** Somebody asks a service to undo a step. */
+  /** A server requested the compensation of a step. */
   record AskedToUndo(Txid id, String step) implements About {
     @Override
     public String inWords() {
@@ -51,21 +51,21 @@ public sealed interface BusinessFact extends Fact {
     }
   }
 
-  /** What a service did about a step, and will not forget. */
+  /** A durable ledger entry of a service. */
   sealed interface OfService extends About {
     /**
-     * Which line of the server's books says so. A server reports its lines in their order; one that
-     * came back may begin again with some that it reported before.
+     * Returns the number of the entry. A server reports its entries in order, and may repeat some
+     * after a restart.
      */
     long line();
 
     String step();
 
-    /** What changed; empty when the step takes nothing. */
+    /** Returns the change of a balance; empty if the step takes nothing. */
     Optional<Shift> shift();
   }
 
-  /** A service carried a step out. */
+  /** A service executed a step. */
   record CarriedOut(long line, Txid id, String step, Optional<Shift> shift) implements OfService {
     @Override
     public String inWords() {
@@ -76,7 +76,7 @@ public sealed interface BusinessFact extends Fact {
   /**
    * A service refused a step.
    *
-   * @param shift what there was too little of; empty when it had another reason
+   * @param shift the insufficient balance; empty if there was another reason
    */
   record Declined(long line, Txid id, String step, Optional<Shift> shift) implements OfService {
     @Override
@@ -89,7 +89,7 @@ public sealed interface BusinessFact extends Fact {
     }
   }
 
-  /** A service undid a step, or will never carry it out. */
+  /** A service compensated a step, or will never execute it. */
   record Undone(long line, Txid id, String step, Optional<Shift> shift) implements OfService {
     @Override
     public String inWords() {
@@ -97,7 +97,7 @@ public sealed interface BusinessFact extends Fact {
     }
   }
 
-  /** A service cannot undo a step until somebody has mended something. */
+  /** A compensation failed, and will fail until the order is resumed. */
   record CannotUndo(long line, Txid id, String step, Optional<Shift> shift) implements OfService {
     @Override
     public String inWords() {
@@ -105,7 +105,7 @@ public sealed interface BusinessFact extends Fact {
     }
   }
 
-  /** An order is set aside until somebody resumes it. */
+  /** An order is set aside (dead-lettered) until an operator resumes it. */
   record SetAside(Txid id, String step) implements About, Escalation {
     @Override
     public String inWords() {
@@ -113,7 +113,7 @@ public sealed interface BusinessFact extends Fact {
     }
   }
 
-  /** An order that was set aside goes on. */
+  /** An order that was set aside has been resumed. */
   record Resumed(Txid id) implements About {
     @Override
     public String inWords() {
@@ -122,9 +122,9 @@ public sealed interface BusinessFact extends Fact {
   }
 
   /**
-   * An order is over.
+   * An order has ended.
    *
-   * @param completed was all of it done? Otherwise all of it is undone
+   * @param completed true if all steps were executed, false if all were compensated
    */
   record Ended(Txid id, boolean completed) implements About {
     @Override
@@ -133,14 +133,14 @@ public sealed interface BusinessFact extends Fact {
     }
   }
 
-  /** How many orders are at some point of their way, as far as the node knows. */
+  /** A gauge: the number of orders in some state, or the amount held, at one node. */
   record Count(Gauge gauge, long value) implements BusinessFact, Level {
     @Override
     public String level() {
       return gauge.level();
     }
 
-    /** Orders do not end because somebody is down who sees to them. */
+    /** Orders stay in their state while the server that counts them is down. */
     @Override
     public boolean outlivesCrashes() {
       return true;
@@ -157,7 +157,7 @@ public sealed interface BusinessFact extends Fact {
     }
   }
 
-  /** What is counted. */
+  /** The available gauges. */
   enum Gauge {
     IN_FLIGHT("inFlight", "orders in flight"),
     COMPLETING("completing", "orders that can only be completed"),
@@ -173,7 +173,7 @@ public sealed interface BusinessFact extends Fact {
       this.words = words;
     }
 
-    /** As scenarios call it. */
+    /** Returns the name in scenarios. */
     String level() {
       return level;
     }
@@ -183,7 +183,7 @@ public sealed interface BusinessFact extends Fact {
     }
   }
 
-  /** What a line of the books tells others; empty for one that only ends what others told. */
+  /** Returns the fact for a ledger entry; empty for an entry that only settles a step. */
   static Optional<BusinessFact> of(Entry entry) {
     return switch (entry.state()) {
       case DONE ->

@@ -15,14 +15,16 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Finds the settings of a business that have no effect, and an opening stock that will run out. */
+/**
+ * Finds the settings of a workflow that have no effect, and an initial balance that will run out.
+ */
 public final class BusinessWarnings {
   private static final String SAGA = "protocol: saga or saga-by-events";
   private static final String TAKING = "a step with take";
 
   private BusinessWarnings() {}
 
-  /** Where steps are done in their order, and undone. */
+  /** Returns the settings that have no effect in a saga. */
   public static List<InactiveSetting> inactiveInSaga(Business business) {
     List<Step> steps = business.steps();
     Plan plan = new Plan(steps, business.services());
@@ -44,7 +46,7 @@ public final class BusinessWarnings {
         .toList();
   }
 
-  /** Where all steps are reserved at once. */
+  /** Returns the settings that have no effect in try-confirm-cancel. */
   public static List<InactiveSetting> inactiveAtOnce(Business business) {
     return Stream.concat(
             inactiveAnywhere(business),
@@ -72,7 +74,7 @@ public final class BusinessWarnings {
             i -> InactiveSetting.unless(met.test(steps.get(i)), needs, "steps[" + i + "]." + key));
   }
 
-  /** A warning where the expected orders for the most popular key take more than there is. */
+  /** Warns if the expected orders for the most popular key exceed the initial balance. */
   public static List<Misfit> ofOpening(Business business, RunSettings run) {
     if (run.workload().isEmpty() || !run.operations().isEmpty()) {
       return List.of();
@@ -129,7 +131,7 @@ public final class BusinessWarnings {
     };
   }
 
-  /** The area under a curve of rates, which is level before its first point and after its last. */
+  /** Integrates a rate curve, which is constant before its first point and after its last. */
   private static double arrivals(List<Arrivals.Point> points, Duration duration) {
     double end = (double) duration.toNanos() / 1e9;
     double time = 0;
@@ -151,7 +153,7 @@ public final class BusinessWarnings {
 
   /** A generous estimate of the time from one order of a closed loop to its next. */
   private static Duration cycle(WorkloadSettings load, Business business, RunSettings run) {
-    // By events, a step takes two hops through the broker, and each hop a sync.
+    // In a choreographed saga, a step takes two hops through the broker, each with a sync.
     Duration hop =
         ShopDeployment.median(run.network().link().latency())
             .plus(run.network().geography().farthest())

@@ -1,17 +1,11 @@
 package dev.faultline.protocols.business;
 
-/**
- * What is done about orders that see each other half done, for long transactions hold no locks
- * (Richardson 2018, section 4.3.2).
- */
+/** A countermeasure for the lack of isolation between sagas (Richardson 2018, section 4.3.2). */
 public enum Countermeasure {
-  /**
-   * A service knows what orders took that are not over yet. Whoever finds too little because of
-   * them waits for their end.
-   */
+  /** A step that finds too little waits for the unfinished orders that may return enough. */
   SEMANTIC_LOCK,
-  /** What was taken is added again, rather than the old number written back. */
+  /** A compensation adds the amount back instead of restoring the old balance. */
   COMMUTATIVE_UPDATE,
-  /** Before an old number is written back, a look whether somebody has changed it. */
+  /** A compensation restores the old balance only if it has not changed since. */
   RE_READ
 }

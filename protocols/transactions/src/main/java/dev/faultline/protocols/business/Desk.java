@@ -22,8 +22,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where the services of a server carry steps out and undo them, whoever asks. Each decision becomes
- * a line of the books, which the server writes down before it tells anybody.
+ * Executes and compensates the steps of one server's services. Each decision becomes a ledger
+ * entry, which the server logs before it replies.
  */
 public final class Desk {
   private final Context<?> context;
@@ -32,23 +32,23 @@ public final class Desk {
   private final Collection<Countermeasure> measures;
   private final Consumer<Entry> write;
 
-  /** Those that found too little because of orders that are not over. */
+  /** The steps that wait on a semantic lock, because unfinished orders may return enough. */
   private final SequencedSet<Request> waiting = new LinkedHashSet<>();
 
-  private final Runnable worked;
+  private final Runnable onStepFinished;
 
-  /** The steps that are being worked on, by their order. A crash ends the work. */
+  /** The steps in progress, by order. A crash aborts them. */
   private final SortedMap<Txid, List<Request>> working = new TreeMap<>();
 
-  /** When that work ends, unless it was stopped; made with the first step that has a duration. */
-  private @Nullable Alarms<Request> ends;
+  /** The timers of those steps; created with the first step that has a duration. */
+  private @Nullable Alarms<Request> workTimers;
 
-  /** An order wants a step to be carried out. */
+  /** A request to execute a step. */
   private record Request(Txid id, Order order, Step step) {}
 
   /**
-   * @param measures what is done about orders that see each other half done
-   * @param write enters a line in the books and on the disk
+   * @param measures the isolation countermeasures
+   * @param write applies a ledger entry and appends it to the log
    */
   public Desk(
       Context<?> context,
@@ -68,8 +68,8 @@ public final class Desk {
       StepRules rules,
       Collection<Countermeasure> measures,
       Consumer<Entry> write,
-      Runnable worked) {
-    this.worked = worked;
+      Runnable onStepFinished) {
+    this.onStepFinished = onStepFinished;
     this.context = context;
     this.books = books;
     this.rules = rules;
@@ -77,7 +77,7 @@ public final class Desk {
     this.write = write;
   }
 
-  /** Carries a step out or refuses it, once its duration is over and unless it has to wait. */
+  /** Executes or refuses a step after its duration, unless it has to wait on a semantic lock. */
   public void carryOut(Txid id, Order order, Step step) {
     Request request = new Request(id, order, step);
     if (!waiting.contains(request) && rules.mayCarryOut(stateOf(id, step))) {
@@ -90,33 +90,33 @@ public final class Desk {
   }
 
   private void decide(Request request) {
-    if (happens(request.step().refuses())) {
+    if (drawChance(request.step().refuses())) {
       enter(request, State.REFUSED, Optional.empty());
     } else {
       take(request);
     }
   }
 
-  /** A request that is repeated meanwhile neither starts the work again nor prolongs it. */
+  /** Starts a step's duration. A duplicate request neither restarts nor extends it. */
   private void beginWork(Request request, Distribution duration) {
-    if (ends == null) {
-      ends = new Alarms<>(context, "step", this::finishWork);
+    if (workTimers == null) {
+      workTimers = new Alarms<>(context, "step", this::finishWork);
     }
     List<Request> ofOrder = working.computeIfAbsent(request.id(), id -> new ArrayList<>());
     if (!ofOrder.contains(request)) {
       ofOrder.add(request);
-      ends.set(request, Duration.ofNanos(duration.sample(context.random().nextLong())));
+      workTimers.set(request, Duration.ofNanos(duration.sample(context.random().nextLong())));
     }
   }
 
   private void finishWork(Request request) {
     if (stopWork(request) && !books.isOver(request.id())) {
       decide(request);
-      worked.run();
+      onStepFinished.run();
     }
   }
 
-  /** Returns whether it was being worked on. */
+  /** Returns whether the step was in progress. */
   private boolean stopWork(Request request) {
     List<Request> ofOrder = working.get(request.id());
     if (ofOrder == null || !ofOrder.remove(request)) {
@@ -128,7 +128,7 @@ public final class Desk {
     return true;
   }
 
-  /** The step is neither worked on nor waiting any more. */
+  /** Cancels a step that is in progress or waiting. */
   private void abandon(Request request) {
     waiting.remove(request);
     stopWork(request);
@@ -138,7 +138,7 @@ public final class Desk {
     return books.entry(id, step.name()).map(Entry::state);
   }
 
-  private boolean happens(Optional<Share> share) {
+  private boolean drawChance(Optional<Share> share) {
     return share.isPresent() && context.random().nextDouble() < share.get().value();
   }
 
@@ -160,7 +160,7 @@ public final class Desk {
     return rules.takes(measure, measures);
   }
 
-  /** Refuses a step, unless something has become of it: its order is given up. */
+  /** Refuses a step of an abandoned order, unless the step already has an entry. */
   public void refuse(Txid id, Order order, Step step) {
     abandon(new Request(id, order, step));
     if (stateOf(id, step).isEmpty()) {
@@ -168,23 +168,23 @@ public final class Desk {
     }
   }
 
-  /** Somebody's order is over, or undone: there may be enough now, or there never will be. */
-  private void lookAgain() {
+  /** Retries the waiting steps, after another order has settled or was compensated. */
+  private void retryWaiting() {
     List<Request> all = List.copyOf(waiting);
     waiting.clear();
     all.forEach(this::take);
   }
 
   /**
-   * Undoes a step, unless something is in the way.
+   * Compensates a step; the compensation may fail.
    *
-   * @param mended whatever was in the way before is not any more
+   * @param mended whether the order was resumed, so that the compensation no longer fails
    */
   public void undo(Txid id, Order order, Step step, boolean mended) {
     abandon(new Request(id, order, step));
     Optional<Entry> before = books.entry(id, step.name());
     if (rules.givesBack(before.map(Entry::state))) {
-      if (!mended && (isStuck(before) || happens(step.sticks()))) {
+      if (!mended && (isStuck(before) || drawChance(step.sticks()))) {
         before
             .filter(entry -> !isStuck(before))
             .ifPresent(entry -> enter(id, step, State.STUCK, entry.shift().map(this::unchanged)));
@@ -193,12 +193,13 @@ public final class Desk {
             id,
             step,
             State.UNDONE,
-            step.shelf(order).map(shelf -> back(shelf, step.take().orElseThrow().count(), before)));
+            step.shelf(order)
+                .map(shelf -> refund(shelf, step.take().orElseThrow().count(), before)));
       }
     } else if (before.isEmpty()) {
       enter(id, step, State.UNDONE, Optional.empty());
     }
-    lookAgain();
+    retryWaiting();
   }
 
   private static boolean isStuck(Optional<Entry> entry) {
@@ -209,7 +210,7 @@ public final class Desk {
     return new Shift(shift.shelf(), shift.taken(), shift.found(), books.left(shift.shelf()));
   }
 
-  private Shift back(String shelf, long taken, Optional<Entry> before) {
+  private Shift refund(String shelf, long taken, Optional<Entry> before) {
     long now = books.left(shelf);
     Optional<Shift> then = before.flatMap(Entry::shift);
     boolean unchanged = then.filter(shift -> shift.left() == now).isPresent();
@@ -219,35 +220,35 @@ public final class Desk {
     return new Shift(shelf, taken, now, left);
   }
 
-  /** Undoes whatever was done for an order, where no more is known of it than its number. */
+  /** Compensates all executed steps of an order, given only its id. */
   public void undo(Txid id) {
     waiting.removeIf(request -> request.id().equals(id));
     working.remove(id);
     for (Entry entry : books.entries(id)) {
       if (rules.givesBack(Optional.of(entry.state()))) {
-        Optional<Shift> back =
-            entry.shift().map(shift -> back(shift.shelf(), shift.taken(), Optional.of(entry)));
-        write.accept(books.next(id, entry.step(), State.UNDONE, back));
+        Optional<Shift> refund =
+            entry.shift().map(shift -> refund(shift.shelf(), shift.taken(), Optional.of(entry)));
+        write.accept(books.next(id, entry.step(), State.UNDONE, refund));
       }
     }
-    lookAgain();
+    retryWaiting();
   }
 
-  /** Undoes whatever is left of orders before this one. */
+  /** Compensates the unsettled steps of all earlier orders. */
   public void undoBefore(Txid first) {
     waiting.removeIf(request -> request.id().compareTo(first) < 0);
     working.headMap(first).clear();
     books.unsettledBefore(first).forEach(this::undo);
   }
 
-  /** An order is completed: nothing of it will ever be undone. */
+  /** Marks the steps of a completed order as final. */
   public void settle(Txid id) {
     for (Entry entry : books.entries(id)) {
       if (entry.state() == State.DONE) {
         write.accept(books.next(id, entry.step(), State.SETTLED, Optional.empty()));
       }
     }
-    lookAgain();
+    retryWaiting();
   }
 
   private void enter(Request request, State state, Optional<Shift> shift) {
@@ -258,7 +259,7 @@ public final class Desk {
     write.accept(books.next(id, step.name(), state, shift));
   }
 
-  /** How many wait for somebody else's order. */
+  /** Returns the number of steps that wait on a semantic lock. */
   public long waiting() {
     return waiting.size();
   }

@@ -10,19 +10,19 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 
-/** Counts what is true of how many orders, and tells whenever it has changed. */
+/** Counts the orders in each state, and reports a gauge whenever it changes. */
 public final class OrderGauges {
   private final Context<?> context;
   private final Map<Gauge, Long> counts = new EnumMap<>(Gauge.class);
 
-  /** Looked up only. */
+  /** Never iterated. */
   private final Map<Txid, Set<Gauge>> orders = new HashMap<>();
 
   public OrderGauges(Context<?> context) {
     this.context = context;
   }
 
-  /** Tells that there are none so far: an earlier life may have had some. */
+  /** Reports zero for the gauges, which an earlier incarnation may have left higher. */
   public void begin(Gauge... gauges) {
     for (Gauge gauge : gauges) {
       tell(gauge, 0);
@@ -30,9 +30,9 @@ public final class OrderGauges {
   }
 
   /**
-   * This is true of an order now.
+   * Sets the gauges that count an order.
    *
-   * @param now nothing for an order that is over
+   * @param now empty for an order that has ended
    */
   public void put(Txid id, Set<Gauge> now) {
     Set<Gauge> before =
@@ -45,7 +45,7 @@ public final class OrderGauges {
     }
   }
 
-  /** There are so many now. */
+  /** Sets a gauge, and reports it if it has changed. */
   public void tell(Gauge gauge, long count) {
     Long before = counts.put(gauge, count);
     if (before == null || before != count) {

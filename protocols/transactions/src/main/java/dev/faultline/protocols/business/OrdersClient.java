@@ -15,8 +15,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A customer: it asks the server that takes orders until it is told what became of its own. It
- * cannot tell a lost request from a lost answer, so no outcome is ever {@link Outcome.Failed}.
+ * A client that retries each order until it gets the result. It cannot tell a lost request from a
+ * lost response, so no outcome is {@link Outcome.Failed}.
  *
  * @param <M> the protocol's messages
  * @deprecated Use {@link OrdersRpc} instead.
@@ -32,7 +32,7 @@ public final class OrdersClient<M> implements Client<M, OrdersOperation, OrdersR
   private @Nullable Consumer<Outcome<OrdersResult>> open;
 
   /**
-   * @param patience how long it waits for an answer before it asks again; above 0
+   * @param patience the timeout before a retry; above 0
    */
   public OrdersClient(Context<M> context, NodeId server, OrdersWire<M> wire, Duration patience) {
     this.context = context;
@@ -72,7 +72,7 @@ public final class OrdersClient<M> implements Client<M, OrdersOperation, OrdersR
     }
   }
 
-  /** How many operations it began, and whether one is open. */
+  /** The number of operations started, and whether one is in progress. */
   private record View(long operations, boolean waiting) {}
 
   @Override

@@ -5,26 +5,27 @@ import dev.faultline.protocols.orders.OrdersResult;
 import java.util.Optional;
 
 /**
- * How clients' wishes, and the answers to them, travel in the messages of a protocol.
+ * Adapts client requests and responses to the messages of a protocol.
  *
  * @param <M> those messages
  * @deprecated Use {@link OrdersRpc} instead.
  */
 @Deprecated
 public interface OrdersWire<M> {
-  /** Asks a server for something. */
+  /** Wraps a request in a message. */
   M request(Request request);
 
-  /** What a message tells a client; empty when it is not for clients. */
+  /** Returns the response in a message; empty if the message is not for clients. */
   Optional<Answer> answer(M message);
 
   /**
-   * A client's wish; it repeats the same number until it is answered.
+   * A client's request. Retries carry the same number.
    *
-   * @param life a number that the client drew for this life of its: it counts from 1 in each
+   * @param life a random id of the client's incarnation; each incarnation numbers its requests from
+   *     1
    */
   record Request(long life, long number, OrdersOperation operation) {}
 
-  /** What became of it. */
+  /** The response to a request. */
   record Answer(long life, long number, OrdersResult result) {}
 }

@@ -2,14 +2,16 @@ package dev.faultline.protocols.business;
 
 import dev.faultline.protocols.orders.OrdersOperation.Order;
 
-/** Whose something is. */
+/** The entity to which a balance belongs. */
 public enum Owner {
-  /** There is some of each item. */
+  /** Each item has its own balance. */
   ITEM,
-  /** Each customer has some. */
+  /** Each customer has its own balance. */
   CUSTOMER;
 
-  /** The one that an order is about, {@code "customer k1"}: an item may be called the same. */
+  /**
+   * Returns the owner for an order, such as {@code "customer k1"}; an item may have the same key.
+   */
   String in(Order order) {
     return switch (this) {
       case ITEM -> "item " + order.item();

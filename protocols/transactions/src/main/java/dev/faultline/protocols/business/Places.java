@@ -7,12 +7,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.SequencedMap;
 
-/**
- * Which server runs which service: each the next one, and round again where there are fewer
- * servers.
- *
- * @param services by name
- */
+/** The placement of services: they are assigned to the servers round robin. */
 public record Places(List<String> services, List<NodeId> servers) {
   public Places {
     services = List.copyOf(services);
@@ -20,10 +15,10 @@ public record Places(List<String> services, List<NodeId> servers) {
   }
 
   /**
-   * Makes sure that faults can aim at each service.
+   * Checks that each service has a name by which faults can target it.
    *
-   * @param other what the server is called that runs none
-   * @throws IllegalArgumentException when they cannot, beginning with the place of the service
+   * @param other the group name of the server that runs no service
+   * @throws IllegalArgumentException if not; the message begins with the path of the service
    */
   static void requireNames(List<String> services, String other) {
     if (services.isEmpty()) {
@@ -42,19 +37,19 @@ public record Places(List<String> services, List<NodeId> servers) {
     }
   }
 
-  /** The server of a service. */
+  /** Returns the server of a service. */
   public NodeId of(String service) {
     return servers.get(services.indexOf(service) % servers.size());
   }
 
-  /** The servers that have to do with an order, each once. */
+  /** Returns the servers that run a step, each once. */
   public List<NodeId> of(Plan plan) {
     LinkedHashSet<NodeId> involved = new LinkedHashSet<>();
     plan.steps().forEach(step -> involved.add(of(step.at())));
     return List.copyOf(involved);
   }
 
-  /** Each service is a group of servers, for faults to aim at. */
+  /** Returns a group for each service, which faults can target. */
   public SequencedMap<String, List<NodeId>> groups() {
     SequencedMap<String, List<NodeId>> groups = new LinkedHashMap<>();
     services.forEach(service -> groups.put(service, List.of(of(service))));

@@ -13,33 +13,33 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The steps of a business: which waits for which, and which decides. Up to the pivot, every step
- * can be undone; behind it, every step succeeds in the end (Richardson 2018, section 4.3.2).
+ * The dependency graph of a workflow's steps. Steps before the pivot can be compensated; steps
+ * after it are retried until they succeed (Richardson 2018, section 4.3.2).
  */
 public final class Plan {
-  /** More steps than any business has. */
+  /** The maximum number of steps. */
   static final int MOST_STEPS = 100;
 
   private final List<Step> steps;
 
-  /** Looked up only. */
+  /** Never iterated. */
   private final Map<String, Step> byName = new HashMap<>();
 
-  /** What each step waits for; looked up only. */
+  /** The direct predecessors of each step; never iterated. */
   private final Map<String, List<String>> before = new HashMap<>();
 
-  /** What comes after each step, however late; looked up only. */
+  /** The transitive successors of each step; never iterated. */
   private final Map<String, Set<String>> after = new HashMap<>();
 
   private final Optional<Step> pivot;
 
-  /** The names of the steps that take something. */
+  /** The names of the steps that take a resource. */
   private final List<String> taking;
 
   /**
-   * @param services that there are
-   * @throws IllegalArgumentException when the steps do not fit together, beginning with the place
-   *     of the one that does not
+   * @param services the available services
+   * @throws IllegalArgumentException if the steps are inconsistent; the message begins with the
+   *     path of the invalid step
    */
   public Plan(List<Step> steps, List<String> services) {
     requireSteps(steps);
@@ -47,20 +47,20 @@ public final class Plan {
     for (int i = 0; i < steps.size(); i++) {
       add(steps, i, services);
     }
-    followInOrder();
+    computeSuccessors();
     this.pivot = pivotOf(steps);
     this.taking = steps.stream().filter(step -> step.take().isPresent()).map(Step::name).toList();
     for (int i = 0; i < steps.size(); i++) {
-      requireUndoing(i, steps.get(i));
+      validateStep(i, steps.get(i));
     }
   }
 
-  /** A plan of the same steps, which are all done at once and can all be undone. */
+  /** Returns a plan in which all steps run in parallel and can be compensated. */
   public static Plan atOnce(List<Step> steps, List<String> services) {
     return new Plan(steps.stream().map(Step::atOnce).toList(), services);
   }
 
-  // What is checked, in this order.
+  // Validation, in this order.
 
   private static void requireSteps(List<Step> steps) {
     if (steps.isEmpty() || steps.size() > MOST_STEPS) {
@@ -69,27 +69,27 @@ public final class Plan {
     }
   }
 
-  private void add(List<Step> all, int place, List<String> services) {
-    Step step = all.get(place);
+  private void add(List<Step> all, int index, List<String> services) {
+    Step step = all.get(index);
     if (byName.putIfAbsent(step.name(), step) != null) {
-      throw complaint(place, "do", "there is a step '" + step.name() + "' already");
+      throw invalid(index, "do", "there is a step '" + step.name() + "' already");
     }
     if (!services.contains(step.at())) {
-      throw new UnknownWordException(path(place) + ".at", step.at(), services);
+      throw new UnknownWordException(path(index) + ".at", step.at(), services);
     }
     List<String> names = all.stream().map(Step::name).toList();
     List<String> waitsFor =
-        step.after().orElse(place == 0 ? List.of() : List.of(names.get(place - 1)));
+        step.after().orElse(index == 0 ? List.of() : List.of(names.get(index - 1)));
     for (String other : waitsFor) {
       if (!names.contains(other)) {
-        throw new UnknownWordException(path(place) + ".after", other, names);
+        throw new UnknownWordException(path(index) + ".after", other, names);
       }
     }
     before.put(step.name(), waitsFor);
   }
 
-  /** Goes through the steps as they could be done; whatever is left waits for itself. */
-  private void followInOrder() {
+  /** Sorts the steps topologically, rejects cycles, and computes the transitive successors. */
+  private void computeSuccessors() {
     List<String> done = new ArrayList<>();
     while (done.size() < steps.size()) {
       List<Step> next = ready(done);
@@ -117,14 +117,14 @@ public final class Plan {
     }
     List<String> cycle = new ArrayList<>(path.subList(path.indexOf(step), path.size()));
     cycle.add(step);
-    return complaint(names.indexOf(step), "after", "a cycle: " + String.join(" waits for ", cycle));
+    return invalid(names.indexOf(step), "after", "a cycle: " + String.join(" waits for ", cycle));
   }
 
-  /** The step that is marked; else the last one, if it alone is last and nothing undoes it. */
+  /** Returns the marked pivot; otherwise the single last step, if it has no compensation. */
   private Optional<Step> pivotOf(List<Step> all) {
     List<Step> marked = all.stream().filter(Step::isMarkedAsPivot).toList();
     if (marked.size() > 1) {
-      throw complaint(
+      throw invalid(
           all.lastIndexOf(marked.get(1)),
           "pivot",
           "'" + marked.getFirst().name() + "' is the pivot already");
@@ -135,31 +135,31 @@ public final class Plan {
         : marked.stream().findFirst();
   }
 
-  private void requireUndoing(int place, Step step) {
+  private void validateStep(int index, Step step) {
     if (step.sticks().isPresent() && step.undo().isEmpty()) {
-      throw complaint(place, "sticks", "nothing undoes '" + step.name() + "'; leave it out");
+      throw invalid(index, "sticks", "nothing undoes '" + step.name() + "'; leave it out");
     }
     if (isPivot(step)) {
       if (step.undo().isPresent()) {
-        throw complaint(place, "undo", "nothing undoes the pivot; leave it out");
+        throw invalid(index, "undo", "nothing undoes the pivot; leave it out");
       }
     } else if (isBehindPivot(step)) {
-      requireSuccess(place, step);
+      requireSuccess(index, step);
     } else {
-      requireCompensation(place, step);
+      requireCompensation(index, step);
     }
   }
 
-  private void requireSuccess(int place, Step step) {
+  private void requireSuccess(int index, Step step) {
     if (step.undo().isPresent()) {
-      throw complaint(
-          place,
+      throw invalid(
+          index,
           "undo",
           "nothing is undone behind the pivot '" + pivot.orElseThrow().name() + "'; leave it out");
     }
     if (step.take().isPresent() || step.refuses().isPresent()) {
-      throw complaint(
-          place,
+      throw invalid(
+          index,
           step.take().isPresent() ? "take" : "refuses",
           "what comes behind the pivot '"
               + pivot.orElseThrow().name()
@@ -167,17 +167,17 @@ public final class Plan {
     }
   }
 
-  private void requireCompensation(int place, Step step) {
+  private void requireCompensation(int index, Step step) {
     if (step.take().isPresent() && step.undo().isEmpty()) {
       throw new IllegalArgumentException(
-          path(place)
+          path(index)
               + ": '"
               + step.name()
               + "' needs an undo, for steps after it can fail; or make it the pivot");
     }
     if (pivot.isPresent() && !after(step.name()).contains(pivot.get().name())) {
-      throw complaint(
-          place,
+      throw invalid(
+          index,
           "after",
           "'"
               + step.name()
@@ -187,37 +187,37 @@ public final class Plan {
     }
   }
 
-  private static String path(int place) {
-    return "steps[" + place + "]";
+  private static String path(int index) {
+    return "steps[" + index + "]";
   }
 
-  private static IllegalArgumentException complaint(int place, String key, String problem) {
-    return new IllegalArgumentException(path(place) + "." + key + ": " + problem);
+  private static IllegalArgumentException invalid(int index, String key, String problem) {
+    return new IllegalArgumentException(path(index) + "." + key + ": " + problem);
   }
 
-  // What protocols ask.
+  // Queries.
 
-  /** All of them, in the order in which they were written. */
+  /** Returns the steps in the order of their declaration. */
   public List<Step> steps() {
     return steps;
   }
 
-  /** The one of that name. */
+  /** Returns the step with this name. */
   public Step step(String name) {
     return Optional.ofNullable(byName.get(name)).orElseThrow();
   }
 
-  /** What a step waits for. */
+  /** Returns the direct predecessors of a step. */
   public List<String> before(String step) {
     return before.getOrDefault(step, List.of());
   }
 
-  /** What comes after a step, however late. */
+  /** Returns the transitive successors of a step. */
   public Set<String> after(String step) {
     return after.getOrDefault(step, Set.of());
   }
 
-  /** Those that nothing holds up any more, of those that are not done. */
+  /** Returns the steps that are not done and whose predecessors all are. */
   public List<Step> ready(Collection<String> done) {
     List<Step> ready = new ArrayList<>();
     for (Step step : steps) {
@@ -229,9 +229,9 @@ public final class Plan {
   }
 
   /**
-   * Those that can be undone next: the last one of each branch.
+   * Returns the steps that can be compensated next: the last one of each branch.
    *
-   * @param left what has to be undone
+   * @param left the steps that remain to be compensated
    */
   public List<Step> undoable(Collection<String> left) {
     return steps.stream()
@@ -240,17 +240,17 @@ public final class Plan {
         .toList();
   }
 
-  /** Does one of these steps take something? */
+  /** Returns whether any of these steps takes a resource. */
   public boolean takesSome(Collection<String> names) {
     return !Collections.disjoint(names, taking);
   }
 
-  /** Are all steps that take something among these? */
+  /** Returns whether these include all steps that take a resource. */
   public boolean takesAll(Collection<String> names) {
     return names.containsAll(taking);
   }
 
-  /** The step that decides; empty when all of them can be undone. */
+  /** Returns the pivot, the point of no return; empty if all steps can be compensated. */
   public Optional<Step> pivot() {
     return pivot;
   }
@@ -264,16 +264,16 @@ public final class Plan {
   }
 
   /**
-   * How long a step may take before its order is given up. A limit of its own does not bind the
-   * pivot, but it does not wait for ever: orders can wait there for what the others have taken.
+   * Returns the timeout of a step. The pivot ignores its own {@code within} but still has the
+   * default timeout, because orders can wait there for each other's resources.
    *
-   * @param patience for steps without a limit of their own
+   * @param patience the default timeout
    */
   public Duration limit(Step step, Duration patience) {
     return step.within().filter(within -> !isPivot(step)).orElse(patience);
   }
 
-  /** Has the order been decided for good? */
+  /** Returns whether the order can only complete now. */
   public boolean isDecided(Collection<String> done) {
     return pivot.filter(step -> done.contains(step.name())).isPresent()
         || done.size() == steps.size();

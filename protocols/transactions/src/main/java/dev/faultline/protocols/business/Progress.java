@@ -7,7 +7,7 @@ import java.util.Collection;
 import java.util.EnumSet;
 import java.util.Set;
 
-/** Counts for charts how far orders are whose steps are done one after the other. */
+/** Maintains the order gauges of a saga. */
 public final class Progress {
   private final Plan plan;
   private final OrderGauges gauges;
@@ -17,15 +17,15 @@ public final class Progress {
     this.gauges = new OrderGauges(context);
   }
 
-  /** A life begins; charts show the counts in this order. */
+  /** Resets the gauges at the start of an incarnation; charts show them in this order. */
   public void begin() {
     gauges.begin(Gauge.IN_FLIGHT, Gauge.COMPLETING, Gauge.COMPENSATING, Gauge.HALF_DONE);
   }
 
   /**
-   * An order goes on.
+   * Counts an order that is moving forward.
    *
-   * @param done the steps that are done
+   * @param done the executed steps
    */
   public void forward(Txid id, Collection<String> done) {
     Gauge way = plan.isDecided(done) ? Gauge.COMPLETING : Gauge.IN_FLIGHT;
@@ -33,9 +33,9 @@ public final class Progress {
   }
 
   /**
-   * An order is being undone.
+   * Counts an order that is being compensated.
    *
-   * @param left the steps that have to be undone
+   * @param left the steps that remain to be compensated
    */
   public void backward(Txid id, Collection<String> left) {
     put(id, Gauge.COMPENSATING, plan.takesSome(left));
@@ -45,7 +45,7 @@ public final class Progress {
     gauges.put(id, halfDone ? EnumSet.of(way, Gauge.HALF_DONE) : EnumSet.of(way));
   }
 
-  /** An order is over. */
+  /** Stops counting an order that has ended. */
   public void over(Txid id) {
     gauges.put(id, Set.of());
   }

@@ -26,7 +26,7 @@ import java.util.function.BinaryOperator;
 import java.util.stream.Stream;
 
 /**
- * A server that all orders depend on, and others that run the services.
+ * The base deployment for orders: a central server, and others that run the services.
  *
  * @param <M> the protocol's messages
  */
@@ -40,10 +40,10 @@ public abstract class ShopDeployment<M> implements Deployment<M> {
   private final DurationRange retry;
 
   /**
-   * @param name of the first server, for faults to aim at
-   * @param servers two at least
-   * @param clientRetry how long clients wait before they ask again
-   * @param retry how long servers do
+   * @param name the group name of the central server
+   * @param servers at least two
+   * @param clientRetry the timeout of clients
+   * @param retry the backoff of servers
    */
   protected ShopDeployment(
       String name,
@@ -58,7 +58,7 @@ public abstract class ShopDeployment<M> implements Deployment<M> {
     this.retry = retry;
   }
 
-  /** The server that runs no service. */
+  /** Returns the central server, which runs no service. */
   protected final NodeId first() {
     return first;
   }
@@ -85,13 +85,15 @@ public abstract class ShopDeployment<M> implements Deployment<M> {
     return new NodeNames(names);
   }
 
-  /** The first server is always the same, and nobody else takes its place. */
+  /** There is no leader: the central server is fixed. */
   @Override
   public boolean mayLead(NodeId server) {
     return false;
   }
 
-  /** While a service is down, orders that need it wait or are undone. No rule relies on time. */
+  /**
+   * While a service is down, its orders wait or are compensated. Safety does not depend on time.
+   */
   @Override
   public FaultBudget budget() {
     return new FaultBudget(0, 0, new ClockAssumption.None(), false);
@@ -103,17 +105,16 @@ public abstract class ShopDeployment<M> implements Deployment<M> {
   }
 
   /**
-   * Other timeouts, followed by the time limits of the steps before the pivot, which give an order
-   * up.
+   * Returns the other timeouts, followed by those of the steps before the pivot.
    *
-   * @param timekeeper the server that waits for steps; its own need no round trip
+   * @param orchestrator the server that waits for steps; its own steps need no round trip
    */
   protected final List<Timeout> withStepLimits(
-      List<Timeout> others, Plan plan, Duration patience, NodeId timekeeper) {
+      List<Timeout> others, Plan plan, Duration patience, NodeId orchestrator) {
     Stream<Timeout> limits =
         plan.steps().stream()
             .filter(step -> !plan.isPivot(step) && !plan.isBehindPivot(step))
-            .filter(step -> !places.of(step.at()).equals(timekeeper))
+            .filter(step -> !places.of(step.at()).equals(orchestrator))
             .map(step -> stepLimit(plan, step, patience));
     return Stream.concat(others.stream(), limits).distinct().toList();
   }
@@ -125,7 +126,7 @@ public abstract class ShopDeployment<M> implements Deployment<M> {
         setting, plan.limit(step, patience), "orders time out before a step can be done");
   }
 
-  /** The longest time that a step may take, which its {@code within} can make exceed patience. */
+  /** Returns the longest timeout of any step; {@code within} can exceed the default. */
   protected static Duration longestStep(Plan plan, Duration patience, Semantics semantics) {
     return semantics.isAtLeast(Semantics.V2)
         ? plan.steps().stream()
@@ -135,27 +136,26 @@ public abstract class ShopDeployment<M> implements Deployment<M> {
   }
 
   /**
-   * How long one order can delay the others because its compensations fail. It is set aside only
-   * after all attempts, and while nothing succeeds a server makes one retry in each longest pause,
-   * for all its orders together.
+   * Returns how long one order with failing compensations can delay the others. It is set aside
+   * only after all attempts, and while nothing succeeds, a server makes one retry per maximum
+   * backoff for all its orders together.
    */
   protected final Duration failingToUndo(Plan plan, int attempts, Semantics semantics) {
-    long sticking = plan.steps().stream().filter(step -> step.sticks().isPresent()).count();
+    long failing = plan.steps().stream().filter(step -> step.sticks().isPresent()).count();
     return semantics.isAtLeast(Semantics.V2)
-        ? retry.max().multipliedBy(sticking * attempts)
+        ? retry.max().multipliedBy(failing * attempts)
         : Duration.ZERO;
   }
 
-  /** How long the steps of an order take in the calm, one after the other, with their undoing. */
+  /** Returns the fault-free time to execute and compensate all steps in sequence. */
   protected static Duration stepByStep(Plan plan) {
     Duration step = LATENCY.multipliedBy(2).plus(Duration.ofMillis(20));
     return step.multipliedBy(2L * plan.steps().size());
   }
 
   /**
-   * A recovery with time for the durations of steps: for an order that is under way and one after
-   * it. Requests for steps that are still being worked on use up retries, so that in the worst case
-   * each step of each order takes the longest pause to be asked for again.
+   * Extends a recovery phase by the step durations of an order in flight and the next one. Requests
+   * for steps in progress use up retries, so each step may also wait for the maximum backoff.
    */
   protected final Recovery withDurations(Recovery usual, Plan plan) {
     List<Duration> longest =
@@ -164,19 +164,19 @@ public abstract class ShopDeployment<M> implements Deployment<M> {
             .map(Distribution::longest)
             .toList();
     Duration work = longest.stream().reduce(Duration.ZERO, Duration::plus).multipliedBy(2);
-    Duration asking = retry.max().multipliedBy(longest.size());
+    Duration retries = retry.max().multipliedBy(longest.size());
     return new Recovery(
         usual.latency(),
         usual.sync(),
         usual.bound().plus(work),
-        usual.catchUp().plus(asking),
-        usual.turn().plus(asking),
+        usual.catchUp().plus(retries),
+        usual.turn().plus(retries),
         usual.core(),
         usual.settling(),
         usual.rest().plus(work));
   }
 
-  /** The steps that take longer, as a rule, than their orders wait for them. */
+  /** Returns a warning for each step whose median duration reaches its timeout. */
   protected static List<Misfit> slowSteps(Plan plan, Duration patience) {
     List<Misfit> misfits = new ArrayList<>();
     for (Step step : plan.steps()) {
@@ -206,14 +206,15 @@ public abstract class ShopDeployment<M> implements Deployment<M> {
     return Duration.ofNanos(times.sample(Long.MIN_VALUE)); // half of all 64-bit numbers are below
   }
 
-  /**
-   * The calm in which every server is needed, with how soon orders are done and nothing is left.
-   */
+  /** Returns a recovery phase that needs all servers, with bounds for progress and quiescence. */
   protected final Recovery recovery(Duration bound, Duration rest) {
     return recovery(bound, rest, Duration.ZERO);
   }
 
-  /** The same where each order, be it one of the fault phase or a probe, may delay all others. */
+  /**
+   * Returns such a phase in which each order, from the fault phase or a probe, may delay all
+   * others.
+   */
   protected final Recovery recovery(Duration bound, Duration rest, Duration perOrder) {
     Recovery recovery =
         new Recovery(

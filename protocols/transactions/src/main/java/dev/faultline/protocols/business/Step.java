@@ -9,42 +9,47 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** What a service does for each order, and how it is undone. {@link Plan} checks them together. */
+/** A step of a workflow, with its compensation. {@link Plan} validates the steps together. */
 @About("A step of each order.")
 public record Step(
-    @Spelled("do") @About("What is done; the name of the step.") String name,
+    @Spelled("do") @About("The name of the step.") String name,
     @About(
-            "What undoes it, when a later step fails; needed before the pivot by whatever takes"
-                + " something.")
+            "The name of its compensation, which runs when a later step fails; required for a"
+                + " step before the pivot that takes a resource.")
         Optional<String> undo,
-    @About("The service that does it, one of services.") String at,
-    @About("The steps that it waits for; the one before it when left out, none when empty.")
+    @About("The service that executes it, one of services.") String at,
+    @About("The steps that must finish first; the previous step when left out, none when empty.")
         Optional<List<String>> after,
-    @About("What it takes: 1 item, 30 money. The order is refused where there is too little.")
+    @About(
+            "The resource that it takes: 1 item, 30 money. The order is refused if the balance"
+                + " is too low.")
         Optional<Amount> take,
     @About(
-            "Whose that is: each customer has some, or there is some of each item; item when left"
-                + " out.")
+            "Whether each customer or each item has its own balance of that resource; item when"
+                + " left out.")
         Optional<Owner> of,
-    @About("How many orders it refuses for reasons of its own.") Optional<Share> refuses,
-    @About("How many of those that have to be undone it cannot undo, until somebody resumes them.")
+    @About("The share of orders that it refuses regardless of the balance.")
+        Optional<Share> refuses,
+    @About("The share of its compensations that fail until the order is resumed.")
         Optional<Share> sticks,
     @About(
-            "Does it decide? Nothing is undone once it is done, and what comes behind it is"
-                + " repeated until it succeeds. The last step decides when it has no undo.")
+            "Whether it is the pivot: once it is executed nothing is compensated, and later"
+                + " steps are retried until they succeed. The last step is the pivot if it has no"
+                + " undo.")
         Optional<Boolean> pivot,
     @About(
-            "How long it may take before the order is given up; patience when left out. It does not"
-                + " bind the pivot, nor what comes behind it.")
+            "Its timeout, after which the order is abandoned; the configuration's timeout when"
+                + " left out. It applies neither to the pivot nor to later steps.")
         Optional<Duration> within,
     @About(
-            "How long the service works on it, on any number of orders at once: a duration or a distribution. Undoing takes no such time.")
+            "How long the service takes to execute it, for any number of orders in parallel: a"
+                + " duration or a distribution. A compensation takes no such time.")
         Optional<Distribution> duration) {
   public Step {
     after = after.map(List::copyOf);
   }
 
-  /** One that is done as soon as it is asked for. */
+  /** Creates a step without a duration. */
   public Step(
       String name,
       Optional<String> undo,
@@ -59,7 +64,7 @@ public record Step(
     this(name, undo, at, after, take, of, refuses, sticks, pivot, within, Optional.empty());
   }
 
-  /** One that always succeeds and takes nothing. */
+  /** Creates a step that always succeeds and takes no resource. */
   static Step plain(String name, Optional<String> undo, String at) {
     return new Step(
         name,
@@ -74,7 +79,7 @@ public record Step(
         Optional.empty());
   }
 
-  /** The same, which takes this. */
+  /** Returns a copy that takes a resource. */
   Step taking(Amount amount, Owner owner) {
     return new Step(
         name,
@@ -90,7 +95,7 @@ public record Step(
         duration);
   }
 
-  /** The same where everything is reserved first: it waits for no other, and can be undone. */
+  /** Returns a copy for try-confirm-cancel: it has no predecessors and can be cancelled. */
   Step atOnce() {
     return new Step(
         name,
@@ -106,15 +111,15 @@ public record Step(
         duration);
   }
 
-  /** The same as the pivot. */
-  Step deciding() {
+  /** Returns a copy that is marked as the pivot. */
+  Step asPivot() {
     return new Step(
         name, undo, at, after, take, of, refuses, sticks, Optional.of(true), within, duration);
   }
 
   /**
-   * Where what it takes for an order is kept, {@code "payment/money of customer k1"}; empty when it
-   * takes nothing.
+   * Returns the key of the balance that this step changes for an order, such as {@code
+   * "payment/money of customer k1"}; empty if it takes nothing.
    */
   public Optional<String> shelf(Order order) {
     return take.map(amount -> at + "/" + amount.what() + " of " + of.orElse(Owner.ITEM).in(order));

@@ -5,34 +5,34 @@ import java.util.Collection;
 import java.util.Optional;
 
 /**
- * What a service keeps to that takes part in long transactions, one method for each rule. A flawed
- * variant overrides the one that it breaks.
+ * The rules for executing and compensating steps, one method each. A flawed variant overrides the
+ * rule that it breaks.
  */
 public class StepRules {
   /**
-   * A step is carried out once, however often it is asked for (Richardson 2018, section 3.3.6). One
-   * that was undone before it came, or that was refused, never is.
+   * A step is idempotent: it is executed once, however often it is requested (Richardson 2018,
+   * section 3.3.6), and never after it was compensated or refused.
    *
-   * @param before what became of it so far
+   * @param before the state of the step, if it has one
    */
   public boolean mayCarryOut(Optional<State> before) {
     return before.isEmpty();
   }
 
   /**
-   * Undoing gives back what was taken, and once: whoever asks for it may not know whether the step
-   * was ever carried out. Apache Seata's documentation calls that an empty rollback.
+   * A compensation returns only what was taken, and only once. The caller may not know whether the
+   * step was executed; Apache Seata calls that case an empty rollback.
    *
-   * @param before what became of the step so far
+   * @param before the state of the step, if it has one
    */
   public boolean givesBack(Optional<State> before) {
     return before.filter(state -> state == State.DONE || state == State.STUCK).isPresent();
   }
 
   /**
-   * Is something done about orders that see each other half done?
+   * Returns whether an isolation countermeasure is applied.
    *
-   * @param chosen what the business wants to be done
+   * @param chosen the configured countermeasures
    */
   public boolean takes(Countermeasure measure, Collection<Countermeasure> chosen) {
     return chosen.contains(measure);

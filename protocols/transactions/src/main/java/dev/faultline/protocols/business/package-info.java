@@ -1,7 +1,7 @@
 /**
- * What protocols of long transactions share: a business of steps that other services carry out, and
- * their undoing; what those services keep, and what they promise each other (Garcia-Molina and
- * Salem, "Sagas", SIGMOD 1987; Richardson, "Microservices Patterns", 2018, chapter 4).
+ * The parts that saga and try-confirm-cancel protocols share: the workflow of steps and
+ * compensations, the balances of services, and their facts (Garcia-Molina and Salem, "Sagas",
+ * SIGMOD 1987; Richardson, "Microservices Patterns", 2018, chapter 4).
  */
 @API(status = API.Status.INTERNAL)
 @NullMarked

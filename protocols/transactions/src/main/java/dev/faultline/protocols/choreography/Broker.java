@@ -20,28 +20,28 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Delivers every event to everybody but who told it, until they have it. It knows nothing of orders
- * (Richardson 2018, section 3.3.4).
+ * A message broker: it delivers each event at least once to every subscriber except its publisher.
+ * It knows nothing about orders (Richardson 2018, section 3.3.4).
  */
 final class Broker implements Role<ChoreographyMessage> {
   private final Context<ChoreographyMessage> context;
   private final List<NodeId> subscribers;
-  private final DurableState<Note> wal;
+  private final DurableState<LogRecord> wal;
   private final boolean compacts;
-  private final Courier courier;
+  private final EventSender sender;
 
   /** The undelivered events of each subscriber. After recovery, only snapshots need them. */
   private final SortedMap<NodeId, SequencedSet<Event>> open = new TreeMap<>();
 
   private boolean ready;
 
-  /** What is written down. */
-  private sealed interface Note {
-    record Taken(NodeId from, List<Event> events) implements Note {}
+  /** A record of the write-ahead log. */
+  private sealed interface LogRecord {
+    record Received(NodeId from, List<Event> events) implements LogRecord {}
 
-    record Brought(NodeId to, List<Event> events) implements Note {}
+    record Acknowledged(NodeId to, List<Event> events) implements LogRecord {}
 
-    record Undelivered(NodeId to, List<Event> events) implements Note {}
+    record Undelivered(NodeId to, List<Event> events) implements LogRecord {}
   }
 
   Broker(
@@ -51,7 +51,7 @@ final class Broker implements Role<ChoreographyMessage> {
     int compactEvery = config.compactEvery().orElse(0);
     this.wal = new DurableState<>(context.disk(), compactEvery, this::apply, this::snapshot);
     this.compacts = compactEvery > 0;
-    this.courier = new Courier(context, config, "delivery", Deliver::new);
+    this.sender = new EventSender(context, config, "delivery", Deliver::new);
   }
 
   @Override
@@ -60,25 +60,26 @@ final class Broker implements Role<ChoreographyMessage> {
     wal.recover();
     wal.whenDurable(() -> {
       ready = true;
-      open.forEach(courier::bring);
-      tellLevel();
+      open.forEach(sender::deliver);
+      reportBacklog();
     });
   }
 
-  private void apply(Note note) {
+  private void apply(LogRecord note) {
     if (compacts || !ready) {
       switch (note) {
-        case Note.Taken(NodeId from, List<Event> events) ->
+        case LogRecord.Received(NodeId from, List<Event> events) ->
             others(from).forEach(to -> undelivered(to).addAll(events));
-        case Note.Brought(NodeId to, List<Event> events) -> events.forEach(undelivered(to)::remove);
-        case Note.Undelivered(NodeId to, List<Event> events) -> undelivered(to).addAll(events);
+        case LogRecord.Acknowledged(NodeId to, List<Event> events) ->
+            events.forEach(undelivered(to)::remove);
+        case LogRecord.Undelivered(NodeId to, List<Event> events) -> undelivered(to).addAll(events);
       }
     }
   }
 
-  private List<Note> snapshot() {
+  private List<LogRecord> snapshot() {
     return subscribers.stream()
-        .<Note>map(to -> new Note.Undelivered(to, List.copyOf(undelivered(to))))
+        .<LogRecord>map(to -> new LogRecord.Undelivered(to, List.copyOf(undelivered(to))))
         .toList();
   }
 
@@ -94,11 +95,11 @@ final class Broker implements Role<ChoreographyMessage> {
   public void receive(NodeId from, ChoreographyMessage message) {
     if (ready) {
       switch (message) {
-        case Publish(List<Event> events) -> take(from, events);
+        case Publish(List<Event> events) -> onPublish(from, events);
         case Delivered(List<Event> events) -> {
-          courier.arrived(from, events);
-          wal.append(new Note.Brought(from, events));
-          tellLevel();
+          sender.acknowledged(from, events);
+          wal.append(new LogRecord.Acknowledged(from, events));
+          reportBacklog();
         }
         case Published published -> {} // for services
         case Deliver deliver -> {} // for services
@@ -108,26 +109,28 @@ final class Broker implements Role<ChoreographyMessage> {
     }
   }
 
-  /** Who tells the same again, because the answer was lost, has it delivered again. */
-  private void take(NodeId from, List<Event> events) {
+  /**
+   * Stores and delivers events. A retry after a lost acknowledgement causes a duplicate delivery.
+   */
+  private void onPublish(NodeId from, List<Event> events) {
     events.forEach(event -> context.report(new Heard(event)));
-    wal.append(new Note.Taken(from, events));
+    wal.append(new LogRecord.Received(from, events));
     wal.sync(() -> {
       context.send(from, new Published(events));
-      others(from).forEach(to -> courier.bring(to, events));
-      tellLevel();
+      others(from).forEach(to -> sender.deliver(to, events));
+      reportBacklog();
     });
   }
 
-  private void tellLevel() {
-    context.report(new Backlog(courier.missing()));
+  private void reportBacklog() {
+    context.report(new Backlog(sender.unacknowledged()));
   }
 
-  /** How many events are on their way, counted for each who has to hear them. */
+  /** The number of undelivered events, counted once for each subscriber. */
   private record View(long backlog) {}
 
   @Override
   public Record view() {
-    return new View(courier.missing());
+    return new View(sender.unacknowledged());
   }
 }

@@ -9,24 +9,24 @@ import dev.faultline.protocols.transactions.commitment.Txid;
 import java.util.List;
 import java.util.Optional;
 
-/** What the server of a service writes down. */
+/** A record of a participant's write-ahead log. */
 sealed interface Change {
-  /** It heard of an event. */
+  /** An event was consumed. */
   record Heard(Event event) implements Change {}
 
-  /** A service did something. */
-  record Entered(Entry line) implements Change {}
+  /** A service added a ledger entry. */
+  record LedgerUpdated(Entry line) implements Change {}
 
-  /** A client's wish is an order now. */
-  record Accepted(Txid id, Wish wish) implements Change {}
+  /** A client request was accepted as an order. */
+  record Accepted(Txid id, ClientRequest clientRequest) implements Change {}
 
-  /** A client is told this, and hears it again if it asks again. */
-  record Answered(Wish wish) implements Change {}
+  /** A response, which retries of the request get too. */
+  record Answered(ClientRequest clientRequest) implements Change {}
 
-  /** The others have to hear of an event. */
-  record Told(Event event) implements Change {}
+  /** An event was added to the outbox. */
+  record Enqueued(Event event) implements Change {}
 
-  /** The broker has events, and sees to it that the others hear of them. */
+  /** The broker acknowledged these events. */
   record Published(List<Event> events) implements Change {
     public Published {
       events = List.copyOf(events);
@@ -37,12 +37,12 @@ sealed interface Change {
   record Totals(List<Books.Change> books, Txid oldest, long count) implements Change {}
 
   /**
-   * What a client asked for.
+   * A client request.
    *
-   * @param number as the client counts
-   * @param result empty while it is seen to
+   * @param number counts the requests of the session
+   * @param result empty while the order is in progress
    */
-  record Wish(Session session, long number, Optional<OrdersResult> result) {
+  record ClientRequest(Session session, long number, Optional<OrdersResult> result) {
     RequestId id() {
       return new RequestId(session, number);
     }

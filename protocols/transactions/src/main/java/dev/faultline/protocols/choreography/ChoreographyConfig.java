@@ -13,35 +13,34 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** How choreographed sagas are set up. */
+/** The configuration of choreographed sagas. */
 public record ChoreographyConfig(
-    @Shared
-        @About(
-            "The services that take part, n2 onwards; round again where there are fewer servers.")
+    @Shared @About("The participating services, assigned round robin to the servers from n2 on.")
         List<String> services,
-    @Shared @About("What is done for each order, step by step.") List<Step> steps,
+    @Shared @About("The steps of each order.") List<Step> steps,
     @Shared
-        @About("What there is of everything at first: money of each customer, pieces of each item.")
+        @About("The initial balance of every resource: money of each customer, stock of each item.")
         long opening,
     @About(
-            "What is done about orders that see each other half done: semantic-lock waits for"
-                + " what others may give back, commutative-update adds what was taken rather than"
-                + " write the old number, re-read looks whether somebody changed it before that.")
+            "Countermeasures for the lack of isolation: semantic-lock waits for resources that"
+                + " other orders may return, commutative-update compensates by adding the amount"
+                + " instead of restoring the old balance, re-read restores the old balance only if it"
+                + " has not changed.")
         List<Countermeasure> isolation,
     @About(
-            "How long a step may take before the order is given up; above 0. On a slow network the"
-                + " default is twelve round trips.")
+            "How long a step may take before the order is abandoned and compensated; above 0."
+                + " On a slow network the default is twelve round trips.")
         Duration patience,
     @About(
-            "How long services and the broker wait before they send an event again, first..longest;"
-                + " above 0. Each pause is twice as long as the one before. On a slow network the"
-                + " default begins with three round trips.")
+            "The backoff before services and the broker resend an event, first..longest; above"
+                + " 0. It doubles with each retry. On a slow network the default begins with three"
+                + " round trips.")
         DurationRange retry,
-    @About("How often a step is tried to be undone before the order is set aside; at least 1.")
+    @About("How many times a compensation is attempted before the order is set aside; at least 1.")
         int attempts,
     @About(
-            "How long a client waits for an answer before it asks again; above 0. On a slow network"
-                + " the default is thirty round trips.")
+            "How long a client waits for a response before it retries; above 0. On a slow"
+                + " network the default is thirty round trips.")
         Duration clientRetry,
     @About(SharedSettings.COMPACT_EVERY) Optional<Integer> compactEvery) {
   public static final ChoreographyConfig DEFAULT = fitting(Duration.ZERO);
@@ -76,12 +75,12 @@ public record ChoreographyConfig(
         Optional.empty());
   }
 
-  /** What is done for orders, and not how. */
+  /** Returns the workflow, which is independent of the protocol. */
   public Business business() {
     return new Business(services, steps, opening);
   }
 
-  /** The default on a network with such round trips. */
+  /** Returns the defaults for a network with this round-trip time. */
   public static ChoreographyConfig fitting(Duration roundTrip) {
     SagaConfig saga = SagaConfig.DEFAULT;
     return new ChoreographyConfig(

@@ -3,9 +3,9 @@ package dev.faultline.protocols.choreography;
 import dev.faultline.trace.Fact;
 import dev.faultline.trace.Level;
 
-/** What the broker reports; services speak of orders, as in every protocol of long transactions. */
+/** The facts that the broker reports. Services report the facts that all saga protocols share. */
 public sealed interface ChoreographyFact extends Fact {
-  /** The broker was told of an event, perhaps not for the first time. */
+  /** The broker received an event, possibly a duplicate. */
   record Heard(Event event) implements ChoreographyFact {
     @Override
     public String inWords() {
@@ -13,7 +13,7 @@ public sealed interface ChoreographyFact extends Fact {
     }
   }
 
-  /** So many events are on their way to services, one for each that has to hear it. */
+  /** A gauge: the number of undelivered events, counted once for each subscriber. */
   record Backlog(long value) implements ChoreographyFact, Level {
     @Override
     public String level() {

@@ -7,11 +7,11 @@ import dev.faultline.protocols.business.Plan;
 import dev.faultline.protocols.durable.DurableNode;
 import dev.faultline.values.NodeId;
 
-/** One life of a server: of the broker, or of one that runs services. */
+/** One incarnation of a server: the broker or a participant. */
 public final class ChoreographyNode extends DurableNode<ChoreographyMessage> {
   /**
    * @param broker the server that delivers events
-   * @param places where the services run; never on that server
+   * @param places the placement of services, which excludes the broker
    */
   public ChoreographyNode(
       Context<ChoreographyMessage> context,

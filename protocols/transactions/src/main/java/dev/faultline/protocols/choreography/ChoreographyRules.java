@@ -12,23 +12,23 @@ import java.util.stream.Stream;
  */
 public class ChoreographyRules extends StepRules {
   /**
-   * What a service does and the events that tell it are one record, so that a crash leaves both or
-   * neither (section 3.3.7).
+   * The transactional outbox: a service's updates and their events are one record, so a crash keeps
+   * both or neither (section 3.3.7).
    *
-   * @param makeKnown gets what is safe
+   * @param announce receives the changes once they are durable
    */
   protected <C> void write(
-      StableLog<List<C>> log, List<C> deeds, List<C> events, Consumer<List<C>> makeKnown) {
-    List<C> all = Stream.concat(deeds.stream(), events.stream()).toList();
+      StableLog<List<C>> log, List<C> updates, List<C> events, Consumer<List<C>> announce) {
+    List<C> all = Stream.concat(updates.stream(), events.stream()).toList();
     log.append(all);
-    log.sync(() -> makeKnown.accept(all));
+    log.sync(() -> announce.accept(all));
   }
 
   /**
-   * A broker that does not know whether an event has arrived delivers it again. Whoever has seen it
-   * leaves it at that (section 3.3.6).
+   * The idempotent consumer: the broker delivers at least once, so a service ignores duplicates
+   * (section 3.3.6).
    *
-   * @param seen has the service seen it?
+   * @param seen whether the service has consumed the event before
    */
   protected boolean actsOn(boolean seen) {
     return !seen;

@@ -3,36 +3,36 @@ package dev.faultline.protocols.choreography;
 import dev.faultline.protocols.orders.OrdersOperation.Order;
 import dev.faultline.protocols.transactions.commitment.Txid;
 
-/** Something that happened to an order, for everybody to hear who has to do with it. */
+/** A domain event of an order, which is published to all participants. */
 public sealed interface Event {
   Txid id();
 
-  /** A customer wants something. */
+  /** A customer placed the order. */
   record Placed(Txid id, Order order) implements Event {}
 
-  /** A service did something about a step. */
+  /** A service executed, refused or compensated a step, or failed to compensate it. */
   sealed interface OfService extends Event {
     String step();
   }
 
-  /** The step is done. */
+  /** The step has been executed. */
   record Done(Txid id, String step) implements OfService {}
 
-  /** The step is not done, and never will be. */
+  /** The step was refused and will never be executed. */
   record Refused(Txid id, String step) implements OfService {}
 
-  /** The step is undone, or never will be done. */
+  /** The step has been compensated, or will never be executed. */
   record Undone(Txid id, String step) implements OfService {}
 
-  /** Nobody can undo the step until somebody has mended something. */
+  /** The compensation of the step fails until the order is resumed. */
   record Stuck(Txid id, String step) implements OfService {}
 
-  /** A step takes too long. Whoever decides about the order gives it up, if it still can. */
+  /** A step timed out. The order is abandoned, unless its pivot has been executed. */
   record Late(Txid id, String step) implements Event {}
 
-  /** What was in the way of undoing is mended. */
+  /** An operator resumed the order, so its compensations no longer fail. */
   record Resumed(Txid id) implements Event {}
 
-  /** Nothing will happen to the order any more. */
+  /** The order is completed or fully compensated. */
   record Ended(Txid id, boolean completed) implements Event {}
 }

@@ -11,7 +11,7 @@ import dev.faultline.protocols.business.OrderGauges;
 import dev.faultline.protocols.business.Places;
 import dev.faultline.protocols.business.Plan;
 import dev.faultline.protocols.business.Step;
-import dev.faultline.protocols.choreography.Change.Wish;
+import dev.faultline.protocols.choreography.Change.ClientRequest;
 import dev.faultline.protocols.choreography.ChoreographyMessage.Answer;
 import dev.faultline.protocols.choreography.ChoreographyMessage.Deliver;
 import dev.faultline.protocols.choreography.ChoreographyMessage.Delivered;
@@ -32,8 +32,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Runs some of the services. Nobody asks it for a step: it hears what happened to an order, and
- * does what the plan has next.
+ * A participant: it hosts services, which consume events and execute the next steps of the workflow
+ * without being asked.
  */
 final class Participant implements Role<ChoreographyMessage> {
   private final Context<ChoreographyMessage> context;
@@ -42,26 +42,26 @@ final class Participant implements Role<ChoreographyMessage> {
   private final Plan plan;
   private final Places places;
   private final ChoreographyRules rules;
-  private final Memory memory;
+  private final ServiceState service;
   private final ServiceLog log;
   private final Desk desk;
   private final OrderGauges gauges;
 
-  /** Brings the broker what is in the outbox. */
-  private final Courier relay;
+  /** The message relay, which publishes the outbox to the broker. */
+  private final EventSender relay;
 
-  /** Undoes steps, again and again where something is in the way. */
-  private final Retries<ToUndo> undoing;
+  /** Retries compensations that fail. */
+  private final Retries<Compensation> undoing;
 
-  /** How often a step could not be undone; looked up only. */
-  private final Map<ToUndo, Integer> failures = new HashMap<>();
+  /** The failed attempts at each compensation; never iterated. */
+  private final Map<Compensation, Integer> failures = new HashMap<>();
 
-  /** The server of the first step also sees to clients. */
-  private final Optional<Home> home;
+  /** Present on the server of the first step, which serves clients. */
+  private final Optional<OrderFrontend> frontend;
 
   private boolean ready;
 
-  private record ToUndo(Txid id, String step) {}
+  private record Compensation(Txid id, String step) {}
 
   Participant(
       Context<ChoreographyMessage> context,
@@ -76,17 +76,22 @@ final class Participant implements Role<ChoreographyMessage> {
     this.plan = plan;
     this.places = places;
     this.rules = rules;
-    this.memory = new Memory(plan, config.opening());
+    this.service = new ServiceState(plan, config.opening());
     this.log =
         new ServiceLog(
-            context, config.compactEvery().orElse(0), memory, rules, this::goOn, this::makeKnown);
-    this.desk = new Desk(context, memory.books(), rules, config.isolation(), this::enter);
+            context,
+            config.compactEvery().orElse(0),
+            service,
+            rules,
+            this::advance,
+            this::announce);
+    this.desk = new Desk(context, service.books(), rules, config.isolation(), this::enter);
     this.gauges = new OrderGauges(context);
-    this.relay = new Courier(context, config, "outbox", Publish::new);
+    this.relay = new EventSender(context, config, "outbox", Publish::new);
     this.undoing = new Retries<>(context, "undo", config.retry(), this::tryToUndo);
-    this.home =
+    this.frontend =
         isOwn(plan.steps().getFirst())
-            ? Optional.of(new Home(context, config, plan, memory, log))
+            ? Optional.of(new OrderFrontend(context, config, plan, service, log))
             : Optional.empty();
   }
 
@@ -94,29 +99,32 @@ final class Participant implements Role<ChoreographyMessage> {
     return places.of(step.at()).equals(context.self());
   }
 
-  /** What may not have been told before the crash is told again. */
+  /** Recovers the state, and repeats the facts and events that a crash may have suppressed. */
   @Override
   public void start() throws LostWriteException {
     log.recover();
-    log.onceSafe(() -> {
+    log.whenDurable(() -> {
       ready = true;
-      home.ifPresent(Home::start);
-      memory.books().entries().forEach(this::report);
-      publish(memory.outbox());
-      memory.courses().forEach(course -> log.touch(course.id()));
-      tellLevel();
+      frontend.ifPresent(OrderFrontend::start);
+      service.books().entries().forEach(this::report);
+      publish(service.outbox());
+      service.orderStates().forEach(state -> log.markChanged(state.id()));
+      reportGauge();
     });
   }
 
-  /** Until its first sync is over it says nothing: what one crash spared, the next may lose. */
+  /**
+   * Ignores messages until the first sync completes, because recovered state may not be durable
+   * yet.
+   */
   @Override
   public void receive(NodeId from, ChoreographyMessage message) {
     if (ready) {
       switch (message) {
-        case Submit submit -> home.ifPresent(it -> it.submit(from, submit));
-        case Deliver(List<Event> events) -> hear(events);
+        case Submit submit -> frontend.ifPresent(it -> it.submit(from, submit));
+        case Deliver(List<Event> events) -> consume(events);
         case Published(List<Event> events) -> {
-          relay.arrived(broker, events);
+          relay.acknowledged(broker, events);
           log.published(events);
         }
         case Publish publish -> {} // for the broker
@@ -126,37 +134,37 @@ final class Participant implements Role<ChoreographyMessage> {
     }
   }
 
-  private void hear(List<Event> events) {
+  private void consume(List<Event> events) {
     for (Event event : events) {
-      if (rules.actsOn(memory.knows(event))) {
-        log.note(new Change.Heard(event));
-        log.touch(event.id());
+      if (rules.actsOn(service.knows(event))) {
+        log.append(new Change.Heard(event));
+        log.markChanged(event.id());
       }
     }
-    log.onceSafe(() -> context.send(broker, new Delivered(events)));
+    log.whenDurable(() -> context.send(broker, new Delivered(events)));
   }
 
-  // What the plan has next.
+  // Executing the workflow.
 
-  private void goOn(Course course) {
-    Optional<Order> order = course.order();
-    if (course.isOver()) {
-      desk.settle(course.id());
+  private void advance(OrderState state) {
+    Optional<Order> order = state.order();
+    if (state.isOver()) {
+      desk.settle(state.id());
     } else if (order.isPresent()) {
-      goOn(course, order.get());
+      advance(state, order.get());
     }
-    home.ifPresent(it -> it.goOn(course));
-    tellLevel();
+    frontend.ifPresent(it -> it.advance(state));
+    reportGauge();
   }
 
-  private void goOn(Course course, Order order) {
-    if (course.refusedBy().isPresent()) {
-      own(plan.undoable(course.left()))
-          .forEach(step -> undo(course, new ToUndo(course.id(), step.name())));
-    } else if (course.isGivenUp()) {
-      own(plan.pivot().stream().toList()).forEach(step -> desk.refuse(course.id(), order, step));
+  private void advance(OrderState state, Order order) {
+    if (state.refusedBy().isPresent()) {
+      own(plan.undoable(state.toCompensate()))
+          .forEach(step -> undo(state, new Compensation(state.id(), step.name())));
+    } else if (state.isAbandoned()) {
+      own(plan.pivot().stream().toList()).forEach(step -> desk.refuse(state.id(), order, step));
     } else {
-      own(plan.ready(course.done())).forEach(step -> desk.carryOut(course.id(), order, step));
+      own(plan.ready(state.done())).forEach(step -> desk.carryOut(state.id(), order, step));
     }
   }
 
@@ -164,19 +172,19 @@ final class Participant implements Role<ChoreographyMessage> {
     return steps.stream().filter(this::isOwn).toList();
   }
 
-  private void undo(Course course, ToUndo task) {
-    if (!undoing.isAsking(task) && !course.stuck().contains(task.step())) {
+  private void undo(OrderState state, Compensation task) {
+    if (!undoing.isAsking(task) && !state.stuck().contains(task.step())) {
       undoing.ask(task);
     }
   }
 
-  /** After some attempts, somebody has to mend what is in the way. */
-  private void tryToUndo(ToUndo task) {
-    Course course = memory.course(task.id());
+  /** After the last failed attempt, the order is set aside until an operator resumes it. */
+  private void tryToUndo(Compensation task) {
+    OrderState state = service.state(task.id());
     Step step = plan.step(task.step());
-    desk.undo(task.id(), course.order().orElseThrow(), step, course.isMended());
+    desk.undo(task.id(), state.order().orElseThrow(), step, state.isResumed());
     boolean stuck =
-        memory
+        service
             .books()
             .entry(task.id(), task.step())
             .filter(line -> line.state() == State.STUCK)
@@ -185,38 +193,40 @@ final class Participant implements Role<ChoreographyMessage> {
       stop(task);
     } else if (failures.merge(task, 1, Integer::sum) >= config.attempts()) {
       stop(task);
-      log.tell(new Event.Stuck(task.id(), task.step()));
+      log.emit(new Event.Stuck(task.id(), task.step()));
     }
   }
 
-  private void stop(ToUndo task) {
+  private void stop(Compensation task) {
     undoing.stop(task);
     failures.remove(task);
   }
 
-  // What it tells.
+  // Publishing.
 
   private void enter(Entry line) {
-    log.note(new Change.Entered(line));
+    log.append(new Change.LedgerUpdated(line));
     switch (line.state()) {
-      case DONE -> log.tell(new Event.Done(line.id(), line.step()));
-      case REFUSED -> log.tell(new Event.Refused(line.id(), line.step()));
-      case UNDONE -> log.tell(new Event.Undone(line.id(), line.step()));
-      case STUCK, SETTLED -> {} // nobody else can do anything about it
+      case DONE -> log.emit(new Event.Done(line.id(), line.step()));
+      case REFUSED -> log.emit(new Event.Refused(line.id(), line.step()));
+      case UNDONE -> log.emit(new Event.Undone(line.id(), line.step()));
+      case STUCK, SETTLED -> {} // these states publish no event
     }
   }
 
-  /** Facts come first: what others hear has happened. */
-  private void makeKnown(List<Change> changes) {
+  /** Reports the facts before it publishes the events, so that checks see the cause first. */
+  private void announce(List<Change> changes) {
     List<Event> events = new ArrayList<>();
     for (Change change : changes) {
       switch (change) {
-        case Change.Heard(Event event) -> home.ifPresent(it -> it.report(event));
-        case Change.Entered(Entry line) -> report(line);
-        case Change.Accepted(Txid id, Wish wish) -> context.report(new Recorded(id));
-        case Change.Answered(Wish wish) -> home.ifPresent(it -> it.send(wish));
-        case Change.Told(Event event) -> events.add(event);
-        case Change.Published published -> {} // nobody waits for it
+        case Change.Heard(Event event) -> frontend.ifPresent(it -> it.report(event));
+        case Change.LedgerUpdated(Entry line) -> report(line);
+        case Change.Accepted(Txid id, ClientRequest clientRequest) ->
+            context.report(new Recorded(id));
+        case Change.Answered(ClientRequest clientRequest) ->
+            frontend.ifPresent(it -> it.send(clientRequest));
+        case Change.Enqueued(Event event) -> events.add(event);
+        case Change.Published published -> {} // nothing to announce
         case Change.Totals totals -> {} // only in snapshots
       }
     }
@@ -224,26 +234,26 @@ final class Participant implements Role<ChoreographyMessage> {
   }
 
   private void publish(Collection<Event> events) {
-    home.ifPresent(it -> events.forEach(it::report));
-    relay.bring(broker, events);
+    frontend.ifPresent(it -> events.forEach(it::report));
+    relay.deliver(broker, events);
   }
 
   private void report(Entry line) {
     BusinessFact.of(line).ifPresent(context::report);
   }
 
-  private void tellLevel() {
-    gauges.tell(Gauge.HELD, memory.books().held());
+  private void reportGauge() {
+    gauges.tell(Gauge.HELD, service.books().held());
   }
 
   /**
-   * How much may be given back, how many orders wait for somebody else's, and how many events the
-   * broker may not have.
+   * The amount that compensations may return, the number of steps that wait for other orders, and
+   * the size of the outbox.
    */
   private record View(long held, long waiting, long outbox) {}
 
   @Override
   public Record view() {
-    return new View(memory.books().held(), desk.waiting(), relay.missing());
+    return new View(service.books().held(), desk.waiting(), relay.unacknowledged());
   }
 }

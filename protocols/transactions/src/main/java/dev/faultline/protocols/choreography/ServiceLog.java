@@ -11,49 +11,49 @@ import java.util.SequencedSet;
 import java.util.function.Consumer;
 
 /**
- * Writes down what a server heard, did, and has to tell. Whatever comes of one message is written
- * together, once nothing more comes of it.
+ * The write-ahead log of a participant, with its transactional outbox. All changes and events that
+ * one handler causes are written as one batch at the end of that handler.
  */
 final class ServiceLog {
   private final Context<?> context;
-  private final Memory memory;
+  private final ServiceState service;
   private final ChoreographyRules rules;
-  private final Consumer<Course> goOn;
-  private final Consumer<List<Change>> makeKnown;
+  private final Consumer<OrderState> advance;
+  private final Consumer<List<Change>> announce;
   private final DurableState<List<Change>> wal;
   private boolean recovered;
 
-  // What comes of the present message.
-  private final List<Change> deeds = new ArrayList<>();
-  private final List<Change> news = new ArrayList<>();
-  private final SequencedSet<Txid> touched = new LinkedHashSet<>();
+  // The batch of the current handler.
+  private final List<Change> updates = new ArrayList<>();
+  private final List<Change> emitted = new ArrayList<>();
+  private final SequencedSet<Txid> changed = new LinkedHashSet<>();
   private boolean isOpen;
 
   /**
-   * @param goOn sees to an order that something has happened to
-   * @param makeKnown gets what is safe
+   * @param advance continues an order whose state has changed
+   * @param announce receives the changes once they are durable
    */
   ServiceLog(
       Context<?> context,
       int compactEvery,
-      Memory memory,
+      ServiceState service,
       ChoreographyRules rules,
-      Consumer<Course> goOn,
-      Consumer<List<Change>> makeKnown) {
+      Consumer<OrderState> advance,
+      Consumer<List<Change>> announce) {
     this.context = context;
-    this.memory = memory;
+    this.service = service;
     this.rules = rules;
-    this.goOn = goOn;
-    this.makeKnown = makeKnown;
+    this.advance = advance;
+    this.announce = announce;
     this.wal =
         new DurableState<>(
-            context.disk(), compactEvery, this::replay, () -> List.of(memory.snapshot()));
+            context.disk(), compactEvery, this::replay, () -> List.of(service.snapshot()));
   }
 
   /**
-   * Reads what earlier lives left.
+   * Recovers the state.
    *
-   * @throws LostWriteException when the disk lost something that a sync had covered
+   * @throws LostWriteException if the disk lost a synced record
    */
   void recover() throws LostWriteException {
     wal.recover();
@@ -63,62 +63,62 @@ final class ServiceLog {
   /** After recovery, changes are applied one by one before their batch is appended. */
   private void replay(List<Change> batch) {
     if (!recovered) {
-      batch.forEach(memory::take);
-      memory.forget();
+      batch.forEach(service::apply);
+      service.dropEnded();
     }
   }
 
-  /** Something was heard or done. */
-  void note(Change deed) {
-    memory.take(deed);
-    deeds.add(deed);
-    open();
+  /** Applies a change and adds it to the batch. */
+  void append(Change update) {
+    service.apply(update);
+    updates.add(update);
+    openBatch();
   }
 
-  /** Everybody has to hear of an event, this server too. */
-  void tell(Event event) {
-    Change change = new Change.Told(event);
-    memory.take(change);
-    news.add(change);
-    touch(event.id());
+  /** Adds an event to the outbox, and applies it locally. */
+  void emit(Event event) {
+    Change change = new Change.Enqueued(event);
+    service.apply(change);
+    emitted.add(change);
+    markChanged(event.id());
   }
 
-  /** Something has to be seen to about an order. */
-  void touch(Txid id) {
-    touched.add(id);
-    open();
+  /** Schedules an order to be advanced before the batch is written. */
+  void markChanged(Txid id) {
+    changed.add(id);
+    openBatch();
   }
 
-  private void open() {
+  private void openBatch() {
     if (!isOpen) {
       isOpen = true;
-      context.defer(this::close);
+      context.defer(this::writeBatch);
     }
   }
 
-  /** Sees to the orders that the message was about, and writes down what came of it. */
-  private void close() {
-    while (!touched.isEmpty()) {
-      goOn.accept(memory.course(touched.removeFirst()));
+  /** Advances the changed orders and writes the batch. */
+  private void writeBatch() {
+    while (!changed.isEmpty()) {
+      advance.accept(service.state(changed.removeFirst()));
     }
-    memory.forget();
-    if (!deeds.isEmpty() || !news.isEmpty()) {
-      rules.write(wal, List.copyOf(deeds), List.copyOf(news), makeKnown);
+    service.dropEnded();
+    if (!updates.isEmpty() || !emitted.isEmpty()) {
+      rules.write(wal, List.copyOf(updates), List.copyOf(emitted), announce);
     }
-    deeds.clear();
-    news.clear();
+    updates.clear();
+    emitted.clear();
     isOpen = false;
   }
 
-  /** The broker has these events. If a crash loses the note of it, it gets them again. */
+  /** Removes acknowledged events from the outbox. If a crash loses this record, they are resent. */
   void published(List<Event> events) {
     Change change = new Change.Published(events);
-    memory.take(change);
+    service.apply(change);
     wal.append(List.of(change));
   }
 
-  /** Runs an action once everything is durable that comes of the present message. */
-  void onceSafe(Runnable action) {
+  /** Runs an action once the current batch is durable. */
+  void whenDurable(Runnable action) {
     context.defer(() -> wal.whenDurable(action));
   }
 }

@@ -3,22 +3,22 @@ package dev.faultline.protocols.orders;
 import dev.faultline.service.Key;
 import dev.faultline.values.About;
 
-/** What clients ask of a shop. */
+/** The operations of the service {@code orders}. */
 public sealed interface OrdersOperation {
-  /** What there is of everything at first: money of each customer, pieces of each item. */
+  /** The default initial balance: money of each customer, stock of each item. */
   long OPENING = 100;
 
-  /** What a piece costs. */
+  /** The price of one item. */
   long PRICE = 2;
 
-  /** A customer wants an item. */
+  /** A customer orders one item. */
   @About("Orders a piece of an item for a customer.")
   record Order(
       @Key @About("the customer, who pays") String customer,
       @Key @About("the item that is wanted") String item)
       implements OrdersOperation {}
 
-  /** Somebody has mended what kept orders from being undone. */
-  @About("Goes on with a customer's orders that were set aside, for what kept them is mended.")
+  /** An operator has fixed the cause of failing compensations. */
+  @About("Resumes a customer's orders that were set aside, once the cause has been fixed.")
   record Resume(@Key @About("the customer") String customer) implements OrdersOperation {}
 }

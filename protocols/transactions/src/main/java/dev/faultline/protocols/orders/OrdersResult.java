@@ -4,9 +4,9 @@ import dev.faultline.history.BusinessOutcome;
 import dev.faultline.history.Counted;
 import java.util.Optional;
 
-/** What a shop answers. */
+/** The results of the service {@code orders}. */
 public sealed interface OrdersResult extends Counted {
-  /** To an order: all of it is done. */
+  /** All steps of the order were executed. */
   record Completed() implements OrdersResult {
     @Override
     public String countedAs() {
@@ -20,7 +20,7 @@ public sealed interface OrdersResult extends Counted {
   }
 
   /**
-   * To an order: a step refused it, and nothing is left of it.
+   * A step refused the order, and the other steps were compensated.
    *
    * @param by the step that refused
    */
@@ -37,7 +37,7 @@ public sealed interface OrdersResult extends Counted {
   }
 
   /**
-   * To an order: it was given up because a step did not finish in time, and is compensated.
+   * The order was abandoned because a step timed out, and was compensated.
    *
    * @param at the step that timed out
    */
@@ -54,9 +54,9 @@ public sealed interface OrdersResult extends Counted {
   }
 
   /**
-   * To an order: it could not be done, and something is left of it until somebody resumes it.
+   * The order failed and so did a compensation; it is dead-lettered until it is resumed.
    *
-   * @param at what could not be undone
+   * @param at the step whose compensation failed
    */
   record SetAside(String at) implements OrdersResult {
     @Override
@@ -70,7 +70,7 @@ public sealed interface OrdersResult extends Counted {
     }
   }
 
-  /** To a request to resume: it goes on with so many orders. */
+  /** The number of orders that were resumed. */
   record Resumed(long orders) implements OrdersResult {
     @Override
     public String countedAs() {

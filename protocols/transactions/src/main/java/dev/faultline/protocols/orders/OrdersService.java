@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** A shop {@code orders}: each order takes steps at several services. */
+/** The service {@code orders}: a shop in which each order has steps at several services. */
 public final class OrdersService implements Service {
   public static final String NAME = "orders";
 
@@ -58,8 +58,8 @@ public final class OrdersService implements Service {
   }
 
   /**
-   * None: an order may be refused for want of what a later one gets, because somebody else's order
-   * had it and was undone.
+   * There is no sequential model, because sagas are not isolated: an order may be refused for lack
+   * of a resource that a compensation later returns.
    */
   @Override
   public Optional<Model<?, ?, ?>> model() {

@@ -1,4 +1,4 @@
-/** The service {@code orders}: what customers ask of a shop, whichever way its servers agree. */
+/** The service {@code orders}: a shop's operations and results, independent of the protocol. */
 @API(status = API.Status.INTERNAL)
 @NullMarked
 package dev.faultline.protocols.orders;

@@ -9,14 +9,10 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * The correct rules, which compare each decision that a flawed variant may take otherwise with what
- * that variant says.
- */
+/** The correct rules, which also compare each decision with that of every flawed variant. */
 public final class ComparingRules extends SagaRules {
   private final FlawedVariants<SagaRules> variants;
 
-  /** Compares with these. */
   public ComparingRules(FlawedVariants<SagaRules> variants) {
     this.variants = variants.comparedBy(ComparingRules.class);
   }
@@ -38,7 +34,7 @@ public final class ComparingRules extends SagaRules {
         "takes", super.takes(measure, chosen), rules -> rules.takes(measure, chosen));
   }
 
-  /** Before it is written down, a step that is done is forgotten in some crashes. */
+  /** Always differs: some crashes lose a completed step that is not yet durable. */
   @Override
   protected void whenWritten(StableLog<?> log, Runnable next) {
     variants.differAt("whenWritten");

@@ -43,38 +43,40 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedSet;
 
-/** Has the steps of each order done, or those undone that were; after a crash it goes on. */
+/**
+ * The saga orchestrator: it has the steps of each order executed, or compensated after a failure.
+ */
 final class Orchestrator implements Role<SagaMessage> {
   private final Context<SagaMessage> context;
   private final SagaConfig config;
   private final Plan plan;
   private final Places places;
 
-  /** Those that have to do with an order. */
+  /** The servers that run a step. */
   private final List<NodeId> servers;
 
   private final SagaRules rules;
   private final SagaLog log;
   private final Progress progress;
-  private final Retries<Errand> errands;
+  private final Retries<Call> calls;
 
-  /** Steps that must not take for ever. */
-  private final Alarms<Errand> limits;
+  /** The timeouts of the steps in progress. */
+  private final Alarms<Call> timeouts;
 
-  /** How often a service could not undo a step; looked up only. */
-  private final Map<Errand, Integer> failures = new HashMap<>();
+  /** The failed attempts at each compensation; never iterated. */
+  private final Map<Call, Integer> failures = new HashMap<>();
 
   private boolean ready;
 
-  /** What services are asked for until they answer. */
-  private sealed interface Errand {
+  /** A request to a service, which is retried until the service responds. */
+  private sealed interface Call {
     Txid id();
 
-    record ToDo(Txid id, String step) implements Errand {}
+    record Execute(Txid id, String step) implements Call {}
 
-    record ToUndo(Txid id, String step) implements Errand {}
+    record Compensate(Txid id, String step) implements Call {}
 
-    record ToSettle(Txid id, NodeId server) implements Errand {}
+    record Complete(Txid id, NodeId server) implements Call {}
   }
 
   Orchestrator(
@@ -87,11 +89,11 @@ final class Orchestrator implements Role<SagaMessage> {
     this.rules = rules;
     this.log = new SagaLog(context.disk(), config.compactEvery().orElse(0));
     this.progress = new Progress(context, plan);
-    this.errands = new Retries<>(context, "retry", config.retry(), this::ask);
-    this.limits = new Alarms<>(context, "time limit", this::loseHope);
+    this.calls = new Retries<>(context, "retry", config.retry(), this::ask);
+    this.timeouts = new Alarms<>(context, "time limit", this::onTimeout);
   }
 
-  /** Every order goes on where it was. */
+  /** Recovers the log and continues every open saga. */
   @Override
   public void start() throws LostWriteException {
     log.recover();
@@ -99,30 +101,35 @@ final class Orchestrator implements Role<SagaMessage> {
         .sync(() -> {
           ready = true;
           progress.begin();
-          List.copyOf(log.open()).forEach(this::goOn);
+          List.copyOf(log.open()).forEach(this::recover);
         });
   }
 
-  /** What clients are told is written last, so that a crash may have spared all but that. */
-  private void goOn(Saga saga) {
+  /**
+   * Continues a recovered saga. The response is logged last, so a crash may have lost only that.
+   */
+  private void recover(Saga saga) {
     context.report(new Recorded(saga.id()));
     if (isAllDone(saga)) {
       end(saga, new OrdersResult.Completed());
     } else if (saga.isForward()) {
       advance(saga);
-    } else if (saga.isBackward()) {
-      for (String step : saga.aside()) {
+    } else if (saga.isCompensating()) {
+      for (String step : saga.deadLettered()) {
         context.report(new SetAside(saga.id(), step));
         answer(saga, new OrdersResult.SetAside(step));
       }
-      goBack(saga);
+      compensate(saga);
     } else {
       answer(saga, saga.result().orElseThrow());
       finish(saga);
     }
   }
 
-  /** Until its first sync is over it says nothing: what one crash spared, the next may lose. */
+  /**
+   * Ignores messages until the first sync completes, because recovered state may not be durable
+   * yet.
+   */
   @Override
   public void receive(NodeId from, SagaMessage message) {
     if (ready) {
@@ -166,7 +173,7 @@ final class Orchestrator implements Role<SagaMessage> {
         });
   }
 
-  /** Unless the client was told something, and asks for something else by now. */
+  /** Responds to the client, unless it has had a response or has sent a later request. */
   private void answer(Saga saga, OrdersResult result) {
     if (log.replies().reply(saga.request()).filter(Optional::isEmpty).isPresent()) {
       log.answer(saga.request(), result);
@@ -184,22 +191,22 @@ final class Orchestrator implements Role<SagaMessage> {
   private void advance(Saga saga) {
     progress.forward(saga.id(), saga.done());
     for (Step step : plan.ready(saga.done())) {
-      Errand errand = new Errand.ToDo(saga.id(), step.name());
-      if (!errands.isAsking(errand)) {
+      Call call = new Call.Execute(saga.id(), step.name());
+      if (!calls.isAsking(call)) {
         context.report(new Asked(saga.id(), step.name()));
-        errands.ask(errand);
+        calls.ask(call);
         if (!plan.isBehindPivot(step)) {
-          limits.set(errand, plan.limit(step, config.patience()));
+          timeouts.set(call, plan.limit(step, config.patience()));
         }
       }
     }
   }
 
   private void done(Txid id, String step) {
-    Errand errand = new Errand.ToDo(id, step);
+    Call call = new Call.Execute(id, step);
     Optional<Saga> saga = log.find(id).filter(Saga::isForward);
-    if (saga.isPresent() && errands.isAsking(errand)) {
-      stop(errand);
+    if (saga.isPresent() && calls.isAsking(call)) {
+      stop(call);
       log.advance(saga.get(), step);
       if (isAllDone(saga.get())) {
         end(saga.get(), new OrdersResult.Completed());
@@ -209,44 +216,46 @@ final class Orchestrator implements Role<SagaMessage> {
     }
   }
 
-  /** Is the end of it all that is missing? A crash may have spared the last step alone. */
+  /**
+   * Returns whether only the end record is missing, as after a crash that followed the last step.
+   */
   private boolean isAllDone(Saga saga) {
     return saga.isForward() && saga.done().size() == plan.steps().size();
   }
 
-  private void stop(Errand errand) {
-    errands.stop(errand);
-    limits.cancel(errand);
+  private void stop(Call call) {
+    calls.stop(call);
+    timeouts.cancel(call);
   }
 
-  // Backward.
+  // Compensation.
 
   /**
-   * A step takes too long. Whether it has happened nobody knows, so it is undone too. Nothing
-   * undoes the pivot; so its service has the last word.
+   * Handles the timeout of a step. The step may have been executed, so it is compensated too. The
+   * pivot has no compensation, so its service is asked to refuse it and decides the outcome.
    */
-  private void loseHope(Errand errand) {
-    if (errand instanceof Errand.ToDo(Txid id, String step)) {
+  private void onTimeout(Call call) {
+    if (call instanceof Call.Execute(Txid id, String step)) {
       Optional<Saga> saga = log.find(id).filter(Saga::isForward);
       if (plan.isPivot(plan.step(step))) {
         saga.ifPresent(it -> askToRefuse(it, step));
-        limits.set(errand, config.patience());
+        timeouts.set(call, config.patience());
       } else if (saga.isPresent()) {
         recordTimeout(saga.get(), step);
-        turnBack(saga.get(), step);
+        startCompensation(saga.get(), step);
       }
     }
   }
 
   private void recordTimeout(Saga saga, String step) {
-    if (Timeouts.areReported(context) && !saga.isOverdue(step)) {
+    if (Timeouts.areReported(context) && !saga.isTimedOut(step)) {
       log.timeOut(saga, step);
     }
   }
 
   /**
-   * The timeout is durable first: after a crash, the refusal that was asked for would otherwise be
-   * taken for the service's own.
+   * Makes the timeout durable first. Otherwise, after a crash, the requested refusal would be
+   * mistaken for the service's own.
    */
   private void askToRefuse(Saga saga, String pivot) {
     Runnable ask =
@@ -261,62 +270,62 @@ final class Orchestrator implements Role<SagaMessage> {
   }
 
   private void refused(Txid id, String step) {
-    Errand errand = new Errand.ToDo(id, step);
-    if (errands.isAsking(errand)) {
-      stop(errand);
-      log.find(id).filter(Saga::isForward).ifPresent(saga -> turnBack(saga, step));
+    Call call = new Call.Execute(id, step);
+    if (calls.isAsking(call)) {
+      stop(call);
+      log.find(id).filter(Saga::isForward).ifPresent(saga -> startCompensation(saga, step));
     }
   }
 
-  private void turnBack(Saga saga, String by) {
+  private void startCompensation(Saga saga, String by) {
     SequencedSet<String> asked = new LinkedHashSet<>(saga.done());
     for (Step step : plan.ready(saga.done())) {
-      Errand errand = new Errand.ToDo(saga.id(), step.name());
-      if (errands.isAsking(errand)) {
+      Call call = new Call.Execute(saga.id(), step.name());
+      if (calls.isAsking(call)) {
         asked.add(step.name());
-        errands.giveUp(errand);
-        limits.cancel(errand);
+        calls.giveUp(call);
+        timeouts.cancel(call);
       }
     }
-    log.turnBack(saga, by, rules.toUndo(plan, asked));
-    log.wal().sync(() -> goBack(saga));
+    log.startCompensation(saga, by, rules.toUndo(plan, asked));
+    log.wal().sync(() -> compensate(saga));
   }
 
-  private void goBack(Saga saga) {
-    progress.backward(saga.id(), saga.left());
-    if (saga.left().isEmpty()) {
+  private void compensate(Saga saga) {
+    progress.backward(saga.id(), saga.toCompensate());
+    if (saga.toCompensate().isEmpty()) {
       end(saga, saga.failure());
       return;
     }
-    for (Step step : plan.undoable(saga.left())) {
-      Errand errand = new Errand.ToUndo(saga.id(), step.name());
-      if (!errands.isAsking(errand) && !saga.aside().contains(step.name())) {
+    for (Step step : plan.undoable(saga.toCompensate())) {
+      Call call = new Call.Compensate(saga.id(), step.name());
+      if (!calls.isAsking(call) && !saga.deadLettered().contains(step.name())) {
         context.report(new AskedToUndo(saga.id(), step.name()));
-        errands.ask(errand);
+        calls.ask(call);
       }
     }
   }
 
   private void undone(Txid id, String step) {
-    Errand errand = new Errand.ToUndo(id, step);
+    Call call = new Call.Compensate(id, step);
     Optional<Saga> saga = log.find(id);
-    if (saga.isPresent() && errands.isAsking(errand)) {
-      errands.stop(errand);
-      failures.remove(errand);
+    if (saga.isPresent() && calls.isAsking(call)) {
+      calls.stop(call);
+      failures.remove(call);
       log.undo(saga.get(), step);
-      goBack(saga.get());
+      compensate(saga.get());
     }
   }
 
-  /** After some attempts, somebody has to mend what is in the way. */
+  /** After the last failed attempt, the order is set aside until an operator resumes it. */
   private void stuck(Txid id, String step) {
-    Errand errand = new Errand.ToUndo(id, step);
+    Call call = new Call.Compensate(id, step);
     Optional<Saga> saga = log.find(id);
     if (saga.isPresent()
-        && errands.isAsking(errand)
-        && failures.merge(errand, 1, Integer::sum) >= config.attempts()) {
-      errands.stop(errand);
-      failures.remove(errand);
+        && calls.isAsking(call)
+        && failures.merge(call, 1, Integer::sum) >= config.attempts()) {
+      calls.stop(call);
+      failures.remove(call);
       log.setAside(saga.get(), step);
       answer(saga.get(), new OrdersResult.SetAside(step));
       log.wal().whenDurable(() -> context.report(new SetAside(id, step)));
@@ -324,21 +333,22 @@ final class Orchestrator implements Role<SagaMessage> {
   }
 
   private void resume(RequestId request, String customer) {
-    List<Saga> aside =
+    List<Saga> deadLettered =
         log.open().stream()
-            .filter(saga -> saga.order().customer().equals(customer) && !saga.aside().isEmpty())
+            .filter(
+                saga -> saga.order().customer().equals(customer) && !saga.deadLettered().isEmpty())
             .toList();
-    aside.forEach(log::resume);
-    log.answer(request, new OrdersResult.Resumed(aside.size()));
-    send(request, new OrdersResult.Resumed(aside.size()));
+    deadLettered.forEach(log::resume);
+    log.answer(request, new OrdersResult.Resumed(deadLettered.size()));
+    send(request, new OrdersResult.Resumed(deadLettered.size()));
     log.wal()
         .whenDurable(() -> {
-          aside.forEach(saga -> context.report(new Resumed(saga.id())));
-          aside.forEach(this::goBack);
+          deadLettered.forEach(saga -> context.report(new Resumed(saga.id())));
+          deadLettered.forEach(this::compensate);
         });
   }
 
-  // The end.
+  // Completion.
 
   private void end(Saga saga, OrdersResult result) {
     log.end(saga, result);
@@ -346,38 +356,40 @@ final class Orchestrator implements Role<SagaMessage> {
     log.wal().whenDurable(() -> finish(saga));
   }
 
-  /** Services that did something for a completed order need not be ready to undo it any more. */
+  /**
+   * Ends a saga. If it completed, tells the services that they will never have to compensate it.
+   */
   private void finish(Saga saga) {
     boolean completed = saga.result().orElseThrow() instanceof OrdersResult.Completed;
     context.report(new Ended(saga.id(), completed));
     progress.over(saga.id());
     if (completed) {
-      servers.forEach(server -> errands.ask(new Errand.ToSettle(saga.id(), server)));
+      servers.forEach(server -> calls.ask(new Call.Complete(saga.id(), server)));
     } else {
       log.forget(saga);
     }
   }
 
   private void settled(Txid id, NodeId server) {
-    errands.stop(new Errand.ToSettle(id, server));
+    calls.stop(new Call.Complete(id, server));
     boolean everywhere =
-        servers.stream().noneMatch(each -> errands.isAsking(new Errand.ToSettle(id, each)));
+        servers.stream().noneMatch(each -> calls.isAsking(new Call.Complete(id, each)));
     log.find(id).filter(saga -> everywhere && saga.result().isPresent()).ifPresent(log::forget);
   }
 
-  // What services are asked.
+  // Requests to services.
 
-  private void ask(Errand errand) {
-    log.find(errand.id())
+  private void ask(Call call) {
+    log.find(call.id())
         .ifPresent(saga -> {
-          switch (errand) {
-            case Errand.ToDo(Txid id, String step) ->
+          switch (call) {
+            case Call.Execute(Txid id, String step) ->
                 context.send(serverOf(step), new Do(id, log.oldest(), saga.order(), step));
-            case Errand.ToUndo(Txid id, String step) ->
+            case Call.Compensate(Txid id, String step) ->
                 context.send(
                     serverOf(step),
-                    new Undo(id, log.oldest(), saga.order(), step, saga.isMended()));
-            case Errand.ToSettle(Txid id, NodeId server) ->
+                    new Undo(id, log.oldest(), saga.order(), step, saga.isResumed()));
+            case Call.Complete(Txid id, NodeId server) ->
                 context.send(server, new Settle(id, log.oldest()));
           }
         });
@@ -387,11 +399,11 @@ final class Orchestrator implements Role<SagaMessage> {
     return places.of(plan.step(step).at());
   }
 
-  /** How many orders are not over, and for how many things services are asked. */
+  /** The numbers of open sagas and of pending requests. */
   private record View(long open, long unanswered) {}
 
   @Override
   public Record view() {
-    return new View(log.open().size(), errands.size());
+    return new View(log.open().size(), calls.size());
   }
 }

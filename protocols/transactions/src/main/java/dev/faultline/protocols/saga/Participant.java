@@ -28,7 +28,7 @@ import dev.faultline.values.NodeId;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** Runs some of the services: it does what the orchestrator asks for, and remembers it. */
+/** A participant: it hosts services, which execute the orchestrator's requests idempotently. */
 final class Participant implements Role<SagaMessage> {
   private final Context<SagaMessage> context;
   private final NodeId orchestrator;
@@ -38,8 +38,8 @@ final class Participant implements Role<SagaMessage> {
   private final Desk desk;
   private final OrderGauges gauges;
 
-  /** The number of the last line that others may know of. */
-  private long told;
+  /** The number of the last ledger entry that was reported. */
+  private long lastReported;
 
   private boolean ready;
 
@@ -56,7 +56,7 @@ final class Participant implements Role<SagaMessage> {
     this.wal =
         new DurableState<>(
             context.disk(), config.compactEvery().orElse(0), books::apply, books::snapshot);
-    this.desk = new Desk(context, books, rules, config.isolation(), this::write, this::tellLevel);
+    this.desk = new Desk(context, books, rules, config.isolation(), this::write, this::reportGauge);
     this.gauges = new OrderGauges(context);
   }
 
@@ -67,7 +67,7 @@ final class Participant implements Role<SagaMessage> {
       ready = true;
       books.entries().forEach(this::report);
       if (wal.size() > 0) {
-        tellLevel();
+        reportGauge();
       }
     });
   }
@@ -78,9 +78,9 @@ final class Participant implements Role<SagaMessage> {
       books.allOverBefore(request.oldest());
       if (!books.isOver(request.id())) {
         carryOut(request);
-        tellLevel();
+        reportGauge();
       } else if (request instanceof Settle(Txid id, Txid oldest)) {
-        // A crash had the orchestrator forget that everybody had settled the order.
+        // The orchestrator lost, in a crash, its record that all services had settled the order.
         context.send(orchestrator, new Settled(id));
       }
     }
@@ -110,33 +110,33 @@ final class Participant implements Role<SagaMessage> {
     }
   }
 
-  /** Writes a line of the books, and answers once it is safe. */
+  /** Appends a ledger entry, and replies once it is durable. */
   private void write(Entry entry) {
     wal.append(entry);
     if (entry.state() != State.SETTLED) {
       wal.sync(() -> {
         report(entry);
-        context.send(orchestrator, news(entry));
+        context.send(orchestrator, replyFor(entry));
       });
     }
   }
 
   private void report(Entry entry) {
-    told = entry.number();
+    lastReported = entry.number();
     BusinessFact.of(entry).ifPresent(context::report);
   }
 
   /**
-   * What has been decided before is told again, unless it is about to be told: while the disk is
-   * slow, requests may come again many times.
+   * Resends the earlier reply to a duplicate request, unless that reply still waits for a sync: on
+   * a slow disk, many duplicates can arrive meanwhile.
    */
   private void repeat(
       Optional<Entry> before, Optional<Entry> now, Function<Entry, SagaMessage> answer) {
-    now.filter(entry -> before.equals(now) && entry.number() <= told)
+    now.filter(entry -> before.equals(now) && entry.number() <= lastReported)
         .ifPresent(entry -> context.send(orchestrator, answer.apply(entry)));
   }
 
-  private static SagaMessage news(Entry entry) {
+  private static SagaMessage replyFor(Entry entry) {
     return entry.state() == State.DONE || entry.state() == State.REFUSED
         ? answerToDo(entry)
         : answerToUndo(entry);
@@ -155,11 +155,13 @@ final class Participant implements Role<SagaMessage> {
         : new Undone(entry.id(), entry.step());
   }
 
-  private void tellLevel() {
+  private void reportGauge() {
     gauges.tell(Gauge.HELD, books.held());
   }
 
-  /** How much may be given back, and how many orders wait for somebody else's. */
+  /**
+   * The amount that compensations may return, and the number of steps that wait for other orders.
+   */
   private record View(long held, long waiting) {}
 
   @Override

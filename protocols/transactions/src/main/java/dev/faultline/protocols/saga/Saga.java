@@ -11,18 +11,18 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SequencedSet;
 
-/** How far an order is, as the orchestrator's log tells. */
+/** The state of one saga, as recorded in the orchestrator's log. */
 final class Saga {
   private final Txid id;
   private final RequestId request;
   private final Order order;
   private final List<SagaLog.Change> history = new ArrayList<>();
   private final SequencedSet<String> done = new LinkedHashSet<>();
-  private final SequencedSet<String> left = new LinkedHashSet<>();
-  private final SequencedSet<String> aside = new LinkedHashSet<>();
-  private final SequencedSet<String> overdue = new LinkedHashSet<>();
-  private Optional<String> refusedBy = Optional.empty();
-  private boolean mended;
+  private final SequencedSet<String> toCompensate = new LinkedHashSet<>();
+  private final SequencedSet<String> deadLettered = new LinkedHashSet<>();
+  private final SequencedSet<String> timedOut = new LinkedHashSet<>();
+  private Optional<String> failedStep = Optional.empty();
+  private boolean resumed;
   private Optional<OrdersResult> result = Optional.empty();
 
   Saga(Txid id, RequestId request, Order order) {
@@ -36,25 +36,25 @@ final class Saga {
   }
 
   void timeOut(String step) {
-    overdue.add(step);
+    timedOut.add(step);
   }
 
-  void turnBack(String by, List<String> toUndo) {
-    refusedBy = Optional.of(by);
-    left.addAll(toUndo);
+  void startCompensation(String by, List<String> toUndo) {
+    failedStep = Optional.of(by);
+    toCompensate.addAll(toUndo);
   }
 
   void undo(String step) {
-    left.remove(step);
+    toCompensate.remove(step);
   }
 
   void setAside(String step) {
-    aside.add(step);
+    deadLettered.add(step);
   }
 
   void resume() {
-    aside.clear();
-    mended = true;
+    deadLettered.clear();
+    resumed = true;
   }
 
   void end(OrdersResult how) {
@@ -78,46 +78,46 @@ final class Saga {
     return order;
   }
 
-  /** The steps that are done, whether they have been undone since or not. */
+  /** Returns the executed steps, including those that have been compensated since. */
   Collection<String> done() {
     return done;
   }
 
-  /** The steps that have to be undone. */
-  Collection<String> left() {
-    return left;
+  /** Returns the steps that remain to be compensated. */
+  Collection<String> toCompensate() {
+    return toCompensate;
   }
 
-  /** The steps that nobody can undo until the order is resumed. */
-  Collection<String> aside() {
-    return aside;
+  /** Returns the steps whose compensation fails until the order is resumed. */
+  Collection<String> deadLettered() {
+    return deadLettered;
   }
 
-  /** Was it resumed? Then whatever was in the way of undoing is mended. */
-  boolean isMended() {
-    return mended;
+  /** Returns whether the order was resumed, which means that its compensations no longer fail. */
+  boolean isResumed() {
+    return resumed;
   }
 
-  /** Did this step exceed its time limit? */
-  boolean isOverdue(String step) {
-    return overdue.contains(step);
+  /** Returns whether a step timed out. */
+  boolean isTimedOut(String step) {
+    return timedOut.contains(step);
   }
 
-  /** Why it turned back, for the client. Only for one that did. */
+  /** Returns the result for the client. The saga must have failed. */
   OrdersResult failure() {
-    String step = refusedBy.orElseThrow();
-    return isOverdue(step) ? new OrdersResult.TimedOut(step) : new OrdersResult.Refused(step);
+    String step = failedStep.orElseThrow();
+    return isTimedOut(step) ? new OrdersResult.TimedOut(step) : new OrdersResult.Refused(step);
   }
 
   boolean isForward() {
-    return refusedBy.isEmpty() && result.isEmpty();
+    return failedStep.isEmpty() && result.isEmpty();
   }
 
-  boolean isBackward() {
-    return refusedBy.isPresent() && result.isEmpty();
+  boolean isCompensating() {
+    return failedStep.isPresent() && result.isEmpty();
   }
 
-  /** How it ended; empty while it goes on. */
+  /** Returns the result; empty while the saga is running. */
   Optional<OrdersResult> result() {
     return result;
   }

@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** What the orchestrator must not forget: how far every order is, and what clients were told. */
+/** The saga log: the orchestrator's durable record of open sagas, and its reply cache. */
 final class SagaLog {
   private final DurableState<Change> wal;
   private final SortedMap<Txid, Saga> open = new TreeMap<>();
@@ -26,7 +26,7 @@ final class SagaLog {
   private long life;
   private long count;
 
-  /** What is written down. */
+  /** A record of the write-ahead log. */
   sealed interface Change {
     record Started(long incarnation, long orders) implements Change {}
 
@@ -36,8 +36,8 @@ final class SagaLog {
 
     record TimedOut(Txid id, String step) implements Change {}
 
-    record TurnedBack(Txid id, String by, List<String> toUndo) implements Change {
-      public TurnedBack {
+    record CompensationStarted(Txid id, String by, List<String> toUndo) implements Change {
+      public CompensationStarted {
         toUndo = List.copyOf(toUndo);
       }
     }
@@ -60,9 +60,9 @@ final class SagaLog {
   }
 
   /**
-   * Reads what earlier lives left, and begins another one.
+   * Recovers the state and starts a new incarnation.
    *
-   * @throws LostWriteException when the disk lost something that a sync had covered
+   * @throws LostWriteException if the disk lost a synced record
    */
   void recover() throws LostWriteException {
     wal.recover();
@@ -83,8 +83,8 @@ final class SagaLog {
       }
       case Change.StepDone(Txid id, String step) -> updated(id, change).advance(step);
       case Change.TimedOut(Txid id, String step) -> updated(id, change).timeOut(step);
-      case Change.TurnedBack(Txid id, String by, List<String> toUndo) ->
-          updated(id, change).turnBack(by, toUndo);
+      case Change.CompensationStarted(Txid id, String by, List<String> toUndo) ->
+          updated(id, change).startCompensation(by, toUndo);
       case Change.StepUndone(Txid id, String step) -> updated(id, change).undo(step);
       case Change.SetAside(Txid id, String step) -> updated(id, change).setAside(step);
       case Change.Resumed(Txid id) -> updated(id, change).resume();
@@ -115,7 +115,7 @@ final class SagaLog {
     return wal;
   }
 
-  /** Those that somebody still has to do something about, the oldest first. */
+  /** Returns the open sagas, oldest first. */
   Collection<Saga> open() {
     return open.values();
   }
@@ -124,7 +124,7 @@ final class SagaLog {
     return Optional.ofNullable(open.get(id));
   }
 
-  /** All orders before this one are over for everybody. */
+  /** Returns the low-water mark: all earlier orders have ended at every server. */
   Txid oldest() {
     return open.isEmpty() ? new Txid(life, count + 1) : open.firstKey();
   }
@@ -147,8 +147,8 @@ final class SagaLog {
     wal.append(new Change.TimedOut(saga.id(), step));
   }
 
-  void turnBack(Saga saga, String by, List<String> toUndo) {
-    wal.append(new Change.TurnedBack(saga.id(), by, toUndo));
+  void startCompensation(Saga saga, String by, List<String> toUndo) {
+    wal.append(new Change.CompensationStarted(saga.id(), by, toUndo));
   }
 
   void undo(Saga saga, String step) {
@@ -167,12 +167,12 @@ final class SagaLog {
     wal.append(new Change.Ended(saga.id(), result));
   }
 
-  /** A client is told this, and hears it again if it asks again. */
+  /** Records a response, which retries of the request get too. */
   void answer(RequestId request, OrdersResult result) {
     wal.append(new Change.Answered(request, Optional.of(result)));
   }
 
-  /** Everybody knows how it ended. */
+  /** Drops a saga whose outcome all services know. */
   void forget(Saga saga) {
     wal.append(new Change.Forgotten(saga.id()));
   }

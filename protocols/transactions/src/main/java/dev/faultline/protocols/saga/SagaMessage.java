@@ -6,60 +6,61 @@ import dev.faultline.protocols.orders.OrdersOperation.Order;
 import dev.faultline.protocols.orders.OrdersResult;
 import dev.faultline.protocols.transactions.commitment.Txid;
 
-/** Everything that travels between clients, the orchestrator and services. */
+/** The messages between clients, the orchestrator and services. */
 public sealed interface SagaMessage {
   /**
-   * A client wants something; it repeats the same number until it is answered.
+   * A client's request. Retries carry the same number.
    *
-   * @param life a number that the client drew for this life of its: it counts from 1 in each
+   * @param life a random id of the client's incarnation; each incarnation numbers its requests from
+   *     1
    */
   record Submit(long life, long number, OrdersOperation operation) implements SagaMessage {}
 
-  /** To a client: what became of it. */
+  /** The response to a client's request. */
   record Answer(long life, long number, OrdersResult result)
       implements SagaMessage, OrdersRpc.OrderReply {}
 
-  /** The orchestrator wants something of a service. */
+  /** A request from the orchestrator to a service. */
   sealed interface Request extends SagaMessage {
     Txid id();
 
-    /** All orders before this one are over. */
+    /** Returns the low-water mark: all earlier orders have ended. */
     Txid oldest();
   }
 
-  /** Carry a step out. */
+  /** Asks a service to execute a step. */
   record Do(Txid id, Txid oldest, Order order, String step) implements Request {}
 
-  /** Refuse a step, unless it is done: the order has waited for long enough. */
+  /** Asks a service to refuse a step that has timed out, unless it has been executed. */
   record Refuse(Txid id, Txid oldest, Order order, String step) implements Request {}
 
   /**
-   * Undo a step, whether it was carried out or not.
+   * Asks a service to compensate a step, whether or not it was executed.
    *
-   * @param mended what was in the way before is not any more
+   * @param mended whether the order was resumed, so that the compensation no longer fails
    */
   record Undo(Txid id, Txid oldest, Order order, String step, boolean mended) implements Request {}
 
-  /** The order is completed, and nothing will be undone. */
+  /** Tells a service that the order completed and will never be compensated. */
   record Settle(Txid id, Txid oldest) implements Request {}
 
-  /** A service answers. */
+  /** A service's reply. */
   sealed interface Reply extends SagaMessage {
     Txid id();
   }
 
-  /** The step is done. */
+  /** The step has been executed. */
   record Done(Txid id, String step) implements Reply {}
 
-  /** The step is not done, and never will be. */
+  /** The step was refused and will never be executed. */
   record Refused(Txid id, String step) implements Reply {}
 
-  /** The step is undone, or never will be done. */
+  /** The step has been compensated, or will never be executed. */
   record Undone(Txid id, String step) implements Reply {}
 
-  /** The step cannot be undone now. */
+  /** The compensation failed. */
   record Stuck(Txid id, String step) implements Reply {}
 
-  /** The service knows that the order is completed. */
+  /** Acknowledges {@link Settle}. */
   record Settled(Txid id) implements Reply {}
 }

@@ -7,11 +7,11 @@ import dev.faultline.protocols.business.Plan;
 import dev.faultline.protocols.durable.DurableNode;
 import dev.faultline.values.NodeId;
 
-/** One life of a server: of the orchestrator, or of one that runs services. */
+/** One incarnation of a server: the orchestrator or a participant. */
 public final class SagaNode extends DurableNode<SagaMessage> {
   /**
-   * @param orchestrator the server that sees to all orders
-   * @param places where the services run; never on that server
+   * @param orchestrator the server that runs all sagas
+   * @param places the placement of services, which excludes the orchestrator
    */
   public SagaNode(
       Context<SagaMessage> context,

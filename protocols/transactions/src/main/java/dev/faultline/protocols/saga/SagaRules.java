@@ -13,19 +13,19 @@ import java.util.List;
  */
 public class SagaRules extends StepRules {
   /**
-   * The log knows what was done before anybody acts on it: after a crash, nobody else could tell
-   * which steps there are to undo (GS, section 4).
+   * Makes a step's completion durable before the saga continues. After a crash, only the log shows
+   * which steps to compensate (GS, section 4).
    *
-   * @param next goes on with the order
+   * @param next continues the saga
    */
   protected void whenWritten(StableLog<?> log, Runnable next) {
     log.sync(next);
   }
 
   /**
-   * Whatever was asked for may have happened, and is undone; nothing else is (GS, section 4).
+   * Returns the steps to compensate: exactly those that may have been executed (GS, section 4).
    *
-   * @param asked the steps that services were asked for and have not refused
+   * @param asked the steps that were requested and not refused
    */
   protected List<String> toUndo(Plan plan, Collection<String> asked) {
     return plan.steps().stream()

@@ -1,7 +1,7 @@
 /**
- * Sagas that an orchestrator sees to: it asks one service after the other, and when a step fails it
- * has those before it undone (Garcia-Molina and Salem, "Sagas", SIGMOD 1987; Richardson,
- * "Microservices Patterns", 2018, section 4.2.2).
+ * Orchestrated sagas: an orchestrator calls one service after another, and compensates the earlier
+ * steps when one fails (Garcia-Molina and Salem, "Sagas", SIGMOD 1987; Richardson, "Microservices
+ * Patterns", 2018, section 4.2.2).
  */
 @API(status = API.Status.INTERNAL)
 @NullMarked

@@ -4,14 +4,10 @@ import dev.faultline.protocols.business.Books.State;
 import dev.faultline.simulation.FlawedVariants;
 import java.util.Optional;
 
-/**
- * The correct rules, which compare each decision that a flawed variant may take otherwise with what
- * that variant says.
- */
+/** The correct rules, which also compare each decision with that of every flawed variant. */
 public final class ComparingRules extends TccRules {
   private final FlawedVariants<TccRules> variants;
 
-  /** Compares with these. */
   public ComparingRules(FlawedVariants<TccRules> variants) {
     this.variants = variants.comparedBy(ComparingRules.class);
   }

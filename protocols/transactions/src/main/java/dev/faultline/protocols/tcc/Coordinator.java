@@ -40,7 +40,10 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Has all services reserve, decides, and has all of them confirm, or all of them cancel. */
+/**
+ * The coordinator: it asks all services to reserve, decides, and then has all confirm or all
+ * cancel.
+ */
 final class Coordinator implements Role<TccMessage> {
   private final Context<TccMessage> context;
   private final TccConfig config;
@@ -48,12 +51,12 @@ final class Coordinator implements Role<TccMessage> {
   private final Places places;
   private final TccLog log;
   private final OrderGauges gauges;
-  private final Retries<Errand> errands;
+  private final Retries<Call> calls;
 
-  /** Services must not take for ever to reserve. */
-  private final Alarms<Errand> limits;
+  /** The timeouts of the try phase. */
+  private final Alarms<Call> timeouts;
 
-  /** Orders that are being tried or cancelled; a crash forgets them, which cancels them all. */
+  /** Orders in the try or cancel phase. A crash loses them, which cancels them (presumed abort). */
   private final SortedMap<Txid, Attempt> open = new TreeMap<>();
 
   private long count;
@@ -65,13 +68,13 @@ final class Coordinator implements Role<TccMessage> {
     CANCEL
   }
 
-  /** What a service is asked for until it answers. */
-  private record Errand(Phase phase, Txid id, String step) {}
+  /** A request to a service, which is retried until the service responds. */
+  private record Call(Phase phase, Txid id, String step) {}
 
   /**
-   * An order that is not decided, or cancelled.
+   * An order that is undecided or being cancelled.
    *
-   * @param result what the client is told: that it is completed, unless a step has failed
+   * @param result the response to the client: completed, unless a step has failed
    */
   private record Attempt(Session session, long number, Order order, OrdersResult result) {
     Attempt failed(OrdersResult failure) {
@@ -94,12 +97,12 @@ final class Coordinator implements Role<TccMessage> {
     this.places = places;
     this.log = new TccLog(context.disk(), config.compactEvery().orElse(0));
     this.gauges = new OrderGauges(context);
-    this.errands = new Retries<>(context, "retry", config.retry(), this::ask);
-    this.limits =
-        new Alarms<>(context, "time limit", errand -> cancel(errand.id(), timedOut(errand.step())));
+    this.calls = new Retries<>(context, "retry", config.retry(), this::sendCall);
+    this.timeouts =
+        new Alarms<>(context, "time limit", call -> cancel(call.id(), timedOut(call.step())));
   }
 
-  /** What was decided before a crash is confirmed; nobody else knows it. */
+  /** Resends the confirms of recovered decisions, which no other server knows. */
   @Override
   public void start() throws LostWriteException {
     log.recover();
@@ -111,7 +114,10 @@ final class Coordinator implements Role<TccMessage> {
         });
   }
 
-  /** Until its first sync is over it says nothing: what one crash spared, the next may lose. */
+  /**
+   * Ignores messages until the first sync completes, because recovered state may not be durable
+   * yet.
+   */
   @Override
   public void receive(NodeId from, TccMessage message) {
     if (ready) {
@@ -119,13 +125,13 @@ final class Coordinator implements Role<TccMessage> {
         case Submit submit -> submit(new Session(from, submit.life()), submit);
         case Reserved(Txid id, String step) -> {
           reserved(id, step);
-          tell(from, id); // an earlier life may have asked for it
+          replyIfUnknown(from, id); // an earlier incarnation may have sent the try
         }
         case Refused(Txid id, String step) -> notReserved(id, step, new OrdersResult.Refused(step));
         case Confirmed(Txid id, String step) -> confirmed(id, step);
         // In answer to a try, it means that the reservation has expired.
         case Cancelled(Txid id, String step) -> notReserved(id, step, timedOut(step));
-        case Inquiry(Txid id) -> tell(from, id);
+        case Inquiry(Txid id) -> replyIfUnknown(from, id);
         case Request request -> {} // for services
         case Answer answer -> {} // for clients
       }
@@ -135,7 +141,7 @@ final class Coordinator implements Role<TccMessage> {
   private void submit(Session session, Submit submit) {
     switch (submit.operation()) {
       case Order order -> submit(session, submit.number(), order);
-      // What is only reserved can always be given back, so no order waits for anybody.
+      // A reservation can always be cancelled, so no order is ever set aside.
       case Resume resume ->
           send(session, new Answer(submit.life(), submit.number(), new OrdersResult.Resumed(0)));
     }
@@ -163,15 +169,15 @@ final class Coordinator implements Role<TccMessage> {
     open.put(id, attempt);
     gauges.put(id, Set.of(Gauge.IN_FLIGHT));
     for (Step step : plan.steps()) {
-      Errand errand = new Errand(Phase.TRY, id, step.name());
+      Call call = new Call(Phase.TRY, id, step.name());
       context.report(new Asked(id, step.name()));
-      limits.set(errand, step.within().orElse(config.patience()));
-      errands.ask(errand);
+      timeouts.set(call, step.within().orElse(config.patience()));
+      calls.ask(call);
     }
   }
 
   private void reserved(Txid id, String step) {
-    if (stop(Phase.TRY, id, step) && !isAsking(Phase.TRY, id)) {
+    if (stop(Phase.TRY, id, step) && !isPending(Phase.TRY, id)) {
       decide(id);
     }
   }
@@ -192,13 +198,13 @@ final class Coordinator implements Role<TccMessage> {
   private void confirm(Txid id) {
     context.report(new Recorded(id));
     gauges.put(id, Set.of(Gauge.COMPLETING));
-    plan.steps().forEach(step -> errands.ask(new Errand(Phase.CONFIRM, id, step.name())));
+    plan.steps().forEach(step -> calls.ask(new Call(Phase.CONFIRM, id, step.name())));
   }
 
-  /** From the first service that confirms to the last, others can see half of an order. */
+  /** Between the first confirm and the last, the order is partially visible. */
   private void confirmed(Txid id, String step) {
     if (stop(Phase.CONFIRM, id, step)) {
-      if (isAsking(Phase.CONFIRM, id)) {
+      if (isPending(Phase.CONFIRM, id)) {
         gauges.put(id, Set.of(Gauge.COMPLETING, Gauge.HALF_DONE));
       } else {
         log.end(id);
@@ -214,11 +220,11 @@ final class Coordinator implements Role<TccMessage> {
 
   // Cancel.
 
-  /** A service has nothing for an order: because it refused, or because it was asked to cancel. */
+  /** Handles a service that holds no reservation, because it refused or has cancelled. */
   private void notReserved(Txid id, String step, OrdersResult failure) {
     if (stop(Phase.TRY, id, step)) {
       cancel(id, failure);
-    } else if (stop(Phase.CANCEL, id, step) && !isAsking(Phase.CANCEL, id)) {
+    } else if (stop(Phase.CANCEL, id, step) && !isPending(Phase.CANCEL, id)) {
       cancelled(id);
     }
   }
@@ -233,15 +239,15 @@ final class Coordinator implements Role<TccMessage> {
     open.put(id, attempt(id).failed(failure));
     gauges.put(id, Set.of(Gauge.COMPENSATING));
     for (Step step : plan.steps()) {
-      Errand tried = new Errand(Phase.TRY, id, step.name());
-      errands.giveUp(tried);
-      limits.cancel(tried);
+      Call tried = new Call(Phase.TRY, id, step.name());
+      calls.giveUp(tried);
+      timeouts.cancel(tried);
       context.report(new AskedToUndo(id, step.name()));
-      errands.ask(new Errand(Phase.CANCEL, id, step.name()));
+      calls.ask(new Call(Phase.CANCEL, id, step.name()));
     }
   }
 
-  /** Now that nothing is left of the order, its client may go on. */
+  /** Responds to the client once all services have cancelled. */
   private void cancelled(Txid id) {
     Attempt attempt = attempt(id);
     open.remove(id);
@@ -250,21 +256,21 @@ final class Coordinator implements Role<TccMessage> {
     send(attempt.session(), attempt.answer());
   }
 
-  /** Whoever holds something for an order that nobody knows of may give it back. */
-  private void tell(NodeId server, Txid id) {
+  /** Tells a service that it may release its reservation if the order is unknown. */
+  private void replyIfUnknown(NodeId server, Txid id) {
     if (!open.containsKey(id) && !log.confirmed().contains(id)) {
       context.send(server, new Unknown(id, oldest()));
     }
   }
 
-  // What services are asked.
+  // Requests to services.
 
-  private void ask(Errand errand) {
-    Txid id = errand.id();
-    String step = errand.step();
+  private void sendCall(Call call) {
+    Txid id = call.id();
+    String step = call.step();
     context.send(
         places.of(plan.step(step).at()),
-        switch (errand.phase()) {
+        switch (call.phase()) {
           case TRY -> new Try(id, oldest(), attempt(id).order(), step);
           case CONFIRM -> new Confirm(id, oldest(), step);
           case CANCEL -> new Cancel(id, oldest(), attempt(id).order(), step);
@@ -275,7 +281,7 @@ final class Coordinator implements Role<TccMessage> {
     return Optional.ofNullable(open.get(id)).orElseThrow();
   }
 
-  /** The first order that is not over. */
+  /** Returns the oldest order that has not ended. */
   private Txid oldest() {
     Txid next = new Txid(log.life(), count + 1);
     Txid tried = open.isEmpty() ? next : open.firstKey();
@@ -283,26 +289,21 @@ final class Coordinator implements Role<TccMessage> {
     return tried.compareTo(decided) < 0 ? tried : decided;
   }
 
-  /**
-   * A service has answered.
-   *
-   * @return was it asked?
-   */
+  /** Stops retrying a request, and returns whether it was pending. */
   private boolean stop(Phase phase, Txid id, String step) {
-    Errand errand = new Errand(phase, id, step);
-    boolean asked = errands.isAsking(errand);
-    errands.stop(errand);
-    limits.cancel(errand);
+    Call call = new Call(phase, id, step);
+    boolean asked = calls.isAsking(call);
+    calls.stop(call);
+    timeouts.cancel(call);
     return asked;
   }
 
-  /** Does some service still have to answer? */
-  private boolean isAsking(Phase phase, Txid id) {
-    return plan.steps().stream()
-        .anyMatch(step -> errands.isAsking(new Errand(phase, id, step.name())));
+  /** Returns whether any service has yet to respond in this phase. */
+  private boolean isPending(Phase phase, Txid id) {
+    return plan.steps().stream().anyMatch(step -> calls.isAsking(new Call(phase, id, step.name())));
   }
 
-  /** How many orders are tried or cancelled, and how many are being confirmed. */
+  /** The numbers of orders in the try or cancel phase, and in the confirm phase. */
   private record View(long open, long confirmed) {}
 
   @Override

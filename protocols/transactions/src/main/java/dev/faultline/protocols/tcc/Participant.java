@@ -30,7 +30,7 @@ import dev.faultline.values.NodeId;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** Runs some of the services: it reserves, and confirms or gives back as the coordinator says. */
+/** A participant: it hosts services, which reserve and then confirm or cancel on request. */
 final class Participant implements Role<TccMessage> {
   private final Context<TccMessage> context;
   private final NodeId coordinator;
@@ -42,14 +42,16 @@ final class Participant implements Role<TccMessage> {
   private final Desk desk;
   private final OrderGauges gauges;
 
-  /** Orders for which something is reserved. */
+  /** The expiry timers of orders with a reservation. */
   private final Alarms<Txid> expiries;
 
-  /** All orders before this one are over, as the coordinator told in this life. */
+  /**
+   * The coordinator's low-water mark, as received in this incarnation: earlier orders have ended.
+   */
   private Txid oldest = new Txid(0, 0);
 
-  /** The newest line of the books that others know of. */
-  private long told;
+  /** The number of the last ledger entry that was reported. */
+  private long lastReported;
 
   private boolean ready;
 
@@ -80,10 +82,10 @@ final class Participant implements Role<TccMessage> {
       ready = true;
       for (Entry entry : books.entries()) {
         report(entry);
-        watch(entry.id());
+        updateExpiry(entry.id());
       }
       if (wal.size() > 0) {
-        tellLevel();
+        reportGauge();
       }
     });
   }
@@ -95,22 +97,21 @@ final class Participant implements Role<TccMessage> {
       if (!isOver(request.id())) {
         carryOut(request);
       } else if (request instanceof Confirm(Txid id, Txid oldestThen, String step)) {
-        // A crash may have made the coordinator forget that it was told.
+        // The coordinator may have lost the earlier reply in a crash.
         context.send(coordinator, new Confirmed(id, step));
       }
     }
   }
 
   /**
-   * An order that was confirmed is over when all services have confirmed it. So what is still
-   * reserved for one that is over was cancelled, though a crash may have kept the coordinator from
-   * saying so.
+   * Advances the low-water mark. A confirmed order ends only when all services have confirmed, so a
+   * reservation below the mark belongs to a cancelled order, even if no cancel has arrived.
    */
   private void allOverBefore(Txid first) {
     if (first.compareTo(oldest) > 0) {
       oldest = first;
       desk.undoBefore(first);
-      // What is forgotten cannot be reported after a crash; so it has to be reported before.
+      // Entries must be reported before they are dropped; recovery cannot report them later.
       wal.whenDurable(() -> books.allOverBefore(first));
     }
   }
@@ -122,49 +123,50 @@ final class Participant implements Role<TccMessage> {
   private void carryOut(Request request) {
     switch (request) {
       case Try(Txid id, Txid oldest, Order order, String step) ->
-          answer(id, step, () -> desk.carryOut(id, order, plan.step(step)), Participant::news);
+          answer(id, step, () -> desk.carryOut(id, order, plan.step(step)), Participant::replyFor);
       case Confirm(Txid id, Txid oldest, String step) ->
           answer(id, step, () -> desk.settle(id), entry -> new Confirmed(id, step));
       case Cancel(Txid id, Txid oldest, Order order, String step) ->
-          answer(id, step, () -> desk.undo(id, order, plan.step(step), false), Participant::news);
+          answer(
+              id, step, () -> desk.undo(id, order, plan.step(step), false), Participant::replyFor);
       case Unknown(Txid id, Txid oldest) -> desk.undo(id);
     }
   }
 
   /**
-   * Does what is asked. What had been done before is told again, unless it is about to be told:
-   * while the disk is slow, requests may come again many times.
+   * Executes a request. A duplicate gets the earlier reply, unless that reply still waits for a
+   * sync: on a slow disk, many duplicates can arrive meanwhile.
    */
   private void answer(Txid id, String step, Runnable action, Function<Entry, TccMessage> again) {
     Optional<Entry> before = books.entry(id, step);
     action.run();
     before
-        .filter(entry -> entry.number() <= told && books.entry(id, step).equals(before))
+        .filter(entry -> entry.number() <= lastReported && books.entry(id, step).equals(before))
         .ifPresent(entry -> context.send(coordinator, again.apply(entry)));
   }
 
-  /** Writes a line of the books, and tells of it once it is safe. */
+  /** Appends a ledger entry, and replies once it is durable. */
   private void write(Entry entry) {
     wal.append(entry);
-    watch(entry.id());
-    tellLevel();
+    updateExpiry(entry.id());
+    reportGauge();
     wal.sync(() -> {
       report(entry);
       if (!isOver(entry.id())) {
-        context.send(coordinator, news(entry));
+        context.send(coordinator, replyFor(entry));
       }
     });
   }
 
   private void report(Entry entry) {
-    told = entry.number();
+    lastReported = entry.number();
     BusinessFact.of(entry).ifPresent(context::report);
     if (entry.state() == State.SETTLED) {
       context.report(new TccFact.Confirmed(entry.id(), entry.step()));
     }
   }
 
-  private static TccMessage news(Entry entry) {
+  private static TccMessage replyFor(Entry entry) {
     return switch (entry.state()) {
       case DONE, STUCK -> new Reserved(entry.id(), entry.step());
       case REFUSED -> new Refused(entry.id(), entry.step());
@@ -173,8 +175,8 @@ final class Participant implements Role<TccMessage> {
     };
   }
 
-  /** Whatever is reserved expires, unless somebody says how the order ended. */
-  private void watch(Txid id) {
+  /** Keeps the expiry timer running for as long as the order has a reservation. */
+  private void updateExpiry(Txid id) {
     if (books.entries(id).stream().anyMatch(entry -> entry.state() == State.DONE)) {
       expiries.set(id, config.expires());
     } else {
@@ -185,17 +187,17 @@ final class Participant implements Role<TccMessage> {
   private void expire(Txid id) {
     if (rules.asksWhenExpired()) {
       context.send(coordinator, new Inquiry(id));
-      watch(id);
+      updateExpiry(id);
     } else {
       desk.undo(id);
     }
   }
 
-  private void tellLevel() {
+  private void reportGauge() {
     gauges.tell(Gauge.HELD, books.held());
   }
 
-  /** How much is reserved, and how many orders wait for what others have reserved. */
+  /** The reserved amount, and the number of steps that wait for other orders' reservations. */
   private record View(long held, long waiting) {}
 
   @Override

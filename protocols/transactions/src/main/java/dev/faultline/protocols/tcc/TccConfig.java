@@ -12,36 +12,35 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** How try-confirm-cancel is set up. */
+/** The configuration of try-confirm-cancel. */
 public record TccConfig(
-    @Shared
-        @About(
-            "The services that take part, n2 onwards; round again where there are fewer servers.")
+    @Shared @About("The participating services, assigned round robin to the servers from n2 on.")
         List<String> services,
     @Shared
         @About(
-            "What is reserved for each order, all at once, and then confirmed or cancelled; after,"
-                + " pivot and sticks mean nothing here.")
+            "The steps of each order, which are reserved in parallel and then confirmed or"
+                + " cancelled; after, pivot and undoFails have no effect here.")
         List<Step> steps,
     @Shared
-        @About("What there is of everything at first: money of each customer, pieces of each item.")
+        @About("The initial balance of every resource: money of each customer, stock of each item.")
         long opening,
     @About(
-            "How long a service may take to reserve before the order is cancelled; above 0. On a"
-                + " slow network the default is eight round trips.")
+            "How long a service may take to reserve before the order is cancelled; above 0. On"
+                + " a slow network the default is eight round trips.")
         Duration patience,
     @About(
-            "How long the coordinator waits before it asks a service again, first..longest; above"
-                + " 0. Each pause is twice as long as the one before. On a slow network the default"
-                + " begins with three round trips.")
+            "The coordinator's backoff before it retries a request, first..longest; above 0. It"
+                + " doubles with each retry. On a slow network the default begins with three round"
+                + " trips.")
         DurationRange retry,
     @About(
-            "How long a service holds a reservation before it asks how the order ended, and asks"
-                + " again; above 0. On a slow network the default is twelve round trips.")
+            "How long a service holds a reservation before it asks for the outcome of the"
+                + " order, and between such inquiries; above 0. On a slow network the default is"
+                + " twelve round trips.")
         Duration expires,
     @About(
-            "How long a client waits for an answer before it asks again; above 0. On a slow network"
-                + " the default is twelve round trips.")
+            "How long a client waits for a response before it retries; above 0. On a slow"
+                + " network the default is twelve round trips.")
         Duration clientRetry,
     @About(SharedSettings.COMPACT_EVERY) Optional<Integer> compactEvery) {
   public static final TccConfig DEFAULT =
@@ -77,12 +76,12 @@ public record TccConfig(
     this(services, steps, opening, patience, retry, expires, clientRetry, Optional.empty());
   }
 
-  /** What is done for orders, and not how. */
+  /** Returns the workflow, which is independent of the protocol. */
   public Business business() {
     return new Business(services, steps, opening);
   }
 
-  /** The default on a network with such round trips. */
+  /** Returns the defaults for a network with this round-trip time. */
   public static TccConfig fitting(Duration roundTrip) {
     Duration first = Waits.fitting(DEFAULT.retry.min(), 3, roundTrip);
     Duration longest = Waits.fitting(DEFAULT.retry.max(), 6, roundTrip);

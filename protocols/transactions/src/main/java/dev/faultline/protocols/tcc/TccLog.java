@@ -13,9 +13,8 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * What the coordinator must not forget: which orders it decided to confirm, until all services
- * have, and what clients were told. What is not here was cancelled, as in two-phase commit with
- * presumed abort.
+ * The coordinator's durable state: decisions to confirm, until all services have confirmed, and the
+ * reply cache. An order that is not recorded counts as cancelled (presumed abort).
  */
 final class TccLog {
   private final DurableState<Change> wal;
@@ -72,12 +71,12 @@ final class TccLog {
     return wal;
   }
 
-  /** The number of the present life, from 1. */
+  /** Returns the number of the current incarnation, from 1. */
   long life() {
     return life;
   }
 
-  /** The orders that are decided, and that some service may not have confirmed. */
+  /** Returns the decided orders that some service may not have confirmed. */
   SortedSet<Txid> confirmed() {
     return Collections.unmodifiableSortedSet(confirmed);
   }
@@ -90,14 +89,14 @@ final class TccLog {
     wal.append(new Change.Decided(id, request, result));
   }
 
-  /** A refusal is final too: the client goes on, and what it asked for must never happen. */
+  /** Records a refusal. It is final: the client moves on, so a retry must never be executed. */
   void refuse(RequestId request, OrdersResult result) {
     wal.append(new Change.Answered(request, result));
   }
 
   /**
-   * All services have confirmed. They are not told to forget the order before this is durable: a
-   * crash would have the coordinator ask them again.
+   * Records that all services have confirmed. The low-water mark passes the order only once this is
+   * durable, because the coordinator would resend the confirms after a crash.
    */
   void end(Txid id) {
     wal.commit(new Change.Ended(id), () -> {});

@@ -6,58 +6,61 @@ import dev.faultline.protocols.orders.OrdersOperation.Order;
 import dev.faultline.protocols.orders.OrdersResult;
 import dev.faultline.protocols.transactions.commitment.Txid;
 
-/** Everything that travels between clients, the coordinator and services. */
+/** The messages between clients, the coordinator and services. */
 public sealed interface TccMessage {
   /**
-   * A client wants something; it repeats the same number until it is answered.
+   * A client's request. Retries carry the same number.
    *
-   * @param life a number that the client drew for this life of its: it counts from 1 in each
+   * @param life a random id of the client's incarnation; each incarnation numbers its requests from
+   *     1
    */
   record Submit(long life, long number, OrdersOperation operation) implements TccMessage {}
 
-  /** To a client: what became of it. */
+  /** The response to a client's request. */
   record Answer(long life, long number, OrdersResult result)
       implements TccMessage, OrdersRpc.OrderReply {}
 
-  /** The coordinator has something to say to a service. */
+  /** A request from the coordinator to a service. */
   sealed interface Request extends TccMessage {
     Txid id();
 
-    /** All orders before this one are over. */
+    /** Returns the low-water mark: all earlier orders have ended. */
     Txid oldest();
   }
 
-  /** Reserve what a step takes. */
+  /** Asks a service to reserve the resources of a step. */
   record Try(Txid id, Txid oldest, Order order, String step) implements Request {}
 
-  /** The order is decided: what is reserved is gone. */
+  /** Asks a service to make its reservation final. */
   record Confirm(Txid id, Txid oldest, String step) implements Request {}
 
-  /** Give back what is reserved, if anything is, and reserve nothing any more. */
+  /** Asks a service to release its reservation, if any, and to reject a late try. */
   record Cancel(Txid id, Txid oldest, Order order, String step) implements Request {}
 
-  /** The coordinator knows of no such order: nobody will ever confirm it. */
+  /** The coordinator has no record of the order, so it will never be confirmed. */
   record Unknown(Txid id, Txid oldest) implements Request {}
 
-  /** A service says how far it is with a step. */
+  /** A service's reply with the state of a step. */
   sealed interface Reply extends TccMessage {
     Txid id();
 
     String step();
   }
 
-  /** What the step takes is reserved. */
+  /** The resources of the step are reserved. */
   record Reserved(Txid id, String step) implements Reply {}
 
-  /** Nothing is reserved, and never will be: there is too little, or the service does not want. */
+  /**
+   * The service refused to reserve, for lack of resources or for its own reasons. This is final.
+   */
   record Refused(Txid id, String step) implements Reply {}
 
-  /** The step is done for good. */
+  /** The reservation is confirmed. */
   record Confirmed(Txid id, String step) implements Reply {}
 
-  /** Nothing is reserved any more, and never will be. */
+  /** The reservation is cancelled, and a late try will be rejected. */
   record Cancelled(Txid id, String step) implements Reply {}
 
-  /** A service has held something for long, and asks how the order ended. */
+  /** A service whose reservation has expired asks for the outcome of the order. */
   record Inquiry(Txid id) implements TccMessage {}
 }

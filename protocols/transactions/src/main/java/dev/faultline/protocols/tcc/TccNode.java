@@ -7,11 +7,11 @@ import dev.faultline.protocols.business.Plan;
 import dev.faultline.protocols.durable.DurableNode;
 import dev.faultline.values.NodeId;
 
-/** One life of a server: of the coordinator, or of one that runs services. */
+/** One incarnation of a server: the coordinator or a participant. */
 public final class TccNode extends DurableNode<TccMessage> {
   /**
-   * @param coordinator the server that decides about all orders
-   * @param places where the services run; never on that server
+   * @param coordinator the server that decides all orders
+   * @param places the placement of services, which excludes the coordinator
    */
   public TccNode(
       Context<TccMessage> context,

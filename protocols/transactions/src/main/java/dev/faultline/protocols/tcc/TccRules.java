@@ -3,17 +3,15 @@ package dev.faultline.protocols.tcc;
 import dev.faultline.protocols.business.StepRules;
 
 /**
- * What a service keeps to that takes part in try-confirm-cancel. Two rules it shares with all long
- * transactions: a cancel for a try that never came gives nothing back, and a try that comes after
- * its cancel reserves nothing (Seata calls them empty rollback and hanging). A flawed variant
- * overrides the one rule that it breaks.
+ * The rules of a try-confirm-cancel participant. Two are inherited: a cancel without a try releases
+ * nothing, and a try after its cancel reserves nothing (Seata calls these cases empty rollback and
+ * hanging). A flawed variant overrides the rule that it breaks.
  */
 public class TccRules extends StepRules {
   /**
-   * A reservation that has expired is given back when the coordinator says that nobody will confirm
-   * it, and not before: a confirm may be on its way from a network that was cut, and the other
-   * services may have theirs. Atomikos's "TCC for REST" has services cancel on their own, and
-   * leaves them with that risk.
+   * Returns whether a service asks the coordinator before it releases an expired reservation. It
+   * must: a partition may have delayed its confirm while other services have confirmed. Atomikos's
+   * "TCC for REST" lets services cancel unilaterally, and accepts that risk.
    */
   protected boolean asksWhenExpired() {
     return true;

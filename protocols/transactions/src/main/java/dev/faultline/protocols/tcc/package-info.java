@@ -1,7 +1,8 @@
 /**
- * Try-confirm-cancel: all services reserve their part of an order at once; then a coordinator has
- * all of them confirm, or all of them cancel (Pardon and Pautasso, "Atomic Distributed
- * Transactions: a RESTful Design", WS-REST 2014; the documentation of Apache Seata's TCC mode).
+ * Try-confirm-cancel (TCC): all services reserve their part of an order in parallel; then a
+ * coordinator has all of them confirm or all of them cancel (Pardon and Pautasso, "Atomic
+ * Distributed Transactions: a RESTful Design", WS-REST 2014; the documentation of Apache Seata's
+ * TCC mode).
  */
 @API(status = API.Status.INTERNAL)
 @NullMarked

@@ -4,19 +4,15 @@ import dev.faultline.protocols.durable.WriteAheadLog;
 import dev.faultline.simulation.FlawedVariants;
 import java.util.Collection;
 
-/**
- * The correct rules, which compare each decision that a flawed variant may take otherwise with what
- * that variant says.
- */
+/** The correct rules, which also compare each decision with that of every flawed variant. */
 public final class ComparingRules extends ThreePhaseRules {
   private final FlawedVariants<ThreePhaseRules> variants;
 
-  /** Compares with these. */
   public ComparingRules(FlawedVariants<ThreePhaseRules> variants) {
     this.variants = variants.comparedBy(ComparingRules.class);
   }
 
-  /** Acknowledged before it is on the disk, a pre-commit is lost in some crashes. */
+  /** Always differs: some crashes lose a pre-commit that is acknowledged before it is durable. */
   @Override
   protected void whenPreCommitted(WriteAheadLog<?> log, Runnable acknowledge) {
     variants.differAt("whenPreCommitted");

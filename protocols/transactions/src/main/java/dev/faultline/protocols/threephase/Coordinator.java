@@ -36,8 +36,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Takes the transactions of clients through the three phases. It keeps nothing on its disk: when it
- * dies, participants finish what it began.
+ * The coordinator of the three phases. It logs nothing: if it fails, the participants finish its
+ * transactions.
  */
 final class Coordinator {
   private final Context<ThreePhaseMessage> context;
@@ -45,18 +45,17 @@ final class Coordinator {
   private final ThreePhaseRules rules;
   private final SecondPhase secondPhase;
 
-  /** Waits for votes. */
-  private final Reminders patience;
+  private final Reminders voteTimeouts;
 
   private final SortedMap<Txid, Attempt> open = new TreeMap<>();
 
-  /** How those of this life ended, for participants that ask; looked up only. */
+  /** The outcomes of this incarnation's transactions, for inquiries; never iterated. */
   private final Map<Txid, Boolean> ended = new HashMap<>();
 
   private long life;
   private long count;
 
-  /** A transaction that is being tried. */
+  /** One attempt at a transaction, while it is in progress. */
   private static final class Attempt {
     private final Txid id;
     private final Txid age;
@@ -65,10 +64,10 @@ final class Coordinator {
     private final SortedMap<NodeId, List<Item>> parts;
     private final SortedMap<NodeId, List<Seen>> votes = new TreeMap<>();
 
-    /** From participants that committed the same request for another coordinator. */
-    private final SortedMap<NodeId, List<Seen>> repetitions = new TreeMap<>();
+    /** The results from participants that committed the same request under another coordinator. */
+    private final SortedMap<NodeId, List<Seen>> duplicates = new TreeMap<>();
 
-    /** Who died meanwhile. */
+    /** The servers that were suspected during this attempt. */
     private final SortedSet<NodeId> down = new TreeSet<>();
 
     Attempt(Txid id, NodeId client, Request request, SortedMap<NodeId, List<Item>> parts) {
@@ -89,11 +88,12 @@ final class Coordinator {
     this.shards = shards;
     this.rules = server.rules();
     this.secondPhase = server.secondPhase();
-    this.patience = new Reminders(context, "votes", server.config().patience(), this::loseHope);
+    this.voteTimeouts =
+        new Reminders(context, "votes", server.config().patience(), this::onVoteTimeout);
   }
 
   /**
-   * @param number of this life; no other life of any server has it
+   * @param number of this incarnation, unique among all servers
    */
   void start(long number) {
     life = number;
@@ -105,7 +105,7 @@ final class Coordinator {
     Txid id = new Txid(life, ++count);
     Attempt attempt = new Attempt(id, client, request, shards.split(request.items()));
     open.put(id, attempt);
-    patience.remind(id);
+    voteTimeouts.remind(id);
     Session session = new Session(client, request.life());
     context.report(new Attempted(session, request.number(), id));
     attempt.parts.forEach((participant, items) ->
@@ -117,19 +117,19 @@ final class Coordinator {
 
   void receive(NodeId from, ToCoordinator message) {
     Attempt attempt = open.get(message.id());
-    if (secondPhase.isGoingOn(message.id())) {
-      goOn(from, message);
+    if (secondPhase.isActive(message.id())) {
+      receiveInPhaseTwo(from, message);
     } else if (attempt != null) {
       count(from, attempt, message);
     } else {
-      tell(from, message.id());
+      sendOutcome(from, message.id());
     }
   }
 
   private void count(NodeId from, Attempt attempt, ToCoordinator message) {
     switch (message) {
       case Yes yes -> vote(from, attempt, yes.seen());
-      case Conflict conflict -> giveUp(attempt);
+      case Conflict conflict -> abortForRetry(attempt);
       case Refusal refusal -> end(attempt, false, done(attempt, Optional.empty()));
       case Repetition repetition -> repeat(from, attempt, repetition.seen());
       case Acknowledgement acknowledgement -> {} // of phase 2
@@ -139,39 +139,37 @@ final class Coordinator {
   private void vote(NodeId participant, Attempt attempt, List<Seen> seen) {
     attempt.votes.put(participant, seen);
     if (rules.mayPreCommit(attempt.participants(), attempt.votes.keySet())) {
-      patience.forget(attempt.id);
+      voteTimeouts.forget(attempt.id);
       secondPhase.begin(
           attempt.id, attempt.participants(), List.of(), attempt.down, () -> commit(attempt));
     }
   }
 
-  /** The request has taken effect before; all participants know what it found then. */
+  /** Handles a duplicate of a committed request, whose result the participants have cached. */
   private void repeat(NodeId participant, Attempt attempt, List<Seen> seen) {
-    attempt.repetitions.put(participant, seen);
-    if (attempt.repetitions.keySet().containsAll(attempt.parts.keySet())) {
-      end(attempt, false, done(attempt, Optional.of(attempt.repetitions.values())));
+    attempt.duplicates.put(participant, seen);
+    if (attempt.duplicates.keySet().containsAll(attempt.parts.keySet())) {
+      end(attempt, false, done(attempt, Optional.of(attempt.duplicates.values())));
     }
   }
 
-  /** The time-out action of a coordinator that waits for votes: nobody can have committed (BHG). */
-  private void loseHope(Txid id) {
+  /** Aborts after a timeout in phase 1, when no participant can have committed (BHG). */
+  private void onVoteTimeout(Txid id) {
     Attempt attempt = open.get(id);
     if (attempt != null) {
-      giveUp(attempt);
+      abortForRetry(attempt);
     }
   }
 
-  /**
-   * Others were in the way, or too slow; the client may try again, and is as old as before then.
-   */
-  private void giveUp(Attempt attempt) {
+  /** Aborts after a lock conflict or a timeout. The client may retry, and keeps its age. */
+  private void abortForRetry(Attempt attempt) {
     Request request = attempt.request;
     end(attempt, false, new Busy(request.life(), request.number(), attempt.age));
   }
 
   // Phases 2 and 3.
 
-  private void goOn(NodeId from, ToCoordinator message) {
+  private void receiveInPhaseTwo(NodeId from, ToCoordinator message) {
     switch (message) {
       case Acknowledgement(Txid id) -> secondPhase.acknowledge(from, id);
       case Yes yes -> context.send(from, new PreCommit(yes.id()));
@@ -196,7 +194,7 @@ final class Coordinator {
   private void end(Attempt attempt, boolean commit, TransactionReply reply) {
     open.remove(attempt.id);
     ended.put(attempt.id, commit);
-    patience.forget(attempt.id);
+    voteTimeouts.forget(attempt.id);
     context.report(
         new Decided(
             attempt.id, commit, attempt.participants(), List.copyOf(attempt.votes.keySet())));
@@ -206,15 +204,15 @@ final class Coordinator {
     context.send(attempt.client, new Answer(reply));
   }
 
-  /** A participant repeats itself: it has not heard the decision. */
-  private void tell(NodeId participant, Txid id) {
+  /** Responds to a participant that has not received the decision. */
+  private void sendOutcome(NodeId participant, Txid id) {
     Boolean commit = ended.get(id);
     context.send(participant, commit == null ? new Forgotten(id) : new Decision(id, commit));
   }
 
   /**
-   * Participants took this coordinator for dead, and decided. That happens only where messages do
-   * not arrive in time.
+   * Adopts the decision of participants that falsely suspected this coordinator. That happens only
+   * if messages are late.
    */
   void learn(Txid id, boolean commit) {
     Attempt attempt = open.get(id);
@@ -223,17 +221,17 @@ final class Coordinator {
       if (commit) {
         commit(attempt);
       } else {
-        giveUp(attempt);
+        abortForRetry(attempt);
       }
     }
   }
 
-  /** A server has died. */
-  void miss(NodeId server) {
+  /** Handles the suspected failure of a server. */
+  void onSuspected(NodeId server) {
     open.values().forEach(attempt -> attempt.down.add(server));
   }
 
-  /** How many transactions are being tried. */
+  /** Returns the number of transactions in progress. */
   int count() {
     return open.size();
   }

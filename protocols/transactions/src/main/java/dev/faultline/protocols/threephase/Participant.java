@@ -29,17 +29,17 @@ import dev.faultline.values.NodeId;
 import java.util.List;
 import java.util.Optional;
 
-/** Holds some of the keys, votes, and does what is decided. */
+/** A participant: it stores a shard of the keys, votes, and applies decisions. */
 final class Participant {
   private final Context<ThreePhaseMessage> context;
   private final ThreePhaseRules rules;
   private final ServerLog log;
   private final FailureDetector detector;
-  private final Turns<Request> turns;
+  private final Turns<Request> lockQueue;
   private final Termination termination;
-  private final LevelsTold levels;
+  private final LevelsTold gauges;
 
-  /** A transaction that wants its keys. */
+  /** A prepare request that needs locks. */
   private record Request(NodeId coordinator, Prepare prepare) {}
 
   Participant(Server server) {
@@ -47,29 +47,28 @@ final class Participant {
     this.rules = server.rules();
     this.log = server.log();
     this.detector = server.detector();
-    this.turns = new Turns<>(server.config().locks(), this::execute, this::conflict);
+    this.lockQueue = new Turns<>(server.config().locks(), this::execute, this::conflict);
     this.termination = new Termination(server, this::finish);
-    this.levels = new LevelsTold(context);
+    this.gauges = new LevelsTold(context);
   }
 
-  /** What it voted for before a crash holds its keys again. */
+  /** Transactions that are in doubt after a crash reacquire their locks. */
   void recover() {
     for (Vote vote : log.inDoubt()) {
       context.report(new InDoubt(vote.branch().id()));
-      turns.holdAgain(vote.branch());
+      lockQueue.holdAgain(vote.branch());
     }
-    tellLevels();
+    reportGauges();
   }
 
-  /** All have noticed that it was down; now it can ask what it missed. */
-  void comeBack() {
+  /** Resolves in-doubt transactions, once all other servers have detected the crash. */
+  void rejoin() {
     List.copyOf(log.inDoubt()).forEach(termination::recover);
-    tellLevels();
+    reportGauges();
   }
 
-  /** Charts show them. */
-  private void tellLevels() {
-    levels.tell(log.inDoubt().size(), turns.held());
+  private void reportGauges() {
+    gauges.tell(log.inDoubt().size(), lockQueue.held());
   }
 
   void receive(NodeId from, ToParticipant message) {
@@ -81,20 +80,20 @@ final class Participant {
       case StateRequest(Txid id) -> termination.answer(from, id);
       case State state -> termination.learn(from, state);
     }
-    tellLevels();
+    reportGauges();
   }
 
-  /** A server has died. */
-  void miss(NodeId server) {
-    termination.miss(server);
-    tellLevels();
+  /** Handles the suspected failure of a server. */
+  void onSuspected(NodeId server) {
+    termination.onSuspected(server);
+    reportGauges();
   }
 
   // Phase 1.
 
   private void prepare(NodeId coordinator, Prepare prepare) {
-    if (log.progress(prepare.id()).isEmpty() && !turns.isWaiting(prepare.id())) {
-      turns.queueUp(
+    if (log.progress(prepare.id()).isEmpty() && !lockQueue.isWaiting(prepare.id())) {
+      lockQueue.queueUp(
           prepare.id(), prepare.age(), prepare.items(), new Request(coordinator, prepare));
     }
   }
@@ -103,18 +102,21 @@ final class Participant {
     context.send(request.coordinator(), new Conflict(request.prepare().id()));
   }
 
-  /** The same request may have come by another coordinator, which the client found silent. */
+  /**
+   * Runs once the locks are held. The client may have sent the same request through another
+   * coordinator.
+   */
   private void execute(Request request) {
     Prepare prepare = request.prepare();
     long latest = log.replies().lastNumber(prepare.session());
     if (latest == prepare.number()) {
-      turns.release(prepare.id());
+      lockQueue.release(prepare.id());
       Optional<List<Seen>> seen = log.replies().lastReply(prepare.session()).orElseThrow();
       context.send(
           request.coordinator(),
           seen.isPresent() ? new Repetition(prepare.id(), seen.get()) : new Refusal(prepare.id()));
     } else if (latest > prepare.number() || !areAllUp(request)) {
-      turns.release(prepare.id());
+      lockQueue.release(prepare.id());
       conflict(request);
     } else {
       vote(request);
@@ -122,8 +124,8 @@ final class Participant {
   }
 
   /**
-   * While a transaction waited for its keys, others may have died. Without them it can only be
-   * aborted; and whoever is taken for dead later on was up when this server voted.
+   * Servers may have failed while the transaction waited for locks; it must then abort. This check
+   * also ensures that any server suspected later was up when this one voted.
    */
   private boolean areAllUp(Request request) {
     return detector.isUp(request.coordinator())
@@ -137,7 +139,7 @@ final class Participant {
     Optional<Branch> branch =
         Branch.of(id, prepare.age(), prepare.items(), prepare.participants(), log::value);
     if (branch.isEmpty()) {
-      turns.release(id);
+      lockQueue.release(id);
       log.refuse(requestId);
       log.wal().sync(() -> context.send(request.coordinator(), new Refusal(id)));
       return;
@@ -148,7 +150,7 @@ final class Participant {
     rules.whenPrepared(
         log.wal(),
         () -> {
-          // The coordinator may have lost its patience meanwhile.
+          // The coordinator may have timed out and aborted meanwhile.
           if (log.outcome(id).isEmpty()) {
             context.report(new VotedYes(id));
             context.send(request.coordinator(), new Yes(id, branch.get().seen()));
@@ -171,7 +173,7 @@ final class Participant {
       }
       case COMMITTABLE, COMMITTED ->
           log.wal().whenDurable(() -> context.send(coordinator, new Acknowledgement(id)));
-      case ABORTED -> termination.tell(coordinator, id);
+      case ABORTED -> termination.sendOutcome(coordinator, id);
     }
   }
 
@@ -183,17 +185,15 @@ final class Participant {
       log.finish(id, commit);
       branch.ifPresent(part -> context.report(new Finished(id, commit, part.money())));
       termination.end(id);
-      turns.release(id);
-      tellLevels();
+      lockQueue.release(id);
+      reportGauges();
     }
   }
 
-  /**
-   * How many transactions wait for a decision, how many keys are locked, and who waits for some.
-   */
+  /** The numbers of in-doubt transactions, locked keys and waiting transactions. */
   record View(long inDoubt, long locks, long waiting) {}
 
   View view() {
-    return new View(log.inDoubt().size(), turns.held(), turns.waiting());
+    return new View(log.inDoubt().size(), lockQueue.held(), lockQueue.waiting());
   }
 }

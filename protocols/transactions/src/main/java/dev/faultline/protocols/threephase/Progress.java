@@ -1,12 +1,12 @@
 package dev.faultline.protocols.threephase;
 
-/** How far a transaction has come at a participant. */
+/** The state of a transaction at a participant. */
 public enum Progress {
-  /** It never voted for the transaction, or was told to abort it. */
+  /** The participant never voted yes, or was told to abort. */
   ABORTED,
-  /** It voted for the transaction, and others may have aborted it. */
+  /** The participant voted yes; others may have aborted. */
   UNCERTAIN,
-  /** It knows that all voted for the transaction, and others may have committed it. */
+  /** The participant has pre-committed: all voted yes, and others may have committed. */
   COMMITTABLE,
   COMMITTED;
 

@@ -14,8 +14,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Phase 2, as seen by a coordinator, be it the first one or one that took over: it tells all
- * participants that the transaction will be committed, until nobody who is up is uncertain.
+ * The pre-commit phase at an original or a new coordinator. It resends the pre-commit until no
+ * participant that is up is uncertain.
  */
 final class SecondPhase {
   private final Context<ThreePhaseMessage> context;
@@ -24,10 +24,10 @@ final class SecondPhase {
   private final SortedMap<Txid, Round> rounds = new TreeMap<>();
 
   /**
-   * One transaction.
+   * The pre-commit phase of one transaction.
    *
-   * @param committable who will not forget
-   * @param down who was down since it voted
+   * @param committable the participants that have durably pre-committed
+   * @param down the participants that have been down since they voted
    */
   private record Round(
       List<NodeId> participants, Set<NodeId> committable, Set<NodeId> down, Runnable commit) {}
@@ -39,9 +39,9 @@ final class SecondPhase {
   }
 
   /**
-   * @param committable who is known not to forget already
-   * @param down who was down since it voted
-   * @param commit goes on to phase 3
+   * @param committable the participants that are known to have pre-committed
+   * @param down the participants that have been down since they voted
+   * @param commit starts phase 3
    */
   void begin(
       Txid id,
@@ -55,11 +55,11 @@ final class SecondPhase {
     check(id);
   }
 
-  boolean isGoingOn(Txid id) {
+  boolean isActive(Txid id) {
     return rounds.containsKey(id);
   }
 
-  /** Tells those again that have not acknowledged it; one that was down may be back. */
+  /** Sends the pre-commit to all that have not acknowledged it, since a failed one may be back. */
   private void repeat(Txid id) {
     Round round = rounds.get(id);
     if (round != null) {
@@ -78,8 +78,8 @@ final class SecondPhase {
     }
   }
 
-  /** A server has died. */
-  void miss(NodeId server) {
+  /** Handles the suspected failure of a server. */
+  void onSuspected(NodeId server) {
     rounds.values().forEach(round -> round.down().add(server));
     List.copyOf(rounds.keySet()).forEach(this::check);
   }
@@ -92,7 +92,7 @@ final class SecondPhase {
     }
   }
 
-  /** The transaction is over. */
+  /** Stops tracking a finished transaction. */
   void end(Txid id) {
     rounds.remove(id);
     repetition.forget(id);

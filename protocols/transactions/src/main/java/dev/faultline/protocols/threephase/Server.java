@@ -3,12 +3,7 @@ package dev.faultline.protocols.threephase;
 import dev.faultline.node.Context;
 import dev.faultline.protocols.detector.FailureDetector;
 
-/**
- * What the parts of a server share.
- *
- * @param detector tells who is up
- * @param secondPhase of all transactions that this server takes through it
- */
+/** The components that the roles of one server share. */
 record Server(
     Context<ThreePhaseMessage> context,
     ThreePhaseConfig config,

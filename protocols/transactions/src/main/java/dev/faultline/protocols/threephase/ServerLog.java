@@ -20,22 +20,22 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * What a server must not forget: how often it lived, its keys, what it voted for and how far that
- * has come, and what it did for each client last. As a coordinator it writes nothing down: whatever
- * it decides, participants that are up know how to finish.
+ * A server's durable state: its incarnation, values, prepared transactions with their state, and
+ * the reply cache. The coordinator role logs nothing, because participants can finish its
+ * transactions.
  *
- * <p>How transactions ended is kept for ever: no coordinator hears whether everybody knows.
+ * <p>Outcomes are kept forever, because no server learns that all participants know them.
  */
 final class ServerLog {
   private final WriteAheadLog<Change> wal;
   private final Holdings holdings = new Holdings();
 
-  /** Those that it knows no decision about. */
+  /** The in-doubt transactions. */
   private final SortedMap<Txid, Vote> votes = new TreeMap<>();
 
   private final SortedSet<Txid> preCommitted = new TreeSet<>();
 
-  /** Decisions that this server took in place of a dead coordinator. */
+  /** The decisions that this server made as a new coordinator. */
   private final SortedMap<Txid, Boolean> decided = new TreeMap<>();
 
   /** What the last finished request of each client read; empty if it was refused. */
@@ -45,7 +45,7 @@ final class ServerLog {
   private int sinceSnapshot;
   private long life;
 
-  /** What is written down. */
+  /** A record of the write-ahead log. */
   private sealed interface Change {
     record NewLife(long life) implements Change {}
 
@@ -72,10 +72,9 @@ final class ServerLog {
   }
 
   /**
-   * Reads what earlier lives left, and begins another one. Nothing may be begun before that is on
-   * stable storage.
+   * Recovers the state and starts a new incarnation, which must be durable before any other work.
    *
-   * @throws LostWriteException when the disk lost something that a sync had covered
+   * @throws LostWriteException if the disk lost a synced record
    */
   void recover() throws LostWriteException {
     wal.recover(this::replay);
@@ -139,7 +138,7 @@ final class ServerLog {
     return wal;
   }
 
-  /** Counts from 1. */
+  /** Returns the number of the current incarnation, from 1. */
   long life() {
     return life;
   }
@@ -152,17 +151,17 @@ final class ServerLog {
     return replies;
   }
 
-  /** What this server voted for and knows no decision about. */
+  /** Returns the in-doubt transactions. */
   Collection<Vote> inDoubt() {
     return Collections.unmodifiableCollection(votes.values());
   }
 
-  /** Its part in a transaction that it voted for. */
+  /** Returns this server's branch of a prepared transaction. */
   Optional<Branch> branch(Txid id) {
     return holdings.prepared(id);
   }
 
-  /** How far a transaction has come here; empty when this server has no part in it yet. */
+  /** Returns the state of a transaction; empty if it is unknown here. */
   Optional<Progress> progress(Txid id) {
     if (votes.containsKey(id)) {
       return Optional.of(preCommitted.contains(id) ? Progress.COMMITTABLE : Progress.UNCERTAIN);
@@ -170,12 +169,12 @@ final class ServerLog {
     return holdings.outcome(id).map(Progress::over);
   }
 
-  /** How a transaction ended, if that is known here. */
+  /** Returns whether a transaction committed, if its outcome is known here. */
   Optional<Boolean> outcome(Txid id) {
     return holdings.outcome(id);
   }
 
-  /** What this server decided in place of a dead coordinator, and has not carried out. */
+  /** Returns a decision that this server made as a new coordinator and has not yet applied. */
   Optional<Boolean> decided(Txid id) {
     return Optional.ofNullable(decided.get(id));
   }
@@ -184,7 +183,7 @@ final class ServerLog {
     write(new Change.Voted(vote));
   }
 
-  /** A refusal is final: the client hears of it, so no other coordinator may get another answer. */
+  /** Records a refusal, so that a retry through another coordinator gets the same response. */
   void refuse(RequestId request) {
     write(new Change.Answered(request, Optional.empty()));
   }
@@ -197,7 +196,7 @@ final class ServerLog {
     write(new Change.Decided(id, commit));
   }
 
-  /** A transaction is over, whether this server voted for it or not. */
+  /** Records the outcome of a transaction, whether or not this server voted. */
   void finish(Txid id, boolean commit) {
     write(new Change.Finished(id, commit));
   }

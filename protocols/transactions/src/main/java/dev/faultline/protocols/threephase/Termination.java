@@ -19,12 +19,12 @@ import java.util.TreeMap;
 import java.util.function.BiConsumer;
 
 /**
- * The termination protocol (BHG): when the coordinator of a transaction dies, its participants
- * finish it. The first of them that has been up since it voted takes over, asks the others how far
- * they are, and decides.
+ * The termination protocol (BHG): when a coordinator fails, the participants finish its
+ * transaction. The first one that has been up since it voted takes over, collects the states of the
+ * others, and decides.
  *
- * <p>Who was down since then missed what the others did, so it decides nothing and asks. Only when
- * all participants were down, they put together what they wrote down, once all are back.
+ * <p>A participant that was down may have missed a decision, so it only asks. If all were down
+ * (total failure), they decide from their logs once all are back.
  */
 final class Termination {
   private final Context<ThreePhaseMessage> context;
@@ -33,10 +33,10 @@ final class Termination {
   private final SecondPhase secondPhase;
   private final BiConsumer<Txid, Boolean> finish;
   private final Reminders reminders;
-  private final SortedMap<Txid, Doubt> doubts = new TreeMap<>();
+  private final SortedMap<Txid, InDoubtTransaction> doubts = new TreeMap<>();
 
   /**
-   * @param finish carries a decision out at this server
+   * @param finish applies a decision at this server
    */
   Termination(Server server, BiConsumer<Txid, Boolean> finish) {
     this.context = server.context();
@@ -44,48 +44,49 @@ final class Termination {
     this.log = server.log();
     this.secondPhase = server.secondPhase();
     this.finish = finish;
-    this.reminders = new Reminders(context, "in doubt", server.config().patience(), this::remind);
+    this.reminders =
+        new Reminders(context, "in doubt", server.config().patience(), this::onTimeout);
   }
 
-  /** This server votes for a transaction. */
+  /** Starts to track a transaction for which this server votes yes. */
   void begin(Vote vote) {
-    add(new Doubt(vote, false));
+    add(new InDoubtTransaction(vote, false));
   }
 
-  /** This server voted for a transaction, and was down since. */
+  /** Resumes a transaction that is in doubt after a restart. */
   void recover(Vote vote) {
-    Doubt doubt = new Doubt(vote, true);
+    InDoubtTransaction doubt = new InDoubtTransaction(vote, true);
     add(doubt);
     log.decided(doubt.id())
-        .ifPresentOrElse(commit -> carryOut(doubt, commit), () -> resolve(doubt));
+        .ifPresentOrElse(commit -> applyDecision(doubt, commit), () -> resolve(doubt));
   }
 
-  private void add(Doubt doubt) {
+  private void add(InDoubtTransaction doubt) {
     doubts.put(doubt.id(), doubt);
     reminders.remind(doubt.id());
   }
 
-  /** The transaction is over. */
+  /** Stops tracking a finished transaction. */
   void end(Txid id) {
     doubts.remove(id);
     reminders.forget(id);
     secondPhase.end(id);
   }
 
-  private void remind(Txid id) {
-    Doubt doubt = doubts.get(id);
+  private void onTimeout(Txid id) {
+    InDoubtTransaction doubt = doubts.get(id);
     if (doubt != null) {
       reminders.remind(id);
       resolve(doubt);
     }
   }
 
-  /** A server has died. */
-  void miss(NodeId server) {
-    List.copyOf(doubts.values()).forEach(doubt -> miss(doubt, server));
+  /** Handles the suspected failure of a server. */
+  void onSuspected(NodeId server) {
+    List.copyOf(doubts.values()).forEach(doubt -> onSuspected(doubt, server));
   }
 
-  private void miss(Doubt doubt, NodeId server) {
+  private void onSuspected(InDoubtTransaction doubt, NodeId server) {
     doubt.down.add(server);
     doubt.orphan |= server.equals(doubt.vote.coordinator());
     if (doubt.orphan) {
@@ -93,19 +94,19 @@ final class Termination {
     }
   }
 
-  /** The coordinator was down. */
+  /** Handles a coordinator that has lost the transaction in a crash. */
   void orphan(NodeId coordinator, Txid id) {
-    Doubt doubt = doubts.get(id);
+    InDoubtTransaction doubt = doubts.get(id);
     if (doubt != null && !doubt.orphan && coordinator.equals(doubt.vote.coordinator())) {
       doubt.orphan = true;
       resolve(doubt);
     }
   }
 
-  private void resolve(Doubt doubt) {
+  private void resolve(InDoubtTransaction doubt) {
     Progress progress = progress(doubt);
     if (!doubt.orphan) {
-      repeat(doubt, progress);
+      resend(doubt, progress);
       return;
     }
     switch (rules.whenOrphaned(progress)) {
@@ -115,21 +116,21 @@ final class Termination {
     }
   }
 
-  private Progress progress(Doubt doubt) {
+  private Progress progress(InDoubtTransaction doubt) {
     return log.progress(doubt.id()).orElseThrow();
   }
 
-  /** Says again what it said last; the coordinator answers with what comes next. */
-  private void repeat(Doubt doubt, Progress progress) {
+  /** Resends the last vote or acknowledgement; the coordinator responds with the next phase. */
+  private void resend(InDoubtTransaction doubt, Progress progress) {
     log.wal()
         .whenDurable(() -> {
           if (log.outcome(doubt.id()).isEmpty()) {
-            repeatNow(doubt, progress);
+            resendNow(doubt, progress);
           }
         });
   }
 
-  private void repeatNow(Doubt doubt, Progress progress) {
+  private void resendNow(InDoubtTransaction doubt, Progress progress) {
     NodeId coordinator = doubt.vote.coordinator();
     if (progress == Progress.COMMITTABLE) {
       context.send(coordinator, new Acknowledgement(doubt.id()));
@@ -139,11 +140,11 @@ final class Termination {
     }
   }
 
-  private void terminate(Doubt doubt, Progress progress) {
+  private void terminate(InDoubtTransaction doubt, Progress progress) {
     State state = new State(doubt.id(), progress, doubt.wasDown);
     doubt.states.put(context.self(), progress);
     if (doubt.wasDown) {
-      tellOthers(doubt, state);
+      broadcast(doubt, state);
       decideAfterTotalFailure(doubt);
     } else if (doubt.successor().equals(context.self())) {
       takeOver(doubt);
@@ -152,7 +153,7 @@ final class Termination {
     }
   }
 
-  private void tellOthers(Doubt doubt, ThreePhaseMessage message) {
+  private void broadcast(InDoubtTransaction doubt, ThreePhaseMessage message) {
     doubt.participants().stream()
         .filter(participant -> !participant.equals(context.self()))
         .forEach(participant -> context.send(participant, message));
@@ -160,7 +161,7 @@ final class Termination {
 
   // The new coordinator.
 
-  private void takeOver(Doubt doubt) {
+  private void takeOver(InDoubtTransaction doubt) {
     if (!doubt.tookOver) {
       doubt.tookOver = true;
       context.report(new TookOver(doubt.id()));
@@ -171,9 +172,9 @@ final class Termination {
     decide(doubt);
   }
 
-  /** Once everybody has answered who is up. */
-  private void decide(Doubt doubt) {
-    if (doubt.isComplete() && !secondPhase.isGoingOn(doubt.id())) {
+  /** Decides once all participants that are up have reported their state. */
+  private void decide(InDoubtTransaction doubt) {
+    if (doubt.isComplete() && !secondPhase.isActive(doubt.id())) {
       switch (rules.terminate(doubt.states.values())) {
         case ABORT -> decide(doubt, false);
         case COMMIT -> decide(doubt, true);
@@ -189,55 +190,57 @@ final class Termination {
   }
 
   /**
-   * The decision is on the disk before anybody hears of it: of an abort, nothing else may be left
-   * when all participants fail.
+   * Makes the decision durable before announcing it: after a total failure, it may be the only
+   * trace of an abort.
    */
-  private void decide(Doubt doubt, boolean commit) {
+  private void decide(InDoubtTransaction doubt, boolean commit) {
     if (log.decided(doubt.id()).isEmpty()) {
       log.decide(doubt.id(), commit);
-      log.wal().sync(() -> carryOut(doubt, commit));
+      log.wal().sync(() -> applyDecision(doubt, commit));
     }
   }
 
-  private void carryOut(Doubt doubt, boolean commit) {
+  private void applyDecision(InDoubtTransaction doubt, boolean commit) {
     context.report(new Decided(doubt.id(), commit, doubt.participants()));
     finish.accept(doubt.id(), commit);
-    tellOthers(doubt, new Decision(doubt.id(), commit));
+    broadcast(doubt, new Decision(doubt.id(), commit));
   }
 
-  // The others.
+  // The other participants.
 
-  /** A new coordinator asks. Who has not voted can still abort, and will never vote then. */
+  /**
+   * Responds to a new coordinator. If this server has not voted, it aborts and will never vote yes.
+   */
   void answer(NodeId coordinator, Txid id) {
     if (log.progress(id).isEmpty()) {
       finish.accept(id, false);
     }
-    Doubt doubt = doubts.get(id);
+    InDoubtTransaction doubt = doubts.get(id);
     boolean wasDown = doubt != null && doubt.wasDown;
     State state = new State(id, log.progress(id).orElseThrow(), wasDown);
     log.wal().whenDurable(() -> context.send(coordinator, state));
   }
 
-  /** Another participant tells how far it is, because it was asked or does not know the end. */
+  /** Handles another participant's state, which is a response or an inquiry. */
   void learn(NodeId other, State state) {
-    Doubt doubt = doubts.get(state.id());
+    InDoubtTransaction doubt = doubts.get(state.id());
     if (doubt == null) {
-      tell(other, state.id());
+      sendOutcome(other, state.id());
     } else if (doubt.wasDown) {
       if (state.wasDown()) {
         doubt.states.put(other, state.progress());
         decideAfterTotalFailure(doubt);
       }
     } else if (state.wasDown()) {
-      miss(doubt, other);
+      onSuspected(doubt, other);
     } else if (doubt.tookOver) {
       doubt.states.put(other, state.progress());
       decide(doubt);
     }
   }
 
-  /** Tells how a transaction ended. One that this server has no part in can only be aborted. */
-  void tell(NodeId other, Txid id) {
+  /** Sends the outcome of a transaction. One that is unknown here is aborted first. */
+  void sendOutcome(NodeId other, Txid id) {
     if (log.outcome(id).isEmpty()) {
       finish.accept(id, false);
     }
@@ -246,10 +249,10 @@ final class Termination {
   }
 
   /**
-   * Total failure (BHG): nobody has been up all the time. When all are back, they know together
-   * what the last ones to fail knew.
+   * Decides after a total failure (BHG). Once all participants are back, their logs include the
+   * state of the last one to fail.
    */
-  private void decideAfterTotalFailure(Doubt doubt) {
+  private void decideAfterTotalFailure(InDoubtTransaction doubt) {
     if (doubt.states.keySet().containsAll(doubt.participants())) {
       decide(doubt, rules.terminate(doubt.states.values()) != ThreePhaseRules.End.ABORT);
     }

@@ -10,30 +10,29 @@ import dev.faultline.values.Require;
 import java.time.Duration;
 import java.util.Optional;
 
-/** How three-phase commit is set up. */
+/** The configuration of three-phase commit. */
 public record ThreePhaseConfig(
     @About(
-            "What a transaction does about keys that another one holds: wait-die waits for younger"
-                + " ones and gives way to older ones, time-limit waits until the coordinator loses"
-                + " its patience.")
+            "How lock conflicts are handled: wait-die waits for younger transactions and aborts"
+                + " on a conflict with an older one, time-limit waits until the coordinator times out.")
         LockPolicy locks,
     @About(
-            "How long the coordinator waits for votes before it aborts, and everybody before"
-                + " repeating what nobody answered; above 0. On a slow network the default is four"
+            "How long the coordinator waits for votes before it aborts, and any server before"
+                + " it resends an unanswered message; above 0. On a slow network the default is four"
                 + " round trips.")
         Duration patience,
-    @About("How often servers say that they are up; above 0.") Duration heartbeat,
+    @About("The interval between heartbeats; above 0.") Duration heartbeat,
     @About(
-            "After how long a silence a server is taken for dead; longer than a heartbeat. The"
-                + " system is safe while messages arrive, and servers go on, within a quarter of"
-                + " the difference. On a slow network the default is eight round trips; where it would"
-                + " be too short, five heartbeats.")
+            "How long a server may be silent before it is suspected; longer than heartbeat. The"
+                + " system is safe while message delays and pauses stay within a quarter of the"
+                + " difference. On a slow network the default is eight round trips; where it would be"
+                + " too short, five heartbeats.")
         Duration silence,
-    @About("How long a client waits before it tries again what others were in the way of.")
+    @About("How long a client backs off before it retries an aborted transaction.")
         DurationRange backOff,
     @About(
-            "How long a client waits for an answer before it asks the next server; above 0. On a"
-                + " slow network the default is eight round trips.")
+            "How long a client waits for a response before it tries the next server; above 0."
+                + " On a slow network the default is eight round trips.")
         Duration clientRetry,
     @About(SharedSettings.COMPACT_EVERY) Optional<Integer> compactEvery) {
   public static final ThreePhaseConfig DEFAULT =
@@ -63,7 +62,7 @@ public record ThreePhaseConfig(
     this(locks, patience, heartbeat, silence, backOff, clientRetry, Optional.empty());
   }
 
-  /** The default on a network with such round trips. */
+  /** Returns the defaults for a network with this round-trip time. */
   public static ThreePhaseConfig fitting(Duration roundTrip) {
     return new ThreePhaseConfig(
         DEFAULT.locks,
@@ -74,7 +73,7 @@ public record ThreePhaseConfig(
         Waits.fitting(DEFAULT.clientRetry, 8, roundTrip));
   }
 
-  /** How servers notice that others are down. */
+  /** Returns the settings of the failure detector. */
   public Heartbeats heartbeats() {
     return new Heartbeats(heartbeat, silence);
   }

@@ -7,9 +7,9 @@ import dev.faultline.trace.Detection;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
 
-/** What servers report beside {@linkplain CommitmentFact what all such protocols do}. */
+/** The facts of three-phase commit, in addition to {@link CommitmentFact}. */
 public sealed interface ThreePhaseFact extends Fact {
-  /** A participant will not forget that all voted for a transaction. */
+  /** A participant has durably pre-committed. */
   record PreCommitted(Txid id) implements ThreePhaseFact, Stance {
     @Override
     public boolean commit() {
@@ -22,7 +22,7 @@ public sealed interface ThreePhaseFact extends Fact {
     }
   }
 
-  /** A server takes another one for dead. */
+  /** A server suspects that another one has failed. */
   record Missed(NodeId server) implements ThreePhaseFact, Detection {
     @Override
     public NodeId suspect() {

@@ -9,35 +9,34 @@ import dev.faultline.protocols.transactions.commitment.Txid;
 import dev.faultline.values.NodeId;
 import java.util.List;
 
-/** Everything that travels between clients and servers. */
+/** The messages between clients and servers. */
 public sealed interface ThreePhaseMessage {
   /** A client asks for a transaction. */
   record Submit(TransactionWire.Request request) implements ThreePhaseMessage {}
 
-  /** To a client. */
+  /** The response to a client. */
   record Answer(TransactionReply reply) implements ThreePhaseMessage {}
 
-  /** The server is up. */
+  /** A heartbeat for the failure detector. */
   record Heartbeat() implements ThreePhaseMessage {}
 
-  /** About one transaction, from its coordinator to a participant. */
+  /** A message to a participant about one transaction. */
   sealed interface ToParticipant extends ThreePhaseMessage {
     Txid id();
   }
 
-  /** About one transaction, from a participant to its coordinator. */
+  /** A message from a participant to the coordinator of a transaction. */
   sealed interface ToCoordinator extends ThreePhaseMessage {
     Txid id();
   }
 
   /**
-   * Phase 1: can the participant commit its part?
+   * Phase 1: asks a participant to prepare and vote.
    *
-   * @param age decides who waits for whom
-   * @param session of the client that asked, with the number of its request: it may ask another
-   *     coordinator for the same
-   * @param items its part
-   * @param participants all of them
+   * @param age the transaction's priority for wait-die
+   * @param session with {@code number}, identifies the request, which may be retried at another
+   *     coordinator
+   * @param items this participant's part
    */
   record Prepare(
       Txid id, Txid age, Session session, long number, List<Item> items, List<NodeId> participants)
@@ -48,22 +47,22 @@ public sealed interface ThreePhaseMessage {
     }
   }
 
-  /** The participant can commit, whatever happens to it, and abort. It found this. */
+  /** A yes vote: the participant is prepared. It includes the values that were read. */
   record Yes(Txid id, List<Seen> seen) implements ToCoordinator {
     public Yes {
       seen = List.copyOf(seen);
     }
   }
 
-  /** The participant has aborted, because others hold its keys. */
+  /** A no vote, because of a lock conflict. */
   record Conflict(Txid id) implements ToCoordinator {}
 
-  /** The participant has aborted, because the business refuses. */
+  /** A no vote, because the application refuses, for example for lack of funds. */
   record Refusal(Txid id) implements ToCoordinator {}
 
   /**
-   * The participant has aborted, because it committed the same request for another coordinator. It
-   * found this then.
+   * A no vote, because the participant committed the same request under another coordinator. It
+   * includes the values that were read then.
    */
   record Repetition(Txid id, List<Seen> seen) implements ToCoordinator {
     public Repetition {
@@ -71,25 +70,25 @@ public sealed interface ThreePhaseMessage {
     }
   }
 
-  /** Phase 2: all have voted for the transaction, and it will be committed unless all forget. */
+  /** Phase 2: all voted yes, and the transaction will commit unless every pre-commit is lost. */
   record PreCommit(Txid id) implements ToParticipant {}
 
-  /** The participant will not forget that. */
+  /** The participant has durably pre-committed. */
   record Acknowledgement(Txid id) implements ToCoordinator {}
 
-  /** Phase 3: what was decided. */
+  /** Phase 3: the decision. */
   record Decision(Txid id, boolean commit) implements ToParticipant {}
 
-  /** The coordinator was down, and knows nothing of the transaction any more. */
+  /** The coordinator has lost the transaction in a crash. */
   record Forgotten(Txid id) implements ToParticipant {}
 
-  /** A participant that took over from a dead coordinator asks how far the others are. */
+  /** A new coordinator asks for a participant's state. */
   record StateRequest(Txid id) implements ToParticipant {}
 
   /**
-   * A participant is so far, and wants to know the decision if there is one.
+   * A participant's state, which also asks for the decision if there is one.
    *
-   * @param wasDown since it voted: what was decided meanwhile passed it by
+   * @param wasDown whether it has restarted since it voted, and so may have missed a decision
    */
   record State(Txid id, Progress progress, boolean wasDown) implements ToParticipant {}
 }

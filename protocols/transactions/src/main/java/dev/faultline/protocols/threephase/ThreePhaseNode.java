@@ -17,7 +17,7 @@ import dev.faultline.protocols.transactions.commitment.Txid;
 import dev.faultline.values.NodeId;
 import java.util.List;
 
-/** A server. Each can coordinate, and those with keys take part. */
+/** A server. Each one can coordinate, and those with keys are participants too. */
 public final class ThreePhaseNode implements Node<ThreePhaseMessage> {
   private final Context<ThreePhaseMessage> context;
   private final List<NodeId> servers;
@@ -28,7 +28,7 @@ public final class ThreePhaseNode implements Node<ThreePhaseMessage> {
   private final Participant participant;
 
   /**
-   * @param servers all of them
+   * @param servers all servers, including this one
    */
   public ThreePhaseNode(
       Context<ThreePhaseMessage> context,
@@ -45,7 +45,7 @@ public final class ThreePhaseNode implements Node<ThreePhaseMessage> {
             servers.stream().filter(server -> !server.equals(context.self())).toList(),
             config.heartbeats(),
             other -> context.send(other, new Heartbeat()),
-            this::miss);
+            this::onSuspected);
     this.secondPhase = new SecondPhase(context, config.patience(), rules);
     Server server = new Server(context, config, rules, log, detector, secondPhase);
     this.coordinator = new Coordinator(server, shards);
@@ -61,27 +61,27 @@ public final class ThreePhaseNode implements Node<ThreePhaseMessage> {
       return;
     }
     participant.recover();
-    log.wal().sync(() -> detector.start(log.life() == 1, this::appear));
+    log.wal().sync(() -> detector.start(log.life() == 1, this::onJoined));
   }
 
-  private void appear() {
-    coordinator.start(lifeOfAll());
-    participant.comeBack();
+  private void onJoined() {
+    coordinator.start(uniqueIncarnation());
+    participant.rejoin();
   }
 
-  /** Lives go round the servers, so that no two have the same number. */
-  private long lifeOfAll() {
+  /** Interleaves the incarnation numbers of all servers, so that transaction ids are unique. */
+  private long uniqueIncarnation() {
     return (log.life() - 1) * servers.size() + servers.indexOf(context.self()) + 1;
   }
 
-  private void miss(NodeId server) {
+  private void onSuspected(NodeId server) {
     context.report(new Missed(server));
-    coordinator.miss(server);
-    secondPhase.miss(server);
-    participant.miss(server);
+    coordinator.onSuspected(server);
+    secondPhase.onSuspected(server);
+    participant.onSuspected(server);
   }
 
-  /** Until others have noticed that it was down, it hears nothing but who is up. */
+  /** After a restart, only heartbeats are processed until the others have detected the crash. */
   @Override
   public void receive(NodeId from, ThreePhaseMessage message) {
     if (message instanceof Heartbeat) {
@@ -106,7 +106,6 @@ public final class ThreePhaseNode implements Node<ThreePhaseMessage> {
     }
   }
 
-  /** A server at one moment. */
   private record View(long coordinates, Participant.View participant) {}
 
   @Override

@@ -11,41 +11,39 @@ import java.util.Set;
  */
 public class ThreePhaseRules {
   /**
-   * The coordinator goes on to phase 2 only if all participants voted for the transaction (BHG,
-   * AC3).
+   * The coordinator starts phase 2 only if all participants voted yes (BHG, AC3).
    *
-   * @param votes who has voted for it so far
+   * @param votes the participants that have voted yes so far
    */
   protected boolean mayPreCommit(Collection<?> participants, Set<?> votes) {
     return votes.containsAll(participants);
   }
 
   /**
-   * A participant votes for a transaction once it can commit whatever happens to it (BHG).
+   * A participant votes yes only once its prepare record is durable (BHG).
    *
-   * @param vote leaves the participant
+   * @param vote sends the vote
    */
   protected void whenPrepared(WriteAheadLog<?> log, Runnable vote) {
     log.sync(vote);
   }
 
   /**
-   * A participant acknowledges a pre-commit once it will not forget it. When all participants have
-   * been down at once, and the coordinator too, the pre-commits on their disks are all that is left
-   * of a decision that a client may have heard.
+   * A participant acknowledges a pre-commit only once it is durable. After a total failure, the
+   * logged pre-commits are the only trace of a decision that a client may have received.
    *
-   * @param acknowledge leaves the participant
+   * @param acknowledge sends the acknowledgement
    */
   protected void whenPreCommitted(WriteAheadLog<?> log, Runnable acknowledge) {
     log.sync(acknowledge);
   }
 
   /**
-   * Nobody commits while a participant that is up could be uncertain (BHG, the non-blocking
-   * property). Those that are down are left out; somebody has to remember all the same.
+   * No server commits while a participant that is up could be uncertain (BHG, the non-blocking
+   * property). Failed participants are exempt, but at least one must have pre-committed.
    *
-   * @param committable who has acknowledged the pre-commit
-   * @param down who was down since it voted
+   * @param committable the participants that have acknowledged the pre-commit
+   * @param down the participants that have been down since they voted
    */
   protected boolean mayCommit(
       Collection<?> participants, Collection<?> committable, Collection<?> down) {
@@ -55,20 +53,20 @@ public class ThreePhaseRules {
   }
 
   /**
-   * What a participant does whose coordinator died: with the others, it finds out what the decision
-   * is or has to be (BHG, the termination protocol).
+   * Returns what a participant does when its coordinator fails: it runs the termination protocol
+   * with the others (BHG).
    */
   protected Orphan whenOrphaned(Progress progress) {
     return Orphan.TERMINATE;
   }
 
-  /** What to do without a coordinator. */
+  /** The action of a participant whose coordinator has failed. */
   public enum Orphan {
     /** Ask the others. */
     TERMINATE,
-    /** Wrong: others may have committed. */
+    /** Abort unilaterally. This is wrong, because others may have committed. */
     ABORT,
-    /** Wrong: others may have aborted. */
+    /** Commit unilaterally. This is wrong, because others may have aborted. */
     COMMIT
   }
 

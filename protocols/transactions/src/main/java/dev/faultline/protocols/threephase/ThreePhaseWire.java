@@ -7,9 +7,9 @@ import dev.faultline.protocols.transactions.commitment.TransactionReply;
 import dev.faultline.protocols.transactions.commitment.TransactionWire;
 import java.util.Optional;
 
-/** Clients' transactions and the replies to them as messages of three-phase commit. */
+/** Adapts client requests and replies to the messages of three-phase commit. */
 public final class ThreePhaseWire implements TransactionWire<ThreePhaseMessage> {
-  /** How long clients wait. */
+  /** Returns the timeout and backoff of clients. */
   public static TransactionClient.Patience patience(ThreePhaseConfig config) {
     return new TransactionClient.Patience(config.clientRetry(), config.backOff());
   }

@@ -8,7 +8,7 @@ import dev.faultline.protocols.transactions.BankResult.Transferred;
 import java.util.List;
 import java.util.Optional;
 
-/** What one copy of a bank does. The state has the accounts that were used. */
+/** The sequential model of a bank. Its state holds the accounts that have been used. */
 final class BankModel implements Model<Contents<Long>, BankOperation, BankResult> {
   private static final String ALL = "all accounts";
 

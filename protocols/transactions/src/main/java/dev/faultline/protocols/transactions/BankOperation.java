@@ -5,9 +5,9 @@ import dev.faultline.values.About;
 import java.util.List;
 import java.util.Optional;
 
-/** What clients ask of a bank. Every account opens with the same balance. */
+/** The operations of the service {@code bank}. Every account starts with the same balance. */
 public sealed interface BankOperation {
-  /** What is on an account that nobody has used. */
+  /** The initial balance of an account. */
   long OPENING = 100;
 
   /** Moves money, if there is enough. */
@@ -36,7 +36,7 @@ public sealed interface BankOperation {
     }
   }
 
-  /** What a store holds of an account, as a number. */
+  /** Parses a stored balance; an absent value is the initial balance. */
   static long balance(Optional<String> stored) {
     return stored.map(Long::parseLong).orElse(OPENING);
   }

@@ -4,14 +4,14 @@ import dev.faultline.history.Counted;
 import dev.faultline.history.OperationClass;
 import java.util.List;
 
-/** What a bank answers. */
+/** The results of the service {@code bank}. */
 public sealed interface BankResult extends Counted {
   @Override
   default String countedAs() {
     return "done";
   }
 
-  /** To a transfer: was there enough money, so that it was made? */
+  /** The result of a transfer: whether the funds sufficed, so that it was executed. */
   record Transferred(boolean enough) implements BankResult {
     @Override
     public String countedAs() {
@@ -24,7 +24,7 @@ public sealed interface BankResult extends Counted {
     }
   }
 
-  /** To an audit: the balances, in the order of the accounts. */
+  /** The result of an audit: the balances, in the order of the accounts. */
   record Balances(List<Long> balances) implements BankResult {
     public Balances {
       balances = List.copyOf(balances);

@@ -8,7 +8,7 @@ import dev.faultline.values.Share;
 import java.util.List;
 import java.util.Optional;
 
-/** Accounts {@code bank}: money moves, and is neither made nor lost. */
+/** The service {@code bank}: transfers between accounts, which conserve money. */
 public final class BankService implements Service {
   public static final String NAME = "bank";
 

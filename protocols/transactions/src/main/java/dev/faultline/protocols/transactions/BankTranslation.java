@@ -7,7 +7,7 @@ import dev.faultline.protocols.transactions.BankResult.Transferred;
 import java.util.List;
 import java.util.Optional;
 
-/** Operations of the service {@code bank}. It refuses transfers from accounts with too little. */
+/** Translates {@code bank} operations to items. A transfer with insufficient funds is refused. */
 public final class BankTranslation implements Translation<BankOperation, BankResult> {
   @Override
   public List<Item> items(BankOperation operation) {

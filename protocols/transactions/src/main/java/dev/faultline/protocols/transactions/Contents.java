@@ -5,10 +5,9 @@ import java.util.Arrays;
 import java.util.Optional;
 
 /**
- * What a store holds at one moment, as the state of a model: it never changes. A search makes and
- * compares many of them, most of which differ in little. So states with the same keys share them,
- * and the hash is kept. It mixes each key with its value: where money only moves, sums of plain
- * hashes are nearly always the same.
+ * An immutable key-value state for models. A linearizability search creates and compares many
+ * similar states, so they share their key arrays and cache their hash. The hash mixes each key with
+ * its value, because sums of plain hashes would nearly always collide after transfers.
  *
  * @param <V> the values, with {@code equals} and {@code hashCode}
  */
@@ -35,7 +34,7 @@ final class Contents<V> {
     return place < 0 ? Optional.empty() : Optional.of((V) values[place]);
   }
 
-  /** The same, but for one key. */
+  /** Returns a copy with one key set. */
   Contents<V> with(String key, V value) {
     int place = Arrays.binarySearch(keys, key);
     if (place < 0) {

@@ -4,9 +4,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a transaction that took effect found.
+ * The read result of a committed transaction.
  *
- * @param values of the keys that it read, in their order; empty for a key without one
+ * @param values of the keys that it read, in their order; empty for an absent key
  */
 public record Found(List<Optional<String>> values) {
   public Found {

@@ -2,12 +2,11 @@ package dev.faultline.protocols.transactions;
 
 import java.util.Optional;
 
-/** What a transaction does to one key. */
+/** An operation of a transaction on one key. */
 public sealed interface Item {
-  /** The key. */
   String key();
 
-  /** Looks. */
+  /** Reads the value. */
   record Read(String key) implements Item {}
 
   /** Replaces the value. */
@@ -20,10 +19,10 @@ public sealed interface Item {
   record Deposit(String key, long amount) implements Item {}
 
   /**
-   * What is there afterwards.
+   * Returns the value after this operation.
    *
-   * @param found what was there before, if anything was
-   * @return empty when the business refuses
+   * @param found the value before, if any
+   * @return empty if the application refuses the operation
    */
   default Optional<Optional<String>> after(Optional<String> found) {
     return switch (this) {
@@ -34,7 +33,7 @@ public sealed interface Item {
     };
   }
 
-  /** By how much it changes what all accounts hold together. */
+  /** Returns the change in the sum of all balances. */
   default long money() {
     return switch (this) {
       case Withdraw withdraw -> -withdraw.amount();

@@ -11,9 +11,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Operations of the service {@code orders}: the parts of an order at its four services, all in one
- * transaction. The numbers at the ends of the keys put each service on a server of its own. What
- * one of them takes, another one notes, so that nothing is made or lost.
+ * Translates an order to one transaction over its four services. The key suffixes place each
+ * service on its own server. Each withdrawal has a matching deposit, so totals are conserved.
  */
 public final class OrdersTranslation implements Translation<OrdersOperation, OrdersResult> {
   @Override
@@ -33,7 +32,7 @@ public final class OrdersTranslation implements Translation<OrdersOperation, Ord
     return customer + "/money/2";
   }
 
-  /** Nothing is ever set aside: a transaction that is not committed has left no trace. */
+  /** No order is ever set aside, because an aborted transaction has no effect. */
   @Override
   public OrdersResult result(OrdersOperation operation, Optional<List<Seen>> seen) {
     return switch (operation) {

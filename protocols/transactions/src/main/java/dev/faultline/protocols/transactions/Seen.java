@@ -3,8 +3,8 @@ package dev.faultline.protocols.transactions;
 import java.util.Optional;
 
 /**
- * What a transaction found under a key before it changed anything there.
+ * A key with its value, as a transaction read or will write it.
  *
- * @param value empty when there was none
+ * @param value empty if the key is absent
  */
 public record Seen(String key, Optional<String> value) {}

@@ -5,20 +5,20 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What the operations of a service come down to, for systems that know nothing but items.
+ * Translates the operations of a service to {@link Item}s, which commit protocols execute.
  *
  * @param <O> the operations
  * @param <R> their results
  */
 public interface Translation<O, R> {
-  /** The services that come down to items. */
+  /** The services that have a translation. */
   List<String> SERVICES = List.of(TxnService.NAME, BankService.NAME, OrdersService.NAME);
 
   /**
-   * The one of a service.
+   * Returns the translation of a service.
    *
-   * @param protocol that offers the {@link #SERVICES}, for the message
-   * @throws IllegalArgumentException when it is none of them
+   * @param protocol the protocol's name, for the error message
+   * @throws IllegalArgumentException if the service is not one of {@link #SERVICES}
    */
   static Translation<?, ?> of(String service, String protocol) {
     return switch (service) {
@@ -30,17 +30,17 @@ public interface Translation<O, R> {
     };
   }
 
-  /** What an operation does, in this order. */
+  /** Returns the items of an operation, in execution order. */
   List<Item> items(O operation);
 
   /**
-   * What its client is told.
+   * Returns the result for the client.
    *
-   * @param seen under each key, in any order; empty when the business refused
+   * @param seen the values that were read, in any order; empty if the application refused
    */
   R result(O operation, Optional<List<Seen>> seen);
 
-  /** What was found under a key. */
+  /** Returns the value that was read for a key. */
   static Optional<String> at(String key, List<Seen> seen) {
     for (Seen each : seen) {
       if (each.key().equals(key)) {

@@ -10,11 +10,11 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * What one copy of a store does with transactions. Any two can meet in a key, so all keys are one
- * state: a history that this explains is strictly serializable.
+ * The sequential model of a transactional store. Any two transactions can share a key, so all keys
+ * form one state, and a history that is linearizable for it is strictly serializable.
  */
 final class TxnModel implements Model<Contents<String>, TxnOperation, Found> {
-  /** The places of a key and of its value. */
+  /** The memory words for a key and its value. */
   static final long WORDS_PER_KEY = 2;
 
   private static final String ALL = "all keys";
@@ -74,7 +74,9 @@ final class TxnModel implements Model<Contents<String>, TxnOperation, Found> {
         : new Effect.Nothing<>();
   }
 
-  /** Updates happen whatever they find; so one whose value nobody read may as well not have. */
+  /**
+   * Updates are unconditional, so one whose value was never read can be treated as not executed.
+   */
   @Override
   public Predicate<TxnOperation> unnoticed(List<Seen<TxnOperation, Found>> history) {
     Set<String> read = new HashSet<>();

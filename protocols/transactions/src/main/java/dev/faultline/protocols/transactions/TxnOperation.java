@@ -4,7 +4,7 @@ import dev.faultline.service.Key;
 import dev.faultline.values.About;
 import java.util.List;
 
-/** A transaction over several keys: all of it happens at one moment, or nothing does. */
+/** An atomic transaction over several keys. */
 public sealed interface TxnOperation {
   /** Reads several keys. */
   @About("Reads several keys at one moment.")

@@ -8,7 +8,7 @@ import dev.faultline.values.Share;
 import java.util.List;
 import java.util.Optional;
 
-/** Transactions {@code txn} over the keys of a store. */
+/** The service {@code txn}: transactions over a key-value store. */
 public final class TxnService implements Service {
   public static final String NAME = "txn";
 

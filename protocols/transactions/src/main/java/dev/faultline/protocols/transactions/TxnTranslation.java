@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Transactions of the service {@code txn}. Nothing refuses them. */
+/** Translates {@code txn} operations to items. They are never refused. */
 public final class TxnTranslation implements Translation<TxnOperation, Found> {
   @Override
   public List<Item> items(TxnOperation operation) {

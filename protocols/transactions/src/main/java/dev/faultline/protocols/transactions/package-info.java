@@ -1,4 +1,4 @@
-/** What clients of systems with transactions ask for: the services {@code txn} and {@code bank}. */
+/** The services {@code txn} and {@code bank}, which clients of transactional systems use. */
 @API(status = API.Status.INTERNAL)
 @NullMarked
 package dev.faultline.protocols.transactions;

@@ -6,14 +6,10 @@ import dev.faultline.simulation.FlawedVariants;
 import java.util.Collection;
 import java.util.Set;
 
-/**
- * The correct rules, which compare each decision that a flawed variant may take otherwise with what
- * that variant says.
- */
+/** The correct rules, which also compare each decision with that of every flawed variant. */
 public final class ComparingRules extends TwoPhaseRules {
   private final FlawedVariants<TwoPhaseRules> variants;
 
-  /** Compares with these. */
   public ComparingRules(FlawedVariants<TwoPhaseRules> variants) {
     this.variants = variants.comparedBy(ComparingRules.class);
   }
@@ -26,14 +22,14 @@ public final class ComparingRules extends TwoPhaseRules {
         rules -> rules.mayCommit(participants, votes));
   }
 
-  /** Told before it is on the disk, a decision is lost in some crashes. */
+  /** Always differs: some crashes lose a decision that is announced before it is durable. */
   @Override
   protected void whenDecided(StableLog<?> log, Runnable announce) {
     variants.differAt("whenDecided");
     super.whenDecided(log, announce);
   }
 
-  /** The same goes for a vote. */
+  /** Always differs: some crashes lose a vote that is sent before it is durable. */
   @Override
   protected void whenPrepared(StableLog<?> log, Runnable vote) {
     variants.differAt("whenPrepared");

@@ -1,11 +1,11 @@
 package dev.faultline.protocols.twophase;
 
-/** Who coordinates. */
+/** How the coordinator is deployed. */
 public enum Coordination {
-  /** One server, always the same. While it is down, nobody decides. */
+  /** A single fixed server. While it is down, no transaction is decided. */
   ALONE,
-  /** One of several servers, which keep the decisions in a log by Raft. */
+  /** The leader of several servers that replicate the decisions with Raft. */
   RAFT,
-  /** The same by Multi-Paxos. */
+  /** The leader of several servers that replicate the decisions with Multi-Paxos. */
   MULTI_PAXOS
 }

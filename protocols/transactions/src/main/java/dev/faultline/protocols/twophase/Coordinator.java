@@ -37,7 +37,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Asks for votes, decides, and tells what was decided until everybody knows. */
+/**
+ * The coordinator: it collects votes, decides, and resends a commit until all participants
+ * acknowledge it.
+ */
 final class Coordinator {
   private final Context<TwoPhaseMessage> context;
   private final Shards shards;
@@ -45,26 +48,24 @@ final class Coordinator {
   private final Decisions decisions;
   private final StableLog<Change> log;
 
-  /** Waits for votes. */
-  private final Reminders patience;
+  private final Reminders voteTimeouts;
 
-  /** Waits for acknowledgements. */
-  private final Reminders acknowledgements;
+  private final Reminders commitRetries;
 
   private final SortedMap<Txid, Attempt> open = new TreeMap<>();
 
-  /** What each client asked for last, in this life; looked up only. */
+  /** The last request of each client in this incarnation; never iterated. */
   private final Map<Session, Request> latest = new HashMap<>();
 
-  /** Who has not acknowledged a commit; looked up only. */
-  private final Map<Txid, Set<NodeId>> unaware = new HashMap<>();
+  /** The participants that have not acknowledged each commit; never iterated. */
+  private final Map<Txid, Set<NodeId>> unacknowledged = new HashMap<>();
 
   private long count;
 
-  /** The number that a client gave its transaction, and what that was tried under last. */
+  /** A client's request number, and the id of its latest attempt. */
   private record Request(long number, Txid id) {}
 
-  /** A transaction that is being tried. */
+  /** One attempt at a transaction, while it is in progress. */
   private static final class Attempt {
     private final Txid id;
     private final Txid age;
@@ -105,33 +106,33 @@ final class Coordinator {
     this.rules = rules;
     this.decisions = decisions;
     this.log = log;
-    this.patience = new Reminders(context, "votes", config.patience(), this::loseHope);
-    this.acknowledgements =
-        new Reminders(context, "acknowledgements", config.patience(), this::repeat);
+    this.voteTimeouts = new Reminders(context, "votes", config.patience(), this::onVoteTimeout);
+    this.commitRetries =
+        new Reminders(context, "acknowledgements", config.patience(), this::sendCommit);
   }
 
-  /** What was decided before a crash is told again; nobody else knows it for sure. */
+  /** Resends the recovered commit decisions, which participants may not have received. */
   void begin() {
     for (Committed decision : List.copyOf(decisions.committed().values())) {
-      unaware.put(decision.id(), new HashSet<>(decision.participants()));
-      repeat(decision.id());
+      unacknowledged.put(decision.id(), new HashSet<>(decision.participants()));
+      sendCommit(decision.id());
     }
   }
 
-  /** Another server coordinates from now on: what this one has not decided, nobody will. */
+  /** Aborts all undecided transactions, because another server has become coordinator. */
   void stop() {
-    List.copyOf(open.keySet()).forEach(this::loseHope);
-    patience.stop();
-    acknowledgements.stop();
+    List.copyOf(open.keySet()).forEach(this::onVoteTimeout);
+    voteTimeouts.stop();
+    commitRetries.stop();
   }
 
   void receive(NodeId from, TwoPhaseMessage message) {
     switch (message) {
       case Submit submit -> submit(from, submit);
       case Yes yes -> vote(from, yes);
-      case Conflict(Txid id) -> undecided(id).ifPresent(this::giveUp);
+      case Conflict(Txid id) -> undecided(id).ifPresent(this::abortForRetry);
       case Refusal(Txid id) -> undecided(id).ifPresent(this::refuse);
-      case Inquiry(Txid id) -> tell(from, id);
+      case Inquiry(Txid id) -> sendOutcome(from, id);
       case Acknowledgement(Txid id) -> acknowledge(from, id);
       case Prepare prepare -> {} // for participants
       case Decision decision -> {} // for participants
@@ -151,13 +152,13 @@ final class Coordinator {
       if (answer.get().number() == submit.number()) {
         log.sync(() -> context.send(client, answer.get()));
       }
-    } else if (isNews(latest.get(session), submit.number())) {
+    } else if (isNew(latest.get(session), submit.number())) {
       begin(session, submit);
     }
   }
 
-  /** Not one that is being tried, nor one that the client gave up for a later one. */
-  private boolean isNews(@Nullable Request last, long number) {
+  /** Returns whether a request is neither in progress nor superseded by a later one. */
+  private boolean isNew(@Nullable Request last, long number) {
     return last == null
         || last.number() < number
         || (last.number() == number && !open.containsKey(last.id()));
@@ -169,13 +170,13 @@ final class Coordinator {
     context.report(new Attempted(session, submit.number(), id));
     open.put(id, attempt);
     latest.put(session, new Request(submit.number(), id));
-    patience.remind(id);
+    voteTimeouts.remind(id);
     attempt.parts.forEach((participant, items) ->
         context.send(
             participant, new Prepare(id, attempt.age, oldest(), items, attempt.participants)));
   }
 
-  /** The first one that is not over for everybody. */
+  /** Returns the low-water mark: the oldest transaction that is open or not fully acknowledged. */
   private Txid oldest() {
     Txid tried = open.firstKey();
     SortedMap<Txid, Committed> committed = decisions.committed();
@@ -187,7 +188,7 @@ final class Coordinator {
   private void vote(NodeId participant, Yes yes) {
     Attempt attempt = open.get(yes.id());
     if (attempt == null) {
-      tell(participant, yes.id());
+      sendOutcome(participant, yes.id());
     } else if (!attempt.decided) {
       attempt.votes.put(participant, yes.seen());
       if (rules.mayCommit(attempt.participants, attempt.votes.keySet())) {
@@ -196,14 +197,12 @@ final class Coordinator {
     }
   }
 
-  private void loseHope(Txid id) {
-    undecided(id).ifPresent(this::giveUp);
+  private void onVoteTimeout(Txid id) {
+    undecided(id).ifPresent(this::abortForRetry);
   }
 
-  /**
-   * Others were in the way, or too slow; the client may try again, and is as old as before then.
-   */
-  private void giveUp(Attempt attempt) {
+  /** Aborts after a lock conflict or a timeout. The client may retry, and keeps its age. */
+  private void abortForRetry(Attempt attempt) {
     abort(attempt);
     context.send(
         attempt.session.client(), new Busy(attempt.session.life(), attempt.number, attempt.age));
@@ -225,7 +224,7 @@ final class Coordinator {
 
   private void commit(Attempt attempt) {
     attempt.decided = true;
-    patience.forget(attempt.id);
+    voteTimeouts.forget(attempt.id);
     List<Seen> seen = new ArrayList<>();
     attempt.votes.values().forEach(seen::addAll);
     Done answer = new Done(attempt.session.life(), attempt.number, Optional.of(List.copyOf(seen)));
@@ -236,16 +235,16 @@ final class Coordinator {
         () -> {
           open.remove(attempt.id);
           context.report(attempt.decision(true));
-          unaware.put(attempt.id, new HashSet<>(attempt.participants));
-          repeat(attempt.id);
+          unacknowledged.put(attempt.id, new HashSet<>(attempt.participants));
+          sendCommit(attempt.id);
           context.send(attempt.session.client(), answer);
         });
   }
 
-  /** Nothing is written down: what is not known was aborted (R*, "presumed abort"). */
+  /** Aborts without a log record: an unknown transaction counts as aborted (R*, presumed abort). */
   private void abort(Attempt attempt) {
     open.remove(attempt.id);
-    patience.forget(attempt.id);
+    voteTimeouts.forget(attempt.id);
     context.report(attempt.decision(false));
     attempt.participants.forEach(
         participant -> context.send(participant, new Decision(attempt.id, false)));
@@ -253,42 +252,42 @@ final class Coordinator {
 
   // Phase 2.
 
-  /** Tells a decision to commit to those that have not acknowledged it. */
-  private void repeat(Txid id) {
-    Set<NodeId> left = unaware.getOrDefault(id, Set.of());
+  /** Sends a commit decision to the participants that have not acknowledged it. */
+  private void sendCommit(Txid id) {
+    Set<NodeId> left = unacknowledged.getOrDefault(id, Set.of());
     Committed decision = decisions.committed().get(id);
     if (decision != null) {
       decision.participants().stream()
           .filter(left::contains)
           .forEach(participant -> context.send(participant, new Decision(id, true)));
     }
-    acknowledgements.remind(id);
+    commitRetries.remind(id);
   }
 
   private void acknowledge(NodeId participant, Txid id) {
-    Set<NodeId> left = unaware.get(id);
+    Set<NodeId> left = unacknowledged.get(id);
     if (left != null && left.remove(participant) && left.isEmpty()) {
-      unaware.remove(id);
-      acknowledgements.forget(id);
+      unacknowledged.remove(id);
+      commitRetries.forget(id);
       log.append(new Change.Ended(id));
     }
   }
 
   /**
-   * Somebody asks, or votes for what is over. Of transactions that a later coordinator began this
-   * one knows nothing.
+   * Responds to an inquiry or a late vote. Transactions of a later coordinator are ignored, because
+   * their outcome cannot be presumed.
    */
-  private void tell(NodeId participant, Txid id) {
+  private void sendOutcome(NodeId participant, Txid id) {
     if (!open.containsKey(id) && id.life() <= decisions.life()) {
       boolean commit = decisions.committed().containsKey(id) || rules.outcomeOfUnknown();
       context.send(participant, new Decision(id, commit));
     }
   }
 
-  /** How many transactions are being tried, and not everybody knows of. */
+  /** The numbers of open transactions and of commits that are not fully acknowledged. */
   private record View(long open, long unacknowledged) {}
 
   Record view() {
-    return new View(open.size(), unaware.size());
+    return new View(open.size(), unacknowledged.size());
   }
 }

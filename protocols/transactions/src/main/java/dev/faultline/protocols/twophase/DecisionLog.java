@@ -21,12 +21,12 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * The replicated log in which coordinators keep what they decide.
+ * The replicated log in which coordinators store their decisions.
  *
- * @param <M> the messages of its protocol
- * @param system the servers of the log: those that coordinate
- * @param messages their class
- * @param wrap makes a message of two-phase commit of one
+ * @param <M> the messages of the log's protocol
+ * @param system the log's deployment on the coordinators
+ * @param messages the class of the log's messages
+ * @param wrap wraps one of them in a two-phase commit message
  */
 public record DecisionLog<M>(
     ReplicatedLog<M> system, Class<M> messages, Function<M, TwoPhaseMessage> wrap) {
@@ -34,7 +34,7 @@ public record DecisionLog<M>(
 
   private static final int SNAPSHOT_EVERY = 1_000;
 
-  /** The log of a system that is set up so; empty where one server coordinates alone. */
+  /** Returns the log for a configuration; empty with a single coordinator. */
   public static Optional<DecisionLog<?>> of(TwoPhaseConfig config, List<NodeId> coordinators) {
     return switch (config.coordinator()) {
       case ALONE -> Optional.empty();
@@ -56,9 +56,9 @@ public record DecisionLog<M>(
   }
 
   /**
-   * Makes sure that coordinators before and after an upgrade keep the same log and get along.
+   * Checks that coordinators before and after an upgrade share the same log and are compatible.
    *
-   * @throws IllegalArgumentException when they do not, saying which rule they break
+   * @throws IllegalArgumentException if they do not
    */
   public static void checkUpgrade(TwoPhaseConfig before, TwoPhaseConfig after) {
     if (before.coordinator() != after.coordinator()
@@ -77,12 +77,12 @@ public record DecisionLog<M>(
         config.electionTimeout(), SNAPSHOT_EVERY, RaftConfig.DEFAULT.clientRetry());
   }
 
-  /** The log's part of a coordinator's disk. */
+  /** Returns the log's part of a coordinator's disk. */
   public Disk disk(Disk whole) {
     return new NamedDisk(NAME, whole);
   }
 
-  /** The server of the log at a coordinator. */
+  /** Creates the log's server inside a coordinator. */
   LogServer<M> server(
       Context<TwoPhaseMessage> context, StateMachine<?, ?> machine, LeaderProgram program) {
     return system.server(context.embed(NAME, wrap), machine, program);

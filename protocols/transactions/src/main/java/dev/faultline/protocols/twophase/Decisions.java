@@ -14,23 +14,23 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * What coordinators must not forget: how many lives they had, which transactions they decided to
- * commit, until all participants have, and what they told each client last.
+ * The coordinator's durable state: its term, commit decisions until all participants have
+ * acknowledged them, and the reply cache.
  */
 final class Decisions {
   private long life;
 
-  /** Those that some participant may not know of. */
+  /** The commit decisions that are not fully acknowledged. */
   private final SortedMap<Txid, Change.Committed> committed = new TreeMap<>();
 
   private final ReplyCache<Done> answers = new ReplyCache<>();
 
-  /** What is written down. */
+  /** A record of the write-ahead log. */
   sealed interface Change {
     /**
-     * Somebody coordinates from now on, and nobody who did before.
+     * A new coordinator term, which fences off earlier ones.
      *
-     * @param claim tells it from what the same server began earlier
+     * @param claim distinguishes it from earlier proposals of the same server
      */
     record NewLife(NodeId coordinator, long claim) implements Change {}
 
@@ -41,13 +41,13 @@ final class Decisions {
       }
     }
 
-    /** All participants have committed; nobody will ask (R*). */
+    /** The end record: all participants have committed, so none will inquire (R*). */
     record Ended(Txid id) implements Change {}
 
-    /** What a client was told. */
+    /** A response to a client. */
     record Answered(Session session, Done answer) implements Change {}
 
-    /** How many lives there were. */
+    /** The current term, in a snapshot. */
     record Lives(long count) implements Change {}
   }
 
@@ -64,19 +64,19 @@ final class Decisions {
     }
   }
 
-  /** Becomes what it was at the beginning. */
+  /** Resets to the initial state. */
   void clear() {
     life = 0;
     committed.clear();
     answers.clear();
   }
 
-  /** One that the client gave up may end after a later one. */
+  /** Caches a response, unless a later request of the session has finished first. */
   private void remember(Session session, Done answer) {
     answers.complete(new RequestId(session, answer.number()), answer);
   }
 
-  /** What leads from nothing to the same; the same on every server that came here. */
+  /** Returns a snapshot: changes that rebuild this state, in the same order on every replica. */
   List<Change> changes() {
     List<Change> changes = new ArrayList<>();
     changes.add(new Change.Lives(life));
@@ -85,17 +85,17 @@ final class Decisions {
     return changes;
   }
 
-  /** The number of the present life, from 1. */
+  /** Returns the current term, from 1. */
   long life() {
     return life;
   }
 
-  /** What a client was told last. */
+  /** Returns the last response to a client. */
   Optional<Done> answer(Session session) {
     return answers.lastReply(session);
   }
 
-  /** The decisions that some participant may not know of. */
+  /** Returns the commit decisions that are not fully acknowledged. */
   SortedMap<Txid, Change.Committed> committed() {
     return Collections.unmodifiableSortedMap(committed);
   }

@@ -9,7 +9,7 @@ import dev.faultline.protocols.transactions.commitment.Shards;
 import dev.faultline.protocols.twophase.Decisions.Change;
 import dev.faultline.values.NodeId;
 
-/** The one server that ever coordinates: its own disk knows what it decided. */
+/** A single coordinator, which logs its decisions on its own disk. */
 final class LocalCoordinator implements Role<TwoPhaseMessage> {
   private final Context<TwoPhaseMessage> context;
   private final Decisions decisions = new Decisions();
@@ -38,8 +38,8 @@ final class LocalCoordinator implements Role<TwoPhaseMessage> {
   }
 
   /**
-   * Until its first sync is over it says nothing: what the last crash spared, the next one may
-   * still lose.
+   * Ignores messages until the first sync completes, because recovered state may not be durable
+   * yet.
    */
   @Override
   public void receive(NodeId from, TwoPhaseMessage message) {

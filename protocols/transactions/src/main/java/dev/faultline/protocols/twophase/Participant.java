@@ -24,21 +24,21 @@ import dev.faultline.values.NodeId;
 import java.util.List;
 import java.util.Optional;
 
-/** Holds some of the keys, votes, and does what is decided. */
+/** A participant: it stores a shard of the keys, votes, and applies decisions. */
 final class Participant implements Role<TwoPhaseMessage> {
   private final Context<TwoPhaseMessage> context;
   private final List<NodeId> coordinators;
   private final TwoPhaseRules rules;
   private final ParticipantLog log;
   private final Holdings holdings;
-  private final Turns<Prepare> turns;
-  private final Reminders doubts;
-  private final LevelsTold levels;
+  private final Turns<Prepare> lockQueue;
+  private final Reminders inquiries;
+  private final LevelsTold gauges;
 
-  /** Whoever began the newest transactions. Earlier coordinators cannot decide any more. */
+  /** The coordinator of the newest transactions. Earlier coordinators can no longer decide. */
   private NodeId coordinator;
 
-  private long coordinatorLife;
+  private long coordinatorTerm;
 
   Participant(
       Context<TwoPhaseMessage> context,
@@ -51,26 +51,25 @@ final class Participant implements Role<TwoPhaseMessage> {
     this.rules = rules;
     this.log = new ParticipantLog(context.disk(), config.compactEvery().orElse(0));
     this.holdings = log.holdings();
-    this.turns = new Turns<>(config.locks(), this::execute, this::conflict);
-    this.doubts = new Reminders(context, "in doubt", config.inquiry(), this::resolve);
-    this.levels = new LevelsTold(context);
+    this.lockQueue = new Turns<>(config.locks(), this::execute, this::conflict);
+    this.inquiries = new Reminders(context, "in doubt", config.inquiry(), this::resolve);
+    this.gauges = new LevelsTold(context);
   }
 
-  /** What it voted for before a crash holds its keys again. */
+  /** Transactions that are in doubt after a crash reacquire their locks. */
   @Override
   public void start() throws LostWriteException {
     log.wal().recover();
     for (Branch branch : List.copyOf(holdings.inDoubt())) {
       context.report(new InDoubt(branch.id()));
-      turns.holdAgain(branch);
+      lockQueue.holdAgain(branch);
       resolve(branch.id());
     }
-    tellLevels();
+    reportGauges();
   }
 
-  /** Charts show them. */
-  private void tellLevels() {
-    levels.tell(holdings.inDoubt().size(), turns.held());
+  private void reportGauges() {
+    gauges.tell(holdings.inDoubt().size(), lockQueue.held());
   }
 
   @Override
@@ -79,30 +78,30 @@ final class Participant implements Role<TwoPhaseMessage> {
       switch (about) {
         case Prepare prepare -> prepare(from, prepare);
         case Decision(Txid id, boolean commit) -> finish(from, id, commit);
-        case Inquiry(Txid id) -> help(from, id);
+        case Inquiry(Txid id) -> answerInquiry(from, id);
         case Yes yes -> {} // for the coordinator
         case Conflict conflict -> {} // for the coordinator
         case Refusal refusal -> {} // for the coordinator
         case Acknowledgement acknowledgement -> {} // for the coordinator
       }
-      tellLevels();
+      reportGauges();
     }
   }
 
   // Phase 1.
 
   private void prepare(NodeId from, Prepare prepare) {
-    if (prepare.id().life() >= coordinatorLife) {
-      coordinatorLife = prepare.id().life();
+    if (prepare.id().life() >= coordinatorTerm) {
+      coordinatorTerm = prepare.id().life();
       coordinator = from;
     }
     holdings.allDecidedBefore(prepare.oldest());
     Optional<Branch> before = holdings.prepared(prepare.id());
     if (before.isPresent()) {
       vote(before.get());
-    } else if (!turns.isWaiting(prepare.id())
+    } else if (!lockQueue.isWaiting(prepare.id())
         && rules.mayTakePart(prepare.id(), holdings.oldest(), holdings.over())) {
-      turns.queueUp(prepare.id(), prepare.age(), prepare.items(), prepare);
+      lockQueue.queueUp(prepare.id(), prepare.age(), prepare.items(), prepare);
     }
   }
 
@@ -118,7 +117,7 @@ final class Participant implements Role<TwoPhaseMessage> {
       log.prepare(branch.get());
       vote(branch.get());
     } else {
-      turns.release(prepare.id());
+      lockQueue.release(prepare.id());
       context.send(coordinator, new Refusal(prepare.id()));
     }
   }
@@ -127,13 +126,13 @@ final class Participant implements Role<TwoPhaseMessage> {
     rules.whenPrepared(
         log.wal(),
         () -> {
-          // The coordinator may have lost its patience meanwhile.
+          // The coordinator may have timed out and aborted meanwhile.
           if (holdings.prepared(branch.id()).isPresent()) {
             context.report(new VotedYes(branch.id()));
             context.send(coordinator, new Yes(branch.id(), branch.seen()));
           }
         });
-    doubts.remind(branch.id());
+    inquiries.remind(branch.id());
   }
 
   // Phase 2.
@@ -147,17 +146,17 @@ final class Participant implements Role<TwoPhaseMessage> {
     if (commit && coordinators.contains(from)) {
       log.wal().whenDurable(() -> context.send(from, new Acknowledgement(id)));
     }
-    doubts.forget(id);
-    turns.release(id);
+    inquiries.forget(id);
+    lockQueue.release(id);
   }
 
-  // Doubt.
+  // In-doubt transactions.
 
   private void resolve(Txid id) {
     holdings
         .prepared(id)
         .ifPresent(branch -> {
-          doubts.remind(id);
+          inquiries.remind(id);
           switch (rules.whenInDoubt()) {
             case ASK -> ask(branch);
             case ABORT -> finish(context.self(), id, false);
@@ -167,8 +166,8 @@ final class Participant implements Role<TwoPhaseMessage> {
   }
 
   /**
-   * Cooperative termination (Bernstein, Hadzilacos and Goodman 1987, chapter 7): whoever knows the
-   * decision tells it.
+   * Cooperative termination (Bernstein, Hadzilacos and Goodman 1987, chapter 7): asks the
+   * coordinators and all other participants for the decision.
    */
   private void ask(Branch branch) {
     Inquiry inquiry = new Inquiry(branch.id());
@@ -181,28 +180,26 @@ final class Participant implements Role<TwoPhaseMessage> {
   }
 
   /**
-   * Another participant is in doubt. Who has not voted can still abort, and will never vote for the
-   * transaction then.
+   * Responds to a participant that is in doubt. If this server has not voted, it aborts and will
+   * never vote yes.
    */
-  private void help(NodeId other, Txid id) {
+  private void answerInquiry(NodeId other, Txid id) {
     if (holdings.prepared(id).isPresent()) {
       return;
     }
     if (holdings.outcome(id).isEmpty()) {
       log.finish(id, false);
-      turns.release(id);
+      lockQueue.release(id);
     }
     boolean commit = holdings.outcome(id).orElseThrow();
     log.wal().whenDurable(() -> context.send(other, new Decision(id, commit)));
   }
 
-  /**
-   * How many transactions wait for a decision, how many keys are locked, and who waits for some.
-   */
+  /** The numbers of in-doubt transactions, locked keys and waiting transactions. */
   private record View(long inDoubt, long locks, long waiting) {}
 
   @Override
   public Record view() {
-    return new View(holdings.inDoubt().size(), turns.held(), turns.waiting());
+    return new View(holdings.inDoubt().size(), lockQueue.held(), lockQueue.waiting());
   }
 }

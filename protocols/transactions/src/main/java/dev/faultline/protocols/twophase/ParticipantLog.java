@@ -7,12 +7,12 @@ import dev.faultline.protocols.transactions.commitment.Holdings;
 import dev.faultline.protocols.transactions.commitment.Txid;
 import java.util.List;
 
-/** What a participant must not forget: its keys, and what it voted for. */
+/** A participant's durable state: its values and its prepared transactions. */
 final class ParticipantLog {
   private final DurableState<Change> wal;
   private final Holdings holdings = new Holdings();
 
-  /** What is written down. */
+  /** A record of the write-ahead log. */
   private sealed interface Change {
     record Prepared(Branch branch, Txid oldest) implements Change {}
 
@@ -45,7 +45,7 @@ final class ParticipantLog {
     return wal;
   }
 
-  /** What was written down, all in all. */
+  /** Returns the state that the log records build. */
   Holdings holdings() {
     return holdings;
   }
@@ -54,7 +54,7 @@ final class ParticipantLog {
     wal.append(new Change.Prepared(branch, holdings.oldest()));
   }
 
-  /** A transaction is over, whether it was prepared here or not. */
+  /** Records the outcome of a transaction, whether or not it was prepared here. */
   void finish(Txid id, boolean commit) {
     wal.append(new Change.Finished(id, commit));
   }

@@ -8,7 +8,7 @@ import dev.faultline.protocols.replicated.LogServer;
 import dev.faultline.protocols.replicated.StateMachine;
 import dev.faultline.protocols.transactions.commitment.Shards;
 import dev.faultline.protocols.twophase.Decisions.Change;
-import dev.faultline.protocols.twophase.Decrees.Decree;
+import dev.faultline.protocols.twophase.ReplicatedDecisions.Decree;
 import dev.faultline.protocols.twophase.TwoPhaseMessage.AskElsewhere;
 import dev.faultline.protocols.twophase.TwoPhaseMessage.Inner;
 import dev.faultline.protocols.twophase.TwoPhaseMessage.Submit;
@@ -18,10 +18,10 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One of several servers that may coordinate: the one that leads the log does. A decision is in the
- * log before anybody hears of it, so that the next leader goes on where this one ended. What this
- * one adds after another has begun has no effect: by then the other may have said that it knows
- * nothing of a transaction, which means that it was aborted.
+ * One of several coordinator replicas; the leader of their replicated log coordinates. A decision
+ * is in the log before it is announced, so the next leader continues from it. Entries of a deposed
+ * coordinator are fenced off, because its successor may already have presumed those transactions
+ * aborted.
  *
  * @param <M> the messages of the log's protocol
  */
@@ -33,16 +33,16 @@ final class ReplicatedCoordinator<M> implements Role<TwoPhaseMessage> {
   private final Class<M> messages;
   private final LogServer<M> server;
 
-  /** As far as this server knows the log. */
+  /** The state after the log entries that this server has applied. */
   private final Decisions decisions = new Decisions();
 
-  /** What this server, which leads, began to coordinate with; 0 while it does not lead. */
+  /** The random token of this leader's proposal to coordinate; 0 while it does not lead. */
   private long claim;
 
-  private @Nullable Office office;
+  private @Nullable Term term;
 
-  /** A time during which this server coordinates. */
-  private record Office(Coordinator coordinator, Decrees decrees) {}
+  /** A period in which this server coordinates. */
+  private record Term(Coordinator coordinator, ReplicatedDecisions decrees) {}
 
   ReplicatedCoordinator(
       Context<TwoPhaseMessage> context,
@@ -62,17 +62,17 @@ final class ReplicatedCoordinator<M> implements Role<TwoPhaseMessage> {
     @Override
     public void begin() {
       claim = context.random().nextLong() | 1;
-      askForOffice();
+      proposeTerm();
     }
 
     @Override
     public void end() {
       claim = 0;
-      leaveOffice();
+      endTerm();
     }
   }
 
-  private void askForOffice() {
+  private void proposeTerm() {
     server.propose(new Decree(0, new Change.NewLife(context.self(), claim)));
   }
 
@@ -86,25 +86,25 @@ final class ReplicatedCoordinator<M> implements Role<TwoPhaseMessage> {
     public Boolean execute(Decree decree) {
       if (decree.change() instanceof Change.NewLife begun) {
         decisions.apply(decree.change());
-        boolean ousted = office != null;
-        leaveOffice();
+        boolean deposed = term != null;
+        endTerm();
         if (isLatest(begun)) {
-          takeOffice();
-        } else if (ousted) {
-          // By what a predecessor had proposed: while this server leads, nobody else will
+          beginTerm();
+        } else if (deposed) {
+          // A predecessor's proposal deposed this server. While it leads, no other server will
           // coordinate.
-          context.defer(ReplicatedCoordinator.this::askForOffice);
+          context.defer(ReplicatedCoordinator.this::proposeTerm);
         }
         return true;
       }
-      boolean isPresent = decree.life() == decisions.life();
-      if (isPresent) {
+      boolean isCurrent = decree.life() == decisions.life();
+      if (isCurrent) {
         decisions.apply(decree.change());
-        if (office != null) {
-          office.decrees().executed();
+        if (term != null) {
+          term.decrees().executed();
         }
       }
-      return isPresent;
+      return isCurrent;
     }
 
     @Override
@@ -112,10 +112,10 @@ final class ReplicatedCoordinator<M> implements Role<TwoPhaseMessage> {
       return decisions.changes().stream().<Item>map(Item.Piece::new).toList();
     }
 
-    /** Somebody else may have begun to coordinate in what the snapshot stands for. */
+    /** Ends the term, because another server may have become coordinator within the snapshot. */
     @Override
     public void restore(List<Item> snapshot) {
-      leaveOffice();
+      endTerm();
       decisions.clear();
       for (Item item : snapshot) {
         if (item instanceof Item.Piece(Change change)) {
@@ -125,25 +125,30 @@ final class ReplicatedCoordinator<M> implements Role<TwoPhaseMessage> {
     }
   }
 
-  /** An earlier one may still be on its way: other decisions come between. */
+  /**
+   * Returns whether this is the current proposal; an earlier one of this server may still commit.
+   */
   private boolean isLatest(Change.NewLife begun) {
     return begun.coordinator().equals(context.self()) && begun.claim() == claim;
   }
 
-  /** It knows all that was decided: whatever earlier coordinators add from now on is void. */
-  private void takeOffice() {
+  /**
+   * Starts to coordinate. All decisions are known, and later entries of predecessors have no
+   * effect.
+   */
+  private void beginTerm() {
     Decisions known = new Decisions();
     decisions.changes().forEach(known::apply);
-    Decrees decrees = new Decrees(server, known);
+    ReplicatedDecisions decrees = new ReplicatedDecisions(server, known);
     Coordinator coordinator = new Coordinator(context, shards, config, rules, known, decrees);
-    office = new Office(coordinator, decrees);
+    term = new Term(coordinator, decrees);
     coordinator.begin();
   }
 
-  private void leaveOffice() {
-    if (office != null) {
-      office.coordinator().stop();
-      office = null;
+  private void endTerm() {
+    if (term != null) {
+      term.coordinator().stop();
+      term = null;
     }
   }
 
@@ -156,24 +161,22 @@ final class ReplicatedCoordinator<M> implements Role<TwoPhaseMessage> {
   public void receive(NodeId from, TwoPhaseMessage message) {
     if (message instanceof Inner inner) {
       server.receive(from, messages.cast(inner.content()));
-    } else if (office != null) {
-      office.coordinator().receive(from, message);
+    } else if (term != null) {
+      term.coordinator().receive(from, message);
     } else if (message instanceof Submit submit) {
       context.send(from, new AskElsewhere(submit.life(), submit.number()));
     }
   }
 
   /**
-   * A server of the log.
-   *
-   * @param log as its protocol shows it
-   * @param coordinates what it is at, if it coordinates
+   * @param log the view of the replicated log's server
+   * @param coordinates the coordinator's view, if this server coordinates
    */
   private record View(Record log, Optional<Record> coordinates) {}
 
   @Override
   public Record view() {
     return new View(
-        server.view(), Optional.ofNullable(office).map(taken -> taken.coordinator().view()));
+        server.view(), Optional.ofNullable(term).map(taken -> taken.coordinator().view()));
   }
 }

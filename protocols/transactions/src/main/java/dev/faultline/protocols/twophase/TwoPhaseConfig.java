@@ -10,39 +10,38 @@ import dev.faultline.values.Require;
 import java.time.Duration;
 import java.util.Optional;
 
-/** How two-phase commit is set up. */
+/** The configuration of two-phase commit. */
 public record TwoPhaseConfig(
     @About(
-            "Who coordinates: alone is n1, and nobody decides while it is down; with raft and"
-                + " multi-paxos several servers keep the decisions in a replicated log, and its"
+            "How the coordinator is deployed: alone is n1, and nothing is decided while it is"
+                + " down; with raft or multi-paxos, several servers replicate the decisions and their"
                 + " leader coordinates.")
         Coordination coordinator,
-    @About("How many servers keep the decisions where they are replicated; at least 1.")
+    @About("The number of coordinator replicas, with raft or multi-paxos; at least 1.")
         int replicas,
     @About(
-            "How long these servers hear no leader before one stands for election; above 0. A"
-                + " leader makes itself heard three times in the shortest.")
+            "The election timeout of the coordinator replicas; above 0. A leader sends three"
+                + " heartbeats within its minimum.")
         DurationRange electionTimeout,
     @About(
-            "What a transaction does about keys that another one holds: wait-die waits for younger"
-                + " ones and gives way to older ones, time-limit waits until the coordinator loses"
-                + " its patience.")
+            "How lock conflicts are handled: wait-die waits for younger transactions and aborts"
+                + " on a conflict with an older one, time-limit waits until the coordinator times out.")
         LockPolicy locks,
     @About(
-            "How long the coordinator waits for votes before it aborts, and for acknowledgements"
-                + " before it repeats a decision; above 0. On a slow network the default is four"
-                + " round trips.")
+            "How long the coordinator waits for votes before it aborts, and for"
+                + " acknowledgements before it resends a decision; above 0. On a slow network the"
+                + " default is four round trips.")
         Duration patience,
     @About(
-            "How long a participant is in doubt before it asks, and asks again; above 0. On a slow"
-                + " network the default is three round trips: whoever is asked before it has voted"
-                + " aborts.")
+            "How long a participant is in doubt before it asks for the decision, and between"
+                + " such inquiries; above 0. On a slow network the default is three round trips,"
+                + " because a participant that is asked before it has voted aborts.")
         Duration inquiry,
-    @About("How long a client waits before it tries again what others were in the way of.")
+    @About("How long a client backs off before it retries an aborted transaction.")
         DurationRange backOff,
     @About(
-            "How long a client waits for an answer before it asks again; above 0. On a slow network"
-                + " the default is six round trips.")
+            "How long a client waits for a response before it retries; above 0. On a slow"
+                + " network the default is six round trips.")
         Duration clientRetry,
     @About(SharedSettings.COMPACT_EVERY) Optional<Integer> compactEvery) {
   public static final TwoPhaseConfig DEFAULT =
@@ -87,7 +86,7 @@ public record TwoPhaseConfig(
         Optional.empty());
   }
 
-  /** The default on a network with such round trips. */
+  /** Returns the defaults for a network with this round-trip time. */
   public static TwoPhaseConfig fitting(Duration roundTrip) {
     return new TwoPhaseConfig(
         DEFAULT.coordinator,
@@ -100,7 +99,7 @@ public record TwoPhaseConfig(
         Waits.fitting(DEFAULT.clientRetry, 6, roundTrip));
   }
 
-  /** How many servers coordinate, or may. */
+  /** Returns the number of servers that can coordinate. */
   public int coordinators() {
     return coordinator == Coordination.ALONE ? 1 : replicas;
   }

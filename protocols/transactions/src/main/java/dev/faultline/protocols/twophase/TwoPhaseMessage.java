@@ -10,13 +10,14 @@ import dev.faultline.values.NodeId;
 import java.util.List;
 import java.util.Optional;
 
-/** Everything that travels between clients, the coordinator and participants. */
+/** The messages between clients, the coordinator and participants. */
 public sealed interface TwoPhaseMessage {
   /**
-   * A client asks for a transaction; it repeats the same number until it is answered.
+   * A client's request for a transaction. Retries carry the same number.
    *
-   * @param life a number that the client drew for this life of its: it counts from 1 in each
-   * @param age the first number that the transaction had, when it has to be tried again
+   * @param life a random id of the client's incarnation; each incarnation numbers its requests from
+   *     1
+   * @param age the id of the first attempt, if this is a retry after an abort
    */
   record Submit(long life, long number, Optional<Txid> age, List<Item> items)
       implements TwoPhaseMessage {
@@ -26,45 +27,45 @@ public sealed interface TwoPhaseMessage {
   }
 
   /**
-   * To a client: the transaction is over.
+   * To a client: the transaction has finished.
    *
-   * @param life of the client that asked: an earlier one counted from 1, too
-   * @param seen what it found; empty when the business refused it
+   * @param life the id of the client's incarnation
+   * @param seen the values that were read; empty if the application refused
    */
   record Done(long life, long number, Optional<List<Seen>> seen) implements TwoPhaseMessage {}
 
   /**
-   * To a client: others were in the way, and nothing has happened. It may ask again.
+   * To a client: the attempt was aborted by a conflict or a timeout, and may be retried.
    *
-   * @param life of the client that asked
-   * @param age the first number that the transaction had
+   * @param life the id of the client's incarnation
+   * @param age the id of the first attempt
    */
   record Busy(long life, long number, Txid age) implements TwoPhaseMessage {}
 
-  /** To a client: this server does not coordinate now. */
+  /** To a client: this server is not the coordinator. */
   record AskElsewhere(long life, long number) implements TwoPhaseMessage {}
 
-  /** Between the servers of the replicated log that the coordinator stands on. */
+  /** A message between the servers of the coordinators' replicated log. */
   sealed interface Inner extends TwoPhaseMessage, Envelope {}
 
-  /** Of Raft. */
+  /** Wraps a Raft message. */
   record OfRaft(RaftMessage content) implements Inner {}
 
-  /** Of Multi-Paxos. */
+  /** Wraps a Multi-Paxos message. */
   record OfMultiPaxos(MultiPaxosMessage content) implements Inner {}
 
-  /** About one transaction, between the coordinator and participants. */
+  /** A message about one transaction, between the coordinator and participants. */
   sealed interface About extends TwoPhaseMessage {
     Txid id();
   }
 
   /**
-   * Phase 1: can the participant commit its part?
+   * Phase 1: asks a participant to prepare and vote.
    *
-   * @param age decides who waits for whom
-   * @param oldest those before this one were aborted, or committed by all of their participants
-   * @param items its part
-   * @param participants all of them, who can help each other later
+   * @param age the transaction's priority for wait-die
+   * @param oldest earlier transactions were aborted, or committed by all their participants
+   * @param items this participant's part
+   * @param participants all participants, for cooperative termination
    */
   record Prepare(Txid id, Txid age, Txid oldest, List<Item> items, List<NodeId> participants)
       implements About {
@@ -74,25 +75,25 @@ public sealed interface TwoPhaseMessage {
     }
   }
 
-  /** The participant can commit, whatever happens to it, and abort. It found this. */
+  /** A yes vote: the participant is prepared. It includes the values that were read. */
   record Yes(Txid id, List<Seen> seen) implements About {
     public Yes {
       seen = List.copyOf(seen);
     }
   }
 
-  /** The participant has aborted, because others hold its keys. */
+  /** A no vote, because of a lock conflict. */
   record Conflict(Txid id) implements About {}
 
-  /** The participant has aborted, because the business refuses. */
+  /** A no vote, because the application refuses, for example for lack of funds. */
   record Refusal(Txid id) implements About {}
 
-  /** Phase 2: what was decided. */
+  /** Phase 2: the decision. */
   record Decision(Txid id, boolean commit) implements About {}
 
-  /** The participant has committed, and will never ask. */
+  /** The participant has durably committed, and will never inquire. */
   record Acknowledgement(Txid id) implements About {}
 
-  /** A participant that is in doubt asks whoever may know. */
+  /** A participant that is in doubt asks for the decision. */
   record Inquiry(Txid id) implements About {}
 }

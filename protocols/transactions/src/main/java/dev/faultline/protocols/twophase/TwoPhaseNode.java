@@ -12,7 +12,7 @@ import java.util.Optional;
 /** A server: the coordinator, or a participant. */
 public final class TwoPhaseNode extends DurableNode<TwoPhaseMessage> {
   /**
-   * @param coordinators which servers they are; the others are participants
+   * @param coordinators the servers that can coordinate; the others are participants
    */
   public TwoPhaseNode(
       Context<TwoPhaseMessage> context,

@@ -12,64 +12,64 @@ import java.util.Set;
  */
 public class TwoPhaseRules {
   /**
-   * The coordinator commits only if all participants voted for it (BHG, AC3).
+   * The coordinator commits only if all participants voted yes (BHG, AC3).
    *
-   * @param votes who has voted for it so far
+   * @param votes the participants that have voted yes so far
    */
   protected boolean mayCommit(Collection<?> participants, Set<?> votes) {
     return votes.containsAll(participants);
   }
 
   /**
-   * A decision to commit is on stable storage before anybody hears of it (BHG, R*).
+   * A commit decision is durable before it is announced (BHG, R*).
    *
-   * @param announce tells the participants and the client
+   * @param announce notifies the participants and the client
    */
   protected void whenDecided(StableLog<?> log, Runnable announce) {
     log.sync(announce);
   }
 
   /**
-   * A participant votes for a transaction once it can commit whatever happens to it (BHG, R*).
+   * A participant votes yes only once its prepare record is durable (BHG, R*).
    *
-   * @param vote leaves the participant
+   * @param vote sends the vote
    */
   protected void whenPrepared(StableLog<?> log, Runnable vote) {
     log.sync(vote);
   }
 
   /**
-   * A participant takes part in a transaction unless it is over: a request that was on its way for
-   * long would open it again, and nobody would ever close it.
+   * A participant ignores a prepare for a finished transaction: a delayed request would reopen it,
+   * and nothing would end it.
    *
-   * @param oldest all before this one are over
-   * @param over those from there on whose end the participant knows
+   * @param oldest all earlier transactions have finished
+   * @param over the later transactions whose outcome the participant knows
    */
   protected boolean mayTakePart(Txid id, Txid oldest, Set<Txid> over) {
     return id.compareTo(oldest) >= 0 && !over.contains(id);
   }
 
   /**
-   * What a participant does that voted for a transaction and hears nothing: it asks. With its vote
-   * it gave away its right to abort (BHG).
+   * Returns what an in-doubt participant does after a timeout. It must ask, because its yes vote
+   * gave up the right to abort (BHG).
    */
   protected Doubt whenInDoubt() {
     return Doubt.ASK;
   }
 
-  /** What to do when in doubt. */
+  /** The action of an in-doubt participant. */
   public enum Doubt {
-    /** The coordinator and the other participants may know. */
+    /** Ask the coordinator and the other participants. */
     ASK,
-    /** Wrong: others may have committed. */
+    /** Abort unilaterally. This is wrong, because others may have committed. */
     ABORT,
-    /** Wrong: the coordinator may have forgotten. */
+    /** Wait. This is wrong, because the coordinator may have forgotten the transaction. */
     WAIT
   }
 
   /**
-   * What the coordinator knows nothing of was aborted: it writes down commits and nothing else
-   * (presumed abort, R*).
+   * Returns whether an unknown transaction counts as committed. It does not, because the
+   * coordinator logs only commits (presumed abort, R*).
    */
   protected boolean outcomeOfUnknown() {
     return false;

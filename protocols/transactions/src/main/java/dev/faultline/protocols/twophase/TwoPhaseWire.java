@@ -11,9 +11,9 @@ import dev.faultline.protocols.twophase.TwoPhaseMessage.Inner;
 import dev.faultline.protocols.twophase.TwoPhaseMessage.Submit;
 import java.util.Optional;
 
-/** Clients' transactions and the replies to them as messages of two-phase commit. */
+/** Adapts client requests and replies to the messages of two-phase commit. */
 public final class TwoPhaseWire implements TransactionWire<TwoPhaseMessage> {
-  /** How long clients wait. */
+  /** Returns the timeout and backoff of clients. */
   public static TransactionClient.Patience patience(TwoPhaseConfig config) {
     return new TransactionClient.Patience(config.clientRetry(), config.backOff());
   }

@@ -98,7 +98,7 @@ class PlanTest {
   void pivot() {
     assertThat(plan(step("a"), last("b", "a")).pivot().map(Step::name)).contains("b");
     assertThat(plan(step("a"), step("b", "a")).pivot()).isEmpty();
-    Plan marked = plan(step("a"), last("b", "a").deciding(), last("c", "b"));
+    Plan marked = plan(step("a"), last("b", "a").asPivot(), last("c", "b"));
     assertThat(marked.pivot().map(Step::name)).contains("b");
     assertThat(marked.isBehindPivot(marked.step("c"))).isTrue();
     assertThat(marked.isDecided(List.of("a"))).isFalse();
@@ -121,20 +121,18 @@ class PlanTest {
         step("c", "b"));
     refuses("steps[0].after: a cycle: a waits for a", step("a", "a"));
     refuses(
-        "steps[1].pivot: 'a' is the pivot already",
-        last("a").deciding(),
-        last("b", "a").deciding());
-    refuses("steps[0].undo: nothing undoes the pivot; leave it out", step("a").deciding());
+        "steps[1].pivot: 'a' is the pivot already", last("a").asPivot(), last("b", "a").asPivot());
+    refuses("steps[0].undo: nothing undoes the pivot; leave it out", step("a").asPivot());
     refuses(
         "steps[0].sticks: nothing undoes 'a'; leave it out",
         Settings.with(last("a"), "sticks", Optional.of(Share.ALL)));
     refuses(
         "steps[1].undo: nothing is undone behind the pivot 'a'; leave it out",
-        last("a").deciding(),
+        last("a").asPivot(),
         step("b", "a"));
     refuses(
         "steps[1].take: what comes behind the pivot 'a' has to succeed; put it before the pivot",
-        last("a").deciding(),
+        last("a").asPivot(),
         last("b", "a").taking(ONE, Owner.ITEM));
     refuses(
         "steps[0]: 'a' needs an undo, for steps after it can fail; or make it the pivot",
@@ -142,7 +140,7 @@ class PlanTest {
         step("b", "a"));
     refuses(
         "steps[1].after: 'b' can fail when the pivot 'a' is done; let the pivot come after it",
-        last("a").deciding(),
+        last("a").asPivot(),
         step("b"));
   }
 

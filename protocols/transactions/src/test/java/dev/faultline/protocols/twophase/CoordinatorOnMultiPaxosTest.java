@@ -18,7 +18,7 @@ import dev.faultline.protocols.replicated.Configuration;
 import dev.faultline.protocols.replicated.Item;
 import dev.faultline.protocols.transactions.commitment.Txid;
 import dev.faultline.protocols.twophase.Decisions.Change;
-import dev.faultline.protocols.twophase.Decrees.Decree;
+import dev.faultline.protocols.twophase.ReplicatedDecisions.Decree;
 import dev.faultline.protocols.twophase.TwoPhaseMessage.Decision;
 import dev.faultline.protocols.twophase.TwoPhaseMessage.OfMultiPaxos;
 import java.util.List;

@@ -20,22 +20,22 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Every order that somebody recorded ends, or is set aside by name for somebody to see to
- * (Garcia-Molina and Salem 1987, section 6).
+ * Every recorded order ends, or is explicitly set aside for an operator (Garcia-Molina and Salem
+ * 1987, section 6).
  */
 final class AllEnd extends NamedInvariant {
 
-  /** Looked up only. */
+  /** Never iterated. */
   private final Set<Txid> ended = new HashSet<>();
 
-  /** What somebody said last about each order that goes on. */
+  /** The latest fact about each open order. */
   private final SortedMap<Txid, Sighting> open = new TreeMap<>();
 
   AllEnd(String protocol) {
     super(
         protocol + "/all-end",
-        "What services did for an order that never ends is neither finished nor undone, and"
-            + " nobody knows that there is something to see to.",
+        "The steps of an order that never ends are neither completed nor compensated, and"
+            + " no operator is alerted.",
         List.of(Recorded.class, SetAside.class, Resumed.class, Ended.class));
   }
 

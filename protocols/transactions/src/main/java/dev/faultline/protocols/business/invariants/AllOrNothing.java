@@ -24,22 +24,22 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Of an order that is over, everything is done, or nothing is left that can be undone
- * (Garcia-Molina and Salem 1987, section 1).
+ * Atomicity: in an order that has ended, either all steps are executed or all that have a
+ * compensation are compensated (Garcia-Molina and Salem 1987, section 1).
  */
 final class AllOrNothing extends NamedInvariant {
 
   private final Plan plan;
-  private final LastWords words = new LastWords();
+  private final StepReports reports = new StepReports();
 
-  /** The first word about how each order ended; looked up only. */
+  /** The first report of each order's end; never iterated. */
   private final Map<Txid, Sighting> ends = new HashMap<>();
 
   AllOrNothing(String protocol, Plan plan) {
     super(
         protocol + "/all-or-nothing",
-        "A customer pays and gets the goods, or keeps the money. Half an order is worse for"
-            + " somebody than none.",
+        "A customer either pays and gets the goods, or keeps the money. A partial order"
+            + " causes a loss for one side.",
         List.of(CarriedOut.class, Declined.class, Undone.class, CannotUndo.class, Ended.class));
     this.plan = plan;
   }
@@ -57,7 +57,7 @@ final class AllOrNothing extends NamedInvariant {
           plan.steps().forEach(step -> judge(id, step, verdicts));
         }
       }
-      case OfService report when words.hear(report, verdicts.sighting()) ->
+      case OfService report when reports.add(report, verdicts.sighting()) ->
           judge(report.id(), plan.step(report.step()), verdicts);
       default -> {}
     }
@@ -67,10 +67,10 @@ final class AllOrNothing extends NamedInvariant {
     Sighting end = ends.get(id);
     if (end != null) {
       boolean completed = ((Ended) end.fact()).completed();
-      boolean done = words.done(id, step.name()).isPresent();
+      boolean done = reports.done(id, step.name()).isPresent();
       if (completed ? !done : done && step.undo().isPresent()) {
         verdicts.violated(
-            Stream.concat(Stream.of(end), words.about(id, step.name()).stream())
+            Stream.concat(Stream.of(end), reports.latest(id, step.name()).stream())
                 .sorted(Comparator.comparingLong(Sighting::event))
                 .toList(),
             completed ? "%s is completed, but %s is not done" : "%s is undone, but %s is done",

@@ -19,11 +19,11 @@ import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
 import java.util.Optional;
 
-/** What the facts of long transactions say about the things that their rules compare. */
+/** Maps the facts of sagas to claims, which reports use to show contradictions. */
 final class BusinessClaims {
   private BusinessClaims() {}
 
-  /** What became of an order so far. */
+  /** Returns the claim about the state of an order. */
   static Optional<Claim> order(Fact fact) {
     return switch (fact) {
       case Recorded(Txid id) -> order(id, "recorded");
@@ -39,7 +39,7 @@ final class BusinessClaims {
     return Optional.of(new Claim("order " + id, value));
   }
 
-  /** What became of a step; whoever asks for it takes it for not done. */
+  /** Returns the claim about the state of a step; a request implies that it is not done. */
   static Optional<Claim> step(Fact fact) {
     return switch (fact) {
       case Asked(Txid id, String step) -> step(id, step, "not done");
@@ -61,27 +61,27 @@ final class BusinessClaims {
     };
   }
 
-  /** Which steps somebody asks for or wants undone. */
-  static Optional<Claim> wish(Fact fact) {
+  /** Returns the claim about which steps or compensations were requested. */
+  static Optional<Claim> request(Fact fact) {
     return switch (fact) {
-      case Asked(Txid id, String step) -> wish(id, step);
-      case AskedToUndo(Txid id, String step) -> wish(id, step);
+      case Asked(Txid id, String step) -> request(id, step);
+      case AskedToUndo(Txid id, String step) -> request(id, step);
       default -> Optional.empty();
     };
   }
 
-  private static Optional<Claim> wish(Txid id, String step) {
+  private static Optional<Claim> request(Txid id, String step) {
     return Optional.of(new Claim("the steps of " + id, step));
   }
 
-  /** How much there is of something. */
+  /** Returns the claim about a balance. */
   static Optional<Claim> left(Fact fact) {
     return fact instanceof OfService report
         ? report.shift().map(shift -> new Claim(shift.shelf(), shift.left() + " left"))
         : Optional.empty();
   }
 
-  /** How much a server keeps ready to be given back. */
+  /** Returns the claim about the amount that a server holds for compensations. */
   static Optional<Claim> held(Fact fact, NodeId node) {
     return fact instanceof Count(Gauge gauge, long value) && gauge == Gauge.HELD
         ? Optional.of(new Claim("what " + node + " holds", value + " held"))

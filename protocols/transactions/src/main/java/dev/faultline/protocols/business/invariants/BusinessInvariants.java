@@ -13,15 +13,15 @@ import dev.faultline.trace.Fact;
 import java.util.List;
 import java.util.Optional;
 
-/** The rules of long transactions. */
+/** The invariants that sagas and try-confirm-cancel share. */
 public final class BusinessInvariants {
   private BusinessInvariants() {}
 
   /**
-   * All that can be seen in facts.
+   * Returns new invariants for one run.
    *
-   * @param protocol names them
-   * @param opening what there is of everything at first
+   * @param protocol the prefix of their names
+   * @param opening the initial balance of every resource
    */
   public static List<Invariant> of(String protocol, Plan plan, long opening) {
     return List.of(

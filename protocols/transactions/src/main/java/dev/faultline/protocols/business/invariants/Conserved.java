@@ -19,25 +19,25 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * There is as much left of everything as the orders left over that took some of it: nothing is
- * taken or given back twice, and no order writes over what another one did.
+ * Every balance equals its initial value minus what orders took and did not return: nothing is
+ * taken or returned twice, and no update is lost.
  */
 final class Conserved extends NamedInvariant {
 
   private final long opening;
-  private final LastWords words = new LastWords();
+  private final StepReports reports = new StepReports();
 
   private final SortedMap<String, Shelf> shelves = new TreeMap<>();
 
   /**
-   * Where something is kept.
+   * One balance.
    *
-   * @param due how much the orders leave that took some
-   * @param wrong since when there is more or less, and who said so last; empty when it is right
+   * @param expected its value according to the orders
+   * @param wrong the first and the latest report since it deviated; empty while it is correct
    */
-  private record Shelf(long due, List<Sighting> wrong) {
+  private record Shelf(long expected, List<Sighting> wrong) {
     Shelf after(Shift shift, long taken, Sighting seen) {
-      long left = due - taken;
+      long left = expected - taken;
       return new Shelf(
           left,
           shift.left() == left
@@ -49,8 +49,8 @@ final class Conserved extends NamedInvariant {
   Conserved(String protocol, long opening) {
     super(
         protocol + "/conserved",
-        "Money and goods only change hands. If there is more or less than all orders together"
-            + " account for, some has appeared or vanished.",
+        "Money and goods are only transferred. If a balance differs from what the orders"
+            + " account for, some has been created or lost.",
         List.of(CarriedOut.class, Declined.class, Undone.class, CannotUndo.class));
     this.opening = opening;
   }
@@ -64,7 +64,7 @@ final class Conserved extends NamedInvariant {
   public void on(Fact fact, NodeId node, Verdicts verdicts) {
     OfService report = (OfService) fact;
     long before = taken(report);
-    if (words.hear(report, verdicts.sighting())) {
+    if (reports.add(report, verdicts.sighting())) {
       long more = taken(report) - before;
       report
           .shift()
@@ -77,9 +77,9 @@ final class Conserved extends NamedInvariant {
     }
   }
 
-  /** How much a step took and has not given back, as far as is known. */
+  /** Returns the amount that a step took and has not returned. */
   private long taken(OfService step) {
-    return words
+    return reports
         .done(step.id(), step.step())
         .flatMap(seen -> ((OfService) seen.fact()).shift())
         .map(Shift::taken)
@@ -102,7 +102,7 @@ final class Conserved extends NamedInvariant {
             last.node(),
             ((OfService) last.fact()).shift().orElseThrow().left(),
             name,
-            shelf.due());
+            shelf.expected());
       }
     });
   }

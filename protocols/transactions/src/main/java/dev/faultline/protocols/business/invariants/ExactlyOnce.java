@@ -16,18 +16,18 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * A step takes effect once, however often it is asked for, and is undone once; never before it took
- * effect, and for good (Richardson 2018, section 3.3.6).
+ * A step is executed at most once and compensated at most once. Nothing is returned before it was
+ * taken, and a compensation is final (Richardson 2018, section 3.3.6).
  */
 final class ExactlyOnce extends NamedInvariant {
 
-  private final LastWords words = new LastWords();
+  private final StepReports reports = new StepReports();
 
   ExactlyOnce(String protocol) {
     super(
         protocol + "/exactly-once",
-        "A message can come twice, or too late. A service that believes each of them takes money"
-            + " twice, or gives back what nobody paid.",
+        "Messages can be duplicated or late. A service that is not idempotent charges"
+            + " twice, or refunds what was never paid.",
         List.of(CarriedOut.class, Declined.class, Undone.class, CannotUndo.class));
   }
 
@@ -39,22 +39,22 @@ final class ExactlyOnce extends NamedInvariant {
   @Override
   public void on(Fact fact, NodeId node, Verdicts verdicts) {
     OfService report = (OfService) fact;
-    Optional<Sighting> before = words.about(report.id(), report.step());
-    if (words.hear(report, verdicts.sighting())) {
-      mistake(before.map(Sighting::fact), report)
-          .ifPresent(mistake ->
+    Optional<Sighting> before = reports.latest(report.id(), report.step());
+    if (reports.add(report, verdicts.sighting())) {
+      violation(before.map(Sighting::fact), report)
+          .ifPresent(violation ->
               verdicts.violated(
                   Stream.concat(before.stream(), Stream.of(verdicts.sighting())).toList(),
-                  "%s " + mistake,
+                  "%s " + violation,
                   node,
                   report.step(),
                   report.id()));
     }
   }
 
-  /** Whoever undoes what was never done, and gives nothing back, only makes sure of that. */
-  private static Optional<String> mistake(Optional<Fact> before, OfService report) {
-    boolean wasDone = before.filter(LastWords::isDone).isPresent();
+  /** A compensation of a step that was never executed is allowed if it returns nothing. */
+  private static Optional<String> violation(Optional<Fact> before, OfService report) {
+    boolean wasDone = before.filter(StepReports::isDone).isPresent();
     boolean wasUndone = before.filter(Undone.class::isInstance).isPresent();
     boolean wasRefused = before.filter(Declined.class::isInstance).isPresent();
     return switch (report) {

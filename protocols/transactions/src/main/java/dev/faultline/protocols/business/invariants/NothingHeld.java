@@ -25,21 +25,18 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/**
- * Where nobody wants anything and all servers are up, nothing is kept ready to be given back, but
- * for orders that are set aside.
- */
+/** In a quiescent system, resources are held only for orders that are set aside. */
 final class NothingHeld extends NamedInvariant {
 
-  private final LastWords words = new LastWords();
+  private final StepReports reports = new StepReports();
   private final SortedSet<Txid> aside = new TreeSet<>();
   private final SortedMap<NodeId, Sighting> held = new TreeMap<>();
 
   NothingHeld(String protocol) {
     super(
         protocol + "/nothing-held",
-        "Nobody else gets what a service keeps for an order that may still be undone. If it"
-            + " never hears how the order ended, it keeps it for ever.",
+        "A resource that is held for one order is unavailable to others. If the service"
+            + " never learns the outcome, it is held forever.",
         List.of(
             CarriedOut.class,
             Declined.class,
@@ -58,7 +55,7 @@ final class NothingHeld extends NamedInvariant {
   @Override
   public void on(Fact fact, NodeId node, Verdicts verdicts) {
     switch ((BusinessFact) fact) {
-      case OfService report -> words.hear(report, verdicts.sighting());
+      case OfService report -> reports.add(report, verdicts.sighting());
       case SetAside(Txid id, String step) -> aside.add(id);
       case Resumed(Txid id) -> aside.remove(id);
       case Count(Gauge gauge, long value) when gauge == Gauge.HELD ->
@@ -88,10 +85,10 @@ final class NothingHeld extends NamedInvariant {
     });
   }
 
-  /** How much a server has to keep for orders that are set aside. */
+  /** Returns the amount that a server must hold for orders that are set aside. */
   private long setAside(NodeId node) {
     return aside.stream()
-        .flatMap(id -> words.done(id).stream())
+        .flatMap(id -> reports.done(id).stream())
         .filter(seen -> seen.node().equals(node))
         .flatMap(seen -> ((OfService) seen.fact()).shift().stream())
         .mapToLong(Shift::taken)

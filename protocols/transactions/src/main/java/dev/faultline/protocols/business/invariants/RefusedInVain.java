@@ -28,20 +28,20 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /**
- * Nobody is refused for want of something that others had taken and give back. A service that
- * refuses has read what an unfinished order wrote: a dirty read (Richardson 2018, section 4.3.1).
+ * No order is refused for lack of a resource that other orders had taken and later return. Such a
+ * refusal is a dirty read (Richardson 2018, section 4.3.1).
  */
 final class RefusedInVain extends NamedInvariant {
 
   private final Plan plan;
-  private final LastWords words = new LastWords();
+  private final StepReports reports = new StepReports();
 
-  /** Orders that somebody has done something for. */
+  /** The unfinished orders with an executed step. */
   private final SortedSet<Txid> unfinished = new TreeSet<>();
 
   private final List<Refusal> refusals = new ArrayList<>();
 
-  /** Which step of which order took something. */
+  /** A step of an order that took a resource. */
   private record Taker(Txid id, String step) {
     static Taker of(Sighting seen) {
       OfService report = (OfService) seen.fact();
@@ -50,11 +50,13 @@ final class RefusedInVain extends NamedInvariant {
   }
 
   /**
-   * A step that might have been done if others had given back before.
+   * A refused step that might have succeeded after other orders' compensations.
    *
-   * @param wanted how much it takes
-   * @param others who had taken some, and said so; each is struck off when it is over
-   * @param evidence the refusal, and who gave back since, after taking it
+   * @param wanted the amount that it needed
+   * @param others the steps that held the resource; each is removed when it is compensated or its
+   *     order ends
+   * @param evidence the refusal, and the execution and compensation of each step that has returned
+   *     some
    */
   private record Refusal(
       Declined fact, Amount wanted, Map<Taker, Sighting> others, List<Sighting> evidence) {
@@ -67,7 +69,7 @@ final class RefusedInVain extends NamedInvariant {
       evidence.add(back);
     }
 
-    boolean wasInVain() {
+    boolean wasDirtyRead() {
       long back =
           evidence.stream()
               .filter(seen -> seen.fact() instanceof Undone)
@@ -80,8 +82,8 @@ final class RefusedInVain extends NamedInvariant {
   RefusedInVain(String protocol, Plan plan) {
     super(
         protocol + "/refused-in-vain",
-        "A customer is told that something is sold out while it lies in the basket of somebody"
-            + " who does not buy it.",
+        "A customer is told that an item is sold out while it is only held by an order that"
+            + " is later compensated.",
         List.of(CarriedOut.class, Declined.class, Undone.class, CannotUndo.class, Ended.class));
     this.plan = plan;
   }
@@ -96,9 +98,9 @@ final class RefusedInVain extends NamedInvariant {
     switch ((BusinessFact) fact) {
       case Ended(Txid id, boolean completed) -> {
         unfinished.remove(id);
-        strikeOff(taker -> taker.id().equals(id));
+        resolve(taker -> taker.id().equals(id));
       }
-      case OfService report when words.hear(report, verdicts.sighting()) -> {
+      case OfService report when reports.add(report, verdicts.sighting()) -> {
         switch (report) {
           case CarriedOut done -> unfinished.add(done.id());
           case Declined refused ->
@@ -115,7 +117,7 @@ final class RefusedInVain extends NamedInvariant {
     Map<Taker, Sighting> others = new HashMap<>();
     unfinished.stream()
         .filter(id -> !id.equals(fact.id()))
-        .flatMap(id -> words.done(id).stream())
+        .flatMap(id -> reports.done(id).stream())
         .filter(seen -> shift(seen).filter(it -> it.shelf().equals(shift.shelf())).isPresent())
         .forEach(seen -> others.put(Taker.of(seen), seen));
     if (!others.isEmpty()) {
@@ -135,7 +137,7 @@ final class RefusedInVain extends NamedInvariant {
       Sighting taking = refusal.others().get(taker);
       if (taking != null && refusal.isAbout(shift)) {
         refusal.add(taking, verdicts.sighting());
-        if (refusal.wasInVain()) {
+        if (refusal.wasDirtyRead()) {
           verdicts.violated(
               refusal.evidence().stream()
                   .sorted(Comparator.comparingLong(Sighting::event))
@@ -148,10 +150,10 @@ final class RefusedInVain extends NamedInvariant {
         }
       }
     }
-    strikeOff(taker::equals);
+    resolve(taker::equals);
   }
 
-  private void strikeOff(Predicate<Taker> over) {
+  private void resolve(Predicate<Taker> over) {
     refusals.forEach(refusal -> refusal.others().keySet().removeIf(over));
     refusals.removeIf(refusal -> refusal.others().isEmpty());
   }

@@ -20,8 +20,8 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * A service replies about a step only what it has in its books. It reports a line once that is
- * durable, so a reply without such a report is either early or untrue.
+ * A service's reply about a step matches its ledger. An entry is reported once it is durable, so a
+ * reply without such a report is either early or wrong.
  *
  * @param <R> the replies of services
  */
@@ -32,7 +32,7 @@ public final class RepliesFromBooks<R> extends CauseInvariant {
   /** Never iterated. */
   private final Map<Txid, List<Line>> reported = new HashMap<>();
 
-  /** What a service may say about a step. */
+  /** The states of a step that a reply can claim. */
   public enum State {
     DONE("done"),
     NOT_DONE("refused or undone"),
@@ -45,16 +45,17 @@ public final class RepliesFromBooks<R> extends CauseInvariant {
     }
   }
 
-  /** A step of an order is in a state. */
+  /** The state of one step of an order. */
   public record Line(Txid id, String step, State state) {}
 
   /**
-   * @param needed what a reply says; empty if it is about no step
+   * @param needed returns the state that a reply claims; empty if it concerns no step
    */
   public RepliesFromBooks(String protocol, Class<R> replies, Function<R, Optional<Line>> needed) {
     super(
         protocol + "/replies-from-books",
-        "An order goes on by what services reply. A reply that is not on the service's disk leaves a step done that counts as undone, or the reverse.",
+        "An order advances on the replies of services. A reply that is not durable can"
+            + " leave an executed step that counts as compensated, or the reverse.",
         List.of(OfService.class, Emitted.class));
     this.replies = replies;
     this.needed = needed;
@@ -67,7 +68,8 @@ public final class RepliesFromBooks<R> extends CauseInvariant {
 
   @Override
   public Optional<Claim> claim(Fact fact, NodeId node) {
-    Optional<Line> line = fact instanceof OfService report ? Optional.of(line(report)) : said(fact);
+    Optional<Line> line =
+        fact instanceof OfService report ? Optional.of(line(report)) : claimedLine(fact);
     return line.map(its -> new Claim(its.step() + " for " + its.id(), its.state().words));
   }
 
@@ -81,7 +83,7 @@ public final class RepliesFromBooks<R> extends CauseInvariant {
       }
       return;
     }
-    said(fact)
+    claimedLine(fact)
         .filter(line -> !reported.getOrDefault(line.id(), List.of()).contains(line))
         .ifPresent(line ->
             verdicts.violated(
@@ -93,7 +95,7 @@ public final class RepliesFromBooks<R> extends CauseInvariant {
                 line.id()));
   }
 
-  private Optional<Line> said(Fact fact) {
+  private Optional<Line> claimedLine(Fact fact) {
     return fact instanceof Emitted<?> emitted && replies.isInstance(emitted.content())
         ? needed.apply(replies.cast(emitted.content()))
         : Optional.empty();

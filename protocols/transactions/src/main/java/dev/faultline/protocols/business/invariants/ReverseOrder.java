@@ -16,19 +16,19 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The last step is undone first: those before it may be what it stood on (Garcia-Molina and Salem
- * 1987, section 1; section 8 for branches).
+ * Steps are compensated in reverse order, because later steps may depend on earlier ones
+ * (Garcia-Molina and Salem 1987, section 1; section 8 for branches).
  */
 final class ReverseOrder extends NamedInvariant {
 
   private final Plan plan;
-  private final LastWords words = new LastWords();
+  private final StepReports reports = new StepReports();
 
   ReverseOrder(String protocol, Plan plan) {
     super(
         protocol + "/reverse-order",
-        "A later step relies on those before it. If they are undone first, it stands for a while"
-            + " on something that is gone.",
+        "A later step depends on the earlier ones. If those are compensated first, it is"
+            + " left without its preconditions.",
         List.of(CarriedOut.class, Declined.class, Undone.class, CannotUndo.class));
     this.plan = plan;
   }
@@ -41,10 +41,10 @@ final class ReverseOrder extends NamedInvariant {
   @Override
   public void on(Fact fact, NodeId node, Verdicts verdicts) {
     OfService report = (OfService) fact;
-    if (words.hear(report, verdicts.sighting()) && report instanceof Undone) {
+    if (reports.add(report, verdicts.sighting()) && report instanceof Undone) {
       plan.steps().stream()
           .filter(step -> step.undo().isPresent() && isAfter(step, report.step()))
-          .flatMap(step -> words.done(report.id(), step.name()).stream())
+          .flatMap(step -> reports.done(report.id(), step.name()).stream())
           .findFirst()
           .ifPresent(later ->
               verdicts.violated(

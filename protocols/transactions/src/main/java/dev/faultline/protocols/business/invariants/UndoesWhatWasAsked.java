@@ -16,23 +16,23 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Nobody has a step undone that nobody asked for (Garcia-Molina and Salem 1987, section 4). */
+/** Only steps that were requested are compensated (Garcia-Molina and Salem 1987, section 4). */
 final class UndoesWhatWasAsked extends NamedInvariant {
 
-  /** Looked up only. */
+  /** Never iterated. */
   private final Map<Txid, Set<String>> asked = new HashMap<>();
 
   UndoesWhatWasAsked(String protocol) {
     super(
         protocol + "/undoes-what-was-asked",
-        "Not every service expects to undo what it never did. One that gives money back anyway"
-            + " gives away somebody else's.",
+        "Not every service expects a compensation for a step that it never executed. One"
+            + " that refunds anyway pays out money that it never took.",
         List.of(Asked.class, AskedToUndo.class));
   }
 
   @Override
   public Optional<Claim> claim(Fact fact, NodeId node) {
-    return BusinessClaims.wish(fact);
+    return BusinessClaims.request(fact);
   }
 
   @Override

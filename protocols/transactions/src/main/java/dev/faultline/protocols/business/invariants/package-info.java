@@ -1,6 +1,6 @@
 /**
- * What long transactions promise, whoever sees to them (Garcia-Molina and Salem, "Sagas", SIGMOD
- * 1987; Richardson, "Microservices Patterns", 2018, chapter 4).
+ * The invariants of long-running transactions, for any protocol (Garcia-Molina and Salem, "Sagas",
+ * SIGMOD 1987; Richardson, "Microservices Patterns", 2018, chapter 4).
  */
 @API(status = API.Status.INTERNAL)
 @NullMarked

@@ -9,29 +9,29 @@ import java.util.Collection;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** The bugs that can be switched on, by their ids. */
+/** The flaws that a scenario can enable, by id. */
 public enum ChoreographyFlaw implements KnownFlaw<ChoreographyRules> {
   T12(
-      "A service writes down what it did, and only then what it has to tell. A crash in between"
-          + " loses the event.",
+      "A service logs its update and its event separately instead of using a"
+          + " transactional outbox. A crash in between loses the event.",
       "eclipse-dirigible/dirigible issue 6816") {
     @Override
     public ChoreographyRules rules() {
       return new ChoreographyRules() {
         @Override
         protected <C> void write(
-            StableLog<List<C>> log, List<C> deeds, List<C> events, Consumer<List<C>> makeKnown) {
-          log.append(deeds);
+            StableLog<List<C>> log, List<C> updates, List<C> events, Consumer<List<C>> announce) {
+          log.append(updates);
           log.sync(() -> {
-            makeKnown.accept(deeds);
-            super.write(log, List.of(), events, makeKnown);
+            announce.accept(updates);
+            super.write(log, List.of(), events, announce);
           });
         }
       };
     }
   },
   T13(
-      "A service does not recognise events that it has seen, and takes again, or gives back again.",
+      "A consumer is not idempotent: a duplicate event makes it charge or refund again.",
       "agentmux pull request 636") {
     @Override
     public ChoreographyRules rules() {
@@ -44,7 +44,7 @@ public enum ChoreographyFlaw implements KnownFlaw<ChoreographyRules> {
     }
   },
   T15(
-      "Nothing is done about orders that see each other half done.",
+      "No isolation countermeasure is applied, so orders see each other's partial effects.",
       "Garcia-Molina and Salem 1987") {
     @Override
     public ChoreographyRules rules() {

@@ -1,4 +1,4 @@
-/** Published bugs of choreographed sagas, each a rule that is broken. */
+/** Published bugs of choreographed sagas; each overrides one rule. */
 @API(status = API.Status.INTERNAL)
 @NullMarked
 package dev.faultline.protocols.choreography.flawed;

@@ -13,14 +13,15 @@ import dev.faultline.protocols.durable.DurableFirst;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The rules of sagas by events. */
+/** The invariants of choreographed sagas. */
 public final class ChoreographyInvariants {
   private ChoreographyInvariants() {}
 
   /**
-   * All of them, for one run. Nobody asks for a step here, so rules about that are left out.
+   * Returns new invariants for one run, except those about requests for steps, which are not sent
+   * here.
    *
-   * @param opening what there is of everything at first
+   * @param opening the initial balance of every resource
    */
   public static List<Invariant> of(String protocol, Plan plan, long opening) {
     List<Invariant> rules = new ArrayList<>(BusinessInvariants.of(protocol, plan, opening));

@@ -20,19 +20,19 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * An event is in nobody's hands before what it tells is on the disk of its service (Richardson
- * 2018, section 3.3.7).
+ * An event is published only after the update that it describes is durable at its service
+ * (Richardson 2018, section 3.3.7).
  */
 public final class SafeBeforeTold extends NamedInvariant implements Invariant {
 
-  /** What services may tell; looked up only. */
-  private final Set<Event> safe = new HashSet<>();
+  /** The events whose updates are durable; never iterated. */
+  private final Set<Event> durable = new HashSet<>();
 
   public SafeBeforeTold(String protocol) {
     super(
         protocol + "/safe-before-told",
-        "If a service can forget in a crash what it has told, the others go on with an order"
-            + " that nobody paid for.",
+        "If a crash loses an update whose event was published, the other services continue"
+            + " an order that nobody paid for.",
         List.of(CarriedOut.class, Declined.class, Undone.class, CannotUndo.class, Heard.class));
   }
 
@@ -57,8 +57,8 @@ public final class SafeBeforeTold extends NamedInvariant implements Invariant {
   @Override
   public void on(Fact fact, NodeId node, Verdicts verdicts) {
     switch (fact) {
-      case OfService report -> safe.add(event(report));
-      case Heard(Event.OfService event) when !safe.contains(event) ->
+      case OfService report -> durable.add(event(report));
+      case Heard(Event.OfService event) when !durable.contains(event) ->
           verdicts.violated(
               List.of(verdicts.sighting()),
               "%s %s before that service had it on its disk",

@@ -1,4 +1,4 @@
-/** What services promise that hear of each other by events. */
+/** The invariants that are specific to choreographed sagas. */
 @API(status = API.Status.INTERNAL)
 @NullMarked
 package dev.faultline.protocols.choreography.invariants;

@@ -26,7 +26,7 @@ import dev.faultline.workload.Client;
 import java.time.Duration;
 import java.util.List;
 
-/** The broker, and the servers of the services. */
+/** Deploys the broker and the servers of the services. */
 final class ChoreographyDeployment extends ShopDeployment<ChoreographyMessage> {
   static final String BROKER = "broker";
 
@@ -52,13 +52,12 @@ final class ChoreographyDeployment extends ShopDeployment<ChoreographyMessage> {
       String service, Context<ChoreographyMessage> context) {
     return OrdersRpc.client(
         context,
-        home(),
+        frontend(),
         config.clientRetry(),
         ChoreographyMessage.Submit::new,
         ChoreographyMessage.Answer.class);
   }
 
-  /** Nobody asks anybody for a step here, so that rules about asking have nothing to judge. */
   @Override
   public List<Invariant> invariants() {
     return ChoreographyInvariants.of(ChoreographyProtocol.NAME, plan, config.opening());
@@ -74,14 +73,16 @@ final class ChoreographyDeployment extends ShopDeployment<ChoreographyMessage> {
         new Sign<>(ChoreographyProtocol.NAME + "/resumed", Resumed.class));
   }
 
-  /** The server of the first step, which follows each order to its end. */
-  private NodeId home() {
+  /**
+   * Returns the server of the first step, which serves clients and follows each order to its end.
+   */
+  private NodeId frontend() {
     return places().of(plan.steps().getFirst().at());
   }
 
   @Override
   public List<Timeout> timeouts() {
-    return withStepLimits(super.timeouts(), plan, config.patience(), home());
+    return withStepLimits(super.timeouts(), plan, config.patience(), frontend());
   }
 
   @Override
@@ -95,8 +96,8 @@ final class ChoreographyDeployment extends ShopDeployment<ChoreographyMessage> {
   }
 
   /**
-   * In the calm, whoever tells something tells it again after the longest pause at most, or after
-   * {@code clientRetry}. Steps are done one after the other, and perhaps undone.
+   * In the recovery phase, every event is resent within the maximum backoff or {@code clientRetry}.
+   * Steps run in sequence and may be compensated.
    */
   @Override
   public Recovery recovery(Semantics semantics) {

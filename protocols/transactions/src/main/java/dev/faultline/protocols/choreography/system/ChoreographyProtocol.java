@@ -18,7 +18,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** Choreographed sagas under their name. */
+/** The protocol {@code saga-by-events}. */
 public final class ChoreographyProtocol extends DeclaredProtocol<ChoreographyConfig>
     implements Protocol<ChoreographyConfig> {
   static final String NAME = "saga-by-events";
@@ -27,8 +27,8 @@ public final class ChoreographyProtocol extends DeclaredProtocol<ChoreographyCon
     super(
         ProtocolSpec.named(
                 NAME,
-                "Choreographed sagas: nobody orchestrates. Services hear of each other's steps through a"
-                    + " broker, n1, and follow the plan on their own (Richardson 2018, section 4.2.1).")
+                "Choreographed sagas: services exchange events through a broker, n1, and follow the"
+                    + " workflow without an orchestrator (Richardson 2018, section 4.2.1).")
             .services(OrdersService.NAME)
             .flaws(ChoreographyFlaw.values(), ChoreographyFlaw::flaw, ChoreographyFlaw::rules));
   }

@@ -1,4 +1,4 @@
-/** Choreographed sagas under their name: their services, budget and recovery bound. */
+/** Registers and deploys choreographed sagas: their services, fault budget and recovery bound. */
 @API(status = API.Status.INTERNAL)
 @NullMarked
 package dev.faultline.protocols.choreography.system;

@@ -11,10 +11,11 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 
-/** The bugs that can be switched on, by their ids. */
+/** The flaws that a scenario can enable, by id. */
 public enum SagaFlaw implements KnownFlaw<SagaRules> {
   T09(
-      "A service gives back what it never took, when the undoing comes first.",
+      "A service compensates a step that it never executed, when the compensation arrives"
+          + " first (empty rollback).",
       "apache/incubator-seata issues 2711 and 4530") {
     @Override
     public SagaRules rules() {
@@ -27,7 +28,7 @@ public enum SagaFlaw implements KnownFlaw<SagaRules> {
     }
   },
   T10(
-      "A service carries out a step that was undone before it came.",
+      "A service executes a step that arrives after its compensation (hanging).",
       "apache/incubator-seata issue 2711; tcc-transaction issue 299") {
     @Override
     public SagaRules rules() {
@@ -40,7 +41,7 @@ public enum SagaFlaw implements KnownFlaw<SagaRules> {
     }
   },
   T12(
-      "A service carries a step out again when the orchestrator has come back and asks again.",
+      "A step is not idempotent: it is executed again when a restarted orchestrator retries it.",
       "GitNest issue 366") {
     @Override
     public SagaRules rules() {
@@ -52,9 +53,7 @@ public enum SagaFlaw implements KnownFlaw<SagaRules> {
       };
     }
   },
-  T13(
-      "A service gives back again what it gave back before, when it is asked again.",
-      "agentmux pull request 636") {
+  T13("A compensation is not idempotent: a retry refunds again.", "agentmux pull request 636") {
     @Override
     public SagaRules rules() {
       return new SagaRules() {
@@ -66,7 +65,7 @@ public enum SagaFlaw implements KnownFlaw<SagaRules> {
     }
   },
   T15(
-      "Nothing is done about orders that see each other half done.",
+      "No isolation countermeasure is applied, so orders see each other's partial effects.",
       "Garcia-Molina and Salem 1987") {
     @Override
     public SagaRules rules() {
@@ -79,7 +78,8 @@ public enum SagaFlaw implements KnownFlaw<SagaRules> {
     }
   },
   T25(
-      "The orchestrator undoes all steps when one fails, also those that it never asked for.",
+      "The orchestrator compensates all steps when one fails, including those that it"
+          + " never requested.",
       "known from sketches in articles; no one publication") {
     @Override
     public SagaRules rules() {

@@ -1,4 +1,4 @@
-/** Published bugs of sagas, each a rule that is broken. */
+/** Published bugs of sagas; each overrides one rule. */
 @API(status = API.Status.INTERNAL)
 @NullMarked
 package dev.faultline.protocols.saga.flawed;

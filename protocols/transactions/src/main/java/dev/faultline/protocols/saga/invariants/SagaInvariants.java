@@ -26,25 +26,27 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** The rules of orchestrated sagas. */
+/** The invariants of orchestrated sagas. */
 public final class SagaInvariants {
   private SagaInvariants() {}
 
   /**
-   * All of them, for one run.
+   * Returns new invariants for one run.
    *
-   * @param opening what there is of everything at first
+   * @param opening the initial balance of every resource
    */
   public static List<Invariant> of(String protocol, Plan plan, long opening) {
     List<Invariant> rules = new ArrayList<>(BusinessInvariants.of(protocol, plan, opening));
     rules.add(durableFirst(protocol));
-    rules.add(new RepliesFromBooks<>(protocol, Reply.class, SagaInvariants::said));
+    rules.add(new RepliesFromBooks<>(protocol, Reply.class, SagaInvariants::claimedState));
     return rules;
   }
 
-  /** The decision to turn back is durable before the first compensation; later ones do not wait. */
+  /**
+   * The decision to compensate is durable before the first compensation; later ones do not wait.
+   */
   private static Invariant durableFirst(String protocol) {
-    Set<Txid> turnedBack = new HashSet<>();
+    Set<Txid> compensating = new HashSet<>();
     return new DurableFirst(
         protocol,
         List.of(
@@ -55,10 +57,10 @@ public final class SagaInvariants {
             OfService.class,
             Ended.class),
         (node, emitted) ->
-            !(emitted.content() instanceof AskedToUndo undo) || turnedBack.add(undo.id()));
+            !(emitted.content() instanceof AskedToUndo undo) || compensating.add(undo.id()));
   }
 
-  private static Optional<Line> said(Reply reply) {
+  private static Optional<Line> claimedState(Reply reply) {
     return switch (reply) {
       case Done(Txid id, String step) -> Optional.of(new Line(id, step, State.DONE));
       case Refused(Txid id, String step) -> Optional.of(new Line(id, step, State.NOT_DONE));

@@ -1,4 +1,4 @@
-/** What orchestrated sagas promise, beside the rules of all long transactions. */
+/** The invariants that are specific to orchestrated sagas. */
 @API(status = API.Status.INTERNAL)
 @NullMarked
 package dev.faultline.protocols.saga.invariants;

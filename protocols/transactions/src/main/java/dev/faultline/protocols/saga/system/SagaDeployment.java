@@ -26,7 +26,7 @@ import dev.faultline.workload.Client;
 import java.time.Duration;
 import java.util.List;
 
-/** The orchestrator, and the servers of the services. */
+/** Deploys the orchestrator and the servers of the services. */
 final class SagaDeployment extends ShopDeployment<SagaMessage> {
   static final String ORCHESTRATOR = "orchestrator";
   private static final Duration BACKLOG = Duration.ofSeconds(10);
@@ -83,9 +83,9 @@ final class SagaDeployment extends ShopDeployment<SagaMessage> {
   }
 
   /**
-   * In the calm, whoever asks for something asks again after the longest pause at most. Steps are
-   * done one after the other, and perhaps undone. A new order has to wait until slow services have
-   * worked off what piled up there.
+   * In the recovery phase, every request is retried within the maximum backoff. Steps run in
+   * sequence and may be compensated. A new order also waits until slow services have cleared their
+   * backlog.
    */
   @Override
   public Recovery recovery(Semantics semantics) {

@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** Orchestrated sagas under their name. */
+/** The protocol {@code saga}. */
 public final class SagaProtocol extends DeclaredProtocol<SagaConfig>
     implements Protocol<SagaConfig> {
   static final String NAME = "saga";
@@ -30,8 +30,9 @@ public final class SagaProtocol extends DeclaredProtocol<SagaConfig>
     super(
         ProtocolSpec.named(
                 NAME,
-                "Long transactions whose steps are undone when a later one fails: n1 orchestrates, and"
-                    + " the other servers run the services (Garcia-Molina and Salem, SIGMOD 1987).")
+                "Long-running transactions whose steps are compensated when a later one fails: n1"
+                    + " orchestrates, and the other servers run the services (Garcia-Molina and Salem,"
+                    + " SIGMOD 1987).")
             .services(OrdersService.NAME)
             .flaws(SagaFlaw.values(), SagaFlaw::flaw, SagaFlaw::rules));
   }
@@ -56,7 +57,7 @@ public final class SagaProtocol extends DeclaredProtocol<SagaConfig>
     return BusinessWarnings.ofOpening(config.business(), run);
   }
 
-  /** What orders consist of stays, for those that have begun go on after an upgrade. */
+  /** The workflow must not change, because orders in flight continue after an upgrade. */
   @Override
   public void checkUpgrade(SagaConfig config, SagaConfig upgraded) {
     config.business().requireSame(upgraded.business());

@@ -1,4 +1,4 @@
-/** Sagas under their name: their services, budget and recovery bound. */
+/** Registers and deploys orchestrated sagas: their services, fault budget and recovery bound. */
 @API(status = API.Status.INTERNAL)
 @NullMarked
 package dev.faultline.protocols.saga.system;

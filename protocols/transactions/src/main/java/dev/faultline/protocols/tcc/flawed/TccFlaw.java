@@ -6,10 +6,11 @@ import dev.faultline.simulation.Flaw;
 import dev.faultline.simulation.KnownFlaw;
 import java.util.Optional;
 
-/** The bugs that can be switched on, by their ids. */
+/** The flaws that a scenario can enable, by id. */
 public enum TccFlaw implements KnownFlaw<TccRules> {
   T09(
-      "A service gives back what it never reserved, when the cancel comes first.",
+      "A service releases resources that it never reserved, when the cancel arrives"
+          + " before the try (empty rollback).",
       "apache/incubator-seata issues 2711 and 4530") {
     @Override
     public TccRules rules() {
@@ -22,7 +23,7 @@ public enum TccFlaw implements KnownFlaw<TccRules> {
     }
   },
   T10(
-      "A service reserves for an order that was cancelled before the try came.",
+      "A service reserves for a try that arrives after its cancel (hanging).",
       "apache/incubator-seata issue 2711; tcc-transaction issue 299") {
     @Override
     public TccRules rules() {
@@ -35,7 +36,8 @@ public enum TccFlaw implements KnownFlaw<TccRules> {
     }
   },
   T24(
-      "A service gives back an expired reservation without asking, though others have confirmed.",
+      "A service releases an expired reservation without asking the coordinator, although"
+          + " others may have confirmed.",
       "dromara/hmily issue 109") {
     @Override
     public TccRules rules() {

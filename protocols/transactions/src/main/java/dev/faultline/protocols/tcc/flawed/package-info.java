@@ -1,4 +1,4 @@
-/** Published bugs of try-confirm-cancel, each a rule that is broken. */
+/** Published bugs of try-confirm-cancel; each overrides one rule. */
 @API(status = API.Status.INTERNAL)
 @NullMarked
 package dev.faultline.protocols.tcc.flawed;

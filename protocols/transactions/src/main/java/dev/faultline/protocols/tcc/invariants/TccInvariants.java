@@ -25,30 +25,33 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** The rules of try-confirm-cancel. */
+/** The invariants of try-confirm-cancel. */
 public final class TccInvariants {
-  /** Everything is reserved at once, before anybody records an order, and given back at once. */
-  private static final Set<String> OF_CHAINS = Set.of("recorded-first", "reverse-order");
+  /**
+   * Invariants that do not apply: steps are reserved and cancelled in parallel, before any record.
+   */
+  private static final Set<String> SEQUENTIAL_ONLY = Set.of("recorded-first", "reverse-order");
 
   private TccInvariants() {}
 
   /**
-   * All that can be seen in facts.
+   * Returns new invariants for one run.
    *
-   * @param protocol names them
-   * @param opening what there is of everything at first
+   * @param protocol the prefix of their names
+   * @param opening the initial balance of every resource
    */
   public static List<Invariant> of(String protocol, Plan plan, long opening) {
     return Stream.concat(
             BusinessInvariants.of(protocol, plan, opening).stream()
-                .filter(rule -> !OF_CHAINS.contains(rule.name().substring(protocol.length() + 1))),
+                .filter(rule ->
+                    !SEQUENTIAL_ONLY.contains(rule.name().substring(protocol.length() + 1))),
             Stream.of(
                 confirmsWhatWasRecorded(protocol),
                 new DurableFirst(
                     protocol,
                     List.of(
                         Answer.class, Recorded.class, OfService.class, TccFact.Confirmed.class)),
-                new RepliesFromBooks<>(protocol, Reply.class, TccInvariants::said)))
+                new RepliesFromBooks<>(protocol, Reply.class, TccInvariants::claimedState)))
         .toList();
   }
 
@@ -82,7 +85,7 @@ public final class TccInvariants {
     };
   }
 
-  private static Optional<Line> said(Reply reply) {
+  private static Optional<Line> claimedState(Reply reply) {
     State state =
         switch (reply) {
           case Reserved reserved -> State.DONE;

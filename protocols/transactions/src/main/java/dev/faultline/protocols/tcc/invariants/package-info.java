@@ -1,4 +1,4 @@
-/** What try-confirm-cancel promises beside what all long transactions do. */
+/** The invariants that are specific to try-confirm-cancel. */
 @API(status = API.Status.INTERNAL)
 @NullMarked
 package dev.faultline.protocols.tcc.invariants;

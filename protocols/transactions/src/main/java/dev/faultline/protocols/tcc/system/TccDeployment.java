@@ -25,7 +25,7 @@ import dev.faultline.workload.Client;
 import java.time.Duration;
 import java.util.List;
 
-/** The coordinator, and the servers of the services. */
+/** Deploys the coordinator and the servers of the services. */
 final class TccDeployment extends ShopDeployment<TccMessage> {
   static final String COORDINATOR = "coordinator";
   private static final Duration BACKLOG = Duration.ofSeconds(10);
@@ -82,10 +82,9 @@ final class TccDeployment extends ShopDeployment<TccMessage> {
   }
 
   /**
-   * In the calm, whoever asks for something asks again after the longest pause at most. An order
-   * that waits for what others have reserved is cancelled after a while; and what nobody remembers
-   * is given back once it has expired. A new order has to wait until slow services have worked off
-   * what piled up there.
+   * In the recovery phase, every request is retried within the maximum backoff. An order that waits
+   * for other reservations times out, and orphaned reservations are released when they expire. A
+   * new order also waits until slow services have cleared their backlog.
    */
   @Override
   public Recovery recovery(Semantics semantics) {

@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** Try-confirm-cancel under its name. */
+/** The protocol {@code try-confirm-cancel}. */
 public final class TccProtocol extends DeclaredProtocol<TccConfig> implements Protocol<TccConfig> {
   static final String NAME = "try-confirm-cancel";
 
@@ -29,9 +29,9 @@ public final class TccProtocol extends DeclaredProtocol<TccConfig> implements Pr
     super(
         ProtocolSpec.named(
                 NAME,
-                "Long transactions that reserve at all services first, and are then confirmed or"
-                    + " cancelled: n1 coordinates, and the other servers run the services (Pardon and Pautasso,"
-                    + " WS-REST 2014).")
+                "Long-running transactions that first reserve at all services, and are then"
+                    + " confirmed or cancelled: n1 coordinates, and the other servers run the services"
+                    + " (Pardon and Pautasso, WS-REST 2014).")
             .services(OrdersService.NAME)
             .flaws(TccFlaw.values(), TccFlaw::flaw, TccFlaw::rules));
   }
@@ -56,7 +56,7 @@ public final class TccProtocol extends DeclaredProtocol<TccConfig> implements Pr
     return BusinessWarnings.ofOpening(config.business(), run);
   }
 
-  /** What orders consist of stays, for those that have begun go on after an upgrade. */
+  /** The workflow must not change, because orders in flight continue after an upgrade. */
   @Override
   public void checkUpgrade(TccConfig config, TccConfig upgraded) {
     config.business().requireSame(upgraded.business());

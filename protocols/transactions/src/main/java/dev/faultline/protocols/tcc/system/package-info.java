@@ -1,4 +1,4 @@
-/** Try-confirm-cancel under its name: its services, budget and recovery bound. */
+/** Registers and deploys try-confirm-cancel: its services, fault budget and recovery bound. */
 @API(status = API.Status.INTERNAL)
 @NullMarked
 package dev.faultline.protocols.tcc.system;

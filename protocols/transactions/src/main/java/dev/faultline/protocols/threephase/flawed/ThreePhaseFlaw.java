@@ -7,11 +7,11 @@ import dev.faultline.simulation.Flaw;
 import dev.faultline.simulation.KnownFlaw;
 import java.util.Collection;
 
-/** The bugs that can be switched on, by their ids. */
+/** The flaws that a scenario can enable, by id. */
 public enum ThreePhaseFlaw implements KnownFlaw<ThreePhaseRules> {
   T21(
-      "A participant without a coordinator decides by itself: it commits when it has pre-committed,"
-          + " and aborts when it has not.",
+      "A participant whose coordinator fails decides unilaterally: it commits if it has"
+          + " pre-committed, and aborts otherwise.",
       "Wikipedia, \"Three-phase commit protocol\"") {
     @Override
     public ThreePhaseRules rules() {
@@ -24,7 +24,7 @@ public enum ThreePhaseFlaw implements KnownFlaw<ThreePhaseRules> {
     }
   },
   T22(
-      "A participant acknowledges a pre-commit before it is on its disk.",
+      "A participant acknowledges a pre-commit before it is durable.",
       "anaptyxis/ThreePC on GitHub, \"Mistake in reading\"") {
     @Override
     public ThreePhaseRules rules() {

@@ -1,4 +1,4 @@
-/** Published and well-known bugs of three-phase commit, to see them caught. */
+/** Published and well-known bugs of three-phase commit; each overrides one rule. */
 @API(status = API.Status.INTERNAL)
 @NullMarked
 package dev.faultline.protocols.threephase.flawed;

@@ -19,23 +19,23 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Nobody decides to commit while a participant that is up could be uncertain: it would have to wait
- * if all others died (Bernstein, Hadzilacos and Goodman 1987, chapter 7, the non-blocking
- * property).
+ * No server decides to commit while a participant that is up could be uncertain, because that
+ * participant would block if all others failed (Bernstein, Hadzilacos and Goodman 1987, chapter 7,
+ * the non-blocking property).
  */
 final class NobodyUncertain extends NamedInvariant {
 
-  /** Who pre-committed each transaction, or was down since it voted for it; looked up only. */
+  /** The participants that pre-committed each transaction or restarted in doubt; never iterated. */
   private final Map<Txid, Set<NodeId>> accounted = new HashMap<>();
 
-  /** Whom each server ever took for dead; looked up only. */
-  private final Map<NodeId, Set<NodeId>> missed = new HashMap<>();
+  /** The servers that each server has ever suspected; never iterated. */
+  private final Map<NodeId, Set<NodeId>> suspected = new HashMap<>();
 
   NobodyUncertain(String protocol) {
     super(
         protocol + "/nobody-uncertain",
-        "A server that does not know whether all have agreed cannot finish alone. If the others"
-            + " fail now, it has to wait, and keeps its data locked.",
+        "A participant that does not know whether all voted yes cannot finish alone. If the"
+            + " others fail now, it blocks and keeps its locks.",
         List.of(PreCommitted.class, InDoubt.class, Missed.class, Decided.class));
   }
 
@@ -50,12 +50,12 @@ final class NobodyUncertain extends NamedInvariant {
       case PreCommitted(Txid id) -> account(id, node);
       case InDoubt(Txid id) -> account(id, node);
       case Missed(NodeId server) ->
-          missed.computeIfAbsent(node, each -> new HashSet<>()).add(server);
+          suspected.computeIfAbsent(node, each -> new HashSet<>()).add(server);
       case Decided(Txid id, boolean commit, List<NodeId> participants, List<NodeId> votes)
           when commit ->
           participants.stream()
               .filter(participant -> !accounted.getOrDefault(id, Set.of()).contains(participant))
-              .filter(participant -> !missed.getOrDefault(node, Set.of()).contains(participant))
+              .filter(participant -> !suspected.getOrDefault(node, Set.of()).contains(participant))
               .findFirst()
               .ifPresent(participant ->
                   verdicts.violated(

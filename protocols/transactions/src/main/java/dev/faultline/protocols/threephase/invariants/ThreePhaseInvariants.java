@@ -8,14 +8,14 @@ import dev.faultline.protocols.transactions.invariants.CommitmentInvariants;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The rules of three-phase commit. */
+/** The invariants of three-phase commit. */
 public final class ThreePhaseInvariants {
   private ThreePhaseInvariants() {}
 
   /**
-   * All that can be seen in facts.
+   * Returns new invariants for one run.
    *
-   * @param protocol names them
+   * @param protocol the prefix of their names
    */
   public static List<Invariant> of(String protocol) {
     return Stream.concat(

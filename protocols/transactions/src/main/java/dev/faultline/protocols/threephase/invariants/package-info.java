@@ -1,4 +1,4 @@
-/** What three-phase commit promises beside what all atomic commitment does. */
+/** The invariants that are specific to three-phase commit. */
 @API(status = API.Status.INTERNAL)
 @NullMarked
 package dev.faultline.protocols.threephase.invariants;

@@ -29,7 +29,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** A server without keys that clients ask first, and participants, which can coordinate too. */
+/**
+ * Deploys a server without keys, which clients try first, and participants, which can coordinate
+ * too.
+ */
 record ThreePhaseDeployment(
     DeploymentSpec<ThreePhaseMessage> spec, ThreePhaseConfig config, List<NodeId> servers)
     implements DeclaredDeployment<ThreePhaseMessage> {
@@ -72,15 +75,18 @@ record ThreePhaseDeployment(
         Translation.of(service, ThreePhaseProtocol.NAME));
   }
 
-  /** Whoever dies, others finish what it coordinated; but its keys are gone until it is back. */
+  /**
+   * Others finish the transactions of a failed server, but its keys are unavailable until it
+   * restarts.
+   */
   @Override
   public FaultBudget budget() {
     return new FaultBudget(1, 0, config.heartbeats().clocks(), false, config.heartbeats().timing());
   }
 
   /**
-   * In the calm, servers that came back keep silent until all have missed them, participants in
-   * doubt hear the decision when they ask next, and their keys are free for whoever asks next.
+   * In the recovery phase, restarted servers stay silent until all have suspected them. In-doubt
+   * participants then learn the decision at their next inquiry and release their locks.
    */
   @Override
   public Recovery recovery() {

@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/** Three-phase commit under its name. */
+/** The protocol {@code three-phase-commit}. */
 public final class ThreePhaseProtocol extends DeclaredProtocol<ThreePhaseConfig>
     implements Protocol<ThreePhaseConfig> {
   static final String NAME = "three-phase-commit";
@@ -27,8 +27,9 @@ public final class ThreePhaseProtocol extends DeclaredProtocol<ThreePhaseConfig>
     super(
         ProtocolSpec.named(
                 NAME,
-                "Transactions over several servers that do not wait for a dead coordinator, as long as"
-                    + " messages arrive in time (Skeen, SIGMOD 1981; Bernstein, Hadzilacos and Goodman 1987).")
+                "Distributed transactions that do not block on a failed coordinator, as long as"
+                    + " message delays are bounded (Skeen, SIGMOD 1981; Bernstein, Hadzilacos and Goodman"
+                    + " 1987).")
             .services(Translation.SERVICES.toArray(String[]::new))
             .flaws(ThreePhaseFlaw.values(), ThreePhaseFlaw::flaw, ThreePhaseFlaw::rules));
   }

@@ -1,4 +1,4 @@
-/** Three-phase commit under its name: its services, budget and recovery bound. */
+/** Registers and deploys three-phase commit: its services, fault budget and recovery bound. */
 @API(status = API.Status.INTERNAL)
 @NullMarked
 package dev.faultline.protocols.threephase.system;

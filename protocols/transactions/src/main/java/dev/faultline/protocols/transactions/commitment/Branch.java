@@ -14,21 +14,21 @@ import java.util.TreeSet;
 import java.util.function.Function;
 
 /**
- * The part of a transaction that one participant has, once it can commit.
+ * A prepared transaction branch: one participant's part of a transaction.
  *
- * @param writes what each changed key will hold
- * @param seen what the transaction found
- * @param money by how much it changes what the accounts here hold together
- * @param participants all of them
+ * @param writes the new value of each changed key
+ * @param seen the values that were read
+ * @param money the change in the sum of this participant's balances
+ * @param participants all participants of the transaction
  */
 public record Branch(
     Txid id, Txid age, List<Seen> writes, List<Seen> seen, long money, List<NodeId> participants) {
 
   /**
-   * Carries items out in their order, and changes nothing yet.
+   * Executes items in order, buffering their writes.
    *
-   * @param values what the participant holds under a key
-   * @return empty when the business refuses
+   * @param values returns the committed value of a key
+   * @return empty if the application refuses
    */
   public static Optional<Branch> of(
       Txid id,
@@ -58,7 +58,7 @@ public record Branch(
     return Collections.unmodifiableList(list);
   }
 
-  /** All that it reads or writes. */
+  /** Returns the keys that it reads or writes. */
   SortedSet<String> keys() {
     SortedSet<String> keys = new TreeSet<>();
     writes.forEach(write -> keys.add(write.key()));

@@ -6,10 +6,10 @@ import dev.faultline.trace.Level;
 import dev.faultline.values.NodeId;
 import java.util.List;
 
-/** What coordinator and participants report. */
+/** The facts of atomic commit protocols. */
 public sealed interface CommitmentFact extends Fact {
   /**
-   * A server found that its disk lost a record which a sync had covered. It takes no further part.
+   * A server's disk lost a synced record. The server takes no further part.
    *
    * @param position of the record in the server's write-ahead log
    */
@@ -21,9 +21,9 @@ public sealed interface CommitmentFact extends Fact {
   }
 
   /**
-   * A server coordinates from now on.
+   * A server became coordinator.
    *
-   * @param term counts its lives
+   * @param term counts the coordinator's incarnations
    */
   record Coordinates(long term) implements CommitmentFact, Leadership {
     @Override
@@ -31,14 +31,14 @@ public sealed interface CommitmentFact extends Fact {
       return term == 1 ? "became coordinator" : "became coordinator again, in life " + term;
     }
 
-    /** Failures stored by early builds have other words. */
+    /** Also accepts the wording in failures that early builds stored. */
     @Override
     public boolean isToldBy(String words) {
       return words.equals(inWords()) || words.equals("coordinates, in its life " + term);
     }
   }
 
-  /** A participant's vote left it: it can commit. */
+  /** A participant sent a yes vote. */
   record VotedYes(Txid id) implements CommitmentFact, Stance {
     @Override
     public boolean commit() {
@@ -57,7 +57,7 @@ public sealed interface CommitmentFact extends Fact {
     }
   }
 
-  /** A coordinator will not forget that it decided to commit. */
+  /** A coordinator's commit decision is durable. */
   record Recorded(Txid id) implements CommitmentFact, Stance {
     @Override
     public boolean commit() {
@@ -73,8 +73,8 @@ public sealed interface CommitmentFact extends Fact {
   /**
    * The coordinator decided.
    *
-   * @param participants whoever takes part
-   * @param votes whose votes for it the coordinator knows
+   * @param participants all participants of the transaction
+   * @param votes the participants whose yes votes it has received
    */
   record Decided(Txid id, boolean commit, List<NodeId> participants, List<NodeId> votes)
       implements CommitmentFact, Stance {
@@ -83,7 +83,7 @@ public sealed interface CommitmentFact extends Fact {
       votes = List.copyOf(votes);
     }
 
-    /** By one that has not asked for votes itself. */
+    /** Creates the fact for a coordinator that took over and has collected no votes. */
     public Decided(Txid id, boolean commit, List<NodeId> participants) {
       this(id, commit, participants, List.of());
     }
@@ -95,9 +95,9 @@ public sealed interface CommitmentFact extends Fact {
   }
 
   /**
-   * A participant carried a decision out.
+   * A participant applied a decision.
    *
-   * @param money by how much the transaction would change what its accounts hold together
+   * @param money the change in the sum of its balances if the transaction commits
    */
   record Finished(Txid id, boolean commit, long money) implements CommitmentFact, Stance {
     @Override
@@ -106,7 +106,7 @@ public sealed interface CommitmentFact extends Fact {
     }
   }
 
-  /** How many transactions a participant voted for and knows no decision about. */
+  /** A gauge: the number of in-doubt transactions at a participant. */
   record DoubtLevel(long value) implements CommitmentFact, Level {
     @Override
     public String level() {
@@ -118,14 +118,14 @@ public sealed interface CommitmentFact extends Fact {
       return "is in doubt about " + value + " of its transactions";
     }
 
-    /** Failures stored by early builds have other words. */
+    /** Also accepts the wording in failures that early builds stored. */
     @Override
     public boolean isToldBy(String words) {
       return words.equals(inWords()) || words.equals("is in doubt about " + value);
     }
   }
 
-  /** How many keys of a participant are locked. */
+  /** A gauge: the number of locked keys at a participant. */
   record LockLevel(long value) implements CommitmentFact, Level {
     @Override
     public String level() {
@@ -138,14 +138,14 @@ public sealed interface CommitmentFact extends Fact {
     }
   }
 
-  /** A participant came back and is in doubt about this transaction. */
+  /** A participant restarted and is in doubt about a transaction. */
   record InDoubt(Txid id) implements CommitmentFact {
     @Override
     public String inWords() {
       return "came back and does not know how " + id + " ended";
     }
 
-    /** Failures stored by early builds have other words. */
+    /** Also accepts the wording in failures that early builds stored. */
     @Override
     public boolean isToldBy(String words) {
       return words.equals(inWords()) || words.equals("came back in doubt about " + id);

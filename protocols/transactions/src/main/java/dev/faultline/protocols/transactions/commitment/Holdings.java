@@ -12,16 +12,16 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * What a participant holds, as its log tells it: values, the parts of transactions that wait for a
- * decision, and how others ended.
+ * A participant's state, as its log records it: committed values, prepared branches and the
+ * outcomes of finished transactions.
  */
 public final class Holdings {
-  /** Looked up only. */
+  /** Never iterated. */
   private final Map<String, String> values = new HashMap<>();
 
   private final SortedMap<Txid, Branch> prepared = new TreeMap<>();
 
-  /** Those that are over, from the oldest on. */
+  /** The outcomes of finished transactions, from the low-water mark on. */
   private final SortedMap<Txid, Boolean> over = new TreeMap<>();
 
   private Txid oldest = new Txid(0, 0);
@@ -51,7 +51,7 @@ public final class Holdings {
     return Optional.ofNullable(values.get(key));
   }
 
-  /** Those that the participant voted for and knows no decision about. */
+  /** Returns the prepared branches whose decision is unknown. */
   public Collection<Branch> inDoubt() {
     return Collections.unmodifiableCollection(prepared.values());
   }
@@ -61,8 +61,8 @@ public final class Holdings {
   }
 
   /**
-   * How a transaction ended, if that is known. One before the oldest was aborted, or else all of
-   * its participants have committed it, and none of them will ask.
+   * Returns whether a transaction committed, if that is known. One below the low-water mark counts
+   * as aborted: if it committed, all its participants know that and none will ask.
    */
   public Optional<Boolean> outcome(Txid id) {
     return id.compareTo(oldest) < 0 ? Optional.of(false) : Optional.ofNullable(over.get(id));
@@ -76,7 +76,9 @@ public final class Holdings {
     return Collections.unmodifiableSet(over.keySet());
   }
 
-  /** Transactions before this one were aborted, or committed by all of their participants. */
+  /**
+   * Advances the low-water mark: earlier transactions aborted, or committed at all participants.
+   */
   public void allDecidedBefore(Txid id) {
     if (id.compareTo(oldest) > 0) {
       oldest = id;
@@ -90,7 +92,7 @@ public final class Holdings {
     prepared.put(branch.id(), branch);
   }
 
-  /** A transaction is over, whether it was prepared here or not. */
+  /** Records the outcome of a transaction, whether or not it was prepared here. */
   public void finish(Txid id, boolean commit) {
     Branch branch = prepared.remove(id);
     if (branch != null && commit) {

@@ -4,11 +4,11 @@ import dev.faultline.node.Context;
 import dev.faultline.protocols.transactions.commitment.CommitmentFact.DoubtLevel;
 import dev.faultline.protocols.transactions.commitment.CommitmentFact.LockLevel;
 
-/** Tells how many transactions a participant is in doubt about, and how many keys are locked. */
+/** Reports a participant's gauges for in-doubt transactions and locked keys. */
 public final class LevelsTold {
   private final Context<?> context;
 
-  /** A new life says what it begins with: an earlier one may have had more. */
+  /** Starts at -1 so that each incarnation reports its initial values. */
   private long inDoubt = -1;
 
   private long locks = -1;
@@ -17,7 +17,7 @@ public final class LevelsTold {
     this.context = context;
   }
 
-  /** Reports what has changed. */
+  /** Reports the gauges that have changed. */
   public void tell(long inDoubtNow, long locksNow) {
     if (inDoubtNow != inDoubt) {
       inDoubt = inDoubtNow;

@@ -1,15 +1,15 @@
 package dev.faultline.protocols.transactions.commitment;
 
-/** What a transaction does about keys that another one holds. */
+/** The policy for lock conflicts. */
 public enum LockPolicy {
   /**
-   * It waits for younger ones, and gives way to older ones (Rosenkrantz, Stearns and Lewis, TODS
-   * 1978): nobody waits in a circle.
+   * A transaction waits for younger ones and aborts on a conflict with an older one, which prevents
+   * deadlocks (Rosenkrantz, Stearns and Lewis, TODS 1978).
    */
   WAIT_DIE,
   /**
-   * It waits, until the coordinator loses its patience, or a participant that has voted already
-   * asks for the decision: that ends circles too, late.
+   * A transaction always waits. A deadlock ends when the coordinator times out, or when a prepared
+   * participant asks for the decision.
    */
   TIME_LIMIT
 }

@@ -10,9 +10,9 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who holds which keys of a participant. A transaction gets all of its keys at once, or waits.
- * Those that wait are served in the order of their age, and no younger one takes a key that they
- * want: who needs several would never find all of them free.
+ * A participant's lock table. A transaction acquires all its keys at once, or waits. Waiters are
+ * served oldest first, and younger transactions cannot take a key that they want; otherwise a
+ * transaction with several keys could starve.
  */
 final class Locks {
   private static final Comparator<Request> ORDER =
@@ -20,29 +20,29 @@ final class Locks {
 
   private final LockPolicy policy;
 
-  /** Those that hold keys or wait for some; looked up only. */
+  /** The requests that hold or wait for locks; never iterated. */
   private final Map<Txid, Request> requests = new HashMap<>();
 
-  /** By key; looked up only. */
+  /** The holder of each key; never iterated. */
   private final Map<String, Request> held = new HashMap<>();
 
   private final SortedSet<Request> waiting = new TreeSet<>(ORDER);
 
-  /** Who waits for a key, by key; looked up only. */
+  /** The waiters for each key; never iterated. */
   private final Map<String, SortedSet<Request>> queues = new HashMap<>();
 
   /**
-   * A wish for keys.
+   * A lock request.
    *
-   * @param age of the transaction, which keeps it when it is tried again
+   * @param age the id of the transaction's first attempt, which retries keep
    */
   record Request(Txid id, Txid age, SortedSet<String> keys) {}
 
-  /** What becomes of a request. */
+  /** The result of a lock request. */
   enum Answer {
     GRANTED,
     WAITS,
-    /** An older transaction is in its way, or may be soon. */
+    /** The request must abort, because an older transaction holds or waits for one of its keys. */
     DIES
   }
 
@@ -51,12 +51,12 @@ final class Locks {
   }
 
   Answer request(Request request) {
-    Request rival = rivalOf(request);
-    if (rival == null) {
+    Request blocker = blockerOf(request);
+    if (blocker == null) {
       grant(request);
       return Answer.GRANTED;
     }
-    if (!mayWaitFor(request, rival)) {
+    if (!mayWaitFor(request, blocker)) {
       return Answer.DIES;
     }
     queueUp(request);
@@ -84,8 +84,8 @@ final class Locks {
     }
   }
 
-  /** The oldest one that holds a key of a request, or waits for one and comes first. */
-  private @Nullable Request rivalOf(Request request) {
+  /** Returns the oldest request that holds one of the keys, or is ahead in the queue for one. */
+  private @Nullable Request blockerOf(Request request) {
     Request oldest = null;
     for (String key : request.keys()) {
       oldest = older(oldest, held.get(key));
@@ -101,17 +101,17 @@ final class Locks {
     return one == null || (other != null && ORDER.compare(other, one) < 0) ? other : one;
   }
 
-  private boolean mayWaitFor(Request request, Request rival) {
-    return policy == LockPolicy.TIME_LIMIT || request.age().compareTo(rival.age()) < 0;
+  private boolean mayWaitFor(Request request, Request blocker) {
+    return policy == LockPolicy.TIME_LIMIT || request.age().compareTo(blocker.age()) < 0;
   }
 
-  /** Takes the keys, whoever had them: for a transaction that held them before a crash. */
+  /** Grants the locks unconditionally, as needed during recovery. */
   void grant(Request request) {
     requests.put(request.id(), request);
     request.keys().forEach(key -> held.put(key, request));
   }
 
-  /** A transaction is over, or gave up waiting. */
+  /** Releases a transaction's locks, or ends its wait. */
   void release(Txid id) {
     Request over = requests.remove(id);
     if (over != null) {
@@ -121,20 +121,20 @@ final class Locks {
   }
 
   /**
-   * Serves those that wait.
+   * Grants locks to the waiters that can have them.
    *
-   * @param dying gets those that may not wait for whoever was served before them
-   * @return those that have their keys now
+   * @param dying receives the waiters that must abort under wait-die
+   * @return the transactions that acquired their locks
    */
   List<Txid> serve(List<Txid> dying) {
     List<Txid> served = new ArrayList<>();
     for (Request request : List.copyOf(waiting)) {
-      Request rival = rivalOf(request);
-      if (rival == null) {
+      Request blocker = blockerOf(request);
+      if (blocker == null) {
         leaveQueues(request);
         grant(request);
         served.add(request.id());
-      } else if (!mayWaitFor(request, rival)) {
+      } else if (!mayWaitFor(request, blocker)) {
         leaveQueues(request);
         requests.remove(request.id());
         dying.add(request.id());
@@ -143,7 +143,7 @@ final class Locks {
     return served;
   }
 
-  /** How many keys are held. */
+  /** Returns the number of locked keys. */
   long count() {
     return held.size();
   }

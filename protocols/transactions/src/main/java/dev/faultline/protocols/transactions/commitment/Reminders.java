@@ -10,14 +10,14 @@ import java.util.Map;
 import java.util.SequencedMap;
 import java.util.function.Consumer;
 
-/** Comes back to each transaction after the same time, unless it is forgotten by then. */
+/** Timeouts of equal length for many transactions, on a single timer. */
 public final class Reminders {
   private final Context<?> context;
   private final long after;
   private final Consumer<Txid> action;
   private final Timer timer;
 
-  /** When each is due; the first one first, since all wait equally long. */
+  /** The deadlines, earliest first, since all timeouts are equally long. */
   private final SequencedMap<Txid, Long> due = new LinkedHashMap<>();
 
   public Reminders(Context<?> context, String name, Duration after, Consumer<Txid> action) {
@@ -27,7 +27,7 @@ public final class Reminders {
     this.timer = context.timer(name, this::fire);
   }
 
-  /** The time begins anew for this one. */
+  /** Starts or restarts the timeout of a transaction. */
   public void remind(Txid id) {
     due.remove(id);
     due.put(id, context.nanoTime() + after);
@@ -40,7 +40,7 @@ public final class Reminders {
     due.remove(id);
   }
 
-  /** Forgets all. */
+  /** Cancels all timeouts. */
   public void stop() {
     due.clear();
     timer.cancel();

@@ -8,7 +8,7 @@ public sealed interface RequestFact extends SilentFact {
   /** The client's incarnation. */
   Session session();
 
-  /** As that incarnation counts. */
+  /** Returns the number of the request within its session. */
   long number();
 
   /** A server began a transaction or an order for a request, perhaps not the first. */

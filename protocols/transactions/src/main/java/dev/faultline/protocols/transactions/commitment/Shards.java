@@ -9,11 +9,11 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Which participant holds which keys. Those with a number at their end go round, so that people
- * find {@code k1}, {@code k2}, … on different servers; others lie where their hash says.
+ * The assignment of keys to participants. Keys with a numeric suffix are assigned round robin, so
+ * that {@code k1}, {@code k2}, … are on different servers; other keys are hashed.
  */
 public record Shards(List<NodeId> participants) {
-  /** More digits do not fit a number. */
+  /** The longest suffix that is parsed, which avoids overflow. */
   private static final int DIGITS = 9;
 
   public Shards {
@@ -35,7 +35,7 @@ public record Shards(List<NodeId> participants) {
     return letter >= '0' && letter <= '9';
   }
 
-  /** The parts of a transaction, each in its order. */
+  /** Splits a transaction by participant, keeping the order of its items. */
   public SortedMap<NodeId, List<Item>> split(List<Item> items) {
     SortedMap<NodeId, List<Item>> parts = new TreeMap<>();
     for (Item item : items) {

@@ -2,11 +2,11 @@ package dev.faultline.protocols.transactions.commitment;
 
 import dev.faultline.trace.Fact;
 
-/** What a server holds for the end of a transaction, from its vote on. */
+/** A fact that states a server's position on the outcome of a transaction, from its vote on. */
 public interface Stance extends Fact {
-  /** Of the transaction. */
+  /** Returns the id of the transaction. */
   Txid id();
 
-  /** Does it commit, or abort? */
+  /** Returns true for commit, false for abort. */
   boolean commit();
 }

@@ -20,9 +20,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A client: it asks a coordinator, or the next one when that is silent, until it is told that its
- * transaction is over. It cannot tell a lost request from a lost answer, so no outcome is ever
- * {@link Outcome.Failed}.
+ * A client that retries a transaction, failing over between coordinators, until it gets the result.
+ * It cannot tell a lost request from a lost response, so no outcome is {@link Outcome.Failed}.
  *
  * @param <M> the protocol's messages
  * @param <O> the operations of a service
@@ -39,19 +38,19 @@ public final class TransactionClient<M, O, R> implements Client<M, O, R> {
   private long number;
   private @Nullable Open<O, R> open;
 
-  /** The operation that is going on. */
+  /** The operation in progress. */
   private record Open<O, R>(O operation, Request request, Consumer<Outcome<R>> done) {}
 
   /**
-   * How long a client waits before it asks again.
+   * A client's timeouts.
    *
-   * @param silence when it hears nothing; above 0
-   * @param backOff when others were in the way, or the server did not coordinate
+   * @param silence how long it waits for a response before it retries; above 0
+   * @param backOff how long it waits after an abort, or after a server that is not the coordinator
    */
   public record Patience(Duration silence, DurationRange backOff) {}
 
   /**
-   * @param coordinators those that may coordinate, at least one; the first is asked first
+   * @param coordinators the possible coordinators, at least one; the first is tried first
    */
   public TransactionClient(
       Context<M> context,
@@ -114,7 +113,7 @@ public final class TransactionClient<M, O, R> implements Client<M, O, R> {
     return Duration.ofNanos(patience.backOff().draw(context.random().nextLong()));
   }
 
-  /** How many operations it began, and whether one is open. */
+  /** The number of operations started, and whether one is in progress. */
   private record View(long operations, boolean waiting) {}
 
   @Override

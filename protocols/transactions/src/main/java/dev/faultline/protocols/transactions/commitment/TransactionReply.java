@@ -4,28 +4,28 @@ import dev.faultline.protocols.transactions.Seen;
 import java.util.List;
 import java.util.Optional;
 
-/** What a server tells a client about the transaction that it asked for. */
+/** A server's reply to a transaction request. */
 public sealed interface TransactionReply {
-  /** Of the client that asked: an earlier one counted from 1, too. */
+  /** Returns the id of the client's incarnation; each one numbers its requests from 1. */
   long life();
 
-  /** Which of that life's transactions it is about. */
+  /** Returns the number of the request. */
   long number();
 
   /**
-   * The transaction is over.
+   * The transaction has finished.
    *
-   * @param seen what it found; empty when the business refused it
+   * @param seen the values that were read; empty if the application refused
    */
   record Done(long life, long number, Optional<List<Seen>> seen) implements TransactionReply {}
 
   /**
-   * Others were in the way, and nothing has happened. The client may ask again.
+   * The attempt was aborted by a conflict or a timeout, and may be retried.
    *
-   * @param age the first number that the transaction had
+   * @param age the id of the first attempt
    */
   record Busy(long life, long number, Txid age) implements TransactionReply {}
 
-  /** This server does not coordinate now. Whether the transaction takes effect is open. */
+  /** This server is not the coordinator. The transaction may still take effect. */
   record AskElsewhere(long life, long number) implements TransactionReply {}
 }

@@ -5,29 +5,30 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * How clients' transactions, and the replies to them, travel in the messages of a protocol.
+ * Adapts transaction requests and replies to the messages of a protocol.
  *
  * @param <M> those messages
  */
 public interface TransactionWire<M> {
-  /** Asks a server for a transaction. */
+  /** Wraps a request in a message. */
   M request(Request request);
 
-  /** What a message tells a client; empty when it is not for clients. */
+  /** Returns the reply in a message; empty if the message is not for clients. */
   Optional<TransactionReply> reply(M message);
 
   /**
-   * A client's wish; it repeats the same number until it is answered.
+   * A client's request. Retries carry the same number.
    *
-   * @param life a number that the client drew for this life of its: it counts from 1 in each
-   * @param age the first number that the transaction had, when it has to be tried again
+   * @param life a random id of the client's incarnation; each incarnation numbers its requests from
+   *     1
+   * @param age the id of the first attempt, if this is a retry after an abort
    */
   record Request(long life, long number, Optional<Txid> age, List<Item> items) {
     public Request {
       items = List.copyOf(items);
     }
 
-    /** The same wish, as old as the first attempt, whichever attempt is reported last. */
+    /** Returns a copy with this age, unless the request already has one. */
     Request agedAtLeast(Txid first) {
       return new Request(life, number, Optional.of(age.orElse(first)), items);
     }

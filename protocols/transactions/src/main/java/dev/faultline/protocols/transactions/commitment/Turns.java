@@ -11,7 +11,7 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 
 /**
- * Requests to prepare, each of which has its turn once it has all of its keys.
+ * A lock queue: it runs each prepare request once the request holds all its locks.
  *
  * @param <P> the requests
  */
@@ -20,12 +20,12 @@ public final class Turns<P> {
   private final Consumer<P> turn;
   private final Consumer<P> conflict;
 
-  /** Those that wait for their keys; looked up only. */
+  /** The requests that wait for locks; never iterated. */
   private final Map<Txid, P> waiting = new HashMap<>();
 
   /**
-   * @param turn gets each request that has its keys
-   * @param conflict gets each request that may not wait for whoever has them
+   * @param turn receives each request that has acquired its locks
+   * @param conflict receives each request that must abort under wait-die
    */
   public Turns(LockPolicy policy, Consumer<P> turn, Consumer<P> conflict) {
     this.locks = new Locks(policy);
@@ -33,12 +33,12 @@ public final class Turns<P> {
     this.conflict = conflict;
   }
 
-  /** Takes the keys of a transaction that held them before a crash. */
+  /** Reacquires the locks of a prepared transaction during recovery. */
   public void holdAgain(Branch branch) {
     locks.grant(new Locks.Request(branch.id(), branch.age(), branch.keys()));
   }
 
-  /** A transaction wants the keys of its items. */
+  /** Requests the locks for a transaction's items. */
   public void queueUp(Txid id, Txid age, List<Item> items, P request) {
     SortedSet<String> keys = new TreeSet<>();
     items.forEach(item -> keys.add(item.key()));
@@ -50,12 +50,12 @@ public final class Turns<P> {
     }
   }
 
-  /** Does it wait for its keys? */
+  /** Returns whether a transaction waits for locks. */
   public boolean isWaiting(Txid id) {
     return waiting.containsKey(id);
   }
 
-  /** A transaction is over, or gave up waiting. Its keys go to those that wait for them. */
+  /** Releases a transaction's locks or ends its wait, and serves the waiters. */
   public void release(Txid id) {
     waiting.remove(id);
     locks.release(id);
@@ -75,12 +75,12 @@ public final class Turns<P> {
     }
   }
 
-  /** How many keys are held. */
+  /** Returns the number of locked keys. */
   public long held() {
     return locks.count();
   }
 
-  /** How many requests wait. */
+  /** Returns the number of waiting requests. */
   public long waiting() {
     return waiting.size();
   }

@@ -1,10 +1,10 @@
 package dev.faultline.protocols.transactions.commitment;
 
 /**
- * The number of a transaction; one that was begun later is greater.
+ * A transaction id; later transactions have greater ids.
  *
- * @param life of the coordinator, from 1
- * @param number in that life, from 1
+ * @param life the coordinator's incarnation, from 1
+ * @param number counts the transactions of that incarnation, from 1
  */
 public record Txid(long life, long number) implements Comparable<Txid> {
   @Override

@@ -1,7 +1,7 @@
 /**
- * What protocols of atomic commitment share: the numbers of transactions, which server holds which
- * keys, locks, the part of a transaction that one server has, the client, and facts (Bernstein,
- * Hadzilacos and Goodman, "Concurrency Control and Recovery in Database Systems", 1987, chapter 7).
+ * The parts that atomic commit protocols share: transaction ids, sharding, locks, branches, the
+ * client and facts (Bernstein, Hadzilacos and Goodman, "Concurrency Control and Recovery in
+ * Database Systems", 1987, chapter 7).
  */
 @API(status = API.Status.INTERNAL)
 @NullMarked

@@ -17,8 +17,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * A transaction is committed only if all participants voted for it (Bernstein, Hadzilacos and
- * Goodman 1987, chapter 7, AC3).
+ * A transaction commits only if all participants voted yes (Bernstein, Hadzilacos and Goodman 1987,
+ * chapter 7, AC3).
  */
 final class AllVoted extends NamedInvariant {
 

@@ -11,18 +11,18 @@ import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
 import java.util.Optional;
 
-/** What the facts of atomic commitment say about the things that its rules compare. */
+/** Maps the facts of atomic commit to claims, which reports use to show contradictions. */
 public final class CommitmentClaims {
   private CommitmentClaims() {}
 
-  /** How a transaction ends. */
+  /** Returns the claim about the outcome of a transaction. */
   static Optional<Claim> end(Fact fact) {
     return fact instanceof Stance stance
         ? Optional.of(of(stance.id(), stance.commit() ? "commit" : "abort"))
         : Optional.empty();
   }
 
-  /** Who knows how a transaction ends; whoever has only voted does not. */
+  /** Returns the claim about the outcome, or "in doubt" for a participant that has only voted. */
   public static Optional<Claim> knowledge(Fact fact) {
     return switch (fact) {
       case VotedYes(Txid id) -> Optional.of(of(id, "in doubt"));
@@ -31,14 +31,14 @@ public final class CommitmentClaims {
     };
   }
 
-  /** By how much a transaction changed what accounts hold. */
+  /** Returns the claim about how a transaction changed the balances. */
   static Optional<Claim> money(Fact fact) {
     return fact instanceof Finished(Txid id, boolean commit, long money) && commit
         ? Optional.of(of(id, money > 0 ? "+" + money : Long.toString(money)))
         : end(fact);
   }
 
-  /** How many keys of a server are locked. */
+  /** Returns the claim about the number of locked keys at a server. */
   static Optional<Claim> locks(Fact fact, NodeId node) {
     return fact instanceof LockLevel(long value)
         ? Optional.of(new Claim("the locks of " + node, value + " locked"))

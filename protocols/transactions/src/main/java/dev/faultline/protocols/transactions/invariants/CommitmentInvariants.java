@@ -9,13 +9,13 @@ import dev.faultline.protocols.transactions.invariants.OncePerRequest.Stage;
 import java.util.List;
 import java.util.Optional;
 
-/** The rules of atomic commitment. */
+/** The invariants that atomic commit protocols share. */
 public final class CommitmentInvariants {
   private CommitmentInvariants() {}
 
   /**
-   * What holds besides where a coordinator keeps its decisions (Bernstein, Hadzilacos and Goodman
-   * 1987, chapter 7).
+   * Returns the invariant that a commit decision is durable before it is announced, for
+   * coordinators that log decisions (Bernstein, Hadzilacos and Goodman 1987, chapter 7).
    */
   public static Invariant recordsFirst(String protocol) {
     return new RecordedFirst<>(
@@ -37,9 +37,9 @@ public final class CommitmentInvariants {
   }
 
   /**
-   * All that can be seen in facts.
+   * Returns new invariants for one run.
    *
-   * @param protocol names them
+   * @param protocol the prefix of their names
    */
   public static List<Invariant> of(String protocol) {
     return List.of(

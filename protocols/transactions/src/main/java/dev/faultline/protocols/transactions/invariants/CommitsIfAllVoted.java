@@ -10,17 +10,16 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Where nothing fails and all participants vote for a transaction, it is committed (Bernstein,
- * Hadzilacos and Goodman 1987, chapter 7, AC4). What fails on the way of a vote, a coordinator
- * cannot know; but once it has all votes, nothing is left that could excuse it.
+ * If nothing fails and all participants vote yes, the transaction commits (Bernstein, Hadzilacos
+ * and Goodman 1987, chapter 7, AC4). Votes can be lost, so only a coordinator that has received all
+ * of them is checked.
  */
 final class CommitsIfAllVoted extends NamedInvariant {
 
   CommitsIfAllVoted(String protocol) {
     super(
         protocol + "/commits-if-all-voted",
-        "Every server was ready and nothing stood in the way: a client's work is refused for no"
-            + " reason.",
+        "All participants voted yes, so the client's transaction was aborted without a reason.",
         List.of(Decided.class));
   }
 

@@ -13,13 +13,10 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Transfers neither make money nor lose it: both accounts change, or none. */
+/** Transfers conserve money: both accounts change, or neither. */
 final class MoneyConserved extends NamedInvariant {
 
-  /**
-   * What each participant changed. One that crashes may have to commit again, which changes nothing
-   * more.
-   */
+  /** The change at each participant. A commit that is repeated after a crash counts once. */
   private final SortedMap<Txid, SortedMap<NodeId, Part>> parts = new TreeMap<>();
 
   private record Part(long money, Sighting sighting) {}

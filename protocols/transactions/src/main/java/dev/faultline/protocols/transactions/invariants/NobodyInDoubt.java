@@ -20,12 +20,12 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Once all servers are back, everybody reaches a decision (Bernstein, Hadzilacos and Goodman 1987,
- * chapter 7, AC5). Until then a participant that voted holds its keys.
+ * Once all servers have recovered, every participant reaches a decision (Bernstein, Hadzilacos and
+ * Goodman 1987, chapter 7, AC5). Until then, a prepared participant holds its locks.
  */
 final class NobodyInDoubt extends NamedInvariant {
 
-  /** All there were; without one, another crash may rid a participant of what it came back with. */
+  /** All votes that were sent. A prepare record without one may be lost in another crash. */
   private final Set<Vote> votes = new HashSet<>();
 
   private final SortedMap<Vote, Sighting> open = new TreeMap<>();
@@ -43,8 +43,8 @@ final class NobodyInDoubt extends NamedInvariant {
   NobodyInDoubt(String protocol) {
     super(
         protocol + "/nobody-in-doubt",
-        "A server that waits for a decision keeps its data locked. If the decision never comes,"
-            + " nobody else can use that data.",
+        "An in-doubt participant keeps its locks. If the decision never arrives, no other"
+            + " transaction can use that data.",
         List.of(VotedYes.class, InDoubt.class, Finished.class));
   }
 

@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Where nobody wants anything and all servers are up, no key is locked. */
+/** In a quiescent system, no key is locked. */
 final class NothingLocked extends NamedInvariant {
 
   private final SortedMap<NodeId, Sighting> locked = new TreeMap<>();
@@ -20,8 +20,7 @@ final class NothingLocked extends NamedInvariant {
   NothingLocked(String protocol) {
     super(
         protocol + "/nothing-locked",
-        "Locked data is closed to everybody else. A lock that no one needs and no one opens can"
-            + " keep it closed for ever.",
+        "A lock blocks all other transactions. One that is never released blocks them forever.",
         List.of(LockLevel.class));
   }
 

@@ -20,8 +20,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A client's request takes effect at most once, however often it is sent, and as its client is
- * told. Attempts that come to nothing may be repeated.
+ * A client's request takes effect at most once, however often it is retried, and the response
+ * matches the outcome. Attempts without effect may be repeated.
  */
 public final class OncePerRequest extends CauseInvariant {
   private final Function<Fact, Optional<Progress>> progress;
@@ -30,13 +30,13 @@ public final class OncePerRequest extends CauseInvariant {
   private final Map<Key, Request> requests = new HashMap<>();
   private final Map<Txid, Request> attempts = new HashMap<>();
 
-  /** How far an attempt is. */
+  /** The stage of an attempt. */
   public enum Stage {
     /** It will be carried out or compensated: the request must not be attempted again. */
     BEGUN,
     /** It took effect. */
     DONE,
-    /** Nothing is left of it. */
+    /** It was aborted or compensated. */
     UNDONE
   }
 
@@ -53,7 +53,7 @@ public final class OncePerRequest extends CauseInvariant {
   private static final class Request {
     private final Key key;
 
-    /** The attempt that counts, and the first and the last word about it. */
+    /** The effective attempt, followed by the reports of its start and end. */
     private @Nullable Txid id;
 
     private @Nullable Sighting begun;
@@ -75,7 +75,8 @@ public final class OncePerRequest extends CauseInvariant {
       Function<Fact, Optional<Progress>> progress) {
     super(
         protocol + "/once-per-request",
-        "A client repeats a request until it is answered, and relies on the answer. A server that does not recognise the request charges twice.",
+        "A client retries a request until it gets a response, and relies on that response."
+            + " A server that does not deduplicate the retry charges twice.",
         Stream.<Class<? extends Fact>>concat(Stream.of(RequestFact.class), facts.stream())
             .toList());
     this.progress = progress;

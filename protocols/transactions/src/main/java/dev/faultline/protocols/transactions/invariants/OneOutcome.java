@@ -18,17 +18,17 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Whoever reaches a decision reaches the same one, and nobody reverses it (Bernstein, Hadzilacos
- * and Goodman 1987, chapter 7, AC1 and AC2).
+ * All servers that decide reach the same decision, and none reverses it (Bernstein, Hadzilacos and
+ * Goodman 1987, chapter 7, AC1 and AC2).
  */
 final class OneOutcome extends NamedInvariant {
 
   private final Map<Txid, End> ends = new HashMap<>();
 
-  /** Those that ended both ways, which is told once. */
+  /** The transactions with conflicting outcomes, so that each is reported once. */
   private final Set<Txid> split = new HashSet<>();
 
-  /** How a transaction ended for the first who said so. */
+  /** The first reported outcome of a transaction. */
   private record End(boolean commit, NodeId node, Sighting sighting) {}
 
   OneOutcome(String protocol) {

@@ -1,4 +1,4 @@
-/** What atomic commitment promises: Bernstein, Hadzilacos and Goodman 1987, chapter 7. */
+/** The invariants of atomic commit (Bernstein, Hadzilacos and Goodman 1987, chapter 7). */
 @API(status = API.Status.INTERNAL)
 @NullMarked
 package dev.faultline.protocols.transactions.invariants;

@@ -8,9 +8,9 @@ import dev.faultline.simulation.KnownFlaw;
 import java.util.Collection;
 import java.util.Set;
 
-/** The bugs that can be switched on, by their ids. */
+/** The flaws that a scenario can enable, by id. */
 public enum TwoPhaseFlaw implements KnownFlaw<TwoPhaseRules> {
-  T02("The coordinator tells its decision before it is on the disk.", "infinispan issue 18143") {
+  T02("The coordinator announces its decision before it is durable.", "infinispan issue 18143") {
     @Override
     public TwoPhaseRules rules() {
       return new TwoPhaseRules() {
@@ -21,9 +21,7 @@ public enum TwoPhaseFlaw implements KnownFlaw<TwoPhaseRules> {
       };
     }
   },
-  T03(
-      "A participant that voted for a transaction aborts it when it hears nothing.",
-      "CUBRID pull request 7919") {
+  T03("An in-doubt participant aborts unilaterally after a timeout.", "CUBRID pull request 7919") {
     @Override
     public TwoPhaseRules rules() {
       return new TwoPhaseRules() {
@@ -35,7 +33,8 @@ public enum TwoPhaseFlaw implements KnownFlaw<TwoPhaseRules> {
     }
   },
   T04(
-      "A participant that voted for a transaction waits for ever when the coordinator forgot it.",
+      "An in-doubt participant never asks for the decision, so it blocks forever if the"
+          + " coordinator has forgotten the transaction.",
       "horizontal-scaling-convex issue 158") {
     @Override
     public TwoPhaseRules rules() {
@@ -48,7 +47,7 @@ public enum TwoPhaseFlaw implements KnownFlaw<TwoPhaseRules> {
     }
   },
   T05(
-      "A participant votes for a transaction before it is on its disk.",
+      "A participant votes yes before its prepare record is durable.",
       "Gray 1978; Mohan, Lindsay and Obermarck 1986") {
     @Override
     public TwoPhaseRules rules() {
@@ -61,7 +60,7 @@ public enum TwoPhaseFlaw implements KnownFlaw<TwoPhaseRules> {
     }
   },
   T07(
-      "A request to prepare that comes late opens a transaction again that is over.",
+      "A delayed prepare request reopens a finished transaction.",
       "known from practice; no one publication") {
     @Override
     public TwoPhaseRules rules() {

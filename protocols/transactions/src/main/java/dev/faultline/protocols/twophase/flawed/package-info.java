@@ -1,4 +1,4 @@
-/** Published bugs of two-phase commit, each a rule that is broken. */
+/** Published bugs of two-phase commit; each overrides one rule. */
 @API(status = API.Status.INTERNAL)
 @NullMarked
 package dev.faultline.protocols.twophase.flawed;

@@ -10,15 +10,15 @@ import dev.faultline.protocols.twophase.TwoPhaseMessage.Yes;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The rules of two-phase commit. */
+/** The invariants of two-phase commit. */
 public final class TwoPhaseInvariants {
   private TwoPhaseInvariants() {}
 
   /**
-   * All of them, for one run.
+   * Returns new invariants for one run.
    *
-   * @param replicated do coordinators keep their decisions in a replicated log? That has its own
-   *     rules for what is durable
+   * @param replicated whether decisions are in a replicated log, which has its own durability
+   *     invariants
    */
   public static List<Invariant> of(String protocol, boolean replicated) {
     List<Invariant> rules = new ArrayList<>(CommitmentInvariants.of(protocol));

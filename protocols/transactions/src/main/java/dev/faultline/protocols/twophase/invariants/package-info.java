@@ -1,4 +1,4 @@
-/** What two-phase commit promises, beside the rules of atomic commitment. */
+/** The invariants that are specific to two-phase commit. */
 @API(status = API.Status.INTERNAL)
 @NullMarked
 package dev.faultline.protocols.twophase.invariants;

@@ -29,7 +29,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** Coordinators and participants. */
+/** Deploys coordinators and participants. */
 record TwoPhaseDeployment(
     DeploymentSpec<TwoPhaseMessage> spec, TwoPhaseConfig config, List<NodeId> coordinators)
     implements DeclaredDeployment<TwoPhaseMessage> {
@@ -87,9 +87,9 @@ record TwoPhaseDeployment(
   }
 
   /**
-   * In the calm, participants in doubt hear the decision when they ask next, and their keys are
-   * free for whoever asks next. A transaction that others were in the way of keeps its age, so that
-   * it is the oldest in the end. Before all that somebody has to lead the log.
+   * In the recovery phase, in-doubt participants learn the decision at their next inquiry and
+   * release their locks. A retried transaction keeps its age, so it eventually becomes the oldest.
+   * Before all that, the replicated log must elect a leader.
    */
   private static Recovery recovery(
       TwoPhaseConfig config, Optional<DecisionLog<?>> log, int required) {

@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** Two-phase commit under its name. */
+/** The protocol {@code two-phase-commit}. */
 public final class TwoPhaseProtocol extends DeclaredProtocol<TwoPhaseConfig>
     implements Protocol<TwoPhaseConfig> {
   static final String NAME = "two-phase-commit";
@@ -29,9 +29,9 @@ public final class TwoPhaseProtocol extends DeclaredProtocol<TwoPhaseConfig>
     super(
         ProtocolSpec.named(
                 NAME,
-                "Transactions over several servers by two-phase commit with presumed abort: n1"
-                    + " coordinates, or whoever leads a replicated log (Gray 1978; Mohan, Lindsay and"
-                    + " Obermarck, TODS 1986).")
+                "Distributed transactions by two-phase commit with presumed abort: the coordinator"
+                    + " is n1, or the leader of a replicated log (Gray 1978; Mohan, Lindsay and Obermarck,"
+                    + " TODS 1986).")
             .services(Translation.SERVICES.toArray(String[]::new))
             .flaws(TwoPhaseFlaw.values(), TwoPhaseFlaw::flaw, TwoPhaseFlaw::rules));
   }

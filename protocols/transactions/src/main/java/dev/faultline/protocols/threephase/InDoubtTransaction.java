@@ -9,26 +9,26 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** A transaction that a server voted for and knows no decision about. */
-final class Doubt {
+/** The termination state of a transaction that is in doubt at this server. */
+final class InDoubtTransaction {
   final Vote vote;
 
-  /** Was this server down since it voted? */
+  /** Whether this server has restarted since it voted. */
   final boolean wasDown;
 
-  /** Which others were? */
+  /** The other servers that have been down since then. */
   final SortedSet<NodeId> down = new TreeSet<>();
 
-  /** How far participants are, as they say. */
+  /** The states that participants have reported. */
   final SortedMap<NodeId, Progress> states = new TreeMap<>();
 
-  /** Is the coordinator dead, or has it forgotten the transaction? */
+  /** Whether the coordinator is suspected or has lost the transaction. */
   boolean orphan;
 
-  /** Is this server the new coordinator? */
+  /** Whether this server is the new coordinator. */
   boolean tookOver;
 
-  Doubt(Vote vote, boolean wasDown) {
+  InDoubtTransaction(Vote vote, boolean wasDown) {
     this.vote = vote;
     this.wasDown = wasDown;
   }
@@ -41,18 +41,18 @@ final class Doubt {
     return vote.branch().participants();
   }
 
-  /** Who takes over: the first that has been up since it voted. */
+  /** Returns the new coordinator: the first participant that has been up since it voted. */
   NodeId successor() {
     return participants().stream().filter(each -> !down.contains(each)).findFirst().orElseThrow();
   }
 
-  /** Has everybody told how far it is who has been up since it voted? */
+  /** Returns whether all participants that have stayed up have reported their state. */
   boolean isComplete() {
     return participants().stream()
         .allMatch(each -> states.containsKey(each) || down.contains(each));
   }
 
-  /** Who will not forget that all voted for the transaction. */
+  /** Returns the participants that have durably pre-committed. */
   List<NodeId> committable() {
     return states.keySet().stream()
         .filter(each -> states.get(each) == Progress.COMMITTABLE)

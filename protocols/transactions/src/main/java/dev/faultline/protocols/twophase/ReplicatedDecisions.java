@@ -7,10 +7,10 @@ import java.util.ArrayDeque;
 import java.util.Queue;
 
 /**
- * What one coordinator adds to the replicated log. It is safe once this server, which leads, has
- * executed it.
+ * Appends one coordinator's changes to the replicated log. A change is durable once this server,
+ * the leader, has applied its log entry.
  */
-final class Decrees implements StableLog<Change> {
+final class ReplicatedDecisions implements StableLog<Change> {
   private final LogServer<?> server;
   private final Decisions decisions;
   private final Queue<Waiting> waiting = new ArrayDeque<>();
@@ -18,15 +18,15 @@ final class Decrees implements StableLog<Change> {
   private long executed;
 
   /**
-   * A change as the log holds it.
+   * An entry of the replicated log.
    *
-   * @param life of the coordinator that made it; when another one has begun, it has no effect
+   * @param life the term of its coordinator; the entry has no effect once a later term has begun
    */
   record Decree(long life, Change change) {}
 
   private record Waiting(long decrees, Runnable action) {}
 
-  Decrees(LogServer<?> server, Decisions decisions) {
+  ReplicatedDecisions(LogServer<?> server, Decisions decisions) {
     this.server = server;
     this.decisions = decisions;
   }
@@ -47,7 +47,7 @@ final class Decrees implements StableLog<Change> {
     }
   }
 
-  /** The next one has taken effect. */
+  /** Notes that the next proposed entry has been applied. */
   void executed() {
     executed++;
     while (!waiting.isEmpty() && waiting.element().decrees() <= executed) {

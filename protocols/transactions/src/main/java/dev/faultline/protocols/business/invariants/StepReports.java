@@ -13,24 +13,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** What services said last about each step of each order. */
-final class LastWords {
-  /** The newest line that each server reported; looked up only. */
-  private final Map<NodeId, Long> lines = new HashMap<>();
+/** The latest report about each step of each order. */
+final class StepReports {
+  /** The number of the latest entry that each server reported; never iterated. */
+  private final Map<NodeId, Long> lastEntries = new HashMap<>();
 
-  /** One for each step, in the order of their first reports; looked up only. */
+  /** One report for each step, in the order of their first reports; never iterated. */
   private final Map<Txid, List<Sighting>> orders = new HashMap<>();
 
-  /**
-   * Takes a report into account, unless a server that came back only repeats it.
-   *
-   * @return is it news?
-   */
-  boolean hear(OfService report, Sighting seen) {
-    if (report.line() <= lines.getOrDefault(seen.node(), 0L)) {
+  /** Adds a report, and returns false if it only repeats one from before a restart. */
+  boolean add(OfService report, Sighting seen) {
+    if (report.line() <= lastEntries.getOrDefault(seen.node(), 0L)) {
       return false;
     }
-    lines.put(seen.node(), report.line());
+    lastEntries.put(seen.node(), report.line());
     List<Sighting> steps = orders.get(report.id());
     if (steps == null) {
       steps = new ArrayList<>(4);
@@ -54,26 +50,26 @@ final class LastWords {
     return -1;
   }
 
-  /** About one step. */
-  Optional<Sighting> about(Txid id, String step) {
+  /** Returns the latest report about a step. */
+  Optional<Sighting> latest(Txid id, String step) {
     List<Sighting> steps = orders.getOrDefault(id, List.of());
     int place = indexOf(step, steps);
     return place < 0 ? Optional.empty() : Optional.of(steps.get(place));
   }
 
-  /** That a step is done, if it is, and has not been undone. */
+  /** Returns the report of a step, if it is executed and not compensated. */
   Optional<Sighting> done(Txid id, String step) {
-    return about(id, step).filter(seen -> isDone(seen.fact()));
+    return latest(id, step).filter(seen -> isDone(seen.fact()));
   }
 
-  /** That steps of an order are done and have not been undone. */
+  /** Returns the reports of an order's steps that are executed and not compensated. */
   List<Sighting> done(Txid id) {
     List<Sighting> done = new ArrayList<>(orders.getOrDefault(id, List.of()));
     done.removeIf(seen -> !isDone(seen.fact()));
     return done;
   }
 
-  /** Does it tell of a step that is done, and has not been undone? */
+  /** Returns whether a fact says that a step is executed and not compensated. */
   static boolean isDone(Fact fact) {
     return fact instanceof CarriedOut || fact instanceof CannotUndo;
   }

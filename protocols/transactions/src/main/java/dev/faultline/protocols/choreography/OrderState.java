@@ -18,19 +18,19 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * How far an order is, as far as a server has heard. It is the set of the events about it: neither
- * their order counts, nor how often they came.
+ * The state of an order at one server: the set of its known events, so their order and duplicates
+ * do not matter.
  */
-final class Course {
+final class OrderState {
   private final Txid id;
   private final Plan plan;
 
-  /** Few, so a list is quicker than a set. */
+  /** A list, which is faster than a set for so few elements. */
   private final List<Event> events = new ArrayList<>();
 
   private boolean over;
 
-  Course(Txid id, Plan plan) {
+  OrderState(Txid id, Plan plan) {
     this.id = id;
     this.plan = plan;
   }
@@ -73,54 +73,52 @@ final class Course {
     return id;
   }
 
-  /** What the customer wants; empty as long as only others have heard of it. */
+  /** Returns the order; empty until its {@code Placed} event arrives. */
   Optional<Order> order() {
     return first(Placed.class).map(Placed::order);
   }
 
-  /** The steps that are done, whether they have been undone since or not. */
+  /** Returns the executed steps, including those that have been compensated since. */
   List<String> done() {
     return steps(Done.class);
   }
 
-  /** The steps that nobody can undo until the order is resumed. */
+  /** Returns the steps whose compensation fails until the order is resumed. */
   List<String> stuck() {
-    return isMended() ? List.of() : steps(Stuck.class);
+    return isResumed() ? List.of() : steps(Stuck.class);
   }
 
-  /** Was it resumed? Then whatever was in the way of undoing is mended. */
-  boolean isMended() {
+  /** Returns whether the order was resumed, which means that its compensations no longer fail. */
+  boolean isResumed() {
     return first(Resumed.class).isPresent();
   }
 
-  /** The step that takes too long. */
+  /** Returns the step that timed out, if any. */
   Optional<String> late() {
     return first(Late.class).map(Late::step);
   }
 
-  /** Can it still end one way or the other? */
+  /** Returns whether the order can still either complete or fail. */
   boolean isUndecided() {
     return refusedBy().isEmpty() && !plan.isDecided(done());
   }
 
-  /** Is whoever does the pivot to refuse it, since some step takes too long? */
-  boolean isGivenUp() {
+  /** Returns whether the pivot must be refused, because a step timed out. */
+  boolean isAbandoned() {
     return isUndecided() && late().isPresent();
   }
 
-  /**
-   * What made it turn back; empty while it goes forward. Without a pivot, a late step is enough.
-   */
+  /** Returns the step that failed the order, if any. Without a pivot, a timeout is enough. */
   Optional<String> refusedBy() {
     Optional<String> refused = first(Refused.class).map(Refused::step);
     return refused.isPresent() || plan.pivot().isEmpty() ? late().or(() -> refused) : refused;
   }
 
   /**
-   * The steps that have to be undone or put off for good, once it has turned back. What comes
-   * behind a step that was refused has never begun.
+   * Returns the steps of a failed order that remain to be compensated or blocked. Steps after a
+   * refused one have never started.
    */
-  List<String> left() {
+  List<String> toCompensate() {
     List<String> undone = steps(Undone.class);
     List<String> refused = steps(Refused.class);
     return plan.steps().stream()
@@ -131,7 +129,7 @@ final class Course {
         .toList();
   }
 
-  /** Will nothing happen to it any more? */
+  /** Returns whether the order has ended. */
   boolean isOver() {
     return over;
   }

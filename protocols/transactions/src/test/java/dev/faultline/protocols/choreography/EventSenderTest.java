@@ -14,14 +14,14 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-class CourierTest {
+class EventSenderTest {
   private static final ChoreographyConfig CONFIG = ChoreographyConfig.DEFAULT;
   private static final NodeId NODE = NodeId.of("n2");
   private static final Event FIRST = new Event.Resumed(new Txid(1, 1));
   private static final Event SECOND = new Event.Resumed(new Txid(1, 2));
 
   private final FakeContext<ChoreographyMessage> context = new FakeContext<>("n1");
-  private final Courier courier = new Courier(context, CONFIG, "delivery", Deliver::new);
+  private final EventSender sender = new EventSender(context, CONFIG, "delivery", Deliver::new);
 
   private List<ChoreographyMessage> sent() {
     return context.takeSent().stream().map(Sent::message).toList();
@@ -35,14 +35,14 @@ class CourierTest {
   @Test
   @DisplayName("events are sent at once, and what is missing after a pause once more, together")
   void again() {
-    courier.bring(NODE, List.of(FIRST));
-    courier.bring(NODE, List.of(FIRST, SECOND));
+    sender.deliver(NODE, List.of(FIRST));
+    sender.deliver(NODE, List.of(FIRST, SECOND));
     assertThat(sent()).containsExactly(new Deliver(List.of(FIRST)), new Deliver(List.of(SECOND)));
 
     pass(CONFIG.retry().min());
     assertThat(sent()).containsExactly(new Deliver(List.of(FIRST, SECOND)));
 
-    courier.arrived(NODE, List.of(FIRST));
+    sender.acknowledged(NODE, List.of(FIRST));
     pass(CONFIG.retry().max());
     assertThat(sent()).containsExactly(new Deliver(List.of(SECOND)));
   }
@@ -50,16 +50,16 @@ class CourierTest {
   @Test
   @DisplayName("whoever takes long to answer is given twice that time before the next repetition")
   void slow() {
-    courier.bring(NODE, List.of(FIRST));
+    sender.deliver(NODE, List.of(FIRST));
     context.pass(Duration.ofMillis(300));
-    courier.arrived(NODE, List.of(FIRST));
-    courier.bring(NODE, List.of(SECOND));
+    sender.acknowledged(NODE, List.of(FIRST));
+    sender.deliver(NODE, List.of(SECOND));
     FakeTimer timer = context.timer("delivery");
     assertThat(Duration.ofNanos(timer.delayNanos())).isEqualTo(Duration.ofMillis(600));
 
     context.pass(Duration.ofMillis(1));
-    courier.arrived(NODE, List.of(SECOND));
-    courier.bring(NODE, List.of(FIRST));
+    sender.acknowledged(NODE, List.of(SECOND));
+    sender.deliver(NODE, List.of(FIRST));
     assertThat(Duration.ofNanos(timer.delayNanos())).isEqualTo(CONFIG.retry().min());
   }
 
@@ -70,10 +70,10 @@ class CourierTest {
         LongStream.rangeClosed(1, 6)
             .<Event>mapToObj(number -> new Event.Resumed(new Txid(1, number)))
             .toList();
-    events.forEach(event -> courier.bring(NODE, List.of(event)));
+    events.forEach(event -> sender.deliver(NODE, List.of(event)));
     assertThat(sent()).hasSize(3);
 
-    courier.arrived(NODE, events.subList(0, 1));
+    sender.acknowledged(NODE, events.subList(0, 1));
     assertThat(sent()).containsExactly(new Deliver(events.subList(3, 6)));
   }
 }

@@ -1,0 +1,125 @@
+package dev.faultline.protocols.choreography;
+
+import dev.faultline.node.Context;
+import dev.faultline.protocols.client.Alarms;
+import dev.faultline.values.NodeId;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.SequencedMap;
+import java.util.SequencedSet;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Function;
+
+/**
+ * Sends events to nodes and retransmits them until they are acknowledged. A node that falls behind
+ * gets larger batches and a longer timeout, because more messages would keep it from catching up.
+ */
+final class EventSender {
+  /**
+   * The limit of unacknowledged messages to one node; further events wait for an acknowledgement.
+   */
+  private static final int MAX_IN_FLIGHT = 3;
+
+  private final Context<ChoreographyMessage> context;
+  private final ChoreographyConfig config;
+  private final Function<List<Event>, ChoreographyMessage> wrap;
+  private final SortedMap<NodeId, Channel> channels = new TreeMap<>();
+  private final Alarms<NodeId> alarms;
+
+  /** The send state for one node. */
+  private final class Channel {
+    /** The unacknowledged events, with the time at which each was submitted. */
+    final SequencedMap<Event, Long> unacknowledged = new LinkedHashMap<>();
+
+    /** The events for the next message. */
+    final SequencedSet<Event> waiting = new LinkedHashSet<>();
+
+    int messages;
+
+    /** The time until all unacknowledged events are resent. */
+    long timeoutNanos = config.retry().min().toNanos();
+  }
+
+  /**
+   * @param name the name of the retransmission timer in traces
+   */
+  EventSender(
+      Context<ChoreographyMessage> context,
+      ChoreographyConfig config,
+      String name,
+      Function<List<Event>, ChoreographyMessage> wrap) {
+    this.context = context;
+    this.config = config;
+    this.wrap = wrap;
+    this.alarms = new Alarms<>(context, name, this::retransmit);
+  }
+
+  private Channel channel(NodeId to) {
+    return channels.computeIfAbsent(to, each -> new Channel());
+  }
+
+  /** Sends events to a node, except those that are already pending. */
+  void deliver(NodeId to, Collection<Event> events) {
+    Channel channel = channel(to);
+    for (Event event : events) {
+      if (channel.unacknowledged.putIfAbsent(event, context.nanoTime()) == null) {
+        channel.waiting.add(event);
+      }
+    }
+    send(to, channel);
+  }
+
+  private void send(NodeId to, Channel channel) {
+    if (!channel.waiting.isEmpty() && channel.messages < MAX_IN_FLIGHT) {
+      context.send(to, wrap.apply(List.copyOf(channel.waiting)));
+      channel.waiting.clear();
+      channel.messages++;
+      if (!alarms.isSet(to)) {
+        alarms.set(to, Duration.ofNanos(channel.timeoutNanos));
+      }
+    }
+  }
+
+  private void retransmit(NodeId to) {
+    Channel channel = channel(to);
+    channel.messages = 0;
+    channel.waiting.addAll(channel.unacknowledged.keySet());
+    channel.timeoutNanos =
+        Math.max(
+            channel.timeoutNanos,
+            Math.min(2 * channel.timeoutNanos, config.retry().max().toNanos()));
+    send(to, channel);
+  }
+
+  /** Handles an acknowledgement, which may be a duplicate. */
+  void acknowledged(NodeId to, Collection<Event> events) {
+    Channel channel = channel(to);
+    channel.waiting.removeAll(events);
+    channel.messages = Math.max(0, channel.messages - 1);
+    for (Event event : events) {
+      Long since = channel.unacknowledged.remove(event);
+      if (since != null) {
+        channel.timeoutNanos = timeoutFor(context.nanoTime() - since);
+      }
+    }
+    if (channel.unacknowledged.isEmpty()) {
+      alarms.cancel(to);
+    }
+    send(to, channel);
+  }
+
+  /** Returns twice the last response time, between the minimum backoff and the client timeout. */
+  private long timeoutFor(long nanos) {
+    long most = Math.min(2 * nanos, config.clientRetry().toNanos());
+    return Math.max(config.retry().min().toNanos(), most);
+  }
+
+  /** Returns the number of unacknowledged events, summed over all nodes. */
+  long unacknowledged() {
+    return channels.values().stream().mapToLong(channel -> channel.unacknowledged.size()).sum();
+  }
+}

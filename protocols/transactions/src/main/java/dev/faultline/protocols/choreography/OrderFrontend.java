@@ -1,0 +1,193 @@
+package dev.faultline.protocols.choreography;
+
+import dev.faultline.node.Context;
+import dev.faultline.protocols.business.BusinessFact;
+import dev.faultline.protocols.business.BusinessFact.Recorded;
+import dev.faultline.protocols.business.BusinessFact.SetAside;
+import dev.faultline.protocols.business.Plan;
+import dev.faultline.protocols.business.Progress;
+import dev.faultline.protocols.business.Step;
+import dev.faultline.protocols.business.Timeouts;
+import dev.faultline.protocols.choreography.Change.ClientRequest;
+import dev.faultline.protocols.choreography.ChoreographyMessage.Answer;
+import dev.faultline.protocols.choreography.ChoreographyMessage.Submit;
+import dev.faultline.protocols.choreography.Event.Ended;
+import dev.faultline.protocols.choreography.Event.Late;
+import dev.faultline.protocols.choreography.Event.Placed;
+import dev.faultline.protocols.choreography.Event.Resumed;
+import dev.faultline.protocols.choreography.Event.Stuck;
+import dev.faultline.protocols.client.Alarms;
+import dev.faultline.protocols.kit.RequestId;
+import dev.faultline.protocols.orders.OrdersOperation.Order;
+import dev.faultline.protocols.orders.OrdersOperation.Resume;
+import dev.faultline.protocols.orders.OrdersResult;
+import dev.faultline.protocols.replicated.Session;
+import dev.faultline.protocols.transactions.commitment.RequestFact.Attempted;
+import dev.faultline.protocols.transactions.commitment.Txid;
+import dev.faultline.values.NodeId;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Accepts orders and responds to clients. It follows an order through events like any participant,
+ * and publishes its placement, timeouts, resumption and end.
+ */
+final class OrderFrontend {
+  private final Context<ChoreographyMessage> context;
+  private final ChoreographyConfig config;
+  private final Plan plan;
+  private final ServiceState service;
+  private final ServiceLog log;
+  private final Progress progress;
+
+  /** The timeouts of the steps in progress. */
+  private final Alarms<Late> timeouts;
+
+  OrderFrontend(
+      Context<ChoreographyMessage> context,
+      ChoreographyConfig config,
+      Plan plan,
+      ServiceState service,
+      ServiceLog log) {
+    this.context = context;
+    this.config = config;
+    this.plan = plan;
+    this.service = service;
+    this.log = log;
+    this.progress = new Progress(context, plan);
+    this.timeouts = new Alarms<>(context, "time limit", log::emit);
+  }
+
+  void start() {
+    progress.begin();
+    service.acceptedOrders().forEach(id -> context.report(new Recorded(id)));
+    for (OrderState state : service.orderStates()) {
+      state.stuck().forEach(step -> context.report(new SetAside(state.id(), step)));
+    }
+  }
+
+  // Clients.
+
+  void submit(NodeId client, Submit submit) {
+    Session session = new Session(client, submit.life());
+    RequestId request = new RequestId(session, submit.number());
+    if (service.replies().begin(request)) {
+      switch (submit.operation()) {
+        case Order order ->
+            place(new ClientRequest(session, submit.number(), Optional.empty()), order);
+        case Resume(String customer) -> resume(session, submit.number(), customer);
+      }
+    } else {
+      service
+          .replies()
+          .reply(request)
+          .filter(clientRequest -> clientRequest.result().isPresent())
+          .ifPresent(clientRequest -> log.whenDurable(() -> send(clientRequest)));
+    }
+  }
+
+  private void place(ClientRequest clientRequest, Order order) {
+    Txid id = service.next();
+    context.report(new Attempted(clientRequest.session(), clientRequest.number(), id));
+    log.append(new Change.Accepted(id, clientRequest));
+    log.emit(new Placed(id, order));
+  }
+
+  private void resume(Session session, long number, String customer) {
+    List<OrderState> aside =
+        service.orderStates().stream()
+            .filter(state -> !state.stuck().isEmpty())
+            .filter(state -> state.order().filter(it -> it.customer().equals(customer)).isPresent())
+            .toList();
+    aside.forEach(state -> log.emit(new Resumed(state.id())));
+    answer(session, number, new OrdersResult.Resumed(aside.size()));
+  }
+
+  private void answer(Session session, long number, OrdersResult result) {
+    log.append(new Change.Answered(new ClientRequest(session, number, Optional.of(result))));
+  }
+
+  /** Responds to the client of an order, unless it has had a response. */
+  private void answer(Txid id, OrdersResult result) {
+    service
+        .clientRequest(id)
+        .ifPresent(
+            clientRequest -> answer(clientRequest.session(), clientRequest.number(), result));
+  }
+
+  /** Sends the result of a request, if it has one. */
+  void send(ClientRequest clientRequest) {
+    Session session = clientRequest.session();
+    clientRequest
+        .result()
+        .ifPresent(result ->
+            context.send(
+                session.client(), new Answer(session.life(), clientRequest.number(), result)));
+  }
+
+  // Orders.
+
+  /** Reacts to a change in the state of an order. */
+  void advance(OrderState state) {
+    Txid id = state.id();
+    List<String> toCompensate = state.toCompensate();
+    Optional<String> refusedBy = state.refusedBy();
+    if (state.isOver()) {
+      progress.over(id);
+    } else if (refusedBy.isPresent()) {
+      progress.backward(id, state.done().stream().filter(toCompensate::contains).toList());
+      state.stuck().stream()
+          .findFirst()
+          .ifPresent(step -> answer(id, new OrdersResult.SetAside(step)));
+      if (toCompensate.isEmpty()) {
+        end(id, false, failure(state, refusedBy.get()));
+      }
+    } else {
+      progress.forward(id, state.done());
+      if (state.done().size() == plan.steps().size()) {
+        end(id, true, new OrdersResult.Completed());
+      }
+    }
+    updateTimeouts(state);
+  }
+
+  /**
+   * A step times out only while no refusal is known. A later refusal either abandons the order at
+   * the pivot or came after the timeout, so the timeout takes precedence.
+   */
+  private OrdersResult failure(OrderState state, String step) {
+    return state.late().isPresent() && Timeouts.areReported(context)
+        ? new OrdersResult.TimedOut(step)
+        : new OrdersResult.Refused(step);
+  }
+
+  private void end(Txid id, boolean completed, OrdersResult result) {
+    answer(id, result);
+    log.emit(new Ended(id, completed));
+  }
+
+  /** Keeps a timeout running for each awaited step while the order can still be abandoned. */
+  private void updateTimeouts(OrderState state) {
+    boolean hasTime = state.isUndecided() && !state.isAbandoned();
+    List<Step> awaited = hasTime ? plan.ready(state.done()) : List.of();
+    for (Step step : plan.steps()) {
+      Late late = new Late(state.id(), step.name());
+      if (!awaited.contains(step)) {
+        timeouts.cancel(late);
+      } else if (!timeouts.isSet(late)) {
+        timeouts.set(late, plan.limit(step, config.patience()));
+      }
+    }
+  }
+
+  /** Reports the fact for an event that concerns the whole order. */
+  void report(Event event) {
+    switch (event) {
+      case Stuck(Txid id, String step) -> context.report(new SetAside(id, step));
+      case Resumed(Txid id) -> context.report(new BusinessFact.Resumed(id));
+      case Ended(Txid id, boolean completed) ->
+          context.report(new BusinessFact.Ended(id, completed));
+      case Event other -> {} // of a service, which reports it
+    }
+  }
+}
