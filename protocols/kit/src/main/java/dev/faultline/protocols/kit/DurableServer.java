@@ -39,7 +39,7 @@ public abstract class DurableServer<M, C> implements Node<M> {
   /** Handles a message. */
   protected abstract void handle(NodeId from, M message);
 
-  /** Runs when the server starts, before recovery. */
+  /** Runs before recovery, even if that fails, so start timers in {@link #recovered} instead. */
   protected void starting() {}
 
   /** Runs after a successful recovery; see {@link DurableState#recover}. */

@@ -79,7 +79,11 @@ public final class DurableState<C> implements StableLog<C> {
     write(change);
   }
 
-  /** Appends a change and syncs. Once it is durable, applies it and runs the action. */
+  /**
+   * Appends a change and syncs. Once it is durable, applies it and runs the action. A change that
+   * is {@linkplain #append appended} meanwhile is applied before it, but replayed after it, so the
+   * two must commute.
+   */
   public void commit(C change, Runnable action) {
     unapplied.add(change);
     write(change);

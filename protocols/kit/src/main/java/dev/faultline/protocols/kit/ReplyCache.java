@@ -3,22 +3,21 @@ package dev.faultline.protocols.kit;
 import dev.faultline.protocols.replicated.Session;
 import dev.faultline.values.Require;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.function.BiFunction;
 import org.apiguardian.api.API;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A reply cache, which deduplicates requests (Ongaro's dissertation, section 6.3). A client has one
  * request open at a time, so only the reply with the highest number is kept for each session.
  *
- * <p>When the cache is full, the least recently used session is evicted, and its retries count as
- * new requests. The capacity must therefore exceed the number of clients that may still retry.
+ * <p>A full cache evicts a session whose retries then count as new requests. A session is kept at
+ * least until half the capacity of other sessions have completed a request after it. The replies,
+ * their order and their eviction depend only on the calls of {@link #complete}, so they are the
+ * same on all replicas, after replaying a log, and after restoring a snapshot.
  *
  * @param <R> a reply: an immutable value
  */
@@ -26,17 +25,13 @@ import org.jspecify.annotations.Nullable;
 public final class ReplyCache<R> {
   private final int capacity;
 
-  /** In the order of their first request, which is the same on all replicas. */
-  private final Map<Session, Slot<R>> sessions = new LinkedHashMap<>();
+  /** The last reply of each session, in eviction order, which snapshots preserve. */
+  private final SequencedMap<Session, Completed<R>> sessions = new LinkedHashMap<>();
 
-  private long uses;
+  /** The highest request number of each session that has begun and not completed. */
+  private final SequencedMap<Session, Long> inProgress = new LinkedHashMap<>();
 
-  private static final class Slot<R> {
-    private long begun;
-    private long completed;
-    private long lastUse;
-    private @Nullable R reply;
-  }
+  private record Completed<R>(long number, R reply) {}
 
   /** Creates a cache for 100,000 sessions. */
   public ReplyCache() {
@@ -56,20 +51,29 @@ public final class ReplyCache<R> {
    *     session, is in progress or completed
    */
   public boolean begin(RequestId id) {
-    Slot<R> slot = use(id.session());
-    boolean isNew = id.number() > slot.begun;
-    slot.begun = Math.max(slot.begun, id.number());
-    return isNew;
+    Session session = id.session();
+    if (id.number() <= Math.max(lastNumber(session), inProgress.getOrDefault(session, 0L))) {
+      return false;
+    }
+    inProgress.putLast(session, id.number());
+    evict(inProgress);
+    return true;
   }
 
   /** Stores a reply, unless a later request of the session has completed already. */
   public void complete(RequestId id, R reply) {
-    Slot<R> slot = use(id.session());
-    slot.begun = Math.max(slot.begun, id.number());
-    if (id.number() >= slot.completed) {
-      slot.completed = id.number();
-      slot.reply = reply;
+    Session session = id.session();
+    if (id.number() < lastNumber(session)) {
+      return;
     }
+    inProgress.computeIfPresent(session, (same, begun) -> begun > id.number() ? begun : null);
+    // Snapshots are part of fingerprints, so they keep the order of first completion while eviction
+    // is far off. Beyond that, the order becomes least recently used.
+    if (sessions.size() > capacity / 2) {
+      sessions.remove(session);
+    }
+    sessions.put(session, new Completed<>(id.number(), reply));
+    evict(sessions);
   }
 
   /** Returns the reply to a request, if it is the last completed request of its session. */
@@ -79,41 +83,32 @@ public final class ReplyCache<R> {
 
   /** Returns the number of the last completed request of a session, or 0. */
   public long lastNumber(Session session) {
-    Slot<R> slot = sessions.get(session);
-    return slot == null ? 0 : slot.completed;
+    Completed<R> last = sessions.get(session);
+    return last == null ? 0 : last.number();
   }
 
   /** Returns the reply to the last completed request of a session. */
   public Optional<R> lastReply(Session session) {
-    Slot<R> slot = sessions.get(session);
-    return slot == null ? Optional.empty() : Optional.ofNullable(slot.reply);
+    return Optional.ofNullable(sessions.get(session)).map(Completed::reply);
   }
 
   /** Returns a new, modifiable list with a record for each reply; {@link #complete} restores it. */
   public <C> List<C> snapshot(BiFunction<RequestId, R, C> toRecord) {
     List<C> records = new ArrayList<>();
-    sessions.forEach((session, slot) -> {
-      if (slot.reply != null) {
-        records.add(toRecord.apply(new RequestId(session, slot.completed), slot.reply));
-      }
-    });
+    sessions.forEach((session, last) ->
+        records.add(toRecord.apply(new RequestId(session, last.number()), last.reply())));
     return records;
   }
 
   /** Removes all sessions, for example before a snapshot is installed. */
   public void clear() {
     sessions.clear();
+    inProgress.clear();
   }
 
-  private Slot<R> use(Session session) {
-    Slot<R> slot = sessions.computeIfAbsent(session, absent -> new Slot<>());
-    slot.lastUse = ++uses;
-    if (sessions.size() > capacity) {
-      sessions
-          .values()
-          .remove(
-              Collections.min(sessions.values(), Comparator.comparingLong(each -> each.lastUse)));
+  private void evict(SequencedMap<Session, ?> table) {
+    if (table.size() > capacity) {
+      table.pollFirstEntry();
     }
-    return slot;
   }
 }

@@ -51,7 +51,7 @@ public final class RpcClient<M, O, R> implements Client<M, O, R> {
    * Creates a client that uses the protocol's own messages.
    *
    * @param servers at least one; the first is tried first
-   * @param timeout how long to wait for a reply before retrying
+   * @param timeout how long to wait for a reply before retrying; above 0
    * @param request creates the request message
    * @param reply the class of the reply message, which {@code id} and {@code result} read
    */
@@ -63,6 +63,7 @@ public final class RpcClient<M, O, R> implements Client<M, O, R> {
       Class<A> reply,
       Function<A, RequestId> id,
       Function<A, R> result) {
+    Require.positive("timeout", timeout);
     this.context = context;
     this.asking = new Asking<>(context, servers, timeout);
     this.request = request;

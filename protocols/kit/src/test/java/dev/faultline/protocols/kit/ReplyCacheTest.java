@@ -33,12 +33,47 @@ class ReplyCacheTest {
   }
 
   @Test
-  void evictsTheLeastRecentlyUsedSessionAndSnapshotsOnlyReplies() {
+  void requestsInProgressNeitherEvictNorReorderReplies() {
+    cache.begin(id("c2", 1));
     cache.complete(id("c1", 1), "a");
     cache.complete(id("c2", 1), "b");
-    cache.begin(id("c1", 2));
     cache.begin(id("c3", 1));
 
-    assertThat(cache.snapshot(Map::entry)).containsExactly(Map.entry(id("c1", 1), "a"));
+    assertThat(cache.snapshot(Map::entry))
+        .containsExactly(Map.entry(id("c1", 1), "a"), Map.entry(id("c2", 1), "b"));
+  }
+
+  @Test
+  void aRestoredCacheStillEvictsTheLeastRecentlyUsedSession() {
+    cache.complete(id("c1", 1), "a");
+    cache.complete(id("c2", 1), "b");
+    cache.complete(id("c1", 2), "c");
+    ReplyCache<String> restored = new ReplyCache<>(2);
+    cache
+        .snapshot(Map::entry)
+        .forEach(entry -> restored.complete(entry.getKey(), entry.getValue()));
+    restored.complete(id("c3", 1), "d");
+
+    assertThat(restored.begin(id("c1", 2))).isFalse();
+    assertThat(restored.reply(id("c2", 1))).isEmpty();
+  }
+
+  @Test
+  void snapshotsKeepTheOrderOfFirstCompletionWhileThereIsRoom() {
+    ReplyCache<String> large = new ReplyCache<>();
+    large.complete(id("c1", 1), "a");
+    large.complete(id("c2", 1), "b");
+    large.complete(id("c1", 2), "c");
+
+    assertThat(large.<String>snapshot((id, reply) -> reply)).containsExactly("c", "b");
+  }
+
+  @Test
+  void aLaterRequestStaysInProgressWhenAnEarlierOneCompletes() {
+    cache.begin(id("c1", 1));
+    cache.begin(id("c1", 2));
+    cache.complete(id("c1", 1), "a");
+
+    assertThat(cache.begin(id("c1", 2))).isFalse();
   }
 }

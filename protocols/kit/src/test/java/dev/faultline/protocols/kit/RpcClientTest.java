@@ -1,6 +1,7 @@
 package dev.faultline.protocols.kit;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import dev.faultline.history.Outcome;
 import dev.faultline.protocols.replicated.Session;
@@ -94,5 +95,20 @@ class RpcClientTest {
     client.timerName("resend").invoke("a", outcomes::add);
 
     assertThat(context.timer("resend").isRunning()).isTrue();
+  }
+
+  @Test
+  void rejectsATimeoutThatWouldRetryForeverAtOneInstant() {
+    assertThatIllegalArgumentException()
+        .isThrownBy(() ->
+            new RpcClient<Message, String, String>(
+                context,
+                SERVERS,
+                Duration.ZERO,
+                Request::new,
+                Reply.class,
+                Reply::id,
+                Reply::result))
+        .withMessageStartingWith("timeout");
   }
 }
