@@ -19,7 +19,7 @@ import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 
-/** A context whose timers fire when the test says so, and which keeps what the node does. */
+/** A fake context with manually fired timers, which records the node's messages and facts. */
 public final class FakeContext<M> implements Context<M> {
   private final NodeId self;
   private final FakeDisk disk = new FakeDisk();
@@ -37,7 +37,7 @@ public final class FakeContext<M> implements Context<M> {
     this.self = NodeId.of(name);
   }
 
-  /** What was sent since the last call. */
+  /** Returns the messages sent since the last call. */
   public List<Sent<M>> takeSent() {
     List<Sent<M>> taken = List.copyOf(sent);
     sent.clear();
@@ -48,7 +48,7 @@ public final class FakeContext<M> implements Context<M> {
     return facts;
   }
 
-  /** Lets time go by. */
+  /** Advances the clock without firing timers. */
   public void pass(Duration time) {
     nanos += time.toNanos();
   }
@@ -71,7 +71,7 @@ public final class FakeContext<M> implements Context<M> {
     return topology;
   }
 
-  /** Tells the node where all stand. */
+  /** Sets the topology that the node sees. */
   public void place(Topology where) {
     topology = where;
   }
@@ -118,7 +118,7 @@ public final class FakeContext<M> implements Context<M> {
     throw new UnsupportedOperationException("nothing is embedded");
   }
 
-  /** Time goes by, and timers fire when they are due. */
+  /** Advances the clock and fires timers at their scheduled times. */
   public void runFor(Duration time) {
     long end = nanos + time.toNanos();
     Optional<FakeTimer> next = next(end);
@@ -136,7 +136,7 @@ public final class FakeContext<M> implements Context<M> {
         .min(Comparator.comparingLong(timer -> timer.due));
   }
 
-  /** A timer that waits for the test. */
+  /** A timer that fires only when the test fires it or calls {@link FakeContext#runFor}. */
   public static final class FakeTimer implements Timer {
     private final Runnable action;
     private boolean running;

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** A disk whose syncs complete, and whose records break, when the test says so. */
+/** A fake disk on which the test completes syncs and corrupts records. */
 public final class FakeDisk implements Disk {
   private final Map<String, FakeJournal> journals = new TreeMap<>();
   private final Map<String, FakeCell> cells = new TreeMap<>();
@@ -39,7 +39,7 @@ public final class FakeDisk implements Disk {
     syncs.add(durable);
   }
 
-  /** Completes every sync that was asked for, in order. */
+  /** Completes all pending syncs, in order. */
   public void completeSyncs() {
     while (!syncs.isEmpty()) {
       syncs.remove().run();
@@ -50,7 +50,7 @@ public final class FakeDisk implements Disk {
     return syncs.size();
   }
 
-  /** A crash: no sync completes any more. */
+  /** Simulates a crash: pending syncs never complete. */
   public void crash() {
     syncs.clear();
   }
@@ -59,7 +59,7 @@ public final class FakeDisk implements Disk {
     return (FakeJournal) this.<Object>journal("wal");
   }
 
-  /** A value. */
+  /** An in-memory cell. */
   private static final class FakeCell implements Cell<Object> {
     private Stored<Object> value = new Stored.Empty<>();
 
@@ -74,7 +74,7 @@ public final class FakeDisk implements Disk {
     }
   }
 
-  /** A list of records, open to mischief. */
+  /** An in-memory journal that tests can corrupt. */
   public static final class FakeJournal implements Journal<Object> {
     private final List<Stored<Object>> records = new ArrayList<>();
     private int first;
@@ -118,7 +118,7 @@ public final class FakeDisk implements Disk {
       return List.copyOf(records);
     }
 
-    /** Puts an old end back behind the present one: a cut that the disk forgot. */
+    /** Appends the tail of an earlier copy, as if the disk had lost a truncation. */
     public void bringBackEndOf(List<Stored<Object>> old) {
       records.addAll(old.subList(records.size(), old.size()));
     }

@@ -20,29 +20,29 @@ import java.util.SequencedMap;
 import java.util.TreeSet;
 
 /**
- * The probe with a coordinator, whose disk is needed, and participants, of whom one may fail. A
- * client must not start a second time.
+ * A {@link ProbeProtocol} with server groups: a coordinator that must not fail, and participants of
+ * which one may. Its invariant is violated when a client restarts.
  */
 public final class GroupedProtocol implements Protocol<ProbeProtocol.Config> {
   private final ProbeProtocol probe = new ProbeProtocol();
   private final TimingAssumption everywhere;
   private final TimingAssumption ofParticipants;
 
-  /** Relies on nothing. */
+  /** Creates the protocol without timing assumptions. */
   public GroupedProtocol() {
     this(TimingAssumption.NONE, TimingAssumption.NONE);
   }
 
   /**
-   * @param everywhere what the system relies on
-   * @param ofParticipants what it relies on as to its participants
+   * @param everywhere the timing assumption for all nodes
+   * @param ofParticipants the timing assumption for the participants
    */
   public GroupedProtocol(TimingAssumption everywhere, TimingAssumption ofParticipants) {
     this.everywhere = everywhere;
     this.ofParticipants = ofParticipants;
   }
 
-  /** A client begins a life. */
+  /** The fact that a client has started an incarnation. */
   public record Began(String client) implements Fact {}
 
   @Override

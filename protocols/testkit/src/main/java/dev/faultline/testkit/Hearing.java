@@ -12,13 +12,16 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** Shows one rule facts, silent ones too, as a run does: by their classes, and at their times. */
+/**
+ * A test harness that feeds facts, including silent ones, to one invariant as a run does: filtered
+ * by class, and with timestamps.
+ */
 public final class Hearing {
   private final Judges judges;
   private long time;
   private long events;
 
-  /** For the rule of this name. */
+  /** Selects the invariant with this name. */
   public Hearing(List<Invariant> rules, String name) {
     List<Invariant> named = rules.stream().filter(rule -> rule.name().equals(name)).toList();
     assertThat(named).hasSize(1);
@@ -37,12 +40,12 @@ public final class Hearing {
     return this;
   }
 
-  /** A node sends a message, which the rule sees if it watches its class. */
+  /** Simulates sending a message, which the invariant sees if it watches that class. */
   public Hearing sends(String node, Object message, String to, String... unsynced) {
     return emits(node, new Emitted<>(message, Optional.of(NodeId.of(to)), List.of(unsynced)));
   }
 
-  /** The same for a fact. */
+  /** Simulates reporting a fact, which the invariant sees if it watches that class. */
   public Hearing reports(String node, Fact fact, String... unsynced) {
     return emits(node, new Emitted<>(fact, Optional.empty(), List.of(unsynced)));
   }
@@ -53,7 +56,7 @@ public final class Hearing {
         : this;
   }
 
-  /** These are the messages of all violations so far. */
+  /** Asserts that these are the messages of all violations so far. */
   public Hearing finds(String... messages) {
     assertThat(judges.violations()).extracting(Violation::message).containsExactly(messages);
     return this;

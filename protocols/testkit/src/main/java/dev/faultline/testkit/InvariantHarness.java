@@ -14,9 +14,9 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 
-/** Shows an invariant facts, one after the other, and hears its verdicts. */
+/** A test harness that feeds facts to an invariant and collects its violations. */
 public final class InvariantHarness implements Verdicts {
-  /** What they compare, some of their facts do not name; each of these rules says why. */
+  /** Invariants whose evidence need not name a subject; each documents the reason. */
   private static final Set<String> WITHOUT_SUBJECT =
       Set.of("raft/leader-completeness", "multi-paxos/reads-current");
 
@@ -31,7 +31,7 @@ public final class InvariantHarness implements Verdicts {
     this.invariant = invariant;
   }
 
-  /** A node reports facts; each has to be of a class that the invariant wants to see. */
+  /** Feeds a node's facts to the invariant, which must observe their classes. */
   public InvariantHarness sees(String node, Fact... facts) {
     for (Fact fact : facts) {
       assertThat(invariant.observes()).contains(fact.getClass());
@@ -42,13 +42,13 @@ public final class InvariantHarness implements Verdicts {
     return this;
   }
 
-  /** The system has come to rest. */
+  /** Runs the invariant's check of the quiescent state. */
   public InvariantHarness atRest() {
     invariant.atRest(this);
     return this;
   }
 
-  /** A story of the violation is told by what its facts are about, which is one thing. */
+  /** Asserts a single violation with this evidence, whose claims must have one common subject. */
   public void finds(String message, Fact... because) {
     assertThat(messages).containsExactly(message);
     assertThat(evidence).containsExactly(because);

@@ -30,8 +30,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Each write takes a lock at the first server and frees it when it is done. A lock whose client is
- * not heard again is freed after a while, or never.
+ * A test protocol in which each write acquires and then releases a lock at the first server. An
+ * abandoned lock is released when its lease expires, or never if there is no lease.
  */
 public final class LocksProtocol implements Protocol<LocksProtocol.Config> {
   public record Config(
@@ -46,7 +46,7 @@ public final class LocksProtocol implements Protocol<LocksProtocol.Config> {
     record Free(long number) implements Message {}
   }
 
-  /** So many locks are held. */
+  /** A gauge of the locks that are held. */
   public record Held(long value) implements Level {
     @Override
     public String level() {
@@ -120,7 +120,7 @@ public final class LocksProtocol implements Protocol<LocksProtocol.Config> {
     }
   }
 
-  /** When the system has come to rest, no lock is held. */
+  /** The invariant that no lock is held once the system is quiescent. */
   private static final class NothingHeld implements Invariant {
     private final Map<NodeId, Sighting> last = new TreeMap<>();
 

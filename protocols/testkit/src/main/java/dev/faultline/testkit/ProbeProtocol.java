@@ -28,46 +28,46 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** A register in the memory of the first server, which behaves well or badly on demand. */
+/** A test protocol: an in-memory register on the first server, which misbehaves on demand. */
 public final class ProbeProtocol implements Protocol<ProbeProtocol.Config> {
-  /** What deterministic code must not have: it survives a run. */
-  private static final AtomicLong SURVIVOR = new AtomicLong();
+  /** Static state that survives a run, which deterministic code must not have. */
+  private static final AtomicLong STATIC_COUNTER = new AtomicLong();
 
-  /** Was Ctrl-C pressed? */
+  /** Whether a simulated Ctrl-C was pressed. */
   public static final AtomicBoolean CTRL_C = new AtomicBoolean();
 
   /** How the server behaves. */
   public enum Behaviour {
     SOUND,
-    /** A static counter shows in its answers. */
+    /** Replies depend on a static counter. */
     COUNTING,
-    /** A static counter shows in its versions, from the fifth on. */
+    /** Versions depend on a static counter, from the fifth on. */
     REMEMBERING,
-    /** The identity of an object shows in its answers. */
+    /** Replies depend on an identity hash code. */
     IDENTIFYING,
-    /** Whether it runs on a thread of a campaign shows in its versions. */
+    /** Versions depend on whether the server runs on a campaign thread. */
     THREADED,
-    /** Away from a campaign, Ctrl-C is pressed while it answers, which ends a second JVM. */
+    /** Outside a campaign, each reply simulates Ctrl-C, which halts the canary's JVM. */
     INTERRUPTED,
-    /** It throws at the fifth request, each time at another place. */
+    /** The fifth request throws, with a random stack trace. */
     SCATTERING,
-    /** It throws at the fifth request. */
+    /** The fifth request throws. */
     THROWING,
-    /** Its fifth version is the third once more. */
+    /** The fifth version is reported as 3. */
     FORGETTING,
-    /** It never answers. */
+    /** The server never replies. */
     SILENT,
-    /** It never returns from the fifth request. */
+    /** The fifth request loops forever. */
     LOOPING,
-    /** It never finishes starting. */
+    /** The start handler loops forever. */
     STARTING,
-    /** Like THROWING, but it never returns from a first request that writes. */
+    /** Like THROWING, but the first request loops forever if it is a write. */
     DEMANDING,
-    /** It makes a thread at the fifth request. */
+    /** The fifth request starts a thread. */
     SPAWNING,
-    /** It finds no memory left at the fifth request. */
+    /** The fifth request throws {@link OutOfMemoryError}. */
     HOARDING,
-    /** It ends the program at the fifth request. */
+    /** The fifth request exits the JVM. */
     EXITING
   }
 
@@ -213,7 +213,7 @@ public final class ProbeProtocol implements Protocol<ProbeProtocol.Config> {
       return request.operation() instanceof RegisterOperation.Write;
     }
 
-    /** Until somebody gives up on this thread. */
+    /** Spins until the thread is interrupted. */
     private static void loop() {
       while (!Thread.currentThread().isInterrupted()) {
         Thread.onSpinWait();
@@ -245,7 +245,7 @@ public final class ProbeProtocol implements Protocol<ProbeProtocol.Config> {
 
     private long reported() {
       if (behaviour == Behaviour.REMEMBERING && version >= 5) {
-        return 5 + SURVIVOR.incrementAndGet();
+        return 5 + STATIC_COUNTER.incrementAndGet();
       }
       if (behaviour == Behaviour.THREADED && isInCampaign()) {
         return 2 * version;
@@ -255,7 +255,7 @@ public final class ProbeProtocol implements Protocol<ProbeProtocol.Config> {
 
     private long stamp() {
       return switch (behaviour) {
-        case COUNTING -> SURVIVOR.incrementAndGet();
+        case COUNTING -> STATIC_COUNTER.incrementAndGet();
         case IDENTIFYING -> System.identityHashCode(new Object());
         case INTERRUPTED -> {
           interrupt();

@@ -40,13 +40,13 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
 /**
- * A rough world for a protocol: everything within its fault budget, at random.
+ * A randomized test environment that injects faults into a protocol.
  *
- * @param nodes how many servers
- * @param spares how many can become members
- * @param loss share of messages lost, and as many twice
- * @param holes do disks keep later writes and lose earlier ones?
- * @param service what clients use
+ * @param nodes the number of servers
+ * @param spares the number of servers that can become members
+ * @param loss the share of messages that are lost, and also of those that are duplicated
+ * @param holes whether a crash can keep later writes and lose earlier ones
+ * @param service the service that clients use
  */
 public record RoughWorld(
     int nodes,
@@ -56,31 +56,31 @@ public record RoughWorld(
     boolean holes,
     Duration duration,
     String service) {
-  /** Seldom longer than a heartbeat. */
+  /** A latency that rarely exceeds a heartbeat interval. */
   public static final Distribution USUAL_LATENCY =
       new Distribution.Lognormal(Duration.ofMillis(1), Duration.ofMillis(20));
 
-  /** What goes wrong. */
+  /** The faults to inject. */
   public record Faults(List<FaultRule> rules, List<FaultAction> actions) {}
 
-  /** A short one, in which a broken rule is caught within a few runs. */
+  /** Returns an environment with short runs, a few of which suffice to catch a flaw. */
   public static RoughWorld brief(int nodes, String service) {
     return new RoughWorld(
         nodes, 0, USUAL_LATENCY, new Share(0.05), false, Duration.ofSeconds(5), service);
   }
 
-  /** The same with servers that can become members. */
+  /** Returns a copy with spare servers. */
   public RoughWorld withSpares(int count) {
     return new RoughWorld(nodes, count, latency, loss, holes, duration, service);
   }
 
-  /** The same, where some messages arrive when they have long been overtaken. */
+  /** Returns a copy with a long latency tail, which reorders messages heavily. */
   public RoughWorld late() {
     Distribution late = new Distribution.Lognormal(Duration.ofMillis(4), Duration.ofSeconds(1));
     return new RoughWorld(nodes, spares, late, loss, holes, duration, service);
   }
 
-  /** Runs a system, made for the servers that there are. */
+  /** Deploys a system on this environment's servers and runs it. */
   public RunResult run(long seed, Function<List<NodeId>, Deployment<?>> system, Faults faults) {
     List<NodeId> servers = named(1, nodes);
     LinkSettings link = new LinkSettings(latency, loss, loss, Share.NONE, Optional.empty(), false);
@@ -115,9 +115,9 @@ public record RoughWorld(
   }
 
   /**
-   * Shows that a broken rule is caught within a few runs, in which the correct system is clean.
+   * Asserts that a flawed system fails within 20 seeds, and that the correct one passes that seed.
    *
-   * @param checks one of them sees it first
+   * @param checks one of these must be violated
    */
   public void assertCaught(
       Faults faults,
@@ -134,7 +134,7 @@ public record RoughWorld(
     assertThat(run(caught.seed(), correct, faults).violations()).as("the correct system").isEmpty();
   }
 
-  /** Crashes, of leaders too, partitions, slow disks and pauses, several of them at a time. */
+  /** Returns overlapping crashes (also of leaders), partitions, slow disks and pauses. */
   public static Faults everything() {
     Target anyone = new Target.RandomNodes(1);
     List<FaultRule> rules =
@@ -149,7 +149,7 @@ public record RoughWorld(
     return new Faults(rules, List.of());
   }
 
-  /** The same, and leaders hand over all the time. */
+  /** Returns {@link #everything} plus frequent leadership transfers. */
   public static Faults changingLeaders() {
     Effect handOver = new Effect.Order(new Ask.Transfer(), new Target.RandomNodes(1));
     List<FaultRule> rules = new ArrayList<>(everything().rules());
@@ -157,7 +157,7 @@ public record RoughWorld(
     return new Faults(rules, List.of());
   }
 
-  /** The same, and an operator replaces servers, adds some and removes some. */
+  /** Returns {@link #everything} plus admin commands that replace, add and remove servers. */
   public static Faults changingMembers() {
     Target anyone = new Target.RandomNodes(1);
     List<FaultRule> rules = new ArrayList<>(everything().rules());
@@ -172,7 +172,7 @@ public record RoughWorld(
     return rule(id, "0.5/s", lasts, effect);
   }
 
-  /** Something that happens at random. */
+  /** Returns a rule that injects a fault at random times. */
   public static FaultRule rule(String id, String rate, String lasts, Effect effect) {
     return new FaultRule(
         id,

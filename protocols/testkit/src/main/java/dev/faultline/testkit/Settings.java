@@ -3,12 +3,12 @@ package dev.faultline.testkit;
 import dev.faultline.values.RecordShape;
 import java.util.stream.IntStream;
 
-/** Configurations that differ from a usual one, as scenarios state them: by the settings' names. */
+/** Changes settings of a configuration by name, as a scenario does. */
 public final class Settings {
   private Settings() {}
 
   /**
-   * The same configuration with another value for one setting.
+   * Returns a copy of a configuration with another value for one setting.
    *
    * @param value a whole number as a {@code Long}
    */

@@ -42,13 +42,13 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * A system in a simulation that a test drives step by step. Messages take 1 ms and syncs 0.5 ms,
- * and nothing happens that is not told. Moments and lengths of time are milliseconds.
+ * A test fixture that drives a simulation step by step. Messages take 1 ms and syncs 0.5 ms, and
+ * only scripted faults and operations occur. All times are in milliseconds.
  *
- * @param <S> the stories of one protocol, which add its own words
+ * @param <S> the subclass for one protocol, which adds its own steps
  */
 public abstract class Story<S extends Story<S>> {
-  private static final Duration PATIENCE = Duration.ofSeconds(10);
+  private static final Duration AWAIT_TIMEOUT = Duration.ofSeconds(10);
 
   private final String service;
   private final List<NodeId> servers;
@@ -80,26 +80,26 @@ public abstract class Story<S extends Story<S>> {
 
   // The system.
 
-  /** What the story is about. */
+  /** Returns the system under test. */
   protected abstract Deployment<?> system();
 
   protected final List<NodeId> servers() {
     return servers;
   }
 
-  /** For stories that are a deployment themselves. */
+  /** Returns a majority budget, for subclasses that implement {@link Deployment}. */
   public FaultBudget budget() {
     return FaultBudget.majority(servers.size());
   }
 
-  /** For stories that are a deployment themselves: they end before anything recovers. */
+  /** Throws, because scripted runs have no recovery phase; for subclasses that are deployments. */
   public Recovery recovery() {
     throw new UnsupportedOperationException("a story has no recovery phase");
   }
 
-  // Beginnings.
+  // Setup.
 
-  /** There are as many clients as have something to do, or more. */
+  /** Sets the minimum number of clients; more are added if scheduled operations need them. */
   public S clients(int count) {
     clients = count;
     return self();
@@ -115,18 +115,18 @@ public abstract class Story<S extends Story<S>> {
     return self();
   }
 
-  /** A crash keeps nothing that was not synced. */
+  /** Makes a crash lose all unsynced writes. */
   public S strictDisk() {
     return disk(new DiskSettings(DiskSettings.DEFAULT.sync(), new Share(1), false, true));
   }
 
-  /** A client starts an operation so long after the start. */
+  /** Schedules a client's operation at a time after the start. */
   public S at(double millis, String client, Record operation) {
     operations.add(new PlannedOperation(duration(millis), NodeId.of(client), operation));
     return self();
   }
 
-  /** A fault begins with the n-th fact of a class. */
+  /** Injects a fault when a server reports its n-th fact of a class. */
   public S when(Class<? extends Fact> fact, String server, int nth, Effect effect) {
     Anchor anchor =
         new Anchor.OnFact(fact.getSimpleName(), Optional.of(NodeId.of(server)), nth, Duration.ZERO);
@@ -174,7 +174,7 @@ public abstract class Story<S extends Story<S>> {
     return Duration.ofNanos((long) (millis * 1e6));
   }
 
-  // What happens.
+  // Steps.
 
   public S runFor(double millis) {
     simulation.runFor(duration(millis));
@@ -189,7 +189,7 @@ public abstract class Story<S extends Story<S>> {
   /** Runs until a server reports a new fact of this class. */
   public S await(String server, Class<? extends Fact> type) {
     int seen = facts(server, type).size();
-    Duration limit = simulation.now().plus(PATIENCE);
+    Duration limit = simulation.now().plus(AWAIT_TIMEOUT);
     while (facts(server, type).size() == seen) {
       assertThat(simulation.step() && simulation.now().compareTo(limit) < 0)
           .as("%s reports %s", server, type.getSimpleName())
@@ -208,7 +208,7 @@ public abstract class Story<S extends Story<S>> {
     return self();
   }
 
-  /** A server loses its disk, and is back after a millisecond. */
+  /** Crashes a server, wipes its disk, and restarts it after a millisecond. */
   public S wipe(String server) {
     return apply(1, new Effect.Crash(only(server), true));
   }
@@ -217,7 +217,7 @@ public abstract class Story<S extends Story<S>> {
     return apply(millis, new Effect.SlowDisk(only(server), factor));
   }
 
-  /** Cuts nodes into groups for a while: {@code "n1 c1", "n2 n3"}. */
+  /** Partitions the nodes into groups for a time: {@code "n1 c1", "n2 n3"}. */
   public S cut(double millis, String... groups) {
     List<List<NodeId>> sides =
         Stream.of(groups)
@@ -226,7 +226,7 @@ public abstract class Story<S extends Story<S>> {
     return apply(millis, new Effect.Partition(new Cut.Groups(sides)));
   }
 
-  /** Loses what a server has sent and nobody has received yet. */
+  /** Drops all in-flight messages from a server. */
   public S dropFrom(String server) {
     for (Flight flight : simulation.inFlight()) {
       if (flight.from().name().equals(server)) {
@@ -236,7 +236,7 @@ public abstract class Story<S extends Story<S>> {
     return self();
   }
 
-  /** The next message of a type to each of these servers is lost. */
+  /** Drops the next message of a type to each of these servers. */
   public S lose(Class<?> type, String from, String... to) {
     for (String receiver : to) {
       message(10_000, new Effect.Fate.Drop(), from, receiver, type);
@@ -244,12 +244,12 @@ public abstract class Story<S extends Story<S>> {
     return self();
   }
 
-  /** The next message of a type from one node to another takes so much longer. */
+  /** Delays the next message of a type from one node to another. */
   public S delay(long millis, Class<?> type, String from, String to) {
     return message(10_000, new Effect.Fate.Delay(Duration.ofMillis(millis)), from, to, type);
   }
 
-  /** Something happens to the next message of one kind from one node to another. */
+  /** Injects a fault into the next message of a type from one node to another. */
   public S message(double millis, Effect.Fate fate, String from, String to, Class<?> type) {
     return apply(
         millis,
@@ -261,7 +261,7 @@ public abstract class Story<S extends Story<S>> {
             1));
   }
 
-  /** Asks the administrator for something, for so long. */
+  /** Issues an admin command, which is retried for this long. */
   public S order(double millis, Ask ask, String... targets) {
     List<NodeId> named = Stream.of(targets).map(NodeId::of).toList();
     return apply(millis, new Effect.Order(ask, new Target.Named(named)));
@@ -278,7 +278,7 @@ public abstract class Story<S extends Story<S>> {
     return new Target.Named(List.of(NodeId.of(server)));
   }
 
-  // What can be seen.
+  // Observations.
 
   public long nanos() {
     return simulation.now().toNanos();
@@ -296,12 +296,12 @@ public abstract class Story<S extends Story<S>> {
     return trace;
   }
 
-  /** What anybody reported of a kind. */
+  /** Returns the facts of a class that any node reported. */
   public <F extends Fact> List<F> facts(Class<F> type) {
     return reported(type).map(entry -> type.cast(entry.fact())).toList();
   }
 
-  /** What a server reported of a kind. */
+  /** Returns the facts of a class that a server reported. */
   public <F extends Fact> List<F> facts(String server, Class<F> type) {
     return reported(type)
         .filter(entry -> entry.node().name().equals(server))
@@ -309,12 +309,12 @@ public abstract class Story<S extends Story<S>> {
         .toList();
   }
 
-  /** Who reported facts of a kind, in order. */
+  /** Returns the nodes that reported facts of a class, in order. */
   public List<String> reporters(Class<? extends Fact> type) {
     return reported(type).map(entry -> entry.node().name()).toList();
   }
 
-  /** When facts of a kind were reported, in virtual nanoseconds. */
+  /** Returns the times of the facts of a class, in virtual nanoseconds. */
   public List<Long> times(Class<? extends Fact> type) {
     return reported(type).map(TraceEntry::time).toList();
   }
@@ -326,7 +326,7 @@ public abstract class Story<S extends Story<S>> {
         .filter(entry -> type.isInstance(entry.fact()));
   }
 
-  /** How many messages of each type were sent. */
+  /** Returns the number of messages sent, by type. */
   public Map<String, Long> sent() {
     return trace.stream()
         .filter(Sent.class::isInstance)
@@ -338,12 +338,12 @@ public abstract class Story<S extends Story<S>> {
     return simulation.violations().stream().map(Violation::check).distinct().toList();
   }
 
-  /** Ends the story: every operation there was. */
+  /** Finishes the run and returns all operations. */
   public List<Operation> history() {
     return simulation.finish().history();
   }
 
-  /** Ends the story: what became of the faults and orders. */
+  /** Finishes the run and returns the labels of its faults and admin commands. */
   public List<String> labels() {
     return simulation.finish().faults().stream().map(FaultSpan::label).toList();
   }

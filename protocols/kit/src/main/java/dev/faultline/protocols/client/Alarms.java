@@ -10,29 +10,29 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
- * One alarm for each of many things, on one timer.
+ * A timer queue: one deadline for each key, multiplexed on a single timer.
  *
- * @param <K> the things, with {@code equals} and {@code hashCode}
+ * @param <K> the keys, with {@code equals} and {@code hashCode}
  */
 public final class Alarms<K> {
   private final Context<?> context;
   private final Consumer<K> action;
   private final Timer timer;
 
-  /** Times count from here. */
+  /** The origin of all deadlines. */
   private final long start;
 
-  private final SortedMap<Due, K> order = new TreeMap<>();
+  private final SortedMap<Deadline, K> order = new TreeMap<>();
 
-  /** Looked up only. */
-  private final Map<K, Due> dues = new HashMap<>();
+  /** The deadline of each key; never iterated. */
+  private final Map<K, Deadline> deadlines = new HashMap<>();
 
   private long count;
 
-  /** When an alarm goes off; of several at once, the one that was set first comes first. */
-  private record Due(long time, long number) implements Comparable<Due> {
+  /** When an alarm fires. Alarms with equal times fire in the order in which they were set. */
+  private record Deadline(long time, long number) implements Comparable<Deadline> {
     @Override
-    public int compareTo(Due other) {
+    public int compareTo(Deadline other) {
       return time != other.time
           ? Long.compare(time, other.time)
           : Long.compare(number, other.number);
@@ -40,8 +40,8 @@ public final class Alarms<K> {
   }
 
   /**
-   * @param name what the timer is for, shown in traces
-   * @param action gets each thing whose time has come
+   * @param name the timer's name in traces
+   * @param action receives each key whose deadline has passed
    */
   public Alarms(Context<?> context, String name, Consumer<K> action) {
     this.context = context;
@@ -54,37 +54,37 @@ public final class Alarms<K> {
     return context.nanoTime() - start;
   }
 
-  /** Sets the alarm of a thing, in place of an earlier one. */
-  public void set(K thing, Duration after) {
-    Due due = new Due(now() + after.toNanos(), count++);
-    Due before = dues.put(thing, due);
+  /** Sets the alarm for a key, replacing an earlier one. */
+  public void set(K key, Duration after) {
+    Deadline deadline = new Deadline(now() + after.toNanos(), count++);
+    Deadline before = deadlines.put(key, deadline);
     if (before != null) {
       order.remove(before);
     }
-    order.put(due, thing);
-    if (order.firstKey().number() == due.number()) {
+    order.put(deadline, key);
+    if (order.firstKey().number() == deadline.number()) {
       timer.restart(after.toNanos());
     }
   }
 
-  /** Will there be one? */
-  public boolean isSet(K thing) {
-    return dues.containsKey(thing);
+  /** Returns whether an alarm is pending for the key. */
+  public boolean isSet(K key) {
+    return deadlines.containsKey(key);
   }
 
-  /** There is no alarm for it any more. */
-  public void cancel(K thing) {
-    Due due = dues.remove(thing);
-    if (due != null) {
-      order.remove(due);
+  /** Cancels the alarm for a key, if there is one. */
+  public void cancel(K key) {
+    Deadline deadline = deadlines.remove(key);
+    if (deadline != null) {
+      order.remove(deadline);
     }
   }
 
   private void fire() {
     while (!order.isEmpty() && order.firstKey().time() <= now()) {
-      K thing = order.remove(order.firstKey());
-      dues.remove(thing);
-      action.accept(thing);
+      K key = order.remove(order.firstKey());
+      deadlines.remove(key);
+      action.accept(key);
     }
     if (!order.isEmpty()) {
       timer.restart(Math.max(0, order.firstKey().time() - now()));

@@ -9,22 +9,22 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks one of several servers for something until it is answered: the next one when that is silent,
- * and the same one again after a back-off. Whoever answered is asked first the next time.
+ * A retry loop with failover. After a timeout it sends the request to the next server, and after a
+ * backoff to the same one. The server that replied gets the next request first.
  *
  * @param <M> the protocol's messages
  */
 public final class Asking<M> {
   private final Context<M> context;
   private final KnownServers servers;
-  private final Duration patience;
+  private final Duration timeout;
   private Timer retry;
 
-  /** Whom it asks, or asks next. */
+  /** The server that got the last attempt, or gets the next. */
   private NodeId server;
 
-  /** Has that one been asked, and said nothing yet? */
-  private boolean unanswered;
+  /** Whether an attempt was sent to that server and has no response yet. */
+  private boolean awaitingResponse;
 
   private @Nullable M request;
 
@@ -37,36 +37,36 @@ public final class Asking<M> {
   private int redirects;
 
   /**
-   * @param servers at least one; the first is asked first
-   * @param patience how long it waits for an answer before it asks the next; above 0
+   * @param servers at least one; the first is tried first
+   * @param timeout how long to wait for a response before trying the next server; above 0
    */
-  public Asking(Context<M> context, List<NodeId> servers, Duration patience) {
+  public Asking(Context<M> context, List<NodeId> servers, Duration timeout) {
     this.context = context;
     this.servers = new KnownServers(servers);
     this.server = servers.getFirst();
-    this.patience = patience;
+    this.timeout = timeout;
     this.retry = context.timer("retry", this::retry);
   }
 
-  /** Any server may be asked first, where all can answer equally well. */
+  /** Starts with a random server, for systems in which any server can reply. */
   public void beginAnywhere() {
     server = servers.any(context.random());
   }
 
-  /** Asks for something else than before. */
-  public void ask(M wanted) {
+  /** Sends a new request, which replaces the open one. */
+  public void ask(M message) {
     abandon = null;
     redirects = 0;
     server = servers.first(server);
-    send(wanted);
+    send(message);
   }
 
   /**
    * Sends a request that must not fail over. If there are other servers, it is abandoned after so
    * many attempts, and the next request goes to one of them.
    */
-  public void askOneServer(M wanted, int attempts, Runnable whenAbandoned) {
-    ask(wanted);
+  public void askOneServer(M message, int attempts, Runnable whenAbandoned) {
+    ask(message);
     retriesLeft = attempts - 1;
     abandon = whenAbandoned;
   }
@@ -76,11 +76,11 @@ public final class Asking<M> {
     retry = context.timer(name, this::retry);
   }
 
-  private void send(M wanted) {
-    request = wanted;
-    unanswered = true;
-    context.send(server, wanted);
-    retry.restart(patience);
+  private void send(M message) {
+    request = message;
+    awaitingResponse = true;
+    context.send(server, message);
+    retry.restart(timeout);
   }
 
   private void retry() {
@@ -94,19 +94,19 @@ public final class Asking<M> {
       abandon.run();
       return;
     }
-    if (abandon == null && unanswered) {
+    if (abandon == null && awaitingResponse) {
       servers.wasSilent(server);
       server = servers.next();
     }
     send(request);
   }
 
-  /** A server has said something, about this request or an earlier one. */
+  /** Records a response from a server, to this request or an earlier one. */
   public void heard(NodeId from) {
     servers.heard(from);
   }
 
-  /** A server has answered the request. */
+  /** Completes the open request, to which this server has replied. */
   public void answered(NodeId from) {
     server = from;
     request = null;
@@ -114,27 +114,27 @@ public final class Asking<M> {
   }
 
   /**
-   * A server has put the request off.
+   * Retries at a server that has deferred the request.
    *
-   * @param after the time until it is asked again
+   * @param after the backoff before the retry
    */
-  public void askAgain(NodeId from, M wanted, Duration after) {
+  public void askAgain(NodeId from, M message, Duration after) {
     server = from;
-    request = wanted;
+    request = message;
     backOff(after);
   }
 
   private void backOff(Duration time) {
-    unanswered = false;
+    awaitingResponse = false;
     retry.restart(time);
   }
 
   /**
-   * A server cannot answer; the next one is asked after a back-off. One that was silent may be back
-   * and can: it is asked in passing, and not waited for.
+   * Tries the next server after a backoff, because this one rejected the request. An unresponsive
+   * server may have recovered, so one is also probed, without waiting for it.
    */
   public void askElsewhere(NodeId from, Duration after) {
-    if (request != null && unanswered && from.equals(server)) {
+    if (request != null && awaitingResponse && from.equals(server)) {
       M open = request;
       servers.nextSilent().ifPresent(silent -> context.send(silent, open));
       server = servers.next();
@@ -155,7 +155,7 @@ public final class Asking<M> {
     }
   }
 
-  /** Whom it asked last, or asks next. */
+  /** Returns the server that got the last attempt, or gets the next. */
   public NodeId server() {
     return server;
   }

@@ -4,24 +4,24 @@ import dev.faultline.history.Outcome;
 import java.util.function.Consumer;
 
 /**
- * An operation that takes several steps, and may leave something to clear up after its user has
- * heard the outcome or has stopped waiting for it.
+ * A multi-step operation, which may need cleanup after it has returned its outcome or its caller
+ * has timed out.
  *
  * @param <R> the service's results
  */
 public final class Errand<R> {
   private final Consumer<Outcome<R>> done;
-  private final Runnable ended;
-  private Runnable clearUp = () -> {};
+  private final Runnable onEnd;
+  private Runnable cleanup = () -> {};
   private boolean awaited = true;
-  private boolean over;
+  private boolean finished;
 
-  Errand(Consumer<Outcome<R>> done, Runnable ended) {
+  Errand(Consumer<Outcome<R>> done, Runnable onEnd) {
     this.done = done;
-    this.ended = ended;
+    this.onEnd = onEnd;
   }
 
-  /** Tells the user the outcome, unless the user is gone. */
+  /** Returns the outcome to the caller, unless the caller has stopped waiting. */
   public void answer(Outcome<R> outcome) {
     if (awaited) {
       awaited = false;
@@ -29,36 +29,36 @@ public final class Errand<R> {
     }
   }
 
-  /** Nothing is left to do: the next errand may begin. */
+  /** Ends the operation, including its cleanup, so that the next one can start. */
   public void end() {
-    if (over) {
-      throw new IllegalStateException("an errand ends once");
+    if (finished) {
+      throw new IllegalStateException("the operation has already ended");
     }
-    over = true;
+    finished = true;
     awaited = false;
-    ended.run();
+    onEnd.run();
   }
 
-  /** Answers with a result, and ends. */
+  /** Returns a result to the caller and ends the operation. */
   public void succeed(R result) {
     answer(new Outcome.Ok<>(result));
     end();
   }
 
-  /** Does the user still wait for the outcome? */
+  /** Returns whether the caller still waits for the outcome. */
   public boolean isAwaited() {
     return awaited;
   }
 
-  /** What to do, in place of what was said before, if the user stops waiting before the answer. */
+  /** Sets or replaces the action that runs if the caller stops waiting before the outcome. */
   public void whenGivenUp(Runnable action) {
-    clearUp = action;
+    cleanup = action;
   }
 
   void giveUp() {
     if (awaited) {
       awaited = false;
-      clearUp.run();
+      cleanup.run();
     }
   }
 }

@@ -8,40 +8,41 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A client that runs one {@link Errand} at a time, each to its end. What is asked for meanwhile
- * waits, and never begins if it is given up before: so nothing piles up while servers are away.
+ * A client that runs one {@linkplain Errand multi-step operation} at a time, each to its end. The
+ * next operation waits, and never starts if it is abandoned first, so no backlog builds up while
+ * servers are unavailable.
  *
  * @param <M> the protocol's messages
  * @param <O> the service's operations
  * @param <R> the service's results
  */
 public abstract class ErrandClient<M, O, R> implements Client<M, O, R> {
-  private final Timer limit;
+  private final Timer timeout;
   private @Nullable Errand<R> running;
   private @Nullable Waiting<O, R> waiting;
 
   private record Waiting<O, R>(O operation, Consumer<Outcome<R>> done) {}
 
   protected ErrandClient(Context<?> context) {
-    limit = context.timer("time limit", this::giveUp);
+    timeout = context.timer("time limit", this::giveUp);
   }
 
-  /** Begins an errand; it has to {@link Errand#end} some time. */
+  /** Starts an operation, which must eventually call {@link Errand#end}. */
   protected abstract void run(O operation, Errand<R> errand);
 
   @Override
   public final void invoke(O operation, Consumer<Outcome<R>> done) {
-    limit.cancel();
+    timeout.cancel();
     giveUp();
     waiting = new Waiting<>(operation, done);
-    proceed();
+    startNext();
   }
 
   @Override
-  public final void invoke(O operation, long patienceNanos, Consumer<Outcome<R>> done) {
+  public final void invoke(O operation, long timeoutNanos, Consumer<Outcome<R>> done) {
     invoke(operation, done);
     if (running != null) {
-      limit.restart(patienceNanos);
+      timeout.restart(timeoutNanos);
     }
   }
 
@@ -52,7 +53,7 @@ public abstract class ErrandClient<M, O, R> implements Client<M, O, R> {
     }
   }
 
-  private void proceed() {
+  private void startNext() {
     if (running == null && waiting != null) {
       Waiting<O, R> next = waiting;
       waiting = null;
@@ -64,8 +65,8 @@ public abstract class ErrandClient<M, O, R> implements Client<M, O, R> {
   private void ended() {
     running = null;
     if (waiting == null) {
-      limit.cancel();
+      timeout.cancel();
     }
-    proceed();
+    startNext();
   }
 }

@@ -10,23 +10,23 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The servers that a client can ask, and which of them were silent. It remembers that from one
- * operation to the next, until the server is heard again. So a dead server costs a client one wait,
- * and not one for each operation.
+ * A client's server list. A server that times out is marked as unresponsive (silent) until it
+ * responds again, so a dead server costs one timeout in total rather than one per operation.
  *
- * <p>Who said nothing from the beginning of an operation to its end was silent as well, however
- * soon the operation ended: a client with less time than patience would ask a dead server for ever.
+ * <p>A server that does not respond during a whole operation is marked too, however short the
+ * operation was. Otherwise a client whose operations time out before its retries would never fail
+ * over.
  */
 public final class KnownServers {
   private final List<NodeId> servers;
 
-  /** Whoever has waited longest for another chance comes first. */
-  private final SequencedSet<NodeId> silent = new LinkedHashSet<>();
+  /** The unresponsive servers, the least recently tried first. */
+  private final SequencedSet<NodeId> unresponsive = new LinkedHashSet<>();
 
-  private int turn;
+  private int cursor;
 
-  /** Whom the present operation was sent to first; null once that server was heard. */
-  private @Nullable NodeId unanswered;
+  /** The first server of the current operation; null once that server has responded. */
+  private @Nullable NodeId awaited;
 
   /**
    * @param servers at least one
@@ -35,74 +35,74 @@ public final class KnownServers {
     this.servers = new ArrayList<>(servers);
   }
 
-  /** Any of them, silent or not; the others have their turn after it. */
+  /** Returns a random server, responsive or not. The round robin continues from it. */
   public NodeId any(RandomGenerator random) {
-    turn = random.nextInt(servers.size());
-    return servers.get(turn);
+    cursor = random.nextInt(servers.size());
+    return servers.get(cursor);
   }
 
   /**
-   * An operation begins, and the one before has ended.
+   * Starts an operation, after the previous one has ended.
    *
-   * @param wanted whom the client would like to ask
-   * @return whom it had better ask first: another one if that one was silent
+   * @param wanted the preferred server
+   * @return the server to try first: another one if the preferred server is unresponsive
    */
   public NodeId first(NodeId wanted) {
-    if (unanswered != null) {
-      silent.add(unanswered);
+    if (awaited != null) {
+      unresponsive.add(awaited);
     }
     NodeId first = isSilent(wanted) ? next() : wanted;
-    unanswered = first;
+    awaited = first;
     return first;
   }
 
-  /** The next in turn that was not silent; where all were, the one that was asked longest ago. */
+  /** Returns the next responsive server in round robin; if there is none, {@link #nextSilent}. */
   public NodeId next() {
     for (int i = 0; i < servers.size(); i++) {
-      turn = (turn + 1) % servers.size();
-      if (!isSilent(servers.get(turn))) {
-        return servers.get(turn);
+      cursor = (cursor + 1) % servers.size();
+      if (!isSilent(servers.get(cursor))) {
+        return servers.get(cursor);
       }
     }
     return nextSilent().orElseThrow();
   }
 
-  /** The one that was silent and has not been asked for longest; it may be back. */
+  /** Returns the least recently tried unresponsive server, which may have recovered. */
   public Optional<NodeId> nextSilent() {
-    if (silent.isEmpty()) {
+    if (unresponsive.isEmpty()) {
       return Optional.empty();
     }
-    NodeId longest = silent.removeFirst();
-    silent.addLast(longest);
-    return Optional.of(longest);
+    NodeId oldest = unresponsive.removeFirst();
+    unresponsive.addLast(oldest);
+    return Optional.of(oldest);
   }
 
-  /** Was a server silent, and not heard since? */
+  /** Returns whether a server is marked as unresponsive. */
   public boolean isSilent(NodeId server) {
-    return silent.contains(server);
+    return unresponsive.contains(server);
   }
 
-  /** The client has waited for a server in vain. */
+  /** Marks a server as unresponsive after a timeout. */
   public void wasSilent(NodeId server) {
-    silent.add(server);
+    unresponsive.add(server);
   }
 
-  /** A server has answered, be it late. */
+  /** Marks a server as responsive, even if its response was late. */
   public void heard(NodeId server) {
-    silent.remove(server);
-    if (server.equals(unanswered)) {
-      unanswered = null;
+    unresponsive.remove(server);
+    if (server.equals(awaited)) {
+      awaited = null;
     }
   }
 
-  /** There is such a server. */
+  /** Adds a server unless it is already known. */
   public void learnOf(NodeId server) {
     if (!servers.contains(server)) {
       servers.add(server);
     }
   }
 
-  /** How many are known. */
+  /** Returns the number of known servers. */
   public int count() {
     return servers.size();
   }

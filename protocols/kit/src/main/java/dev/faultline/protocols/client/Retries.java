@@ -11,121 +11,120 @@ import java.util.SequencedSet;
 import java.util.function.Consumer;
 
 /**
- * Asks for many things, each again and again until it is answered, with pauses that grow.
+ * Retries many requests with exponential backoff, each until it gets a response.
  *
- * <p>Answers pay for repeating. Otherwise, once a server has fallen behind, requests that are
- * repeated keep it busy for ever, also when nothing else is wrong any more. RPC libraries call that
- * a retry budget.
+ * <p>Retries draw on a retry budget that responses refill. Otherwise retries would keep a server
+ * that has fallen behind overloaded forever, even after the original cause is gone.
  *
- * @param <K> the things, with {@code equals} and {@code hashCode}
+ * @param <K> the keys of requests, with {@code equals} and {@code hashCode}
  */
 public final class Retries<K> {
-  /** More than one, so that a server which was down is soon asked for everything again. */
-  private static final int REPEATED_FOR_EACH_ANSWER = 2;
+  /** The refill exceeds one, so that all requests to a recovered server are soon retried. */
+  private static final int RETRIES_PER_RESPONSE = 2;
 
   private final Context<?> context;
   private final DurationRange pauses;
   private final Consumer<K> ask;
   private final Alarms<K> alarms;
 
-  /** Where nobody answers, one thing may be repeated now and then, after pauses that grow too. */
-  private final Timer allowance;
+  /** Allows an occasional retry without budget, at growing intervals, while nothing responds. */
+  private final Timer freeRetryTimer;
 
-  /** The next pause of each, nanoseconds; looked up only. */
-  private final Map<K, Long> next = new HashMap<>();
+  /** The next backoff of each open request in nanoseconds; never iterated. */
+  private final Map<K, Long> backoffs = new HashMap<>();
 
-  /** What is due, and nothing pays for. */
+  /** The requests whose retry is overdue and waits for budget. */
   private final SequencedSet<K> waiting = new LinkedHashSet<>();
 
   private int budget;
 
-  /** How long nothing is repeated that nothing pays for, nanoseconds. */
-  private long silence;
+  /** The time from the last retry until one is allowed without budget, in nanoseconds. */
+  private long freeRetryInterval;
 
-  /** When something was repeated last. */
-  private long last;
+  /** The time of the last retry. */
+  private long lastRetry;
 
   /**
-   * @param name what the timers are for, shown in traces
-   * @param pauses the first and the longest; each is twice as long as the one before
-   * @param ask asks once
+   * @param name the name of the timers in traces
+   * @param pauses the first and the longest backoff; it doubles with each retry
+   * @param ask sends one attempt
    */
   public Retries(Context<?> context, String name, DurationRange pauses, Consumer<K> ask) {
     this.context = context;
     this.pauses = pauses;
     this.ask = ask;
-    this.alarms = new Alarms<>(context, name, this::repeat);
-    this.allowance = context.timer(name + " allowance", this::spend);
-    this.silence = pauses.min().toNanos();
-    this.last = context.nanoTime();
+    this.alarms = new Alarms<>(context, name, this::queueRetry);
+    this.freeRetryTimer = context.timer(name + " allowance", this::sendQueuedRetries);
+    this.freeRetryInterval = pauses.min().toNanos();
+    this.lastRetry = context.nanoTime();
   }
 
-  /** Asks now, and begins to wait. */
-  public void ask(K thing) {
-    askOnce(thing, pauses.min().toNanos());
+  /** Sends the first attempt of a request and schedules its retry. */
+  public void ask(K key) {
+    sendAttempt(key, pauses.min().toNanos());
   }
 
-  private void askOnce(K thing, long pause) {
-    next.put(thing, longer(pause));
-    alarms.set(thing, Duration.ofNanos(pause));
-    ask.accept(thing);
+  private void sendAttempt(K key, long pause) {
+    backoffs.put(key, doubled(pause));
+    alarms.set(key, Duration.ofNanos(pause));
+    ask.accept(key);
   }
 
-  private void repeat(K thing) {
-    waiting.add(thing);
-    spend();
+  private void queueRetry(K key) {
+    waiting.add(key);
+    sendQueuedRetries();
   }
 
-  private long longer(long pause) {
+  private long doubled(long pause) {
     return Math.min(2 * pause, pauses.max().toNanos());
   }
 
-  private void spend() {
-    while (!waiting.isEmpty() && (budget > 0 || sinceLast() >= silence)) {
+  private void sendQueuedRetries() {
+    while (!waiting.isEmpty() && (budget > 0 || sinceLastRetry() >= freeRetryInterval)) {
       if (budget > 0) {
         budget--;
       } else {
-        silence = longer(silence);
+        freeRetryInterval = doubled(freeRetryInterval);
       }
-      last = context.nanoTime();
-      K thing = waiting.removeFirst();
-      askOnce(thing, next.getOrDefault(thing, 0L));
+      lastRetry = context.nanoTime();
+      K key = waiting.removeFirst();
+      sendAttempt(key, backoffs.getOrDefault(key, 0L));
     }
-    if (!waiting.isEmpty() && !allowance.isRunning()) {
-      allowance.restart(silence - sinceLast());
-    }
-  }
-
-  private long sinceLast() {
-    return context.nanoTime() - last;
-  }
-
-  /** It was answered. */
-  public void stop(K thing) {
-    if (isAsking(thing)) {
-      giveUp(thing);
-      silence = pauses.min().toNanos();
-      budget = Math.min(budget + REPEATED_FOR_EACH_ANSWER, next.size() + 1);
-      spend();
+    if (!waiting.isEmpty() && !freeRetryTimer.isRunning()) {
+      freeRetryTimer.restart(freeRetryInterval - sinceLastRetry());
     }
   }
 
-  /** Nobody wants an answer any more. */
-  public void giveUp(K thing) {
-    next.remove(thing);
-    alarms.cancel(thing);
+  private long sinceLastRetry() {
+    return context.nanoTime() - lastRetry;
+  }
+
+  /** Completes a request that got its response, which refills the budget. */
+  public void stop(K key) {
+    if (isAsking(key)) {
+      giveUp(key);
+      freeRetryInterval = pauses.min().toNanos();
+      budget = Math.min(budget + RETRIES_PER_RESPONSE, backoffs.size() + 1);
+      sendQueuedRetries();
+    }
+  }
+
+  /** Abandons a request without refilling the budget. */
+  public void giveUp(K key) {
+    backoffs.remove(key);
+    alarms.cancel(key);
     if (!waiting.isEmpty()) {
-      waiting.remove(thing);
+      waiting.remove(key);
     }
   }
 
-  /** Is it still open? */
-  public boolean isAsking(K thing) {
-    return next.containsKey(thing);
+  /** Returns whether a request is open. */
+  public boolean isAsking(K key) {
+    return backoffs.containsKey(key);
   }
 
-  /** How many are open. */
+  /** Returns the number of open requests. */
   public int size() {
-    return next.size();
+    return backoffs.size();
   }
 }

@@ -11,16 +11,16 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import org.apiguardian.api.API;
 
-/** How long nodes wait for answers: on a slow network, and at most. */
+/** Timeouts: helpers that adapt defaults to slow networks, and declarations of common ones. */
 @API(status = API.Status.STABLE)
 public final class Waits {
   private Waits() {}
 
   /**
-   * The usual wait, or a longer one if it would be over before so many round trips.
+   * Returns the default timeout, raised if it would expire within this many round trips.
    *
-   * @param roundTrips one more than the answer takes, which leaves time for disks
-   * @return in whole milliseconds, unless it is the usual one
+   * @param roundTrips one more than the response takes, which leaves time for disks
+   * @return whole milliseconds, unless it is the default
    */
   public static Duration fitting(Duration usual, int roundTrips, Duration roundTrip) {
     Duration needed = roundTrip.multipliedBy(roundTrips);
@@ -28,12 +28,12 @@ public final class Waits {
   }
 
   /**
-   * A configuration in which a wait that the scenario leaves out is long enough.
+   * Returns a configuration in which a timeout that the scenario omits is long enough.
    *
-   * @param setting the name of the wait
+   * @param setting the name of the timeout
    * @param stated the settings that the scenario states
-   * @param least a default that is so long stays
-   * @param longer replaces a shorter one, up to the 24h that a wait may have
+   * @param least the shortest default that is kept
+   * @param longer replaces a shorter default, capped at 24h
    */
   @SuppressWarnings("unchecked") // A copy of a record has the class of the record.
   public static <C extends Record> C lengthened(
@@ -54,7 +54,7 @@ public final class Waits {
         : config;
   }
 
-  /** What {@code clientRetry} means in every protocol. */
+  /** Declares the timeout {@code clientRetry}, which means the same in every protocol. */
   public static Timeout ofClients(Duration clientRetry) {
     return new Timeout(
         "clientRetry",
@@ -64,10 +64,7 @@ public final class Waits {
         "clients ask another server before the first can answer");
   }
 
-  /**
-   * What {@code retry} means where one server has others do something for its clients: it is a
-   * client of theirs.
-   */
+  /** Declares the timeout {@code retry} of a server that calls other services for its clients. */
   public static Timeout ofRequests(DurationRange retry) {
     return new Timeout(
         "retry",
@@ -78,9 +75,9 @@ public final class Waits {
   }
 
   /**
-   * What {@code electionTimeout} means where leaders are elected.
+   * Declares the timeout {@code electionTimeout}.
    *
-   * @param quorum how many servers have to vote at least
+   * @param quorum the minimum number of servers that must vote
    */
   public static Timeout ofElections(Duration longest, int quorum) {
     return new Timeout(
@@ -88,24 +85,24 @@ public final class Waits {
   }
 
   /**
-   * A time that a server waits for another, be it the nearest.
+   * Declares a timeout for the response of one other server, which may be the nearest.
    *
    * @param otherwise as in {@link Timeout}
    */
   public static Timeout ofPeer(String setting, Duration longest, String otherwise) {
-    // The server's own answer counts as one.
+    // The server itself counts as one of the two responses.
     return new Timeout(setting, longest, Waiting.SERVERS, 2, otherwise);
   }
 
-  /** What {@code patience} means where a coordinator collects votes. */
-  public static Timeout ofVotes(Duration patience) {
-    return ofPeer("patience", patience, "transactions are aborted before their votes arrive");
+  /** Declares the timeout of a coordinator that collects votes. */
+  public static Timeout ofVotes(Duration timeout) {
+    return ofPeer("patience", timeout, "transactions are aborted before their votes arrive");
   }
 
   /**
-   * What {@code patience} means where proposers compete.
+   * Declares the timeout of competing proposers.
    *
-   * @param quorum how many servers have to answer at least
+   * @param quorum the minimum number of servers that must respond
    */
   public static Timeout ofBallots(Duration longest, int quorum) {
     return new Timeout("patience", longest, Waiting.SERVERS, quorum, "no ballot can succeed");

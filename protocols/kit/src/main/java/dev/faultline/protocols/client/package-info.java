@@ -1,4 +1,4 @@
-/** What clients of all protocols share: whom they ask, and who was silent. */
+/** Building blocks for clients: retries, failover, timeouts and multi-step operations. */
 @API(status = API.Status.INTERNAL)
 @NullMarked
 package dev.faultline.protocols.client;

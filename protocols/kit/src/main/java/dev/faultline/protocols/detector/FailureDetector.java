@@ -14,87 +14,86 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
- * Tells a server which others are down. As long as messages arrive, and servers go on, within
- * {@link Heartbeats#bound}, it is perfect (Chandra and Toueg, "Unreliable Failure Detectors for
- * Reliable Distributed Systems", JACM 1996): nobody who is up is taken for dead, and every crash is
- * noticed. Beyond that bound it takes some for dead that are not.
+ * A heartbeat failure detector. While message delays and pauses stay within {@link
+ * Heartbeats#bound}, it is perfect (Chandra and Toueg, "Unreliable Failure Detectors for Reliable
+ * Distributed Systems", JACM 1996): it detects every crash and never suspects a running server.
+ * Beyond that bound it has false positives.
  *
- * <p>A server that came back at once would have forgotten what others believe it knows. So it keeps
- * silent until all have noticed that it was down. By the time a crash is noticed, everything has
- * arrived that the server had sent.
+ * <p>A restarted server has lost state that its peers assume it has, so it stays silent until all
+ * have detected its crash. By the time a crash is detected, all messages of that server have
+ * arrived.
  */
 public final class FailureDetector {
   private final Context<?> context;
   private final List<NodeId> others;
   private final Heartbeats heartbeats;
-  private final Consumer<NodeId> beat;
-  private final Consumer<NodeId> died;
+  private final Consumer<NodeId> sendHeartbeat;
+  private final Consumer<NodeId> onSuspected;
   private final Timer tick;
-  private final Timer absence;
+  private final Timer rejoinTimer;
 
-  /** When those that are up were heard last. */
+  /** The time of the last heartbeat of each unsuspected peer. */
   private final SortedMap<NodeId, Long> heard = new TreeMap<>();
 
-  private boolean present;
-  private Runnable whenPresent = () -> {};
+  private boolean joined;
+  private Runnable onJoined = () -> {};
 
   /**
    * @param others all servers but this one
-   * @param beat sends a heartbeat to a server, which tells its detector that it {@link #heard}
-   * @param died hears of each server that is taken for dead, once for each time
+   * @param sendHeartbeat sends a heartbeat to a peer, which must then call {@link #heard}
+   * @param onSuspected is called each time a peer becomes suspected
    */
   public FailureDetector(
       Context<?> context,
       List<NodeId> others,
       Heartbeats heartbeats,
-      Consumer<NodeId> beat,
-      Consumer<NodeId> died) {
+      Consumer<NodeId> sendHeartbeat,
+      Consumer<NodeId> onSuspected) {
     this.context = context;
     this.others = List.copyOf(others);
     this.heartbeats = heartbeats;
-    this.beat = beat;
-    this.died = died;
+    this.sendHeartbeat = sendHeartbeat;
+    this.onSuspected = onSuspected;
     this.tick = context.timer("heartbeat", () -> tick(heartbeats.interval()));
-    this.absence = context.timer("absence", this::appear);
+    this.rejoinTimer = context.timer("absence", this::join);
   }
 
   /**
-   * A life of this server begins. The others count as up until they have been silent, and until it
-   * may speak to them.
+   * Starts an incarnation. No peer is suspected until it has timed out and this server has joined.
    *
-   * @param first was there no life before?
-   * @param appeared runs once the server may speak to others: now, or when all have noticed that it
-   *     was down
+   * @param first whether this is the server's first incarnation
+   * @param appeared runs when the server joins and may send: now, or once all peers have detected
+   *     its crash
    */
   public void start(boolean first, Runnable appeared) {
     others.forEach(this::heard);
-    whenPresent = appeared;
+    onJoined = appeared;
     if (first) {
-      appear();
+      join();
     } else {
-      absence.restart(heartbeats.absence());
+      rejoinTimer.restart(heartbeats.absence());
     }
     tick(TimerPhase.firstDelay(context, heartbeats.interval()));
   }
 
-  private void appear() {
-    present = true;
-    whenPresent.run();
-    // By the next tick a server that was down may be back too, and part of a new transaction.
+  private void join() {
+    joined = true;
+    onJoined.run();
+    // Check now: by the next tick, a crashed peer may be back and in a new transaction.
     if (context.semantics().isAtLeast(Semantics.V4)) {
-      findDead();
+      suspectSilentPeers();
     }
   }
 
   private void tick(Duration untilNext) {
-    if (present) {
-      others.forEach(beat);
-      findDead();
+    if (joined) {
+      others.forEach(sendHeartbeat);
+      suspectSilentPeers();
     }
     tick.restart(untilNext);
   }
 
-  private void findDead() {
+  private void suspectSilentPeers() {
     long now = context.nanoTime();
     List<NodeId> dead = new ArrayList<>();
     for (Map.Entry<NodeId, Long> each : heard.entrySet()) {
@@ -103,21 +102,23 @@ public final class FailureDetector {
       }
     }
     heard.keySet().removeAll(dead);
-    dead.forEach(died);
+    dead.forEach(onSuspected);
   }
 
-  /** A heartbeat came. */
+  /** Records a heartbeat from a peer. */
   public void heard(NodeId server) {
     heard.put(server, context.nanoTime());
   }
 
-  /** Is it this server, or one that was heard lately? */
+  /** Returns whether a server is this one or an unsuspected peer. */
   public boolean isUp(NodeId server) {
     return server.equals(context.self()) || heard.containsKey(server);
   }
 
-  /** May this server speak to others? Until then it had better not listen to them either. */
+  /**
+   * Returns whether this server has joined. Until then it must not send, and should ignore peers.
+   */
   public boolean isPresent() {
-    return present;
+    return joined;
   }
 }

@@ -4,22 +4,22 @@ import java.time.Duration;
 
 /** Suspects a peer that has been silent for a fixed time. */
 public final class FixedTimeout implements Suspicion {
-  private final long silenceNanos;
-  private long last;
+  private final long timeoutNanos;
+  private long lastHeartbeat;
 
-  /** Begins to watch now. */
-  public FixedTimeout(Duration silence, long now) {
-    silenceNanos = silence.toNanos();
-    last = now;
+  /** Starts the timeout now. */
+  public FixedTimeout(Duration timeout, long now) {
+    timeoutNanos = timeout.toNanos();
+    lastHeartbeat = now;
   }
 
   @Override
   public void heard(long now) {
-    last = now;
+    lastHeartbeat = now;
   }
 
   @Override
   public long deadline() {
-    return last + silenceNanos;
+    return lastHeartbeat + timeoutNanos;
   }
 }

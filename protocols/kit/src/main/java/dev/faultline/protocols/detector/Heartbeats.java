@@ -7,48 +7,48 @@ import dev.faultline.values.Durations;
 import java.time.Duration;
 
 /**
- * How often servers say that they are up, and how soon one is taken for dead.
+ * The settings of a {@link FailureDetector}.
  *
- * @param interval between two heartbeats; above 0
- * @param silence after which a server is taken for dead; longer than the interval
+ * @param interval the time between two heartbeats; above 0
+ * @param silence the timeout after which a server is suspected; longer than the interval
  */
 public record Heartbeats(Duration interval, Duration silence) {
-  private static final Drift MOST_DRIFT = Drift.parse("4%");
+  private static final Drift MAX_DRIFT = Drift.parse("4%");
 
   public Heartbeats {
     if (!interval.isPositive() || silence.compareTo(interval) <= 0) {
       throw new IllegalArgumentException(
-          "a server is silent for longer than a heartbeat takes to come, got "
+          "the failure timeout must be longer than the heartbeat interval, got "
               + Durations.format(silence)
-              + " and a heartbeat each "
+              + " and "
               + Durations.format(interval));
     }
   }
 
   /**
-   * The longest delay of messages, and the longest pause of servers, under which nobody who is up
-   * is ever taken for dead. A heartbeat may be late by both, and whoever waits for it may stand
-   * still at the end: that takes three parts of what the silence leaves. The fourth is for clocks.
+   * Returns the longest message delay, and the longest pause, that cause no false suspicion. The
+   * slack between interval and timeout is split in four: for the message delay, a pause of the
+   * sender, a pause of the receiver, and clock drift.
    */
   public Duration bound() {
     return silence.minus(interval).dividedBy(4);
   }
 
   /**
-   * For how long a server stays silent that comes back: until all others have taken it for dead,
-   * and everything has arrived that was sent before they did.
+   * Returns how long a restarted server stays silent: until all peers suspect it, and all messages
+   * that they sent before have arrived.
    */
   Duration absence() {
     return silence.multipliedBy(2);
   }
 
-  /** What has to hold for the detector to be right. */
+  /** Returns the timing assumption under which the detector is perfect. */
   public TimingAssumption timing() {
     return TimingAssumption.NONE.messagesWithin(bound()).withoutPartitions().pausesWithin(bound());
   }
 
-  /** What has to hold of clocks. */
+  /** Returns the clock assumption under which the detector is perfect. */
   public ClockAssumption clocks() {
-    return new ClockAssumption.Rates(MOST_DRIFT);
+    return new ClockAssumption.Rates(MAX_DRIFT);
   }
 }

@@ -20,10 +20,10 @@ public final class PhiAccrual implements Suspicion {
   private long last;
 
   /**
-   * Begins to watch now.
+   * Starts monitoring a peer now.
    *
    * @param expected the interval that is assumed before any was measured
-   * @param longest no interval counts for more, or one outage would hide the next
+   * @param longest the cap on measured intervals, so that one outage does not hide the next
    */
   public PhiAccrual(PhiSettings settings, Duration expected, Duration longest, long now) {
     this.settings = settings;

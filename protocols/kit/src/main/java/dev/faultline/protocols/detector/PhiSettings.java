@@ -6,7 +6,7 @@ import dev.faultline.values.Defaults;
 import dev.faultline.values.Require;
 import java.time.Duration;
 
-/** How a {@link PhiAccrual} detector is set up. */
+/** The settings of a {@link PhiAccrual} detector. */
 public record PhiSettings(
     @About(
             "The phi at which a peer is suspected, 1 to 16: at 8, one heartbeat in 10^8 is expected to be so late.")
@@ -29,18 +29,18 @@ public record PhiSettings(
     Require.withinADay("acceptablePause", acceptablePause);
   }
 
-  /** One that accepts no pause, as in the paper. */
+  /** Creates settings without an acceptable pause, as in the paper. */
   public PhiSettings(double threshold, int window, Duration minDeviation) {
     this(threshold, window, minDeviation, Duration.ZERO);
   }
 
-  /** How many standard deviations beyond the mean phi reaches the threshold. */
+  /** Returns at how many standard deviations above the mean phi reaches the threshold. */
   double deviations() {
     return -NormalQuantile.at(StrictMath.pow(10, -threshold));
   }
 
   /**
-   * No silence longer than this goes unsuspected, where no interval counts for more than {@code
+   * Returns the longest time until a silent peer is suspected, if intervals are capped at {@code
    * longest}.
    */
   public Duration longestSilence(Duration longest) {

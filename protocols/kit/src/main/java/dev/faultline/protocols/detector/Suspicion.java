@@ -1,14 +1,14 @@
 package dev.faultline.protocols.detector;
 
 /**
- * When to suspect one peer, given its heartbeats. It may be wrong. Times are nanoseconds on the
- * clock of whoever watches.
+ * A failure detector for one peer, based on its heartbeats; it may have false positives. Times are
+ * nanoseconds on the observer's clock.
  */
 public interface Suspicion {
-  /** A heartbeat came. */
+  /** Records a heartbeat. */
   void heard(long now);
 
-  /** From when on the peer is suspected, unless it is heard before. */
+  /** Returns the time from which the peer is suspected, unless a heartbeat arrives first. */
   long deadline();
 
   default boolean suspects(long now) {

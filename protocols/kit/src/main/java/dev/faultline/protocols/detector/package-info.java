@@ -1,4 +1,4 @@
-/** Who is down: heartbeats, and a time limit that is fixed or learnt from their arrivals. */
+/** Heartbeat failure detectors, with a fixed or an adaptive timeout. */
 @API(status = API.Status.INTERNAL)
 @NullMarked
 package dev.faultline.protocols.detector;

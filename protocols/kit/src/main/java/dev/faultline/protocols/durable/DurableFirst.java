@@ -8,18 +8,20 @@ import dev.faultline.values.NodeId;
 import java.util.List;
 
 /**
- * Nothing is acknowledged before it is durable. An acknowledgement leaves in the callback of a
- * sync, or while its node has no unsynced writes. The loss that would follow takes a crash within
- * one sync; this rule needs no fault.
+ * The invariant that nothing is acknowledged before it is durable: a node sends an acknowledgement
+ * only in the callback of a sync, or while it has no unsynced writes. Actual data loss needs a
+ * crash during one sync, but this invariant detects the bug without any fault.
  */
 public final class DurableFirst extends CauseInvariant {
   private final List<Class<?>> acknowledgements;
   private final Premature premature;
 
-  /** Decides about messages and facts of which only some acknowledge a write. */
+  /** A filter for message and fact classes of which only some instances acknowledge a write. */
   @FunctionalInterface
   public interface Premature {
-    /** Does it rely on one of the unsynced writes? Asked for each one, in order. */
+    /**
+     * Returns whether the output depends on an unsynced write. Called for each output, in order.
+     */
     boolean test(NodeId node, Emitted<?> emitted);
   }
 
@@ -30,7 +32,7 @@ public final class DurableFirst extends CauseInvariant {
     this(protocol, acknowledgements, (node, emitted) -> true);
   }
 
-  /** The same where only some of those classes' instances do. */
+  /** Creates the invariant for only those instances that the filter selects. */
   public DurableFirst(String protocol, List<Class<?>> acknowledgements, Premature premature) {
     super(
         protocol + "/durable-first",

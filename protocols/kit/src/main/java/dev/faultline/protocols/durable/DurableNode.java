@@ -7,8 +7,8 @@ import dev.faultline.values.NodeId;
 import java.util.function.LongFunction;
 
 /**
- * One life of a server that has a role. When its disk lost something that others may rely on, it
- * says so and takes no further part.
+ * One incarnation of a server that runs a {@link Role}. If its disk lost a synced record, it
+ * reports a fact and ignores all messages.
  *
  * @param <M> the protocol's messages
  */
@@ -19,7 +19,7 @@ public abstract class DurableNode<M> implements Node<M> {
   private boolean damaged;
 
   /**
-   * @param damage the fact that a record of the write-ahead log was lost, by its position
+   * @param damage creates the fact that reports a lost log record, given its position
    */
   protected DurableNode(Context<M> context, Role<M> role, LongFunction<Fact> damage) {
     this.context = context;

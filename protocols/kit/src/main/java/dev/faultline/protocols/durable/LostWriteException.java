@@ -2,7 +2,7 @@ package dev.faultline.protocols.durable;
 
 import org.apiguardian.api.API;
 
-/** The disk lost a record that a sync had covered. */
+/** Thrown when the disk has lost a record that was synced. */
 @API(status = API.Status.STABLE)
 public final class LostWriteException extends Exception {
   private final long position;
@@ -12,7 +12,7 @@ public final class LostWriteException extends Exception {
     this.position = position;
   }
 
-  /** Of the record in the write-ahead log. */
+  /** Returns the position of the lost record in the write-ahead log. */
   public long position() {
     return position;
   }

@@ -3,20 +3,20 @@ package dev.faultline.protocols.durable;
 import dev.faultline.values.NodeId;
 
 /**
- * What a server is for, where servers are for different things; see {@link DurableNode}.
+ * The logic of one kind of server, which a {@link DurableNode} runs.
  *
  * @param <M> the protocol's messages
  */
 public interface Role<M> {
   /**
-   * A life begins.
+   * Starts an incarnation.
    *
-   * @throws LostWriteException when the disk lost something that a sync had covered
+   * @throws LostWriteException if the disk lost a synced record
    */
   void start() throws LostWriteException;
 
   void receive(NodeId from, M message);
 
-  /** What debuggers show of it. */
+  /** Returns the state that traces and the debugger show. */
   Record view();
 }

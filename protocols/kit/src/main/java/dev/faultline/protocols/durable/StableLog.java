@@ -3,8 +3,7 @@ package dev.faultline.protocols.durable;
 import org.apiguardian.api.API;
 
 /**
- * Where a program writes what it must not forget: on its own disk, or in a log that several servers
- * keep.
+ * A durable log of changes, kept on the local disk or replicated over several servers.
  *
  * @param <C> a change: an immutable record
  */
@@ -12,6 +11,6 @@ import org.apiguardian.api.API;
 public interface StableLog<C> {
   void append(C change);
 
-  /** Runs an action once everything written so far is safe. */
+  /** Runs an action once all changes so far are durable. */
   void sync(Runnable action);
 }

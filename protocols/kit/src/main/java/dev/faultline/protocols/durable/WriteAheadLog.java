@@ -9,20 +9,18 @@ import java.util.function.Consumer;
 import org.apiguardian.api.API;
 
 /**
- * Every change of a server's persistent state, in order. Nothing is ever changed in place: a torn
- * write then costs what was being written, never what was there before.
+ * A write-ahead log of the changes to a server's persistent state. It is append-only, so a torn
+ * write never damages earlier records.
  *
- * <p>After a crash, a damaged record is one of two things (Alagappan et al., "Protocol-Aware
- * Recovery for Consensus-Based Storage", FAST 2018). Torn: no sync had covered it, so nobody relied
- * on it, and it is cut off with all that follows. Rotten: a sync had covered it, so others may have
- * acted on the strength of it; cutting it off could undo that. To tell them apart, each record
- * notes how many were durable when it was written, and so vouches for them. Only damage that no
- * later record vouches for passes for torn; as in that paper, the newest records have none after
- * them.
+ * <p>After a crash, a damaged record is either torn or corrupted (Alagappan et al., "Protocol-Aware
+ * Recovery for Consensus-Based Storage", FAST 2018). A torn record was never synced, so nothing
+ * depends on it, and the log is truncated there. A corrupted record was synced, so others may have
+ * acted on it, and truncating is unsafe. To distinguish the two, each record stores how many
+ * records were durable when it was written. Damage counts as torn unless a later record proves that
+ * it was synced; as in the paper, no such proof exists for the newest records.
  *
- * <p>Where a disk may lose an earlier write and keep a later one, records that an earlier life cut
- * off can come back behind those that were written in their place. Each record therefore notes the
- * life that wrote it.
+ * <p>If a disk can lose an earlier write and keep a later one, truncated records can reappear after
+ * those that replaced them. Each record therefore stores the incarnation that wrote it.
  *
  * @param <C> a change: an immutable record
  */
@@ -30,19 +28,19 @@ import org.apiguardian.api.API;
 public final class WriteAheadLog<C> implements StableLog<C> {
   private final Disk disk;
   private final Journal<Frame<C>> journal;
-  private long life;
+  private long incarnation;
   private long durable;
 
-  /** How many changes the newest sync covers. */
-  private long covered;
+  /** The end position of the records that the newest sync covers. */
+  private long syncingUpTo;
 
-  /** What the newest sync lets go on. */
+  /** The actions that run when the newest sync completes. */
   private List<Runnable> waiting = new ArrayList<>();
 
   /**
-   * A change as the disk holds it.
+   * A change as it is stored on disk.
    *
-   * @param life counts the lives that wrote to this disk
+   * @param life the incarnation that wrote it
    * @param durable how many records were known to be durable when this one was written
    */
   private record Frame<C>(long life, long durable, C change) {}
@@ -52,16 +50,16 @@ public final class WriteAheadLog<C> implements StableLog<C> {
     this.journal = disk.journal("wal");
   }
 
-  /** Which damage passes for a torn end. */
+  /** A policy that distinguishes a torn tail from corruption. */
   @FunctionalInterface
   public interface Torn {
-    /** Only what no later record vouches for. */
+    /** Treats damage as torn unless a later record proves that it was synced. */
     Torn UNLESS_VOUCHED_FOR = (whole, vouched) -> vouched <= whole;
 
     /**
-     * May everything behind the whole records be cut off?
+     * Returns whether everything after the intact records may be truncated.
      *
-     * @param whole the position where the whole records end
+     * @param whole the position where the intact records end
      * @param vouched the position up to which records are known to have been durable
      */
     boolean isTorn(long whole, long vouched);
@@ -69,30 +67,27 @@ public final class WriteAheadLog<C> implements StableLog<C> {
 
   @Override
   public void append(C change) {
-    journal.append(new Frame<>(life, durable, change));
+    journal.append(new Frame<>(incarnation, durable, change));
   }
 
-  /** Is everything written so far on stable storage? */
+  /** Returns whether all changes so far are durable. */
   public boolean isDurable() {
     return durable == journal.size();
   }
 
-  /**
-   * Appends a change that says all that the earlier ones said, and gives those up: once it is
-   * durable, never before.
-   */
+  /** Compacts the log: appends a snapshot, and drops the earlier records once it is durable. */
   public void startAfresh(C change) {
     long start = journal.size();
     append(change);
     sync(() -> journal.dropBefore(start));
   }
 
-  /** How many changes there are, at most; the torn end counts until {@link #recover}. */
+  /** Returns the number of records, which includes a torn tail until {@link #recover}. */
   public long size() {
     return journal.size() - journal.first();
   }
 
-  /** Runs an action once everything written so far is durable: now, if it is. */
+  /** Runs an action once all changes so far are durable; immediately if they are already. */
   public void whenDurable(Runnable action) {
     if (isDurable()) {
       action.run();
@@ -107,7 +102,7 @@ public final class WriteAheadLog<C> implements StableLog<C> {
    */
   @Override
   public void sync(Runnable action) {
-    if (covered == journal.size() && !isDurable()) {
+    if (syncingUpTo == journal.size() && !isDurable()) {
       waiting.add(action);
     } else {
       startSync(action);
@@ -117,7 +112,7 @@ public final class WriteAheadLog<C> implements StableLog<C> {
   private void startSync(Runnable action) {
     long end = journal.size();
     List<Runnable> actions = new ArrayList<>(List.of(action));
-    covered = end;
+    syncingUpTo = end;
     waiting = actions;
     disk.sync(() -> {
       durable = end;
@@ -126,8 +121,8 @@ public final class WriteAheadLog<C> implements StableLog<C> {
   }
 
   /**
-   * Reads what earlier lives wrote and cuts off its torn end. What is left counts as durable after
-   * the first sync of this life, not before: what a crash spared may still sit in a cache.
+   * Replays the log and truncates its torn tail. The records count as durable only after the first
+   * sync of this incarnation, because what survived a crash may still be in a cache.
    *
    * @param replay gets each change, in order
    * @throws LostWriteException when the disk lost a record that a sync had covered
@@ -137,22 +132,22 @@ public final class WriteAheadLog<C> implements StableLog<C> {
   }
 
   /**
-   * Like {@link #recover(Consumer)}, with another opinion on damage.
+   * Like {@link #recover(Consumer)}, with another policy for damage.
    *
-   * @param damage which damage is cut off rather than reported
+   * @param damage decides which damage is truncated rather than reported
    */
   public void recover(Consumer<C> replay, Torn damage) throws LostWriteException {
     long whole = journal.first();
-    // What was before the first record was given up only once that one was durable.
+    // Compaction drops earlier records only after the first remaining one is durable.
     long vouched = whole == 0 ? 0 : whole + 1;
-    long newestLife = 0;
+    long newestIncarnation = 0;
     for (long position = whole; position < journal.size(); position++) {
       if (journal.read(position) instanceof Stored.Value<Frame<C>>(Frame<C> frame)) {
-        if (position == whole && frame.life() >= newestLife) {
+        if (position == whole && frame.life() >= newestIncarnation) {
           replay.accept(frame.change());
           whole++;
         }
-        newestLife = Math.max(newestLife, frame.life());
+        newestIncarnation = Math.max(newestIncarnation, frame.life());
         vouched = Math.max(vouched, frame.durable());
       }
     }
@@ -160,6 +155,6 @@ public final class WriteAheadLog<C> implements StableLog<C> {
       throw new LostWriteException(whole);
     }
     journal.truncate(whole);
-    life = newestLife + 1;
+    incarnation = newestIncarnation + 1;
   }
 }

@@ -1,4 +1,4 @@
-/** What servers keep on their disks, whichever protocol they run. */
+/** A write-ahead log with crash recovery, and an invariant for durability, for all protocols. */
 @API(status = API.Status.INTERNAL)
 @NullMarked
 package dev.faultline.protocols.durable;

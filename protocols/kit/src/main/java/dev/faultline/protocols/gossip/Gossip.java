@@ -10,33 +10,33 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * One member's part in push gossip: in each round it tells a few others, drawn at random, what it
- * knows. What that is, and how two members' knowledge is merged, is its user's business.
+ * One member of a push gossip protocol: in each round it sends its state to a few random peers. The
+ * caller defines that state and how it is merged.
  *
- * <p>Members that are taken for down are told less often than others, but as often as with a
- * fan-out of one if all were up. So news gets round however wrong the views are.
+ * <p>Members that are considered down are contacted less often, but as often as with a fan-out of
+ * one if all were up. Updates therefore spread even if the membership views are wrong.
  */
 public final class Gossip implements Node<GossipMessage> {
   private final Context<GossipMessage> context;
   private final GossipSettings settings;
-  private final Consumer<NodeId> tell;
+  private final Consumer<NodeId> sendState;
   private final MembershipView view;
   private final MembershipProtocol detector;
   private final Timer timer;
   private long rounds;
 
   /**
-   * @param members all of them, this one included
-   * @param tell sends a member what this one knows
+   * @param members all members, including this one
+   * @param sendState sends this member's state to a peer
    */
   public Gossip(
       Context<GossipMessage> context,
       List<NodeId> members,
       GossipSettings settings,
-      Consumer<NodeId> tell) {
+      Consumer<NodeId> sendState) {
     this.context = context;
     this.settings = settings;
-    this.tell = tell;
+    this.sendState = sendState;
     view = new MembershipView(context, members);
     detector =
         switch (settings.detector()) {
@@ -55,9 +55,9 @@ public final class Gossip implements Node<GossipMessage> {
   private void round() {
     rounds++;
     timer.restart(settings.round());
-    List<NodeId> peers = new ArrayList<>(view.anyUp(settings.fanOut()));
-    view.perhapsDown().ifPresent(peers::add);
-    peers.forEach(tell);
+    List<NodeId> peers = new ArrayList<>(view.randomUp(settings.fanOut()));
+    view.sampleDown().ifPresent(peers::add);
+    peers.forEach(sendState);
     detector.round(peers);
   }
 
@@ -67,10 +67,10 @@ public final class Gossip implements Node<GossipMessage> {
   }
 
   /**
-   * A member at one moment.
+   * The state of a member for traces and the debugger.
    *
-   * @param rounds of this life
-   * @param down whom it takes for down
+   * @param rounds the number of rounds in this incarnation
+   * @param down the members that it considers down
    */
   public record View(long rounds, List<NodeId> down) {}
 

@@ -5,9 +5,9 @@ import dev.faultline.trace.Fact;
 import dev.faultline.trace.Level;
 import dev.faultline.values.NodeId;
 
-/** What members report of their view. */
+/** The facts that members report about their membership view. */
 public sealed interface GossipFact extends Fact {
-  /** It has missed a member itself, which may still answer for itself. */
+  /** The member's own detector suspects a peer, which may still refute the suspicion. */
   record MemberSuspected(NodeId suspect) implements GossipFact, Detection {
     @Override
     public String inWords() {
@@ -15,7 +15,7 @@ public sealed interface GossipFact extends Fact {
     }
   }
 
-  /** It takes a member for down. */
+  /** The member has marked a peer as down. */
   record MemberDown(NodeId member) implements GossipFact {
     @Override
     public String inWords() {
@@ -23,7 +23,7 @@ public sealed interface GossipFact extends Fact {
     }
   }
 
-  /** It takes a member for up again. */
+  /** The member has marked a peer as up again. */
   record MemberUp(NodeId member) implements GossipFact {
     @Override
     public String inWords() {
@@ -31,7 +31,7 @@ public sealed interface GossipFact extends Fact {
     }
   }
 
-  /** How many it takes for down. */
+  /** A gauge of the peers that the member considers down. */
   record MembersDown(long value) implements GossipFact, Level {
     @Override
     public String level() {

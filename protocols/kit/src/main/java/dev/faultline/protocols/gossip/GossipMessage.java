@@ -3,16 +3,17 @@ package dev.faultline.protocols.gossip;
 import dev.faultline.values.NodeId;
 import java.util.List;
 
-/** What members send to find out who is up. What they gossip about has messages of its own. */
+/** The messages of failure detection. The gossiped application state has its own messages. */
 public sealed interface GossipMessage {
-  /** Of SWIM; each carries what its sender has heard of members. */
+  /** A SWIM message, which piggybacks the member statuses that its sender knows. */
   sealed interface Probing extends GossipMessage {
     List<Status> news();
   }
 
   /**
-   * @param prober who wants to know: the sender, or one that asked the sender to try
-   * @param probe tells the prober's probes apart
+   * @param prober the origin of the probe: the sender, or the member that requested an indirect
+   *     probe
+   * @param probe a number that identifies the probe at its origin
    */
   record Ping(NodeId prober, long probe, List<Status> news) implements Probing {
     public Ping {
@@ -20,37 +21,37 @@ public sealed interface GossipMessage {
     }
   }
 
-  /** Goes back the way that the ping came. */
+  /** The response to a ping, which returns along the same path. */
   record Ack(NodeId prober, long probe, List<Status> news) implements Probing {
     public Ack {
       news = List.copyOf(news);
     }
   }
 
-  /** The sender got no answer from a member; the way from here may be better. */
+  /** Requests an indirect probe of a member that did not respond to the sender. */
   record PingRequest(NodeId target, long probe, List<Status> news) implements Probing {
     public PingRequest {
       news = List.copyOf(news);
     }
   }
 
-  /** The greatest heartbeat of each member that the sender has heard of. */
+  /** The highest heartbeat counter that the sender knows for each member. */
   record Beats(List<Beat> beats) implements GossipMessage {
     public Beats {
       beats = List.copyOf(beats);
     }
   }
 
-  /** How many rounds a member has lived. */
+  /** The heartbeat counter of a member: the number of its rounds. */
   record Beat(NodeId member, long count) {}
 
   /**
-   * What is said of a member.
+   * The gossiped status of a member.
    *
-   * @param incarnation only the member itself raises it, to refute what is said
+   * @param incarnation only the member itself increments it, to refute a suspicion
    */
   record Status(NodeId member, long incarnation, State state) {
-    /** Later incarnations go before earlier ones, and within one bad news before good. */
+    /** A higher incarnation wins; within one incarnation, the worse state wins. */
     boolean overrides(Status other) {
       return incarnation != other.incarnation
           ? incarnation > other.incarnation
@@ -58,7 +59,7 @@ public sealed interface GossipMessage {
     }
   }
 
-  /** From good to bad. */
+  /** The states of a member, from best to worst. */
   enum State {
     ALIVE,
     SUSPECT,

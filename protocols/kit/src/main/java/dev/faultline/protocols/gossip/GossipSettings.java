@@ -5,18 +5,18 @@ import dev.faultline.values.Require;
 import java.time.Duration;
 
 /**
- * How members gossip.
+ * The settings of the gossip protocol.
  *
- * @param round how often each tells others what it knows, and probes one
- * @param fanOut how many it tells in a round; at least 1
- * @param phi counts only with {@link Detector#PHI}
+ * @param round the interval at which a member gossips and probes a peer
+ * @param fanOut the number of peers that it gossips to in a round; at least 1
+ * @param phi applies only to {@link Detector#PHI}
  */
 public record GossipSettings(Duration round, int fanOut, Detector detector, PhiSettings phi) {
-  /** How members find out who is down. */
+  /** The failure detector that members use. */
   public enum Detector {
-    /** They probe each other. */
+    /** Members probe each other, as in SWIM. */
     SWIM(1_024),
-    /** Each keeps the intervals between the heartbeats of every other. */
+    /** Each member tracks the heartbeat intervals of every peer, with phi accrual. */
     PHI(128);
 
     private final int mostMembers;
@@ -25,7 +25,7 @@ public record GossipSettings(Duration round, int fanOut, Detector detector, PhiS
       this.mostMembers = mostMembers;
     }
 
-    /** Each member keeps something of every other, so that memory grows with their square. */
+    /** Returns the maximum cluster size; memory grows with its square. */
     public int mostMembers() {
       return mostMembers;
     }
@@ -37,15 +37,15 @@ public record GossipSettings(Duration round, int fanOut, Detector detector, PhiS
   }
 
   /**
-   * After so many rounds on a network that loses nothing, all know what any knew, but for once in a
-   * billion. One rumour takes log₂ n + ln n rounds; each further one divides by e the chance that
-   * somebody has missed it, and there is a rumour for each member.
+   * Returns the rounds after which every update has reached every member on a lossless network,
+   * with probability 1 - 1e-9. One update takes log₂ n + ln n rounds; each further round divides
+   * the probability of a miss by e, and there is one update per member.
    */
   public static int roundsToSpread(int members) {
     return 30 + 3 * doublings(members);
   }
 
-  /** log₂, rounded up. */
+  /** Returns log₂ of the number of members, rounded up. */
   static int doublings(int members) {
     return Integer.SIZE - Integer.numberOfLeadingZeros(members - 1);
   }

@@ -14,20 +14,20 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Each member counts its rounds and gossips all counts that it knows. A count that has grown is a
- * heartbeat, whoever brought it, and {@link PhiAccrual} tells when the next is overdue.
+ * A failure detector based on gossiped heartbeat counters. Each member counts its rounds and
+ * gossips all counters that it knows. An increase counts as a heartbeat, whoever relayed it, and
+ * {@link PhiAccrual} decides when the next is overdue.
  *
- * <p>Gossip brings heartbeats at random, with a longer tail than the normal distribution that phi
- * assumes. So it suspects the living more often than its threshold says, until their next count.
+ * <p>Gossiped heartbeats arrive with a longer tail than the normal distribution that phi assumes.
+ * False suspicions are therefore more frequent than the threshold implies; each ends with the next
+ * heartbeat.
  */
 final class GossipedHeartbeats implements MembershipProtocol {
-  /** No interval counts for more rounds. */
-  private static final int LONGEST = 20;
+  /** The cap on a measured interval, in rounds. */
+  private static final int MAX_INTERVAL_ROUNDS = 20;
 
-  /**
-   * Fewer heartbeats tell too little of how much intervals differ; until then the longest holds.
-   */
-  private static final int FEWEST = 8;
+  /** The number of heartbeats that an estimate needs; until then the longest timeout applies. */
+  private static final int MIN_HEARTBEATS = 8;
 
   private final Context<GossipMessage> context;
   private final MembershipView view;
@@ -35,16 +35,16 @@ final class GossipedHeartbeats implements MembershipProtocol {
   private final List<NodeId> members;
   private final Alarms<NodeId> overdue;
 
-  /** Looked up only, both. */
+  /** The highest counter of each member. Neither this map nor the next is iterated. */
   private final Map<NodeId, Long> counts = new HashMap<>();
 
-  private final Map<NodeId, Watched> watched = new HashMap<>();
+  private final Map<NodeId, Peer> monitored = new HashMap<>();
 
-  private static final class Watched {
+  private static final class Peer {
     private final Suspicion suspicion;
     private long heartbeats;
 
-    Watched(Suspicion suspicion) {
+    Peer(Suspicion suspicion) {
       this.suspicion = suspicion;
     }
   }
@@ -71,11 +71,11 @@ final class GossipedHeartbeats implements MembershipProtocol {
   }
 
   private Duration firstTimeout() {
-    return longest().plus(settings.phi().acceptablePause());
+    return maxInterval().plus(settings.phi().acceptablePause());
   }
 
-  private Duration longest() {
-    return settings.round().multipliedBy(LONGEST);
+  private Duration maxInterval() {
+    return settings.round().multipliedBy(MAX_INTERVAL_ROUNDS);
   }
 
   @Override
@@ -89,7 +89,7 @@ final class GossipedHeartbeats implements MembershipProtocol {
     peers.forEach(peer -> context.send(peer, beats));
   }
 
-  /** A member that restarted learns so how far it had counted. */
+  /** Merges counters. A restarted member also recovers its own counter this way. */
   @Override
   public void receive(NodeId from, GossipMessage message) {
     if (message instanceof Beats(List<Beat> beats)) {
@@ -106,19 +106,20 @@ final class GossipedHeartbeats implements MembershipProtocol {
 
   private void heard(NodeId member) {
     long now = context.nanoTime();
-    Watched its =
-        watched.computeIfAbsent(
+    Peer peer =
+        monitored.computeIfAbsent(
             member,
-            first -> new Watched(new PhiAccrual(settings.phi(), settings.round(), longest(), now)));
-    if (its.heartbeats++ > 0) {
-      its.suspicion.heard(now);
+            first ->
+                new Peer(new PhiAccrual(settings.phi(), settings.round(), maxInterval(), now)));
+    if (peer.heartbeats++ > 0) {
+      peer.suspicion.heard(now);
     }
     view.set(member, false);
     overdue.set(
         member,
-        its.heartbeats < FEWEST
+        peer.heartbeats < MIN_HEARTBEATS
             ? firstTimeout()
-            : Duration.ofNanos(its.suspicion.deadline() - now));
+            : Duration.ofNanos(peer.suspicion.deadline() - now));
   }
 
   private void suspect(NodeId member) {

@@ -3,15 +3,15 @@ package dev.faultline.protocols.gossip;
 import dev.faultline.values.NodeId;
 import java.util.List;
 
-/** Keeps a {@link MembershipView} true. */
+/** A failure detector that keeps a {@link MembershipView} up to date. */
 interface MembershipProtocol {
-  /** A life begins. */
+  /** Starts an incarnation. */
   void start();
 
   /**
-   * A round begins.
+   * Starts a gossip round.
    *
-   * @param peers those whom this member gossips to in it
+   * @param peers the members that this member gossips to in this round
    */
   void round(List<NodeId> peers);
 

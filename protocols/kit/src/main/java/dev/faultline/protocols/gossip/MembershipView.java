@@ -12,13 +12,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Which of the other members one takes for up, and which for down. All begin as up. */
+/** One member's view of which peers are up and which are down. All start as up. */
 final class MembershipView {
   private final Context<?> context;
   private final List<NodeId> up;
   private final List<NodeId> down = new ArrayList<>();
 
-  /** The same as {@code down}; looked up only. */
+  /** The members of {@code down} as a set; never iterated. */
   private final Set<NodeId> isDown = new HashSet<>();
 
   MembershipView(Context<?> context, List<NodeId> members) {
@@ -27,7 +27,7 @@ final class MembershipView {
     up.remove(context.self());
   }
 
-  /** Takes a member for down or up, if it does not already. */
+  /** Marks a member as down or up, and reports it if that is a change. */
   void set(NodeId member, boolean dead) {
     if (dead ? isDown.add(member) : isDown.remove(member)) {
       (dead ? up : down).remove(member);
@@ -37,8 +37,8 @@ final class MembershipView {
     }
   }
 
-  /** So many different ones of those that are up, at random; all where they are fewer. */
-  List<NodeId> anyUp(int count) {
+  /** Returns this many distinct random peers that are up, or all of them if there are fewer. */
+  List<NodeId> randomUp(int count) {
     int drawn = Math.min(count, up.size());
     for (int i = 0; i < drawn; i++) {
       Collections.swap(up, i, i + context.random().nextInt(up.size() - i));
@@ -47,10 +47,10 @@ final class MembershipView {
   }
 
   /**
-   * Now and then one that is down, as often as its turn would come if it were up. Otherwise the
-   * sides of a partition would never find each other again.
+   * Occasionally returns a peer that is down, with the probability that it would have if all were
+   * up. Otherwise the two sides of a healed partition would never reconnect.
    */
-  Optional<NodeId> perhapsDown() {
+  Optional<NodeId> sampleDown() {
     if (down.isEmpty()) {
       return Optional.empty();
     }
@@ -58,7 +58,7 @@ final class MembershipView {
     return place < down.size() ? Optional.of(down.get(place)) : Optional.empty();
   }
 
-  /** Those that it takes for down, in their order. */
+  /** Returns the peers that are considered down, sorted. */
   List<NodeId> down() {
     return down.stream().sorted().toList();
   }

@@ -19,33 +19,34 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * SWIM with suspicion: Das, Gupta and Motivala, DSN 2002. In each round a member pings one other at
- * random, and has a few more try when no answer comes. It suspects one that stays silent, and takes
- * it for dead unless that refutes in time.
+ * SWIM with suspicion: Das, Gupta and Motivala, DSN 2002. In each round a member pings a random
+ * peer, and requests indirect probes if there is no response. It suspects a peer that still does
+ * not respond, and declares it dead unless the peer refutes the suspicion in time.
  *
- * <p>Unlike in the paper, the dead may come back with a later incarnation, and each message carries
- * all news and not only the latest. So views agree again after a partition of any length.
+ * <p>Unlike in the paper, dead members may rejoin with a higher incarnation, and each message
+ * carries all statuses rather than the latest. Views therefore converge after a partition of any
+ * length.
  */
 final class Swim implements MembershipProtocol {
   private static final int INDIRECT_PROBES = 3;
 
-  /** Beside the rounds in which a suspicion reaches the suspect, and its answer everybody. */
-  private static final int SPARE_ROUNDS = 3;
+  /** The margin on top of the rounds in which a suspicion and its refutation spread. */
+  private static final int MARGIN_ROUNDS = 3;
 
   private final Context<GossipMessage> context;
   private final MembershipView view;
   private final Duration round;
   private final Duration suspicion;
-  private final Timer direct;
+  private final Timer pingTimer;
   private final Alarms<NodeId> suspects;
 
-  /** Of those that were ever suspected; all others are alive in their first incarnation. */
+  /** The status of each member that was ever suspected; all others are alive in incarnation 0. */
   private final SortedMap<NodeId, Status> statuses = new TreeMap<>();
 
-  /** The same as a list; null when it is to be made anew. */
+  /** A cached list of the statuses; null if it must be rebuilt. */
   private @Nullable List<Status> news;
 
-  /** Who has not answered the probe of this round. */
+  /** The peer that has not yet acknowledged this round's probe. */
   private @Nullable NodeId target;
 
   private long probe;
@@ -54,12 +55,12 @@ final class Swim implements MembershipProtocol {
     this.context = context;
     this.view = view;
     this.round = round;
-    this.suspicion = round.multipliedBy(SPARE_ROUNDS + 2L * GossipSettings.doublings(members));
-    this.direct = context.timer("ping", this::askOthers);
+    this.suspicion = round.multipliedBy(MARGIN_ROUNDS + 2L * GossipSettings.doublings(members));
+    this.pingTimer = context.timer("ping", this::probeIndirectly);
     this.suspects = new Alarms<>(context, "suspicion", member -> declare(member, State.DEAD));
   }
 
-  /** An answer to an earlier life's probe must not pass for one to this life's. */
+  /** Draws the first probe number, so that acks for an earlier incarnation do not match. */
   @Override
   public void start() {
     probe = context.random().nextLong();
@@ -71,11 +72,11 @@ final class Swim implements MembershipProtocol {
       context.report(new MemberSuspected(target));
       declare(target, State.SUSPECT);
     }
-    view.perhapsDown().ifPresent(this::ping);
-    target = view.anyUp(1).stream().findFirst().orElse(null);
+    view.sampleDown().ifPresent(this::ping);
+    target = view.randomUp(1).stream().findFirst().orElse(null);
     if (target != null) {
       ping(target);
-      direct.restart(round.dividedBy(3));
+      pingTimer.restart(round.dividedBy(3));
     }
   }
 
@@ -83,11 +84,11 @@ final class Swim implements MembershipProtocol {
     context.send(member, new Ping(context.self(), ++probe, news()));
   }
 
-  /** The way round takes twice as long as the direct one, and so gets two thirds of the round. */
-  private void askOthers() {
+  /** An indirect probe takes twice as long as a direct one, so it gets two thirds of the round. */
+  private void probeIndirectly() {
     NodeId silent = target;
     if (silent != null) {
-      view.anyUp(INDIRECT_PROBES + 1).stream()
+      view.randomUp(INDIRECT_PROBES + 1).stream()
           .filter(other -> !other.equals(silent))
           .limit(INDIRECT_PROBES)
           .forEach(other -> context.send(other, new PingRequest(silent, probe, news())));
@@ -97,7 +98,7 @@ final class Swim implements MembershipProtocol {
   @Override
   public void receive(NodeId from, GossipMessage message) {
     if (message instanceof Probing probing) {
-      probing.news().forEach(this::hear);
+      probing.news().forEach(this::merge);
     }
     switch (message) {
       case Ping ping -> context.send(from, new Ack(ping.prober(), ping.probe(), news()));
@@ -107,18 +108,18 @@ final class Swim implements MembershipProtocol {
       case Ack ack -> {
         if (ack.probe() == probe) {
           target = null;
-          direct.cancel();
+          pingTimer.cancel();
         }
       }
-      case Beats beats -> {} // of the other detector
+      case Beats beats -> {} // only the phi detector uses these
     }
   }
 
   private void declare(NodeId member, State state) {
-    hear(new Status(member, statusOf(member).incarnation(), state));
+    merge(new Status(member, statusOf(member).incarnation(), state));
   }
 
-  private void hear(Status status) {
+  private void merge(Status status) {
     NodeId member = status.member();
     if (!status.overrides(statusOf(member))) {
       return;
@@ -137,11 +138,11 @@ final class Swim implements MembershipProtocol {
     }
   }
 
-  /** A member that restarted learns so what its incarnation was. */
-  private static Status refuting(Status said) {
-    return said.state() == State.ALIVE
-        ? said
-        : new Status(said.member(), said.incarnation() + 1, State.ALIVE);
+  /** Refutes a suspicion of this member. After a restart, this also recovers its incarnation. */
+  private static Status refuting(Status gossiped) {
+    return gossiped.state() == State.ALIVE
+        ? gossiped
+        : new Status(gossiped.member(), gossiped.incarnation() + 1, State.ALIVE);
   }
 
   private Status statusOf(NodeId member) {

@@ -1,6 +1,4 @@
-/**
- * Gossip in rounds, with a view of who is up: by SWIM, or by gossiped heartbeats and phi accrual.
- */
+/** Push gossip, with failure detection by SWIM or by gossiped heartbeats and phi accrual. */
 @API(status = API.Status.INTERNAL)
 @NullMarked
 package dev.faultline.protocols.gossip;

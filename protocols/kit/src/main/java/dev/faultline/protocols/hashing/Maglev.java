@@ -9,33 +9,33 @@ import java.util.stream.IntStream;
 import org.apiguardian.api.API;
 
 /**
- * The lookup table of Maglev (NSDI 2016). Members take turns to claim the next free slot of a
- * permutation of their own, each until it has its share. Shares are exact to one slot; the price is
- * that a few keys move between members that stay.
+ * The lookup table of Maglev (NSDI 2016). Members take turns claiming the next free slot of their
+ * own permutation until each has its share. Shares are exact to one slot, but a membership change
+ * also moves a few keys between the remaining members.
  */
 @API(status = API.Status.STABLE)
 public final class Maglev implements Placement {
   public static final int USUAL_SIZE = 65_537;
 
-  /** As in Envoy. */
-  private static final int MOST_SIZE = 5_000_011;
+  /** The maximum table size, as in Envoy. */
+  private static final int MAX_SIZE = 5_000_011;
 
   private final char[] table;
 
-  /** A slot names one member only. */
-  private final Placement runnersUp;
+  /** Chooses a member when the single owner of a slot is not eligible. */
+  private final Placement fallback;
 
   private static final class Claimant {
-    private final int place;
+    private final int index;
     private final int skip;
     private int slot;
-    private long due;
+    private long quota;
 
-    Claimant(int place, Member member, int size, long due) {
-      this.place = place;
+    Claimant(int index, Member member, int size, long quota) {
+      this.index = index;
       this.slot = Math.floorMod(member.hash(0), size);
       this.skip = 1 + Math.floorMod(member.hash(1), size - 1);
-      this.due = due;
+      this.quota = quota;
     }
 
     void claim(char[] table, boolean[] taken) {
@@ -44,8 +44,8 @@ public final class Maglev implements Placement {
         slot += (slot >> 31) & table.length; // wraps around without a division or a branch
       }
       taken[slot] = true;
-      table[slot] = (char) place;
-      due--;
+      table[slot] = (char) index;
+      quota--;
     }
   }
 
@@ -53,21 +53,21 @@ public final class Maglev implements Placement {
     Require.between("members", members.size(), 1, Member.MOST);
     requireSize("size", size);
     table = new char[size];
-    runnersUp = new Rendezvous(members);
+    fallback = new Rendezvous(members);
     boolean[] taken = new boolean[size];
     Deque<Claimant> turns = claimants(members, size);
     while (!turns.isEmpty()) {
       Claimant next = turns.removeFirst();
-      if (next.due > 0) {
+      if (next.quota > 0) {
         next.claim(table, taken);
         turns.addLast(next);
       }
     }
   }
 
-  /** Only in a table of prime size does every skip lead through all slots. */
+  /** Requires a prime table size, because only then does every skip visit all slots. */
   public static void requireSize(String what, int size) {
-    Require.between(what, size, 2, MOST_SIZE);
+    Require.between(what, size, 2, MAX_SIZE);
     int prime = size;
     while (!isPrime(prime)) {
       prime++;
@@ -103,6 +103,6 @@ public final class Maglev implements Placement {
   @Override
   public int first(long key, IntPredicate eligible) {
     int owner = table[Math.floorMod(key, table.length)];
-    return eligible.test(owner) ? owner : runnersUp.first(key, eligible);
+    return eligible.test(owner) ? owner : fallback.first(key, eligible);
   }
 }

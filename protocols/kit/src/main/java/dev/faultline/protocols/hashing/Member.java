@@ -7,20 +7,20 @@ import java.util.List;
 import org.apiguardian.api.API;
 
 /**
- * A node that owns keys. Which ones depends on its name.
+ * A node that owns keys. Its name determines which keys it gets.
  *
- * @param weight at least 1; its share of the keys is in proportion
+ * @param weight at least 1; its share of the keys is proportional to it
  */
 @API(status = API.Status.STABLE)
 public record Member(NodeId id, int weight) {
-  /** Tables keep the place of a member in 16 bits. */
+  /** The maximum number of members: tables store a member's index in 16 bits. */
   static final int MOST = 1 << Character.SIZE;
 
   public Member {
     Require.atLeast(1, "weight", weight);
   }
 
-  /** The n-th of its pseudo-random numbers. */
+  /** Returns the n-th pseudo-random number derived from the member's name. */
   long hash(long n) {
     return Hash.mix(Hash.combine(id.key(), n));
   }

@@ -5,8 +5,8 @@ import java.util.function.IntPredicate;
 import org.apiguardian.api.API;
 
 /**
- * The key modulo the number of members: even, blind to weights, and nearly every key moves when
- * that number changes.
+ * Modulo hashing. It distributes keys evenly and ignores weights, and nearly every key moves when
+ * the number of members changes.
  */
 @API(status = API.Status.STABLE)
 public record Modulo(int members) implements Placement {

@@ -5,19 +5,18 @@ import java.util.function.IntPredicate;
 import org.apiguardian.api.API;
 
 /**
- * Gives each key an order of preference among some members; the first is its owner. Keys are
- * well-mixed hashes, and members are told by their places in the list that it was made of. It never
- * changes.
+ * An immutable hashing scheme that gives each key a preference order of members; the first is its
+ * owner. Keys are well-mixed hashes, and members are identified by their index in the member list.
  */
 @API(status = API.Status.STABLE)
 public interface Placement {
-  /** In the place of a member, where none is eligible. */
+  /** The result when no member is eligible. */
   int NONE = -1;
 
-  /** The eligible member that the key prefers, or {@link #NONE}. */
+  /** Returns the first eligible member in the key's preference order, or {@link #NONE}. */
   int first(long key, IntPredicate eligible);
 
-  /** The memory that its table takes, for those who keep many. */
+  /** Returns the size of the lookup table, for callers that limit the memory of many tables. */
   default long tableBytes() {
     return 0;
   }
@@ -27,8 +26,8 @@ public interface Placement {
   }
 
   /**
-   * The eligible member that comes after so many others, or {@link #NONE}: a replica, or the next
-   * to try.
+   * Returns the eligible member that follows this many others in the key's preference order, or
+   * {@link #NONE}. Use it to choose a replica or a fallback.
    */
   default int after(int others, long key, IntPredicate eligible) {
     int found = first(key, eligible);

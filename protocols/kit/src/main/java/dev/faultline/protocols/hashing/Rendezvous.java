@@ -5,9 +5,9 @@ import java.util.function.IntPredicate;
 import org.apiguardian.api.API;
 
 /**
- * Highest random weight: each member has a score for each key, and the highest wins. Weights count
- * by the logarithmic method, −weight / ln(hash). There is no table, and a look-up asks every
- * member.
+ * Rendezvous hashing (highest random weight): the member with the highest score for a key owns it.
+ * Weights use the logarithmic method, −weight / ln(hash). There is no table, so a lookup scores
+ * every member.
  */
 @API(status = API.Status.STABLE)
 public final class Rendezvous implements Placement {
@@ -24,17 +24,17 @@ public final class Rendezvous implements Placement {
   public int first(long key, IntPredicate eligible) {
     int best = NONE;
     double highest = Double.NEGATIVE_INFINITY;
-    for (int place = 0; place < members.size(); place++) {
-      double score = score(members.get(place), key);
-      if (score > highest && eligible.test(place)) {
-        best = place;
+    for (int index = 0; index < members.size(); index++) {
+      double score = score(members.get(index), key);
+      if (score > highest && eligible.test(index)) {
+        best = index;
         highest = score;
       }
     }
     return best;
   }
 
-  /** Among equal weights the logarithm would change no order. */
+  /** Skips the logarithm if all weights are equal, because it would not change the order. */
   private double score(Member member, long key) {
     double uniform = (member.hash(key) >>> 11) * 0x1p-53;
     return weightsDiffer ? -member.weight() / StrictMath.log(uniform) : uniform;

@@ -16,12 +16,12 @@ import org.apiguardian.api.API;
 public final class Ring implements Placement {
   public static final int KETAMA_POINTS = 160;
 
-  /** Beyond these 16 MB, everybody's points are halved until they fit. */
-  private static final int MOST_POINTS = 1 << 21;
+  /** The maximum ring size (16 MB). All members' points are halved until they fit. */
+  private static final int MAX_POINTS = 1 << 21;
 
-  private static final long PLACE = Member.MOST - 1;
+  private static final long INDEX_MASK = Member.MOST - 1;
 
-  /** Sorted. The high bits are a position, the low ones the place of a member. */
+  /** The sorted points: the high bits are a ring position, the low bits a member's index. */
   private final long[] points;
 
   public Ring(List<Member> members, int pointsPerWeight) {
@@ -29,14 +29,14 @@ public final class Ring implements Placement {
     Require.atLeast(1, "points", pointsPerWeight);
     long weight = Member.totalWeight(members);
     double density = pointsPerWeight;
-    while (density * weight > MOST_POINTS) {
+    while (density * weight > MAX_POINTS) {
       density /= 2;
     }
     LongStream.Builder all = LongStream.builder();
-    for (int place = 0; place < members.size(); place++) {
-      Member member = members.get(place);
+    for (int index = 0; index < members.size(); index++) {
+      Member member = members.get(index);
       for (int n = 0; n < density * member.weight(); n++) {
-        all.add((member.hash(n) & ~PLACE) | place);
+        all.add((member.hash(n) & ~INDEX_MASK) | index);
       }
     }
     points = all.build().toArray();
@@ -50,10 +50,10 @@ public final class Ring implements Placement {
 
   @Override
   public int first(long key, IntPredicate eligible) {
-    int found = Arrays.binarySearch(points, key & ~PLACE);
+    int found = Arrays.binarySearch(points, key & ~INDEX_MASK);
     int next = found >= 0 ? found : -found - 1;
     for (int step = 0; step < points.length; step++) {
-      int member = (int) (points[(next + step) % points.length] & PLACE);
+      int member = (int) (points[(next + step) % points.length] & INDEX_MASK);
       if (eligible.test(member)) {
         return member;
       }

@@ -1,4 +1,4 @@
-/** Which member of a group a key belongs to, and how little of that changes with the members. */
+/** Hashing schemes that assign keys to members: modulo, ring, rendezvous and Maglev. */
 @API(status = API.Status.INTERNAL)
 @NullMarked
 package dev.faultline.protocols.hashing;

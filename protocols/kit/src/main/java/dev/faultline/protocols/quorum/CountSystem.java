@@ -1,6 +1,6 @@
 package dev.faultline.protocols.quorum;
 
-/** So many members, whichever they are. */
+/** A quorum system in which any set of members of a given size is a quorum. */
 record CountSystem(Members members, int prepare, int accept) implements QuorumSystem {
   @Override
   public boolean isQuorum(Phase phase, long voters) {

@@ -1,6 +1,6 @@
 package dev.faultline.protocols.quorum;
 
-/** A full row prepares, a full column accepts. */
+/** A grid quorum system: a full row is a prepare quorum, and a full column an accept quorum. */
 final class GridSystem implements QuorumSystem {
   private final Members members;
   private final long[] rows;
@@ -46,7 +46,7 @@ final class GridSystem implements QuorumSystem {
     };
   }
 
-  /** One failure in each row leaves no row, and one in each column no column. */
+  /** One failure per row leaves no full row, and one per column no full column. */
   @Override
   public int survives() {
     return Math.min(rows.length, columns.length) - 1;

@@ -5,7 +5,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.function.IntUnaryOperator;
 
-/** Majorities in a majority of groups, in both phases. */
+/** A hierarchical quorum system: both phases need a majority in a majority of the groups. */
 final class GroupSystem implements QuorumSystem {
   private final Members members;
   private final long[] groups;
@@ -33,17 +33,17 @@ final class GroupSystem implements QuorumSystem {
 
   @Override
   public int leastSize(Phase phase) {
-    return cheapest(groups.length / 2 + 1, size -> size / 2 + 1);
+    return minMembers(groups.length / 2 + 1, size -> size / 2 + 1);
   }
 
-  /** A group is lost with half of its members, and the system with half of its groups. */
+  /** A group fails when half of its members fail, and the system when half of its groups fail. */
   @Override
   public int survives() {
-    return cheapest((groups.length + 1) / 2, size -> (size + 1) / 2) - 1;
+    return minMembers((groups.length + 1) / 2, size -> (size + 1) / 2) - 1;
   }
 
-  /** The members that it takes in so many groups, where it takes fewest. */
-  private int cheapest(int count, IntUnaryOperator membersInGroupOfSize) {
+  /** Returns the minimum number of members that are needed in this many groups. */
+  private int minMembers(int count, IntUnaryOperator membersInGroupOfSize) {
     return Arrays.stream(groups)
         .mapToInt(Long::bitCount)
         .map(membersInGroupOfSize)

@@ -7,20 +7,20 @@ import java.util.List;
 import java.util.Map;
 import org.apiguardian.api.API;
 
-/** The members of a quorum system, each at its position. */
+/** The members of a quorum system, each with its bit position in a bit set. */
 @API(status = API.Status.STABLE)
 public final class Members {
-  /** As many as a {@code long} has bits. */
+  /** The maximum number of members, which is the number of bits in a {@code long}. */
   public static final int MOST = Long.SIZE;
 
   private final List<NodeId> inOrder;
   private final Map<NodeId, Long> bits = new HashMap<>();
 
   /**
-   * Members in this order.
+   * Assigns positions in list order.
    *
-   * @throws IllegalArgumentException when there are none or more than {@link #MOST}, or one is
-   *     there twice
+   * @throws IllegalArgumentException if the list is empty, longer than {@link #MOST}, or has
+   *     duplicates
    */
   public Members(List<NodeId> inOrder) {
     this.inOrder = List.copyOf(inOrder);
@@ -35,22 +35,22 @@ public final class Members {
     }
   }
 
-  /** All of them, by position. */
+  /** Returns all members by position. */
   public List<NodeId> inOrder() {
     return inOrder;
   }
 
-  /** How many there are. */
+  /** Returns the number of members. */
   public int size() {
     return inOrder.size();
   }
 
-  /** The set of this member alone; of nobody, when it is no member. */
+  /** Returns the bit of a member, or 0 for a non-member. */
   public long bit(NodeId member) {
     return bits.getOrDefault(member, 0L);
   }
 
-  /** The set of those that are members. */
+  /** Returns the bit set of these nodes, ignoring non-members. */
   public long bits(Collection<NodeId> some) {
     long set = 0;
     for (NodeId one : some) {
@@ -59,7 +59,7 @@ public final class Members {
     return set;
   }
 
-  /** The set of all members. */
+  /** Returns the bit set of all members. */
   public long all() {
     return -1L >>> (MOST - size());
   }

@@ -3,13 +3,13 @@ package dev.faultline.protocols.quorum;
 import org.apiguardian.api.API;
 
 /**
- * What a quorum is for. Only quorums of different phases have to intersect (Howard et al. 2016,
- * section 4).
+ * The phase in which a quorum is used. Only quorums of different phases have to intersect (Howard
+ * et al. 2016, section 4).
  */
 @API(status = API.Status.STABLE)
 public enum Phase {
-  /** Phase 1 of Paxos, an election: it learns what earlier ballots may have chosen. */
+  /** Phase 1 of Paxos, or an election, which learns what earlier ballots may have chosen. */
   PREPARE,
-  /** Phase 2 of Paxos, replication: it chooses. */
+  /** Phase 2 of Paxos, or replication, which chooses a value. */
   ACCEPT
 }

@@ -11,21 +11,21 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.apiguardian.api.API;
 
-/** The shape of a quorum system, as a configuration states it. */
+/** The configuration of a quorum system: its kind and parameters. */
 @API(status = API.Status.STABLE)
 public sealed interface Quorum extends Varied {
   /**
-   * The system of this shape over some members.
+   * Creates the quorum system for these members.
    *
-   * @throws IllegalArgumentException when the shape does not fit them, saying which rule it breaks
+   * @throws IllegalArgumentException if the configuration does not fit them
    */
   QuorumSystem over(List<NodeId> members);
 
   /**
-   * Servers that are upgraded one after the other go by one shape all along: a quorum of one shape
-   * need not meet one of another.
+   * Requires that a rolling upgrade keeps the quorum system, because quorums of different systems
+   * need not intersect.
    *
-   * @throws IllegalArgumentException when the upgrade has another
+   * @throws IllegalArgumentException if the upgrade changes it
    */
   default void requireKept(Quorum upgraded) {
     if (!equals(upgraded)) {
@@ -88,8 +88,8 @@ public sealed interface Quorum extends Varied {
   }
 
   /**
-   * Members stand in a grid, row by row. A row prepares and a column accepts: each row meets each
-   * column in one member (Howard et al. 2016, section 5).
+   * A grid quorum system, filled row by row. A row is a prepare quorum and a column an accept
+   * quorum, so they intersect in one member (Howard et al. 2016, section 5).
    *
    * @param rows at least 1
    * @param columns at least 1
@@ -121,7 +121,8 @@ public sealed interface Quorum extends Varied {
   }
 
   /**
-   * In more than half of the groups, more than half of the members (Kumar 1991, with two levels).
+   * A hierarchical quorum: a majority of members in a majority of groups (Kumar 1991, with two
+   * levels).
    *
    * @param groups each member is in exactly one
    */
@@ -144,7 +145,7 @@ public sealed interface Quorum extends Varied {
   }
 
   /**
-   * So many members for each phase, which need only intersect (Howard et al. 2016).
+   * Flexible quorums: a size for each phase, such that the two intersect (Howard et al. 2016).
    *
    * @param prepare at least 1
    * @param accept at least 1

@@ -7,43 +7,40 @@ import java.util.List;
 import org.apiguardian.api.API;
 
 /**
- * Which sets of members decide. Every quorum of one phase has a member in common with every quorum
- * of the other, and a set that holds a quorum is one.
+ * A quorum system, which defines the sets of members that can decide. Every quorum of one phase
+ * intersects every quorum of the other, and every superset of a quorum is a quorum.
  *
  * <p>A set of members is a {@code long}: bit <i>i</i> stands for the member at position <i>i</i>.
  * {@link Votes} collects such a set.
  */
 @API(status = API.Status.STABLE)
 public interface QuorumSystem {
-  /** Who has a vote. */
+  /** Returns the voting members. */
   Members members();
 
-  /** Do these members decide? Asked at every vote. */
+  /** Returns whether these voters form a quorum. It is called for every vote. */
   boolean isQuorum(Phase phase, long voters);
 
-  /** How much the vote of a member counts, beside those of others. */
+  /** Returns the relative weight of a member's vote. */
   default int weight(NodeId member) {
     return 1;
   }
 
-  /** How many members the smallest quorum has. */
+  /** Returns the size of the smallest quorum of a phase. */
   int leastSize(Phase phase);
 
-  /** How many members have to answer at least in the phase that takes more of them. */
+  /** Returns the size of the smallest quorum in the phase that needs more members. */
   default int leastSize() {
     return Math.max(leastSize(Phase.PREPARE), leastSize(Phase.ACCEPT));
   }
 
-  /**
-   * How many members may fail, whichever they are, so that those left hold a quorum of each phase.
-   */
+  /** Returns how many arbitrary members may fail while a quorum of each phase remains. */
   int survives();
 
   /**
-   * A quorum of which no member can be left out.
+   * Returns a minimal quorum, from which no member can be removed.
    *
-   * @param candidates hold a quorum; those of great weight are taken first, then those that come
-   *     first
+   * @param candidates must contain a quorum; they are preferred by weight, then by list order
    */
   default List<NodeId> leanQuorum(Phase phase, List<NodeId> candidates) {
     List<NodeId> lean = new ArrayList<>(candidates);

@@ -5,11 +5,11 @@ import java.util.Collection;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** What shapes require of their numbers and members. */
+/** Validation of quorum configurations. */
 final class Shapes {
   private Shapes() {}
 
-  /** Each member is named once, and nobody else is. */
+  /** Requires that each member is named exactly once, and that no other node is named. */
   static void requireCovered(String what, Collection<NodeId> named, Members members) {
     Set<NodeId> seen = new TreeSet<>();
     for (NodeId one : named) {

@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Quorum systems of each shape that fit some servers. */
+/** Generates quorum configurations of every kind for a list of servers, for campaigns. */
 final class Variants {
-  private static final int MOST_IN_GROUP = 3;
+  private static final int MAX_GROUP_SIZE = 3;
 
   private final List<NodeId> servers;
   private final List<Quorum> all = new ArrayList<>();
@@ -28,7 +28,7 @@ final class Variants {
     return List.copyOf(variants.all);
   }
 
-  /** Counts that intersect just so. */
+  /** Adds the pairs of sizes that overlap by exactly one server. */
   private void addFlexible() {
     for (int prepare = 1; prepare <= servers.size(); prepare++) {
       all.add(new Quorum.Flexible(prepare, servers.size() + 1 - prepare));
@@ -43,7 +43,7 @@ final class Variants {
     }
   }
 
-  /** The first counts twice, the last not at all. */
+  /** Adds weights that give the first server two votes and the last server none. */
   private void addWeighted() {
     if (servers.size() > 1) {
       SortedMap<NodeId, Integer> weights = new TreeMap<>();
@@ -55,7 +55,7 @@ final class Variants {
   }
 
   private void addGroups() {
-    for (int size = 1; size <= MOST_IN_GROUP; size++) {
+    for (int size = 1; size <= MAX_GROUP_SIZE; size++) {
       List<List<NodeId>> groups = new ArrayList<>();
       for (int from = 0; from < servers.size(); from += size) {
         groups.add(servers.subList(from, Math.min(servers.size(), from + size)));

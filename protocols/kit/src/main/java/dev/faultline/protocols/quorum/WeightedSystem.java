@@ -4,11 +4,11 @@ import dev.faultline.values.NodeId;
 import java.util.Arrays;
 import java.util.Map;
 
-/** More than half of the weight, in both phases. */
+/** A weighted quorum system: both phases need more than half of the total weight. */
 final class WeightedSystem implements QuorumSystem {
   private final Members members;
 
-  /** By position. */
+  /** The weights, indexed by member position. */
   private final int[] weights;
 
   private final long total;
@@ -30,10 +30,10 @@ final class WeightedSystem implements QuorumSystem {
     for (long left = voters; left != 0; left &= left - 1) {
       sum += weights[Long.numberOfTrailingZeros(left)];
     }
-    return decides(sum);
+    return isMajority(sum);
   }
 
-  private boolean decides(long weight) {
+  private boolean isMajority(long weight) {
     return 2 * weight > total;
   }
 
@@ -42,28 +42,28 @@ final class WeightedSystem implements QuorumSystem {
     return weights[members.inOrder().indexOf(member)];
   }
 
-  /** The heaviest come first. */
+  /** The smallest quorum consists of the heaviest members. */
   @Override
   public int leastSize(Phase phase) {
     int[] ascending = weights.clone();
     Arrays.sort(ascending);
     long sum = 0;
     int size = 0;
-    while (!decides(sum)) {
+    while (!isMajority(sum)) {
       size++;
       sum += ascending[ascending.length - size];
     }
     return size;
   }
 
-  /** Nobody decides once the members of a smallest set with half of the weight are gone. */
+  /** No quorum remains once members with half of the weight have failed, the heaviest first. */
   @Override
   public int survives() {
     int[] ascending = weights.clone();
     Arrays.sort(ascending);
     long left = total;
     int failed = 0;
-    while (decides(left)) {
+    while (isMajority(left)) {
       failed++;
       left -= ascending[ascending.length - failed];
     }

@@ -14,8 +14,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a server tells clients. A command that was executed is answered from its session, however
- * often its client sends it: Ongaro's dissertation, section 6.3.
+ * Sends a server's replies to clients. A retry of an executed command gets the reply that is cached
+ * in its session (Ongaro's dissertation, section 6.3).
  *
  * @param <M> the messages of the protocol
  */
@@ -27,17 +27,17 @@ public final class Answers<M> {
   private final Supplier<Optional<NodeId>> hint;
   private final Acknowledgement acknowledgement;
 
-  /** Makes the fact that a client is told that its command took effect. */
+  /** Creates the fact that a command was acknowledged to its client. */
   public interface Acknowledgement {
     /**
-     * @param place where in the log it took effect
+     * @param place the log index at which the command took effect
      */
     Fact of(Session session, long sequence, long place);
   }
 
   /**
-   * @param wire makes a message of a reply
-   * @param hint who may be leading
+   * @param wire wraps a reply in a message
+   * @param hint supplies the presumed leader
    */
   public Answers(
       Context<M> context,
@@ -54,17 +54,17 @@ public final class Answers<M> {
     this.acknowledgement = acknowledgement;
   }
 
-  /** Can an operation be answered without a place in the log? */
+  /** Returns whether an operation is read-only, and so needs no log entry. */
   public boolean isRead(Object operation) {
     return machine.isRead(operation);
   }
 
-  /** Answers a read from the state as it is now. */
+  /** Replies to a read from the current state. */
   public void read(Session session, long sequence, Object operation) {
     send(new Reply.Done(session, sequence, machine.execute(operation)));
   }
 
-  /** Answers a write that took effect before; false when it did not. */
+  /** Resends the cached reply to a write; returns false if there is none. */
   public boolean repeat(Session session, long sequence) {
     Executed before = machine.executed(session, sequence);
     if (before != null) {
@@ -74,9 +74,9 @@ public final class Answers<M> {
   }
 
   /**
-   * The leader that put a write into the log has come to it.
+   * Replies to a write that the leader proposed and has now applied.
    *
-   * @param executed what {@link Sessions#apply} says
+   * @param executed the result of {@link Sessions#apply}
    */
   public void executed(Write write, @Nullable Executed executed) {
     if (executed != null) {
@@ -86,29 +86,29 @@ public final class Answers<M> {
     }
   }
 
-  /** The leader that put the opening of a session into the log has come to it. */
+  /** Replies to a session registration that the leader proposed and has now applied. */
   public void opened(OpenSession opening, Session session) {
     openings.opened();
     send(new Reply.Opened(opening.asking(), opening.sequence(), session));
   }
 
-  /** What a client asked for was not decided under this leader: it had better ask elsewhere. */
+  /** Redirects the client of a command that was not committed under this leader. */
   public void giveUp(Command unfinished) {
     switch (unfinished) {
       case NoOp noOp -> {}
-      case Configuration configuration -> {} // its operator keeps asking
-      case Own own -> {} // its program hears that the server leads no more
+      case Configuration configuration -> {} // the admin client retries
+      case Own own -> {} // the leader program is notified of the step-down
       case OpenSession opening -> refuse(opening.asking(), opening.sequence());
       case Write write -> refuse(write.session(), write.sequence());
     }
   }
 
-  /** This server does not lead. */
+  /** Rejects a request because this server is not the leader, with a hint at the leader. */
   public void refuse(Session session, long sequence) {
     send(new Reply.AskElsewhere(session, sequence, hint.get()));
   }
 
-  /** Not now: the client asks again in a while. */
+  /** Rejects a request without a hint, so that the client retries after a backoff. */
   public void putOff(Session session, long sequence) {
     send(new Reply.AskElsewhere(session, sequence, Optional.empty()));
   }

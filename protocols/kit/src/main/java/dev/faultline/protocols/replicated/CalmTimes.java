@@ -7,8 +7,8 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * How long things take in the calm that a system with elected leaders has after the faults. What
- * they add up to is the protocol's own promise.
+ * Time bounds for the recovery phase of a leader-based system. Each protocol combines them into its
+ * own liveness bound.
  */
 public final class CalmTimes {
   /** The longest sync of a healthy disk. */
@@ -16,20 +16,20 @@ public final class CalmTimes {
 
   private static final DurationRange SYNCS = new DurationRange(Duration.ofMillis(1), SYNC);
   private static final Duration LONGEST_LATENCY = Duration.ofMillis(1);
-  private static final double MISS = 1e-9;
-  private static final double MOST_COLLISIONS = 0.99;
+  private static final double FAILURE_PROBABILITY = 1e-9;
+  private static final double MAX_COLLISION_PROBABILITY = 0.99;
   private static final int SETTLING_ATTEMPTS = 6;
 
-  /** A session that a client asked for twice may be opened twice. */
-  private static final int SESSIONS_FOR_EACH = 2;
+  /** A retried registration may open a second session for the same client. */
+  private static final int SESSIONS_PER_CLIENT = 2;
 
   private final ElectionSettings settings;
   private final Duration clientRetry;
   private final int sessions;
 
   /**
-   * @param clientRetry how long a client waits for an answer before it asks another server
-   * @param sessions the most that are kept; 0 for all
+   * @param clientRetry how long a client waits for a response before it tries another server
+   * @param sessions the maximum number of sessions; 0 for no limit
    */
   public CalmTimes(ElectionSettings settings, Duration clientRetry, int sessions) {
     this.settings = settings;
@@ -38,11 +38,11 @@ public final class CalmTimes {
   }
 
   /**
-   * The calm, and what is promised for it.
+   * Returns the recovery phase with these bounds.
    *
-   * @param bound until every client has made progress
-   * @param catchUp how much longer it may take for each operation
-   * @param core how many servers are up and connected at least
+   * @param bound the time until every client has made progress
+   * @param catchUp the additional time for each operation that a server missed
+   * @param core the minimum number of servers that are up and connected
    */
   public Recovery recovery(Duration bound, Duration catchUp, int core) {
     return new Recovery(
@@ -50,17 +50,17 @@ public final class CalmTimes {
         new Distribution.Uniform(SYNCS),
         bound,
         catchUp,
-        turn(),
+        sessionWait(),
         core,
         settling());
   }
 
   /**
-   * With pre-vote and check-quorum, servers that hear some of the others cannot keep a core from
-   * its work (Howard and Abraham, "Raft does not Guarantee Liveness in the face of Network Faults",
-   * 2020). Once a leader is heard, at most what was under way when it was elected can still depose
-   * it, so that a few attempts later the leader is a lasting one. That takes a heartbeat so short
-   * that no server's patience ends by accident.
+   * Returns the time until the leader is stable. With pre-vote and check-quorum, partially
+   * connected servers cannot disrupt a connected core (Howard and Abraham, "Raft does not Guarantee
+   * Liveness in the face of Network Faults", 2020). Only messages in flight at its election can
+   * still depose a leader, so a few attempts suffice. This needs heartbeats frequent enough that no
+   * election timeout expires spuriously.
    */
   private Optional<Duration> settling() {
     Duration shortest = settings.timeout().min();
@@ -71,26 +71,27 @@ public final class CalmTimes {
   }
 
   /**
-   * The probability that an attempt to be elected fails because another one is too near: P in the
-   * protocols' bounds.
+   * Returns the probability that an election attempt collides with another; P in the protocols'
+   * bounds.
    *
-   * @param contenders how many servers may stand
+   * @param contenders the number of possible candidates
    */
   public double collision(int contenders) {
     Duration range = settings.timeout().max().minus(settings.timeout().min());
-    double window = 2.0 * latency().plus(durable()).plus(preVote()).toNanos();
+    double window = 2.0 * latency().plus(syncTime()).plus(preVote()).toNanos();
     double share = Math.min(1, window / Math.max(1, range.toNanos()));
-    return Math.min(MOST_COLLISIONS, 1 - StrictMath.pow(1 - share, contenders));
+    return Math.min(MAX_COLLISION_PROBABILITY, 1 - StrictMath.pow(1 - share, contenders));
   }
 
   /**
-   * Until a leader is elected, but for once in a billion.
+   * Returns the time within which a leader is elected with probability 1 - 1e-9.
    *
-   * @param spare how many attempts clear up what the faults left behind
+   * @param spare additional attempts that clean up after the faults
    */
   public Duration elections(int contenders, int spare) {
     double collision = collision(contenders);
-    long attempts = (long) Math.ceil(StrictMath.log(MISS) / StrictMath.log(collision));
+    long attempts =
+        (long) Math.ceil(StrictMath.log(FAILURE_PROBABILITY) / StrictMath.log(collision));
     return attempt().multipliedBy(attempts + spare);
   }
 
@@ -102,29 +103,29 @@ public final class CalmTimes {
     return settings.preVote() ? exchange() : Duration.ZERO;
   }
 
-  /** How long a client waits for an answer, or for another server to ask. */
+  /** Returns the time of one client attempt: its timeout plus the backoff. */
   public Duration request() {
     return clientRetry.plus(settings.heartbeat());
   }
 
-  /** Sessions that are all taken are opened one after the other. */
-  private Duration turn() {
-    return sessions == 0 ? Duration.ZERO : request().multipliedBy(SESSIONS_FOR_EACH);
+  /** Returns the time per client when the session table is full and sessions open one at a time. */
+  private Duration sessionWait() {
+    return sessions == 0 ? Duration.ZERO : request().multipliedBy(SESSIONS_PER_CLIENT);
   }
 
-  /** There, to the disk, and back. */
+  /** Returns the time of a round trip that includes a disk sync. */
   public Duration exchange() {
-    return latency().multipliedBy(2).plus(durable());
+    return latency().multipliedBy(2).plus(syncTime());
   }
 
-  /** At most a tenth of a heartbeat: far below all timeouts (paper on Raft, section 5.6). */
+  /** Returns at most a tenth of a heartbeat, far below all timeouts (Raft paper, section 5.6). */
   private Duration latency() {
     Duration tenth = settings.heartbeat().dividedBy(10);
     return tenth.compareTo(LONGEST_LATENCY) < 0 ? tenth : LONGEST_LATENCY;
   }
 
-  /** A sync waits for the one that is under way. */
-  private static Duration durable() {
+  /** Returns the time of two syncs, because a sync waits for the one in progress. */
+  private static Duration syncTime() {
     return SYNC.multipliedBy(2);
   }
 }

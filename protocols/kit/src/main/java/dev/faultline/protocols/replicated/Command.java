@@ -5,14 +5,14 @@ import dev.faultline.service.KvOperation;
 import java.util.Optional;
 import org.apiguardian.api.API;
 
-/** What a log entry asks the state machine to do. */
+/** A command in a replicated log. */
 @API(status = API.Status.STABLE)
 public sealed interface Command
     permits Command.NoOp, Command.OpenSession, Command.Write, Command.Own, Configuration {
-  /** What it asks for, in words. */
+  /** Returns a description for users. */
   String inWords();
 
-  /** Nothing: a new leader's first entry, which lets it commit (dissertation, section 6.4). */
+  /** A no-op: a new leader's first entry, which lets it commit (dissertation, section 6.4). */
   record NoOp() implements Command {
     @Override
     public String inWords() {
@@ -21,14 +21,14 @@ public sealed interface Command
   }
 
   /**
-   * A client's session begins; the place of the command in the log is its number (dissertation,
-   * section 6.3).
+   * Registers a client session, whose id is the log index of this command (dissertation, section
+   * 6.3).
    *
-   * @param asking under which the client asked for it
-   * @param sequence number of that request
-   * @param most how many sessions are kept from now on, this one included; those that were not used
-   *     for longest expire; 0 when all are kept. It stands in the log so that every server does the
-   *     same, whatever its own settings
+   * @param asking the client's provisional session, to which the reply goes
+   * @param sequence the number of the registration request
+   * @param most the session limit from now on, including this session; 0 for none. The least
+   *     recently used sessions expire. The limit is in the log so that servers with different
+   *     settings agree
    */
   record OpenSession(Session asking, long sequence, int most) implements Command {
     @Override
@@ -40,11 +40,11 @@ public sealed interface Command
   /**
    * A client's write.
    *
-   * @param sequence number of the command in its session, from 1
-   * @param operation of the state machine, and none that only reads: those never enter the log
+   * @param sequence the number of the command in its session, from 1
+   * @param operation an operation of the state machine; reads never enter the log
    */
   record Write(Session session, long sequence, Object operation) implements Command {
-    /** For programs that were compiled when every log was that of a key-value store. */
+    /** Keeps binary compatibility with programs that were compiled against key-value logs. */
     public Write(Session session, long sequence, KvOperation operation) {
       this(session, sequence, (Object) operation);
     }
@@ -58,11 +58,11 @@ public sealed interface Command
   }
 
   /**
-   * A command of the program that stands on the log. It needs no session: its server adds it once,
-   * and nobody sends it again.
+   * A command of the {@link LeaderProgram}. It is proposed once and never retried, so it needs no
+   * session.
    *
-   * @param number counts the commands of that server's life
-   * @param operation of the state machine
+   * @param number counts the commands of the proposing server's incarnation
+   * @param operation an operation of the state machine
    */
   record Own(long number, Object operation) implements Command {
     @Override

@@ -4,14 +4,11 @@ import dev.faultline.simulation.FlawedVariants;
 import dev.faultline.values.Drift;
 import java.time.Duration;
 
-/**
- * The correct rules, which compare each decision that a flawed variant may take otherwise with what
- * that variant says.
- */
+/** The correct lease rules, which also record where a flawed variant would decide differently. */
 public final class ComparingLeases extends LeaseRules {
   private final FlawedVariants<LeaseRules> variants;
 
-  /** Compares with these. */
+  /** Creates rules that compare their decisions with those of these variants. */
   public ComparingLeases(FlawedVariants<LeaseRules> variants) {
     this.variants = variants.comparedBy(ComparingLeases.class);
   }

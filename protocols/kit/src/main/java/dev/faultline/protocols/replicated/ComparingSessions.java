@@ -2,14 +2,11 @@ package dev.faultline.protocols.replicated;
 
 import dev.faultline.simulation.FlawedVariants;
 
-/**
- * The correct rules, which compare each decision that a flawed variant may take otherwise with what
- * that variant says.
- */
+/** The correct session rules, which also record where a flawed variant would decide differently. */
 public final class ComparingSessions extends SessionRules {
   private final FlawedVariants<SessionRules> variants;
 
-  /** Compares with these. */
+  /** Creates rules that compare their decisions with those of these variants. */
   public ComparingSessions(FlawedVariants<SessionRules> variants) {
     this.variants = variants.comparedBy(ComparingSessions.class);
   }

@@ -8,17 +8,17 @@ import java.util.stream.Collectors;
 import org.apiguardian.api.API;
 
 /**
- * The members of a replicated system, as a log entry sets them.
+ * The cluster membership, as a log entry sets it.
  *
- * @param voters those who decide
- * @param outgoing those who decide too, with a majority of their own, while the system passes from
- *     them to the voters (paper on Raft, section 6, "joint consensus"); else empty
- * @param learners those who get the log and decide nothing
+ * @param voters the voting members
+ * @param outgoing the old voters, whose majority is also needed during joint consensus (Raft paper,
+ *     section 6); otherwise empty
+ * @param learners the members that receive the log but do not vote
  */
 @API(status = API.Status.STABLE)
 public record Configuration(List<Member> voters, List<Member> outgoing, List<Member> learners)
     implements Command {
-  /** Of a server that belongs to nothing yet. */
+  /** The configuration of a server that has not joined a cluster. */
   public static final Configuration NONE = new Configuration(List.of(), List.of(), List.of());
 
   public Configuration {
@@ -29,24 +29,24 @@ public record Configuration(List<Member> voters, List<Member> outgoing, List<Mem
     requireOnce(outgoing);
   }
 
-  /** A server has one vote, whatever its disks are. */
+  /** Requires that no server votes twice, even with different disks. */
   private static void requireOnce(List<Member> voters) {
     if (voters.stream().map(Member::server).distinct().count() < voters.size()) {
       throw new IllegalArgumentException("a server votes once, got voters " + names(voters));
     }
   }
 
-  /** The members that a system starts with. */
+  /** Returns the initial configuration, in which all these servers vote. */
   public static Configuration initial(List<NodeId> servers) {
     return new Configuration(servers.stream().map(Member::initial).toList(), List.of(), List.of());
   }
 
-  /** Do two majorities have to agree? */
+  /** Returns whether this is a joint configuration, which needs two majorities. */
   public boolean isJoint() {
     return !outgoing.isEmpty();
   }
 
-  /** Everyone who gets the log, once. */
+  /** Returns all members that receive the log, without duplicates. */
   public List<Member> members() {
     if (outgoing.isEmpty() && learners.isEmpty()) {
       return voters;
@@ -57,7 +57,7 @@ public record Configuration(List<Member> voters, List<Member> outgoing, List<Mem
     return all;
   }
 
-  /** The member that this server is. */
+  /** Returns the member that runs on this server. */
   public Optional<Member> member(NodeId server) {
     for (Member member : members()) {
       if (member.server().equals(server)) {
@@ -67,42 +67,42 @@ public record Configuration(List<Member> voters, List<Member> outgoing, List<Mem
     return Optional.empty();
   }
 
-  /** Does this member decide, be it on its way out? */
+  /** Returns whether this member is a current or outgoing voter. */
   public boolean isVoter(Member member) {
     return voters.contains(member) || outgoing.contains(member);
   }
 
-  /** Does this server decide, with whatever disk, be it on its way out? */
+  /** Returns whether this server is a current or outgoing voter, with any disk. */
   public boolean hasVoter(NodeId server) {
     return contains(voters, server) || contains(outgoing, server);
   }
 
-  /** The servers that decide in the end. */
+  /** Returns the servers of the voters, without the outgoing ones. */
   public List<NodeId> servers() {
     return voters.stream().map(Member::server).toList();
   }
 
-  /** The same and a learner. */
+  /** Returns a copy with additional learners. */
   public Configuration withLearners(List<Member> more) {
     List<Member> all = new ArrayList<>(learners);
     all.addAll(more);
     return new Configuration(voters, outgoing, all);
   }
 
-  /** The same, in which a learner decides. */
+  /** Returns a copy in which a learner has become a voter. */
   public Configuration promoting(Member learner) {
     List<Member> all = new ArrayList<>(voters);
     all.add(learner);
     return new Configuration(all, outgoing, without(learners, learner.server()));
   }
 
-  /** The same without a server. */
+  /** Returns a copy without this server. */
   public Configuration without(NodeId server) {
     return new Configuration(
         without(voters, server), without(outgoing, server), without(learners, server));
   }
 
-  /** The way to other voters, who decide together with the present ones. */
+  /** Returns the joint configuration for the transition to new voters. */
   public Configuration jointWith(List<Member> newVoters) {
     return new Configuration(
         newVoters,
@@ -110,7 +110,7 @@ public record Configuration(List<Member> voters, List<Member> outgoing, List<Mem
         learners.stream().filter(learner -> !newVoters.contains(learner)).toList());
   }
 
-  /** The end of that way: the outgoing voters are gone. */
+  /** Returns the configuration that ends joint consensus, without the outgoing voters. */
   public Configuration settled() {
     return new Configuration(voters, List.of(), learners);
   }
@@ -122,7 +122,7 @@ public record Configuration(List<Member> voters, List<Member> outgoing, List<Mem
     return from + names(voters) + learning;
   }
 
-  /** Is this server one of these members, with whatever disk? */
+  /** Returns whether this server is one of these members, with any disk. */
   public static boolean contains(List<Member> members, NodeId server) {
     for (Member member : members) {
       if (member.server().equals(server)) {

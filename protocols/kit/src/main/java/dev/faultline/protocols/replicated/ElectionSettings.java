@@ -6,30 +6,30 @@ import java.time.Duration;
 import org.apiguardian.api.API;
 
 /**
- * What the configuration of a system with elected leaders says of elections.
+ * The election settings of a leader-based system.
  *
- * @param leases with the time that a server hears no leader before it stands for election
- * @param heartbeat how often a leader makes itself heard
- * @param preVote does a server ask whether it could win before it stands?
- * @param checkQuorum does a leader step down when it hears from no quorum?
+ * @param leases the lease settings, which include the election timeout
+ * @param heartbeat the interval between a leader's heartbeats
+ * @param preVote whether a server asks if it could win before it starts an election
+ * @param checkQuorum whether a leader steps down when no quorum responds
  */
 @API(status = API.Status.STABLE)
 public record ElectionSettings(
     Lease.Settings leases, Duration heartbeat, boolean preVote, boolean checkQuorum) {
-  /** How long a server hears no leader before it stands for election. */
+  /** Returns the election timeout. */
   public DurationRange timeout() {
     return leases.electionTimeout();
   }
 
-  /** Does a server that hears a leader help nobody else to lead? */
+  /** Returns whether leaders are sticky: a server with a live leader votes for no other. */
   public boolean heedsLeader() {
     return preVote || checkQuorum || leases.reads() == ReadMode.LEASE;
   }
 
   /**
-   * Makes sure that leaders are heard in time.
+   * Requires that heartbeats are more frequent than election timeouts and leases expire.
    *
-   * @throws IllegalArgumentException when they are not, saying which rule is broken
+   * @throws IllegalArgumentException if they are not
    */
   public void check() {
     if (heartbeat.compareTo(timeout().min()) >= 0) {

@@ -4,37 +4,34 @@ import dev.faultline.values.Durations;
 import java.time.Duration;
 import java.util.Locale;
 
-/**
- * What becomes of elections while servers with two configurations work together, because they are
- * upgraded one after the other.
- */
+/** Validates that old and new election settings can coexist during a rolling upgrade. */
 public final class ElectionUpgrade {
   private ElectionUpgrade() {}
 
   /**
-   * Makes sure that leaders and servers of both kinds get along.
+   * Requires that old and upgraded servers are compatible.
    *
-   * @throws IllegalArgumentException when they do not, saying which rule they break
+   * @throws IllegalArgumentException if they are not; the message names the broken rule
    */
   public static void check(ElectionSettings before, ElectionSettings after) {
     requireSameReads(before.leases().reads(), after.leases().reads());
     if (before.leases().reads() == ReadMode.LEASE) {
       requireSameLeases(before.leases(), after.leases());
     }
-    requireHeardInTime(before, after);
-    requireHeardInTime(after, before);
+    requireTimelyHeartbeats(before, after);
+    requireTimelyHeartbeats(after, before);
     requireQuorumCheck(before, after);
   }
 
-  /** A lease counts on all voters, upgraded or not (Ongaro's dissertation, section 6.4.1). */
+  /** A lease depends on all voters, upgraded or not (Ongaro's dissertation, section 6.4.1). */
   private static void requireSameReads(ReadMode before, ReadMode after) {
     if (before != after) {
       throw new IllegalArgumentException(
           "an upgrade keeps reads: a voter that does not know of the lease elects another leader"
               + " within it, got "
-              + word(before)
+              + lowerCase(before)
               + " and "
-              + word(after));
+              + lowerCase(after));
     }
   }
 
@@ -59,15 +56,15 @@ public final class ElectionUpgrade {
     }
   }
 
-  private static String word(ReadMode mode) {
+  private static String lowerCase(ReadMode mode) {
     return mode.name().toLowerCase(Locale.ROOT);
   }
 
-  private static void requireHeardInTime(ElectionSettings leader, ElectionSettings follower) {
+  private static void requireTimelyHeartbeats(ElectionSettings leader, ElectionSettings follower) {
     if (leader.heartbeat().compareTo(follower.timeout().min()) >= 0) {
       throw new IllegalArgumentException(
           "heartbeat is below the shortest election timeout before an upgrade and after it, or"
-              + " servers lose patience with a leader of the other kind, got "
+              + " servers time out on a leader of the other kind, got "
               + Durations.format(leader.heartbeat())
               + " and "
               + follower.timeout());
@@ -75,9 +72,9 @@ public final class ElectionUpgrade {
   }
 
   /**
-   * Servers that know nothing of pre-votes raise their terms as ever, and those that were upgraded
-   * give them no vote while they hear a leader. So a leader that most have left must notice by
-   * itself: etcd issue 8501 and pull request 9586 tell of a system that stood still during such an
+   * Servers without pre-vote still increment their terms, and upgraded servers refuse them a vote
+   * while they have a leader. A leader that has lost its majority must therefore step down by
+   * itself: etcd issue 8501 and pull request 9586 describe a cluster that stalled during such an
    * upgrade.
    */
   private static void requireQuorumCheck(ElectionSettings before, ElectionSettings after) {

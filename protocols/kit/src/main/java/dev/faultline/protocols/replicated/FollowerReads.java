@@ -11,68 +11,68 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads at a server that does not lead: Ongaro's dissertation, section 6.4, end. It asks the leader
- * how far it has to be, waits until it has executed that, and answers from its own state. Reads
- * that arrive while it asks wait for the next question together.
+ * Follower reads (Ongaro's dissertation, end of section 6.4). The follower requests a read index
+ * from the leader, waits until it has applied the log up to it, and replies from its own state.
+ * Reads that arrive during a request are batched into the next one.
  *
- * @param <T> terms: what tells one time in office of a leader from another
- * @param <R> what clients send in order to read
+ * @param <T> terms or ballots
+ * @param <R> read requests
  */
 public final class FollowerReads<T, R> {
   private final Context<?> context;
   private final boolean active;
-  private final Duration patience;
+  private final Duration retryInterval;
   private final Host<T, R> host;
   private final Timer timer;
-  private final Timer limit;
-  private final Duration mostPatience;
-  private final List<Located<R>> located = new ArrayList<>();
+  private final Timer applyTimer;
+  private final Duration applyTimeout;
+  private final List<IndexedBatch<R>> indexed = new ArrayList<>();
   private List<R> waiting = new ArrayList<>();
-  private @Nullable Question<T, R> question;
+  private @Nullable IndexRequest<T, R> request;
   private long number;
 
-  /** The server that the reads are at. */
+  /** The follower that serves the reads. */
   public interface Host<T, R> {
-    /** Is it told what is executed? */
+    /** Returns whether the server is a member, and so receives the log. */
     boolean isMember();
 
-    /** The leader that it follows, if that is a member that it knows. */
+    /** Returns its leader, if that is a known member. */
     Optional<Member> leader();
 
-    /** The term that it is in. */
+    /** Returns its current term. */
     T term();
 
-    /** Does it follow this server in its present term? */
+    /** Returns whether it follows this server in its current term. */
     boolean follows(NodeId server);
 
-    /** Asks a leader how far a server has to be for reads that come now. */
+    /** Sends a read index request to the leader. */
     void ask(Member leader, T term, long number);
 
-    /** Up to here it has executed what was decided. */
+    /** Returns the index up to which it has applied the log. */
     long executed();
 
-    /** Has it executed what was decided up to here, so that it may answer reads? */
+    /** Returns whether it may serve reads that have this read index. */
     default boolean mayAnswer(long index) {
       return index <= executed();
     }
 
-    /** Answers a client from the state as it is now. */
+    /** Replies to a read from the current state. */
     void answer(R read);
 
-    /** Tells a client to ask elsewhere. */
+    /** Redirects the client to another server. */
     void refuse(R read);
   }
 
-  /** What the leader is asked, for which reads. */
-  private record Question<T, R>(Member leader, T term, long number, List<R> reads) {}
+  /** A read index request, with the reads that wait for it. */
+  private record IndexRequest<T, R>(Member leader, T term, long number, List<R> reads) {}
 
-  /** Reads that the server answers once it has executed so much. */
-  private record Located<R>(long index, List<R> reads, long since) {}
+  /** Reads that have their read index and wait until the log is applied up to it. */
+  private record IndexedBatch<R>(long index, List<R> reads, long since) {}
 
   /**
-   * @param active does the system offer such reads?
-   * @param heartbeat how long the server waits for an answer before it asks again
-   * @param electionTimeout the longest is how long reads wait for what they need to be executed
+   * @param active whether follower reads are enabled
+   * @param heartbeat the retry interval of a read index request
+   * @param electionTimeout its maximum limits how long reads wait for the log to be applied
    */
   public FollowerReads(
       Context<?> context,
@@ -82,23 +82,21 @@ public final class FollowerReads<T, R> {
       Host<T, R> host) {
     this.context = context;
     this.active = active;
-    this.patience = heartbeat;
+    this.retryInterval = heartbeat;
     this.host = host;
-    this.timer = context.timer("read index", this::askAgain);
-    this.mostPatience = electionTimeout.max();
-    this.limit = context.timer("applying", this::giveUpLocated);
+    this.timer = context.timer("read index", this::retry);
+    this.applyTimeout = electionTimeout.max();
+    this.applyTimer = context.timer("applying", this::rejectTimedOut);
   }
 
-  /**
-   * A life begins. An answer to an earlier life's question must not pass for one to this life's.
-   */
+  /** Draws the first request number, so that responses for an earlier incarnation do not match. */
   public void start() {
     if (active) {
       number = context.random().nextLong();
     }
   }
 
-  /** Takes a read, if this server can find out how far it has to be. */
+  /** Accepts a read if this server can request a read index; otherwise returns false. */
   public boolean accepts(R read) {
     if (!active || !host.isMember() || host.leader().isEmpty()) {
       return false;
@@ -109,88 +107,88 @@ public final class FollowerReads<T, R> {
   }
 
   private void ask() {
-    if (question == null && !waiting.isEmpty()) {
+    if (request == null && !waiting.isEmpty()) {
       Optional<Member> leader = host.leader();
       if (leader.isEmpty()) {
-        giveUp();
+        rejectAll();
         return;
       }
-      question = new Question<>(leader.get(), host.term(), ++number, waiting);
+      request = new IndexRequest<>(leader.get(), host.term(), ++number, waiting);
       waiting = new ArrayList<>();
-      send(question);
+      send(request);
     }
   }
 
-  private void send(Question<T, R> asked) {
+  private void send(IndexRequest<T, R> asked) {
     host.ask(asked.leader(), asked.term(), asked.number());
-    timer.restart(patience);
+    timer.restart(retryInterval);
   }
 
-  /** There was no answer: the message was lost, or there is another leader. */
-  private void askAgain() {
-    if (question == null) {
+  /** Handles a timeout: either a message was lost, or the leader has changed. */
+  private void retry() {
+    if (request == null) {
       return;
     }
-    if (host.term().equals(question.term()) && host.follows(question.leader().server())) {
-      send(question);
+    if (host.term().equals(request.term()) && host.follows(request.leader().server())) {
+      send(request);
     } else {
-      giveUp();
+      rejectAll();
     }
   }
 
-  private void giveUp() {
-    if (question != null) {
-      question.reads().forEach(host::refuse);
-      question = null;
+  private void rejectAll() {
+    if (request != null) {
+      request.reads().forEach(host::refuse);
+      request = null;
     }
     waiting.forEach(host::refuse);
     waiting.clear();
   }
 
   /**
-   * The leader's answer.
+   * Handles the leader's response.
    *
-   * @param term of the leader
-   * @param asked the number of the question
-   * @param index up to here the server has to be
+   * @param term the leader's term
+   * @param asked the number of the request
+   * @param index the read index
    */
   public void receive(T term, long asked, long index) {
-    if (question == null || asked != question.number() || !term.equals(question.term())) {
+    if (request == null || asked != request.number() || !term.equals(request.term())) {
       return;
     }
-    located.add(new Located<>(index, question.reads(), context.nanoTime()));
-    question = null;
+    indexed.add(new IndexedBatch<>(index, request.reads(), context.nanoTime()));
+    request = null;
     timer.cancel();
     proceed();
-    limitWaiting();
+    startApplyTimer();
     ask();
   }
 
-  private void limitWaiting() {
-    if (!located.isEmpty() && !limit.isRunning()) {
-      long waited = context.nanoTime() - located.get(0).since();
-      limit.restart(Math.max(0, mostPatience.toNanos() - waited));
+  private void startApplyTimer() {
+    if (!indexed.isEmpty() && !applyTimer.isRunning()) {
+      long waited = context.nanoTime() - indexed.get(0).since();
+      applyTimer.restart(Math.max(0, applyTimeout.toNanos() - waited));
     }
   }
 
-  /** The server does not come this far: it was cut off, or is no member any more. */
-  private void giveUpLocated() {
-    located.removeIf(batch -> {
-      boolean late = context.nanoTime() - batch.since() >= mostPatience.toNanos();
+  /** Rejects reads that have waited too long, because the server is partitioned or was removed. */
+  private void rejectTimedOut() {
+    indexed.removeIf(batch -> {
+      boolean late = context.nanoTime() - batch.since() >= applyTimeout.toNanos();
       if (late) {
         batch.reads().forEach(host::refuse);
       }
       return late;
     });
-    limitWaiting();
+    startApplyTimer();
   }
 
-  /** Answers what is due; call it when something was executed. */
+  /** Serves the reads whose index is applied. Call it after applying entries. */
   public void proceed() {
-    if (located.isEmpty()) {
+    if (indexed.isEmpty()) {
       return;
     }
-    located.removeIf(batch -> {
+    indexed.removeIf(batch -> {
       boolean due = host.mayAnswer(batch.index());
       if (due) {
         batch.reads().forEach(host::answer);

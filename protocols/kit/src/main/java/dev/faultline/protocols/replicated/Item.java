@@ -4,8 +4,8 @@ import dev.faultline.protocols.replicated.Sessions.Executed;
 import org.apiguardian.api.API;
 
 /**
- * A piece of the state of a {@link StateMachine} and its {@link Sessions}. Snapshots consist of
- * them, in an order that is the same on every server.
+ * An item of a snapshot of a {@link StateMachine} and its {@link Sessions}. The order of items is
+ * the same on every server.
  */
 @API(status = API.Status.STABLE)
 public sealed interface Item {
@@ -13,17 +13,17 @@ public sealed interface Item {
   record Pair(String key, String value) implements Item {}
 
   /**
-   * Something else that a state machine holds.
+   * Any other part of a state machine's state.
    *
    * @param state an immutable record
    */
   record Piece(Object state) implements Item {}
 
-  /** The log opens sessions: one that the snapshot does not have has expired. */
+  /** Marks that sessions are registered in the log, so one that the snapshot lacks has expired. */
   record SessionsOpened() implements Item {}
 
   /**
-   * What a session executed last. A session that was used later comes later.
+   * The last command of a session. Sessions are listed from least to most recently used.
    *
    * @param last the session's last command that took effect
    */

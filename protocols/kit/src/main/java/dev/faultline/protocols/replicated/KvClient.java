@@ -23,23 +23,23 @@ public final class KvClient<M> implements Client<M, KvOperation, KvResult> {
   private final LogClient<M, KvOperation, KvResult> client;
 
   /**
-   * How long a client waits before it asks the next server.
+   * A client's timeouts before it tries the next server.
    *
-   * @param silence when it hears nothing; above 0
-   * @param refusal when a server refused and knew no leader; above 0
+   * @param silence the timeout when there is no response; above 0
+   * @param refusal the backoff after a rejection without a leader hint; above 0
    */
   public record Patience(Duration silence, Duration refusal) {}
 
   /**
-   * @param servers those that the system starts with; hints tell of others
+   * @param servers the initial servers; the client learns of others from leader hints
    */
   public KvClient(Context<M> context, List<NodeId> servers, Wire<M> wire, Patience patience) {
     this(context, servers, wire, patience, false);
   }
 
   /**
-   * @param servers those that the system starts with; hints tell of others
-   * @param readsAnywhere does every server answer reads, so that each is sent to any of them?
+   * @param servers the initial servers; the client learns of others from leader hints
+   * @param readsAnywhere whether every server serves reads, so that each goes to a random server
    */
   public KvClient(
       Context<M> context,
@@ -106,12 +106,12 @@ public final class KvClient<M> implements Client<M, KvOperation, KvResult> {
   }
 
   /**
-   * A client at one moment.
+   * The state of a client for traces and the debugger.
    *
-   * @param life the number of its session
+   * @param life the id of its session
    * @param sequence the number of its latest operation
-   * @param waiting is that operation open?
-   * @param server whom it takes for the leader
+   * @param waiting whether that operation is open
+   * @param server the presumed leader
    */
   public record View(long life, long sequence, boolean waiting, NodeId server) {}
 }

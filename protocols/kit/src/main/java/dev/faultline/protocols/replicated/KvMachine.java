@@ -9,15 +9,15 @@ import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A key-value store with its clients' {@link Sessions}, for a program that brings a log of its own:
- * a library under test.
+ * A key-value state machine with client {@link Sessions}, for a library under test that has its own
+ * replicated log.
  */
 @API(status = API.Status.STABLE)
 public final class KvMachine {
   private final KvStore store = new KvStore();
   private final Sessions sessions;
 
-  /** An empty one. */
+  /** Creates an empty store. */
   public KvMachine(SessionRules rules) {
     sessions = new Sessions(rules, store);
   }
@@ -25,8 +25,8 @@ public final class KvMachine {
   /**
    * A command that took effect.
    *
-   * @param sequence its number in its session; 0 for the opening of the session
-   * @param index where in the log it did
+   * @param sequence its number in its session; 0 for the session's registration
+   * @param index the log index at which it took effect
    */
   public record Executed(long sequence, long index, KvResult result) {}
 
@@ -35,7 +35,7 @@ public final class KvMachine {
     return sessions.open(index, opening);
   }
 
-  /** How many sessions there are. */
+  /** Returns the number of sessions. */
   public int sessions() {
     return sessions.count();
   }
@@ -61,17 +61,19 @@ public final class KvMachine {
         : new Executed(executed.sequence(), executed.index(), (KvResult) executed.result());
   }
 
-  /** Performs an operation; a get changes nothing and needs no place in the log. */
+  /** Executes an operation. A get is read-only and needs no log entry. */
   public KvResult execute(KvOperation operation) {
     return store.execute(operation);
   }
 
-  /** The whole state: keys in their order, then sessions in the order of their last use. */
+  /**
+   * Returns the whole state: keys in sorted order, then sessions in the order of their last use.
+   */
   public List<Item> snapshot() {
     return sessions.snapshot();
   }
 
-  /** Becomes what it was when a snapshot was taken. */
+  /** Replaces the state with a snapshot. */
   public void restore(List<Item> snapshot) {
     sessions.restore(snapshot);
   }

@@ -13,13 +13,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Keys with values. */
+/** A key-value state machine. */
 public final class KvStore implements StateMachine<KvOperation, KvResult> {
   static final KvResult WRITTEN = new KvResult.Written();
 
-  /**
-   * Builders, because values that are appended to grow, and each restart appends all of it again.
-   */
+  /** Values are builders because appends make them long, and each restart replays all appends. */
   private final Map<String, StringBuilder> values = new HashMap<>();
 
   @Override
@@ -58,7 +56,7 @@ public final class KvStore implements StateMachine<KvOperation, KvResult> {
     return matches;
   }
 
-  /** Keys in their order. */
+  /** Returns the pairs sorted by key. */
   @Override
   public List<Item> snapshot() {
     List<Item> items = new ArrayList<>(values.size());

@@ -12,11 +12,11 @@ import dev.faultline.service.KvOperation.Put;
 import java.util.HexFormat;
 import java.util.stream.Collectors;
 
-/** Commands in a few letters, for labels that tell apart what stands at one place of two logs. */
+/** Short labels for commands, which distinguish the entries of two logs at the same index. */
 public final class Labels {
   private Labels() {}
 
-  /** What a command brings: the value that it writes, the servers that it names. */
+  /** Returns a label for a command's content, such as the value written or the servers named. */
   public static String of(Command command) {
     return switch (command) {
       case NoOp nothing -> "no-op";
@@ -42,17 +42,17 @@ public final class Labels {
     };
   }
 
-  /** Whose command it is; what it brings, when no client asked for it. */
+  /** Returns a label with the client and number of a write, or the content of another command. */
   public static String ofClient(Command command) {
     return command instanceof Write write ? of(write.session(), write.sequence()) : of(command);
   }
 
-  /** Whose command it is, and which of its commands: {@code "c4 #12"}. */
+  /** Returns a label with a client and a sequence number: {@code "c4 #12"}. */
   public static String of(Session session, long sequence) {
     return session.client() + " #" + sequence;
   }
 
-  /** A state by its hash: those that differ have different labels, as good as always. */
+  /** Returns a label with a state's hash; different states almost always get different labels. */
   public static String ofState(long digest) {
     return "state " + HexFormat.of().toHexDigits(digest, 6);
   }

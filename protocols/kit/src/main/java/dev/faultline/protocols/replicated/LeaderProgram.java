@@ -2,10 +2,10 @@ package dev.faultline.protocols.replicated;
 
 import org.apiguardian.api.API;
 
-/** What a program that stands on a replicated log does at the server that leads. */
+/** Application logic that runs on the leader of a replicated log. */
 @API(status = API.Status.STABLE)
 public interface LeaderProgram {
-  /** For a log that only its clients use. */
+  /** The program for a log that only clients write to. */
   LeaderProgram NONE =
       new LeaderProgram() {
         @Override
@@ -16,12 +16,12 @@ public interface LeaderProgram {
       };
 
   /**
-   * The server leads from now on. It may not have executed all that earlier leaders decided, but
-   * whatever the program adds to the log comes after that. What they only proposed may still come
-   * later: Multi-Paxos takes up what a late promise tells of.
+   * Called when the server becomes leader. It may not have applied all that earlier leaders
+   * committed, but the program's proposals are ordered after that. Uncommitted proposals of earlier
+   * leaders may still follow, because Multi-Paxos adopts values from late promises.
    */
   void begin();
 
-  /** The server leads no more. Another may have begun before it noticed. */
+  /** Called when the server steps down. Another leader may already have started. */
   void end();
 }

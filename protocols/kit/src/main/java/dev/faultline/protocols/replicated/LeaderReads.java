@@ -4,12 +4,12 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Reads at a leader, which need no place in the log: Ongaro's dissertation, sections 6.4 and 6.4.1.
- * A read is answered from the state that was decided when it arrived, or from a later one, once it
- * is sure that no newer leader had taken over by then: a quorum has confirmed it since, or the
- * lease says so. Reads that arrive during a round wait for the next one together.
+ * Leader reads that bypass the log (Ongaro's dissertation, sections 6.4 and 6.4.1). A read is
+ * served from a state at least as new as its arrival, once a quorum or a lease has confirmed that
+ * no newer leader existed then. Reads that arrive during a confirmation round are batched into the
+ * next one.
  *
- * @param <R> who wants to know
+ * @param <R> read requests
  */
 public abstract class LeaderReads<R> {
   private final Leadership leadership;
@@ -17,13 +17,13 @@ public abstract class LeaderReads<R> {
   private final List<R> inRound = new ArrayList<>();
   private long round;
 
-  /** How a leader makes sure that it still leads. */
+  /** The ways in which a leader confirms its leadership. */
   public interface Leadership extends Lease.Confirmation {
-    /** Has a quorum promised to help nobody else to lead yet? Never without leases. */
+    /** Returns whether the leader holds a valid lease; always false if leases are disabled. */
     boolean holdsLease();
 
     /**
-     * Makes everybody confirm that this server still leads.
+     * Starts a round of heartbeats that confirms the leadership.
      *
      * @return the round to wait for with {@link #isConfirmed}
      */
@@ -34,27 +34,27 @@ public abstract class LeaderReads<R> {
     this.leadership = leadership;
   }
 
-  /** Does the leader know enough for any read? Until then it does not use its lease either. */
+  /** Returns whether the leader is up to date enough to serve any read, even with a lease. */
   protected boolean isReady() {
     return true;
   }
 
-  /** Does it know enough for this one? */
+  /** Returns whether the leader is up to date enough to serve this read. */
   protected boolean isReady(R read) {
     return true;
   }
 
   /**
-   * The leader is about to answer reads.
+   * Called before the leader serves a batch of reads.
    *
-   * @param alone is that without a lease, and without an answer from anyone?
+   * @param alone whether it has neither a lease nor a response from another server
    */
   protected abstract void begin(boolean alone);
 
-  /** Answers from the state as it is now. */
+  /** Replies to a read from the current state. */
   protected abstract void answer(R read);
 
-  /** The server leads no more. */
+  /** Rejects a read because the server is no longer the leader. */
   protected abstract void refuse(R read);
 
   public final void add(R read) {
@@ -62,7 +62,7 @@ public abstract class LeaderReads<R> {
     proceed();
   }
 
-  /** Answers what is sure and starts the next round; call it after any news. */
+  /** Serves confirmed reads and starts the next round. Call it after every state change. */
   public final void proceed() {
     answerConfirmed();
     if (waiting.isEmpty() || !isReady()) {
@@ -80,7 +80,7 @@ public abstract class LeaderReads<R> {
     }
   }
 
-  /** Are there any to be answered next? */
+  /** Moves the ready reads into the current round, and returns whether it has any. */
   private boolean takeReady() {
     waiting.removeIf(read -> isReady(read) && inRound.add(read));
     return !inRound.isEmpty();
@@ -97,7 +97,7 @@ public abstract class LeaderReads<R> {
     inRound.clear();
   }
 
-  /** The server leads no more: nobody is answered. */
+  /** Rejects all pending reads when the server steps down. */
   public final void giveUp() {
     inRound.forEach(this::refuse);
     waiting.forEach(this::refuse);

@@ -4,44 +4,45 @@ import dev.faultline.node.Context;
 import org.jspecify.annotations.Nullable;
 
 /**
- * When this server last heard a leader. Within the shortest election timeout of that it takes no
- * part in replacing the leader: Ongaro's dissertation, sections 4.2.3 and 9.6.
+ * Tracks when this server last heard from a leader, for leader stickiness: within the shortest
+ * election timeout, it does not help to replace the leader (Ongaro's dissertation, sections 4.2.3
+ * and 9.6).
  *
- * <p>A newer term is no reason to forget the leader of the older one: he may still count on the
- * servers that answered him (section 6.4.1). Nor is a new life: what it has forgotten, a leader's
- * lease may still count on. So where there are leases, a server starts as if it had heard one.
+ * <p>A newer term does not reset this, because the old leader's lease may still depend on this
+ * server (section 6.4.1). For the same reason, a server with leases enabled restarts as if it had
+ * just heard from a leader.
  *
- * @param <L> tells leaderships apart: a term, or a ballot
+ * @param <L> identifies a leadership: a term or a ballot
  */
 public final class LeaderSightings<L> {
   private final Context<?> context;
   private final long leastTimeoutNanos;
   private final boolean beginsAsFollower;
 
-  /** Whom it heard last; null before the first, and when a new life does not know. */
+  /** The leadership last heard from; null if this incarnation has heard from none. */
   private @Nullable L latest;
 
   private boolean heard;
   private long heardAt;
 
-  /** Did it hear another one before that, and when for the last time? */
+  /** Whether it heard from a different leader before that; {@code otherAt} is the last time. */
   private boolean heardOther;
 
   private long otherAt;
 
-  /** Goes by the shortest election timeout, and by the correct rules. */
+  /** Creates a tracker with the correct lease rules. */
   public LeaderSightings(Context<?> context, Lease.Settings settings) {
     this(context, new LeaseRules(), settings);
   }
 
-  /** Goes by the shortest election timeout. */
+  /** Creates a tracker with these lease rules, which may be flawed. */
   public LeaderSightings(Context<?> context, LeaseRules rules, Lease.Settings settings) {
     this.context = context;
     this.leastTimeoutNanos = settings.electionTimeout().min().toNanos();
     this.beginsAsFollower = rules.beginsAsFollower(settings.reads() == ReadMode.LEASE);
   }
 
-  /** A life begins. */
+  /** Starts an incarnation. */
   public void start() {
     if (beginsAsFollower) {
       heard = true;
@@ -49,7 +50,7 @@ public final class LeaderSightings<L> {
     }
   }
 
-  /** A leader has just made itself heard. */
+  /** Records a message from a leader. */
   public void add(L leadership) {
     if (!leadership.equals(latest)) {
       heardOther = heard;
@@ -60,12 +61,12 @@ public final class LeaderSightings<L> {
     heardAt = context.nanoTime();
   }
 
-  /** Has this server heard a leader within the shortest election timeout? */
+  /** Returns whether a leader was heard from within the shortest election timeout. */
   public boolean areRecent() {
     return heard && isRecent(heardAt);
   }
 
-  /** Has it heard another one than this within that time? */
+  /** Returns whether a leader other than this one was heard from within that time. */
   public boolean areRecentOfOthers(L leadership) {
     return leadership.equals(latest) ? heardOther && isRecent(otherAt) : areRecent();
   }

@@ -9,9 +9,10 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A leader that finds that no quorum answers steps down (Ongaro's dissertation, section 6.2). One
- * that stays blocks clients, and every server that still hears it, but only as long as the others
- * are cut off: this check sees the mistake itself. Each protocol reads its own facts.
+ * The check-quorum invariant: a leader steps down when it finds that no quorum responds (Ongaro's
+ * dissertation, section 6.2). A leader that stays blocks clients and its followers only while the
+ * partition lasts, so this invariant detects the root cause. Subclasses read the facts of their
+ * protocol.
  */
 public abstract class LeadsWithQuorum implements Invariant {
   private final Map<NodeId, Sighting> lost = new HashMap<>();
@@ -28,9 +29,9 @@ public abstract class LeadsWithQuorum implements Invariant {
   }
 
   /**
-   * A leader found that no quorum answers; it may do so once in its time in office.
+   * Records that a leader found no quorum; a second time in the same term is a violation.
    *
-   * @param stayed what it is if it did before: "leader of term 3 although no majority answered it"
+   * @param stayed completes the message: "leader of term 3 although no majority answered it"
    */
   protected final void lostQuorum(NodeId node, String stayed, Verdicts verdicts) {
     Sighting now = verdicts.sighting();

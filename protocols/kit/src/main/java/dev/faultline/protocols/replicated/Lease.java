@@ -9,15 +9,16 @@ import java.time.Duration;
 import org.apiguardian.api.API;
 
 /**
- * How long a leader may answer reads on its own: Ongaro's dissertation, section 6.4.1.
+ * A leader lease, during which the leader serves reads locally (Ongaro's dissertation, section
+ * 6.4.1).
  *
- * <p>A server that hears the leader helps nobody else to lead until the shortest election timeout
- * has passed on its clock. So when a quorum has answered a round of heartbeats, nobody else leads
- * until then, counted from when the round was sent. The servers' clocks may run fast and the
- * leader's slow, each by as much as the configuration says; the lease is shorter by that.
+ * <p>A server that hears from the leader votes for no other until the shortest election timeout has
+ * passed on its clock. Once a quorum has acknowledged a round of heartbeats, no other leader can
+ * exist for that long after the round was sent. The lease is shortened by the configured clock
+ * error, because followers' clocks may run fast and the leader's slow.
  *
- * <p>Nothing happens while nobody reads, but for one reading of the clock with each round: whether
- * a quorum has answered is asked when a read comes, of the members in force then.
+ * <p>The lease is evaluated lazily: each round only reads the clock, and the quorum is checked when
+ * a read arrives, against the membership at that time.
  */
 @API(status = API.Status.STABLE)
 public final class Lease {
@@ -45,18 +46,18 @@ public final class Lease {
   }
 
   /**
-   * What a configuration says of leases.
+   * The lease settings.
    *
-   * @param electionTimeout how long a server hears no leader before it stands for election
-   * @param clockError how much faster or slower than true time a clock runs at most
+   * @param electionTimeout how long a server waits for a leader before it starts an election
+   * @param clockError the maximum drift of a clock, in either direction
    */
   public record Settings(ReadMode reads, DurationRange electionTimeout, Drift clockError) {
-    /** How long a lease lasts, from when the heartbeats were sent that a quorum answered. */
+    /** Returns the lease duration, counted from when the acknowledged heartbeats were sent. */
     public Duration length() {
       return Lease.length(electionTimeout.min(), clockError);
     }
 
-    /** What has to be true of clocks for reads to be right. */
+    /** Returns the clock assumption on which the correctness of reads depends. */
     public ClockAssumption clocks() {
       return switch (reads) {
         case INDEX -> new ClockAssumption.None();
@@ -65,17 +66,16 @@ public final class Lease {
     }
 
     /**
-     * Makes sure that leases outlast heartbeats: one that ends before the next can prolong it is of
-     * no use.
+     * Requires that a lease lasts longer than the heartbeat interval, so that it can be renewed.
      *
-     * @throws IllegalArgumentException when they do not
+     * @throws IllegalArgumentException if it does not
      */
     public void check(Duration heartbeat) {
       Duration length = length();
       if (reads == ReadMode.LEASE && length.compareTo(heartbeat) <= 0) {
         throw new IllegalArgumentException(
-            "heartbeat is shorter than a lease, which is the shortest election timeout less what"
-                + " clocks may be off, got "
+            "heartbeat is shorter than a lease, which is the shortest election timeout minus the"
+                + " clock error, got "
                 + Durations.format(heartbeat)
                 + " and "
                 + Durations.format(length));
@@ -84,9 +84,9 @@ public final class Lease {
   }
 
   /**
-   * Limits how wrong clocks may be.
+   * Requires a clock error of at least 0% and below 100%.
    *
-   * @throws IllegalArgumentException when no lease would last
+   * @throws IllegalArgumentException if the error is outside that range
    */
   public static void requireLasting(Drift clockError) {
     if (clockError.partsPerBillion() < 0 || clockError.partsPerBillion() >= BILLION) {
@@ -95,32 +95,32 @@ public final class Lease {
     }
   }
 
-  /** Hears of reads in the last tenth of a lease's time, or after the leader handed over. */
+  /** A listener for reads in the last tenth of a lease, or after a leadership transfer. */
   public interface LateUse {
     /**
-     * A leader answers reads so.
+     * Called when the leader serves such reads.
      *
-     * @param age of the lease on the leader's clock, in nanoseconds
-     * @param handedOver has it told another server to take over?
+     * @param age the age of the lease on the leader's clock, in nanoseconds
+     * @param handedOver whether the leader has started a leadership transfer
      */
     void happened(long age, boolean handedOver);
   }
 
-  /** Tells whether a quorum of the present members has answered a round or a later one. */
+  /** Checks whether a quorum of the current members has acknowledged a round or a later one. */
   public interface Confirmation {
     boolean isConfirmed(long round);
   }
 
   /**
-   * @param firstUse called when a leader answers reads by its lease for the first time in its term
+   * @param firstUse called at the first lease read of each term
    */
   public Lease(Context<?> context, LeaseRules rules, Settings settings, Runnable firstUse) {
     this(context, rules, settings, firstUse, (age, handedOver) -> {});
   }
 
   /**
-   * @param firstUse called when a leader answers reads by its lease for the first time in its term
-   * @param lateUse called whenever it does so late
+   * @param firstUse called at the first lease read of each term
+   * @param lateUse called at each late lease read
    */
   public Lease(
       Context<?> context, LeaseRules rules, Settings settings, Runnable firstUse, LateUse lateUse) {
@@ -135,16 +135,16 @@ public final class Lease {
   }
 
   /**
-   * The length of a lease when all clocks are off by at most so much, rounded down to nanoseconds.
+   * Returns the lease duration for a maximum clock error, rounded down to nanoseconds.
    *
-   * @param timeout for how long others honour it, on their own clocks
+   * @param timeout how long followers honour the lease, on their own clocks
    */
   public static Duration length(Duration timeout, Drift clockError) {
     long error = clockError.partsPerBillion();
     return timeout.multipliedBy(BILLION - error).dividedBy(BILLION + error);
   }
 
-  /** A term as leader begins: no lease yet. */
+  /** Starts a term as leader, without a lease. */
   public void start() {
     confirmed = Round.NONE;
     open = Round.NONE;
@@ -152,15 +152,15 @@ public final class Lease {
     used = false;
   }
 
-  /** Is a round wanted that could prolong the lease? One at a time is enough. */
+  /** Returns whether a round is needed to renew the lease; only one is tracked at a time. */
   public boolean wantsRound(Confirmation quorum) {
     if (active && open.exists()) {
-      settle(quorum);
+      updateConfirmed(quorum);
     }
     return active && !open.exists();
   }
 
-  /** A round of heartbeats is about to be sent. */
+  /** Records that a round of heartbeats is about to be sent. */
   public void sent(long round) {
     if (active && !open.exists()) {
       open = new Round(round, context.nanoTime());
@@ -168,15 +168,14 @@ public final class Lease {
   }
 
   /**
-   * Another server was told to take over. It need not wait until the followers lose patience, and
-   * the message may reach it at any time; so this leader has no lease any more (section 6.4.1,
-   * end).
+   * Gives up the lease for a leadership transfer. The target does not wait for election timeouts,
+   * and may get the message at any time (end of section 6.4.1).
    */
   public void handOver() {
     handedOver = true;
   }
 
-  /** May reads that came in this term be answered right now? */
+  /** Returns whether reads that arrived in this term may be served now. */
   public boolean holds(Confirmation quorum) {
     if (!active || !isHeld(quorum)) {
       return false;
@@ -194,7 +193,7 @@ public final class Lease {
 
   private boolean isHeld(Confirmation quorum) {
     if (open.exists()) {
-      settle(quorum);
+      updateConfirmed(quorum);
     }
     return confirmed.exists()
         && rules.isKept(handedOver)
@@ -202,7 +201,7 @@ public final class Lease {
         && quorum.isConfirmed(confirmed.number());
   }
 
-  private void settle(Confirmation quorum) {
+  private void updateConfirmed(Confirmation quorum) {
     if (quorum.isConfirmed(open.number())) {
       confirmed = open;
       open = Round.NONE;

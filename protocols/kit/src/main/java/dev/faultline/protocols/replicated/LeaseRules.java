@@ -4,40 +4,40 @@ import dev.faultline.values.Drift;
 import java.time.Duration;
 import org.apiguardian.api.API;
 
-/** The rules by which a leader answers reads on its own: Ongaro's dissertation, section 6.4.1. */
+/** The rules for lease reads, which flaws override (Ongaro's dissertation, section 6.4.1). */
 @API(status = API.Status.STABLE)
 public class LeaseRules {
   /**
-   * How long nobody else can lead once a quorum has heard this leader: the shortest election
-   * timeout on the fastest clock, measured on the slowest.
+   * Returns the lease duration: the shortest election timeout on the fastest clock, measured on the
+   * slowest.
    *
    * @param timeout the shortest election timeout
-   * @param clockError how much faster or slower than true time a clock runs at most
+   * @param clockError the maximum drift of a clock, in either direction
    */
   protected Duration length(Duration timeout, Drift clockError) {
     return Lease.length(timeout, clockError);
   }
 
   /**
-   * A lease is judged for each read, when it is to be answered.
+   * Returns whether the lease is still valid. It is checked whenever reads are to be served.
    *
-   * @param sinceSentNanos since the round was sent that a quorum has answered
+   * @param sinceSentNanos the time since the round that a quorum acknowledged was sent
    */
   protected boolean isRunning(long sinceSentNanos, long lengthNanos) {
     return sinceSentNanos < lengthNanos;
   }
 
   /**
-   * A server that comes back may have heard a leader just before, which still counts on it: it
-   * begins as if it had (dissertation, section 6.4.1).
+   * Returns whether a restarted server acts as if it had just heard from a leader, whose lease may
+   * still depend on it (dissertation, section 6.4.1).
    *
-   * @param leases does the system have leases?
+   * @param leases whether leases are enabled
    */
   protected boolean beginsAsFollower(boolean leases) {
     return leases;
   }
 
-  /** A leader that told another to take over gives up its lease. */
+  /** Returns whether the leader keeps its lease, which it must not after a leadership transfer. */
   protected boolean isKept(boolean handedOver) {
     return !handedOver;
   }

@@ -20,111 +20,112 @@ import org.jspecify.annotations.Nullable;
 /**
  * A client of a replicated state machine: sections 6.2 and 6.3 of Ongaro's dissertation.
  *
- * <p>It sends an operation to the server that it takes for the leader, follows the hints of servers
- * that are not, and repeats the operation under the same number, at the next server, when it hears
- * nothing. A server that was silent is still asked in passing, when it would be its turn or others
- * say that it leads, but no longer waited for: if a message was lost it answers at once, and if it
- * is dead that costs no time. The client cannot tell a lost request from a lost answer, so no
- * outcome is ever {@link Outcome.Failed}.
+ * <p>It sends an operation to the presumed leader and follows leader hints. After a timeout it
+ * retries at the next server with the same sequence number. An unresponsive server is still probed
+ * when it is next or is named as leader, but the client does not wait for it: it replies at once if
+ * only a message was lost, and costs no time if it is dead. The client cannot tell a lost request
+ * from a lost reply, so no outcome is {@link Outcome.Failed}.
  *
- * <p>Where the log opens sessions, it asks for one before its first command. When that has expired,
- * the command may have taken effect before: its outcome is {@link Outcome.Unknown}, and the next
- * command begins another session.
+ * <p>If sessions are registered in the log, it registers one before its first command. If that
+ * session has expired, the command may have taken effect: its outcome is {@link Outcome.Unknown},
+ * and the next command registers a new session.
  *
  * @param <M> the protocol's messages
  * @param <O> the operations of the state machine
  * @param <R> its results
  */
 public final class LogClient<M, O, R> implements Client<M, O, R> {
-  /** Hardly ever are so many messages lost one after the other. */
-  private static final int QUICK_COPIES = 5;
+  /** The number of probes at the short interval; so many consecutive losses are rare. */
+  private static final int QUICK_PROBES = 5;
 
   private final Context<M> context;
   private final KnownServers servers;
   private final LogWire<M, O, R> wire;
 
-  /** How long it waits when it hears nothing, and when a server refused and knew no leader. */
-  private final DurationRange silence;
+  /** The range of the response timeout. */
+  private final DurationRange timeouts;
 
-  private final Duration refusal;
+  private final Duration backoff;
   private final boolean readsAnywhere;
   private final Timer retry;
 
-  /** Drawn by this client. Reads go by it, and commands until the log has opened a session. */
-  private Session life;
+  /**
+   * The session that this client drew. Reads use it, and so do commands until one is registered.
+   */
+  private Session ownSession;
 
   private @Nullable Session opened;
 
-  /** Whom the latest operation was sent to last, but for those asked in passing. */
+  /** The server that got the latest attempt, not counting probes. */
   private NodeId server;
 
-  /** Whom it takes for the leader. */
+  /** The presumed leader. */
   private NodeId leader;
 
-  /** Could any server carry out the latest operation? */
+  /** Whether any server can serve the latest operation. */
   private boolean anywhere;
 
-  /** Is an answer of that server awaited, or the time to ask another? */
-  private boolean asked;
+  /** True while waiting for that server's response; false during a backoff. */
+  private boolean awaitingResponse;
 
-  /** Who was asked in passing last, when, and how often in a row. */
-  private @Nullable NodeId passed;
+  /** The server that was probed last; the next fields hold when, and how many times in a row. */
+  private @Nullable NodeId probed;
 
-  private long passedAt;
-  private int copies;
+  private long probedAt;
+  private int probes;
 
-  /** Stale hints could hide a server. */
+  /** Limits consecutive redirects, because a cycle of stale hints could hide a server. */
   private int hintsInARow;
 
-  /** How long it waits for an answer now, nanoseconds. */
-  private long patience;
+  /** The current response timeout in nanoseconds. */
+  private long timeoutNanos;
 
   private long sequence;
   private @Nullable Request<M, O> open;
   private Consumer<Outcome<R>> done = outcome -> {};
 
   /**
-   * What the client waits for.
+   * The open request.
    *
-   * @param session and {@code sequence} come back with the reply
-   * @param operation to be performed in the end
-   * @param message asks for it, or for a session first
+   * @param session identifies the reply, together with {@code sequence}
+   * @param operation the operation to execute
+   * @param message requests the operation, or first a session
    */
   private record Request<M, O>(Session session, long sequence, O operation, M message) {
-    boolean isSubjectOf(Reply reply) {
+    boolean matches(Reply reply) {
       return reply.sequence() == sequence && reply.session().equals(session);
     }
   }
 
   /**
-   * @param servers those that the system starts with; hints tell of others
-   * @param silence how long it waits for an answer before it asks the next server: the shortest at
-   *     first, above 0, and twice as long after each wait in vain, up to the longest
-   * @param refusal how long it waits when a server refused and knew no leader; above 0
-   * @param readsAnywhere does every server answer reads, so that each is sent to any of them?
+   * @param servers the initial servers; the client learns of others from leader hints
+   * @param timeouts the response timeout, which starts at the minimum (above 0) and doubles after
+   *     each expiry up to the maximum
+   * @param backoff the wait after a rejection without a leader hint; above 0
+   * @param readsAnywhere whether every server serves reads, so that each goes to a random server
    */
   public LogClient(
       Context<M> context,
       List<NodeId> servers,
       LogWire<M, O, R> wire,
-      DurationRange silence,
-      Duration refusal,
+      DurationRange timeouts,
+      Duration backoff,
       boolean readsAnywhere) {
     this.context = context;
     this.servers = new KnownServers(servers);
     this.wire = wire;
-    this.silence = silence;
-    this.refusal = refusal;
+    this.timeouts = timeouts;
+    this.backoff = backoff;
     this.readsAnywhere = readsAnywhere;
     this.retry = context.timer("retry", this::retry);
-    this.life = new Session(context.self(), 0);
+    this.ownSession = new Session(context.self(), 0);
     this.server = servers.get(0);
     this.leader = server;
   }
 
   @Override
   public void start() {
-    life = new Session(context.self(), context.random().nextLong());
+    ownSession = new Session(context.self(), context.random().nextLong());
     opened = null;
     leader = servers.any(context.random());
     server = leader;
@@ -133,26 +134,26 @@ public final class LogClient<M, O, R> implements Client<M, O, R> {
   @Override
   public void invoke(O operation, Consumer<Outcome<R>> whenDone) {
     sequence++;
-    patience = silence.min().toNanos();
+    timeoutNanos = timeouts.min().toNanos();
     done = whenDone;
     anywhere = readsAnywhere && wire.isRead(operation);
     NodeId wanted = anywhere ? servers.any(context.random()) : leader;
-    turnTo(servers.first(wanted));
+    switchTo(servers.first(wanted));
     M message = begin(operation);
-    passed = null;
+    probed = null;
     if (!server.equals(wanted)) {
-      askInPassing(wanted, message);
+      probe(wanted, message);
     }
   }
 
-  /** Asks for a command's effect; before that, for a session if it needs one. Reads need none. */
+  /** Sends the operation, or first a session registration if a write needs one. */
   private M begin(O operation) {
-    Session session = opened == null ? life : opened;
+    Session session = opened == null ? ownSession : opened;
     boolean mayNeedSession = opened == null && !wire.isRead(operation);
-    M opening = mayNeedSession ? wire.openSession(life, sequence) : null;
+    M opening = mayNeedSession ? wire.openSession(ownSession, sequence) : null;
     M message = opening == null ? wire.request(session, sequence, operation) : opening;
     open = new Request<>(session, sequence, operation, message);
-    ask(open);
+    send(open);
     return message;
   }
 
@@ -163,7 +164,7 @@ public final class LogClient<M, O, R> implements Client<M, O, R> {
       return;
     }
     servers.heard(from);
-    if (open != null && open.isSubjectOf(reply)) {
+    if (open != null && open.matches(reply)) {
       receive(open, from, reply);
     }
   }
@@ -171,19 +172,19 @@ public final class LogClient<M, O, R> implements Client<M, O, R> {
   private void receive(Request<M, O> request, NodeId from, Reply reply) {
     switch (reply) {
       case Done answer -> {
-        turnTo(from);
+        switchTo(from);
         finish(new Outcome.Ok<>(wire.result(answer.result())));
       }
       case Opened answer -> {
         opened = answer.opened();
-        turnTo(from);
+        switchTo(from);
         begin(request.operation());
       }
       case Expired expired -> {
         opened = null;
         finish(new Outcome.Unknown<>());
       }
-      case AskElsewhere elsewhere -> lookElsewhere(request, from, elsewhere.hint());
+      case AskElsewhere elsewhere -> redirect(request, from, elsewhere.hint());
     }
   }
 
@@ -194,41 +195,41 @@ public final class LogClient<M, O, R> implements Client<M, O, R> {
     done.accept(outcome);
   }
 
-  /** Asks the leader by the server's account; without one, another server in a while. */
-  private void lookElsewhere(Request<M, O> request, NodeId from, Optional<NodeId> hint) {
+  /** Follows a leader hint; without a usable one, tries another server after a backoff. */
+  private void redirect(Request<M, O> request, NodeId from, Optional<NodeId> hint) {
     hint.ifPresent(servers::learnOf);
     Optional<NodeId> leading = hint.filter(this::isWorthTrying);
     if (leading.isPresent() && !servers.isSilent(leading.get())) {
       hintsInARow++;
-      turnTo(leading.get());
-      ask(request);
-    } else if (asked && from.equals(server)) {
-      asked = false;
-      leading.or(servers::nextSilent).ifPresent(one -> askInPassing(one, request.message()));
-      retry.restart(refusal);
+      switchTo(leading.get());
+      send(request);
+    } else if (awaitingResponse && from.equals(server)) {
+      awaitingResponse = false;
+      leading.or(servers::nextSilent).ifPresent(one -> probe(one, request.message()));
+      retry.restart(backoff);
     }
   }
 
   /**
-   * Sends the operation to a server that was silent. Messages may have been lost, so it is soon
-   * sent again, but not for ever: a server that leads and hears of no majority logs every copy, and
-   * has that much more to catch up on.
+   * Sends the operation to an unresponsive server. The first probes repeat quickly in case of
+   * message loss. Later ones slow down, because a leader without a majority logs every copy and
+   * must catch up on all of them.
    */
-  private void askInPassing(NodeId silent, M message) {
+  private void probe(NodeId silent, M message) {
     long now = context.nanoTime();
-    Duration pause = copies < QUICK_COPIES ? refusal : silence.min();
-    if (!silent.equals(passed)) {
-      copies = 0;
-    } else if (now - passedAt < pause.toNanos()) {
+    Duration pause = probes < QUICK_PROBES ? backoff : timeouts.min();
+    if (!silent.equals(probed)) {
+      probes = 0;
+    } else if (now - probedAt < pause.toNanos()) {
       return;
     }
-    passed = silent;
-    passedAt = now;
-    copies++;
+    probed = silent;
+    probedAt = now;
+    probes++;
     context.send(silent, message);
   }
 
-  /** Servers that lead no more, and hear of nothing, can send a client back and forth. */
+  /** Rejects hints that may form a cycle, as those of isolated former leaders can. */
   private boolean isWorthTrying(NodeId hint) {
     return !hint.equals(server) && hintsInARow < servers.count();
   }
@@ -237,22 +238,22 @@ public final class LogClient<M, O, R> implements Client<M, O, R> {
     if (open == null) {
       return;
     }
-    if (asked) {
+    if (awaitingResponse) {
       servers.wasSilent(server);
-      patience = Math.min(2 * patience, silence.max().toNanos());
+      timeoutNanos = Math.min(2 * timeoutNanos, timeouts.max().toNanos());
     }
     hintsInARow = 0;
-    turnTo(servers.next());
-    ask(open);
+    switchTo(servers.next());
+    send(open);
   }
 
-  private void ask(Request<M, O> request) {
-    asked = true;
+  private void send(Request<M, O> request) {
+    awaitingResponse = true;
     context.send(server, request.message());
-    retry.restart(patience);
+    retry.restart(timeoutNanos);
   }
 
-  private void turnTo(NodeId next) {
+  private void switchTo(NodeId next) {
     server = next;
     if (!anywhere) {
       leader = next;
@@ -261,16 +262,16 @@ public final class LogClient<M, O, R> implements Client<M, O, R> {
 
   @Override
   public View view() {
-    return new View((opened == null ? life : opened).life(), sequence, open != null, server);
+    return new View((opened == null ? ownSession : opened).life(), sequence, open != null, server);
   }
 
   /**
-   * A client at one moment.
+   * The state of a client for traces and the debugger.
    *
-   * @param life the number of its session
+   * @param life the id of its session
    * @param sequence the number of its latest operation
-   * @param waiting is that operation open?
-   * @param server whom it takes for the leader
+   * @param waiting whether that operation is open
+   * @param server the presumed leader
    */
   public record View(long life, long sequence, boolean waiting, NodeId server) {}
 }

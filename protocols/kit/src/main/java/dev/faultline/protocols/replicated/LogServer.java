@@ -4,17 +4,17 @@ import dev.faultline.node.Node;
 import org.apiguardian.api.API;
 
 /**
- * A server of a replicated log, for a program on the same machine that stands on the log: the
- * {@link StateMachine} is what all servers share, and one {@link LeaderProgram} acts on it.
+ * A server of a replicated log, embedded in an application. All servers share the {@link
+ * StateMachine}, and the leader's {@link LeaderProgram} proposes operations on it.
  *
  * @param <M> the messages of the log's protocol
  */
 @API(status = API.Status.STABLE)
 public interface LogServer<M> extends Node<M> {
   /**
-   * Adds an operation of the program's own to the log. The state machine executes it once it is
-   * decided, and what was added first comes first. If the server loses the lead before, it may or
-   * may not be executed, whatever becomes of those before it: Multi-Paxos fills gaps with nothing.
+   * Proposes an operation. The state machine executes it once it is committed, in proposal order.
+   * If the server loses leadership first, the operation may or may not be executed, independently
+   * of earlier ones, because Multi-Paxos fills gaps with no-ops.
    *
    * @return false when the server does not lead
    */

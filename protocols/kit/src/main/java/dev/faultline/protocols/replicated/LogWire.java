@@ -3,8 +3,7 @@ package dev.faultline.protocols.replicated;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How the operations of any state machine, and the replies to them, travel in the messages of a
- * protocol.
+ * A codec between the requests and replies of any state machine and a protocol's messages.
  *
  * @param <M> those messages
  * @param <O> the operations
@@ -22,10 +21,12 @@ public interface LogWire<M, O, R> {
   /** See {@link Wire#reply}. */
   @Nullable Reply reply(M message);
 
-  /** The result that a {@link Reply.Done} carries, as what it is. */
+  /** Casts the result of a {@link Reply.Done} to its type. */
   R result(Object carried);
 
-  /** Does an operation need no session? Then any server may answer it, where the system says so. */
+  /**
+   * Returns whether an operation is read-only. It then needs no session, and may go to a follower.
+   */
   default boolean isRead(O operation) {
     return false;
   }

@@ -4,19 +4,18 @@ import dev.faultline.values.NodeId;
 import org.apiguardian.api.API;
 
 /**
- * A member of a replicated system: a server with one particular disk. A server that has lost its
- * disk is not the member that it was: it has forgotten its promises (Kafka, KIP-853, "directory
- * id").
+ * A cluster member: a server with one particular disk. A server that has lost its disk is a
+ * different member, because it has forgotten its promises (Kafka, KIP-853, "directory id").
  *
- * @param disk 0 for a disk that was formatted before the system's start; else the number that the
+ * @param disk 0 for a disk that was formatted before the run; otherwise the random id that the
  *     server drew when it found its disk blank
  */
 @API(status = API.Status.STABLE)
 public record Member(NodeId server, long disk) {
-  /** The disk of every initial member. */
+  /** The disk id of every initial member. */
   public static final long FORMATTED = 0;
 
-  /** An initial member. */
+  /** Returns the initial member on this server. */
   public static Member initial(NodeId server) {
     return new Member(server, FORMATTED);
   }

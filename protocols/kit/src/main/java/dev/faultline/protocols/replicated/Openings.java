@@ -4,25 +4,25 @@ import dev.faultline.node.Context;
 import java.time.Duration;
 
 /**
- * When a leader opens sessions (Ongaro's dissertation, section 6.3). As long as some are free, at
- * once. When all are taken, each costs another client its own, and clients could deprive each other
- * for ever, none of them ever performing a command. So they are then opened one by one, each so
- * long after the last that whoever got it can use it: as long as a client waits for an answer.
+ * A leader's rate limiter for session registrations (Ongaro's dissertation, section 6.3). While the
+ * session table has room, there is no limit. When it is full, each registration evicts another
+ * session, and clients could livelock by evicting each other. Sessions are then registered one at a
+ * time, one client timeout apart, so that each can be used.
  *
- * <p>The leader decides before a command enters the log; what is in the log takes effect.
+ * <p>The leader applies the limit before proposing; a registration in the log always takes effect.
  */
 public final class Openings {
   private final Context<?> context;
   private final int most;
   private final long pauseNanos;
   private final Sessions sessions;
-  private int underWay;
+  private int inFlight;
   private boolean opened;
   private long openedAt;
 
   /**
-   * @param most how many sessions are kept; 0 for all
-   * @param pause how long a client waits for an answer before it asks again
+   * @param most the maximum number of sessions; 0 for no limit
+   * @param pause the retry timeout of clients
    */
   public Openings(Context<?> context, int most, Duration pause, Sessions sessions) {
     this.context = context;
@@ -31,36 +31,34 @@ public final class Openings {
     this.sessions = sessions;
   }
 
-  /** How many sessions are kept; 0 for all. */
+  /** Returns the maximum number of sessions; 0 for no limit. */
   public int most() {
     return most;
   }
 
-  /** A term as leader begins. */
+  /** Starts a term as leader. */
   public void start() {
-    underWay = 0;
+    inFlight = 0;
     opened = false;
   }
 
-  /** May a session be opened now? */
+  /** Returns whether a registration may be proposed now. */
   public boolean mayOpen() {
-    return most == 0 || sessions.count() + underWay < most || isDue();
+    return most == 0 || sessions.count() + inFlight < most || hasPauseElapsed();
   }
 
-  private boolean isDue() {
-    return underWay == 0 && (!opened || context.nanoTime() - openedAt >= pauseNanos);
+  private boolean hasPauseElapsed() {
+    return inFlight == 0 && (!opened || context.nanoTime() - openedAt >= pauseNanos);
   }
 
-  /** The opening of a session has entered the log. */
+  /** Records that a registration was appended to the log. */
   public void proposed() {
-    underWay++;
+    inFlight++;
   }
 
-  /**
-   * A session was opened while this server leads; it may have been an earlier leader that began to.
-   */
+  /** Records that a registration was applied, which an earlier leader may have proposed. */
   public void opened() {
-    underWay = Math.max(0, underWay - 1);
+    inFlight = Math.max(0, inFlight - 1);
     opened = true;
     openedAt = context.nanoTime();
   }

@@ -7,9 +7,9 @@ import java.time.Duration;
 import java.util.function.BooleanSupplier;
 
 /**
- * A leader that no quorum answers steps down, so that clients and servers look for another:
- * Ongaro's dissertation, section 6.2. It looks once in an election timeout who has answered since
- * the last time, so that nothing has to be done for each answer.
+ * Check-quorum: a leader steps down if no quorum responds, so that clients and servers look for
+ * another (Ongaro's dissertation, section 6.2). It checks once per election timeout, which avoids
+ * work for each response.
  */
 public final class QuorumCheck {
   private final boolean active;
@@ -19,8 +19,8 @@ public final class QuorumCheck {
   private final Timer timer;
 
   /**
-   * @param active does the system have this check?
-   * @param mayStayLeader judges by who has answered since this was last asked
+   * @param active whether the check is enabled
+   * @param mayStayLeader returns whether a quorum has responded since its previous call
    */
   public QuorumCheck(
       Context<?> context,
@@ -35,14 +35,14 @@ public final class QuorumCheck {
     this.timer = context.timer("quorum check", this::check);
   }
 
-  /** The server leads from now on. */
+  /** Starts checking, when the server becomes leader. */
   public void start() {
     if (active) {
       timer.restart(interval);
     }
   }
 
-  /** The server leads no more. */
+  /** Stops checking, when the server steps down. */
   public void stop() {
     timer.cancel();
   }

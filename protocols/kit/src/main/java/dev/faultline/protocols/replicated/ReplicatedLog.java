@@ -9,25 +9,25 @@ import java.util.List;
 import org.apiguardian.api.API;
 
 /**
- * A system whose servers keep a log together, for others to stand on: coordinators, locks, names.
- * Its disks are formatted, its rules judged and its budget kept as when it runs by itself.
+ * A replicated log that other systems, such as coordinators and lock services, can embed. Its disk
+ * formatting, invariants and fault budget apply as when it runs alone.
  *
  * @param <M> its messages
  */
 @API(status = API.Status.STABLE)
 public interface ReplicatedLog<M> extends Deployment<M> {
   /**
-   * The program of a server's next life.
+   * Creates the node for a server's next incarnation.
    *
    * @param context embedded under a name; {@link #format} gets the {@link NamedDisk} of that name
-   * @param machine what the log drives at this server
-   * @param program acts while this server leads
+   * @param machine the state machine of this server
+   * @param program runs while this server is the leader
    */
   LogServer<M> server(Context<M> context, StateMachine<?, ?> machine, LeaderProgram program);
 
   /**
-   * The rules that judge the log under another system. Short runs take no snapshot, and are judged
-   * all the same.
+   * Returns the log's invariants for use in an embedding system. They may stay idle, so a short run
+   * that takes no snapshot is not undecided.
    */
   default List<Invariant> rulesInside() {
     return invariants().stream().<Invariant>map(rule -> new SameRule(rule, true)).toList();

@@ -5,38 +5,38 @@ import dev.faultline.values.NodeId;
 import java.util.Optional;
 import org.apiguardian.api.API;
 
-/** What a server tells a client about one of its operations. */
+/** A server's reply to an operation of a client. */
 @API(status = API.Status.STABLE)
 public sealed interface Reply {
-  /** Whose operation it is about: an earlier life of a client numbered its own from 1, too. */
+  /** Returns the operation's session; each incarnation of a client numbers operations from 1. */
   Session session();
 
-  /** Which of the session's operations it is about. */
+  /** Returns the number of the operation in its session. */
   long sequence();
 
   /** The operation took effect. */
   record Done(Session session, long sequence, Object result) implements Reply {
-    /** For programs that were compiled when every log was that of a key-value store. */
+    /** Keeps binary compatibility with programs that were compiled against key-value logs. */
     public Done(Session session, long sequence, KvResult result) {
       this(session, sequence, (Object) result);
     }
   }
 
   /**
-   * The log opened a session.
+   * A session was registered.
    *
-   * @param session under which the client asked for it
-   * @param opened under which it numbers its commands from now on
+   * @param session the provisional session that requested it
+   * @param opened the session that the client uses from now on
    */
   record Opened(Session session, long sequence, Session opened) implements Reply {}
 
-  /** The session has expired; whether the operation took effect before, nobody knows. */
+  /** The session has expired, so it is unknown whether the operation took effect. */
   record Expired(Session session, long sequence) implements Reply {}
 
   /**
-   * The server does not lead, or no longer; whether the operation takes effect is open.
+   * A redirect: the server is not the leader. The operation may still take effect.
    *
-   * @param hint who may be leading
+   * @param hint the presumed leader
    */
   record AskElsewhere(Session session, long sequence, Optional<NodeId> hint) implements Reply {}
 }

@@ -4,15 +4,14 @@ import dev.faultline.values.NodeId;
 import org.apiguardian.api.API;
 
 /**
- * One life of one client, or a part of it. Within a session, commands are numbered upwards, and
- * servers execute each number at most once (Ongaro's dissertation, section 6.3).
+ * A client session, which lasts for at most one incarnation of the client. Its commands have
+ * increasing numbers, and servers execute each at most once (Ongaro's dissertation, section 6.3).
  *
- * <p>In the dissertation the log hands out the numbers of sessions, which allows to forget old
- * ones. Where all sessions are kept, a client draws its own, so that it can start with a command
- * rather than with a request for a session.
+ * <p>In the dissertation the log assigns session ids, which allows old sessions to expire. If
+ * sessions never expire, a client draws its own id and saves the registration.
  *
- * @param client who to answer
- * @param life tells the lives of a client apart; of a session that the log opened, its place there
+ * @param client the node that receives the replies
+ * @param life the session id: a random number, or the log index of the registration
  */
 @API(status = API.Status.STABLE)
 public record Session(NodeId client, long life) {}

@@ -11,28 +11,27 @@ import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A replicated state machine with its clients' sessions: for each the last command that it
- * executed, so that a command which a client sent twice is executed once (Ongaro's dissertation,
- * section 6.3).
+ * A replicated state machine with a session table that deduplicates commands. It stores the last
+ * command that each session executed (Ongaro's dissertation, section 6.3).
  *
- * <p>Clients draw the numbers of their sessions themselves, and all sessions are kept, until the
- * log opens one. From then on only a session that the log opened and that is still kept can execute
- * commands. No number is given out twice, so that what has expired never comes back.
+ * <p>Until the first registration in the log, clients draw their own session ids and no session
+ * expires. From then on, only registered sessions that have not expired can execute commands. Ids
+ * are never reused, so an expired session never returns.
  */
 @API(status = API.Status.STABLE)
 public final class Sessions {
   private final SessionRules rules;
   private final StateMachine<Object, ?> machine;
 
-  /** In the order of their last use: each command moves its session to the end. */
+  /** The last command of each session, from least to most recently used. */
   private final SequencedMap<Session, Executed> lastExecuted = new LinkedHashMap<>();
 
   private boolean opensSessions;
 
   /**
-   * Without any session so far.
+   * Creates an empty session table.
    *
-   * @param machine gets operations of its own kind only: what clients send is of its service
+   * @param machine must accept the operations of the service that clients use
    */
   @SuppressWarnings("unchecked")
   public Sessions(SessionRules rules, StateMachine<?, ?> machine) {
@@ -43,27 +42,27 @@ public final class Sessions {
   /**
    * A command that took effect.
    *
-   * @param sequence its number in its session; 0 for the opening of the session
-   * @param index where in the log it did
+   * @param sequence its number in its session; 0 for the session's registration
+   * @param index the log index at which it took effect
    */
   public record Executed(long sequence, long index, Object result) {}
 
   /**
-   * Opens a session, and lets those expire that were not used for longest, if it is one too many.
+   * Registers a session, and evicts the least recently used ones beyond the limit.
    *
-   * @param index where in the log it is opened
+   * @param index the log index of the registration
    */
   public Session open(long index, OpenSession opening) {
     opensSessions = true;
     Session session = new Session(opening.asking().client(), index);
     lastExecuted.put(session, new Executed(0, index, KvStore.WRITTEN));
     if (opening.most() > 0) {
-      keep(opening.most());
+      evictBeyond(opening.most());
     }
     return session;
   }
 
-  private void keep(int most) {
+  private void evictBeyond(int most) {
     Iterator<Session> leastRecent = lastExecuted.keySet().iterator();
     while (rules.isOneTooMany(lastExecuted.size(), most)) {
       leastRecent.next();
@@ -71,12 +70,12 @@ public final class Sessions {
     }
   }
 
-  /** How many sessions there are. */
+  /** Returns the number of sessions. */
   public int count() {
     return lastExecuted.size();
   }
 
-  /** Is a session not kept, so that nobody knows which of its commands took effect? */
+  /** Returns whether a session has expired, so that the outcomes of its commands are unknown. */
   public boolean isExpired(Session session) {
     return opensSessions && rules.isExpired(lastExecuted.containsKey(session));
   }
@@ -84,8 +83,8 @@ public final class Sessions {
   /**
    * Executes a command, unless its session has expired or has executed it or a later one.
    *
-   * @return how the command took effect, now or before; null when a later command overtook it or
-   *     its session has expired
+   * @return the execution, now or earlier; null if a later command was executed or the session has
+   *     expired
    */
   public @Nullable Executed apply(long index, Write write) {
     if (isExpired(write.session())) {
@@ -100,7 +99,7 @@ public final class Sessions {
     return executed;
   }
 
-  /** How a command took effect; null when it did not, or when a later one of its session did. */
+  /** Returns the execution of a command; null unless it is the last one of its session. */
   public @Nullable Executed executed(Session session, long sequence) {
     Executed last = lastExecuted.get(session);
     boolean isLast =
@@ -108,17 +107,17 @@ public final class Sessions {
     return isLast ? last : null;
   }
 
-  /** Performs an operation. One that only reads changes nothing and needs no place in the log. */
+  /** Executes an operation without deduplication. Reads call this directly, without a log entry. */
   public Object execute(Object operation) {
     return machine.execute(operation);
   }
 
-  /** Does an operation change nothing? */
+  /** Returns whether an operation is read-only. */
   public boolean isRead(Object operation) {
     return machine.isRead(operation);
   }
 
-  /** The whole state: the machine's, then sessions in the order of their last use. */
+  /** Returns the whole state: the machine's, then sessions in the order of their last use. */
   public List<Item> snapshot() {
     List<Item> items = new ArrayList<>();
     if (opensSessions) {
@@ -131,19 +130,19 @@ public final class Sessions {
     return List.copyOf(items);
   }
 
-  /** Becomes what it was when a snapshot was taken. */
+  /** Replaces the state with a snapshot. */
   public void restore(List<Item> snapshot) {
     lastExecuted.clear();
     opensSessions = false;
-    List<Item> ofMachine = new ArrayList<>();
+    List<Item> machineItems = new ArrayList<>();
     for (Item item : snapshot) {
       switch (item) {
         case Item.SessionsOpened opened -> opensSessions = true;
         case Item.Used used -> lastExecuted.put(used.session(), used.last());
-        case Item.Pair pair -> ofMachine.add(pair);
-        case Item.Piece piece -> ofMachine.add(piece);
+        case Item.Pair pair -> machineItems.add(pair);
+        case Item.Piece piece -> machineItems.add(piece);
       }
     }
-    machine.restore(ofMachine);
+    machine.restore(machineItems);
   }
 }

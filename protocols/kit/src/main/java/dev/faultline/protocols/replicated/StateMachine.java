@@ -4,23 +4,23 @@ import java.util.List;
 import org.apiguardian.api.API;
 
 /**
- * What a replicated log drives. Every server executes the same operations in the same order and so
- * comes to the same state: results follow from the state and the operation, never from a clock, the
- * server or chance.
+ * A replicated state machine. Every server executes the same operations in the same order, so it
+ * must be deterministic: results depend only on the state and the operation, never on a clock, the
+ * server or randomness.
  *
  * @param <O> operations: immutable records
  * @param <R> results: immutable records
  */
 @API(status = API.Status.STABLE)
 public interface StateMachine<O, R> {
-  /** Does an operation change nothing? Then it needs no place in the log. */
+  /** Returns whether an operation is read-only, and so needs no log entry. */
   boolean isRead(O operation);
 
   R execute(O operation);
 
-  /** The whole state, in an order that is the same on every server: {@link Item.Piece}. */
+  /** Returns the whole state as {@link Item.Piece}s, in the same order on every server. */
   List<Item> snapshot();
 
-  /** Becomes what it was when a snapshot was taken. */
+  /** Replaces the state with a snapshot. */
   void restore(List<Item> snapshot);
 }

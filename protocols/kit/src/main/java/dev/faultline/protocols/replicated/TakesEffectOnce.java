@@ -11,12 +11,12 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A command takes effect once, where it was executed first, however often its client sent it
- * (Ongaro's dissertation, section 6.3). Whoever executes it again may write over what came between,
- * but nobody may notice: this check sees the mistake itself. Each protocol reads its own facts.
+ * The exactly-once invariant: a command takes effect only at its first execution, however often it
+ * is retried (Ongaro's dissertation, section 6.3). Clients may not notice a second execution, so
+ * this invariant detects the root cause. Subclasses read the facts of their protocol.
  */
 public abstract class TakesEffectOnce implements Invariant {
-  /** By session, its last command that was executed anywhere. */
+  /** The last command of each session that any server executed. */
   private final Map<Session, Effect> latest = new HashMap<>();
 
   private long lastExecuted;
@@ -35,16 +35,16 @@ public abstract class TakesEffectOnce implements Invariant {
   }
 
   /**
-   * Where a client's command took effect. A client that lost its memory numbers its commands anew,
-   * which the subject does not tell: few do, and readers need no numbers of sessions.
+   * Returns the claim that a command took effect at a log position. The subject omits the session
+   * id for readability, although a restarted client reuses sequence numbers.
    *
-   * @param place in words: {@code "entry 15"}
+   * @param place the position in words: {@code "entry 15"}
    */
   protected static Claim effect(Session session, long sequence, String place) {
     return new Claim("command " + sequence + " of " + session.client(), place);
   }
 
-  /** A server executed what stands at a place of the log. */
+  /** Records that a server executed the command at a log index. */
   protected final void executed(long place, Command command, Verdicts verdicts) {
     if (place <= lastExecuted) {
       return;
@@ -58,7 +58,7 @@ public abstract class TakesEffectOnce implements Invariant {
     }
   }
 
-  /** A server told a client that its command took effect at a place of the log. */
+  /** Checks a server's acknowledgement that a command took effect at a log index. */
   protected final void acknowledged(
       Session session, long sequence, long place, NodeId node, Verdicts verdicts) {
     Effect first = latest.get(session);

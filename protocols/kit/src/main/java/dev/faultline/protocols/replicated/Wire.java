@@ -5,30 +5,30 @@ import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a client's requests, and the replies to them, travel in the messages of a protocol.
+ * A codec between a key-value client's requests and replies and a protocol's messages.
  *
  * @param <M> those messages
  */
 @API(status = API.Status.STABLE)
 public interface Wire<M> {
   /**
-   * A request for a server.
+   * Creates a request message.
    *
    * @param sequence number of the operation in its session, from 1
    */
   M request(Session session, long sequence, KvOperation operation);
 
   /**
-   * A request for a session; null where clients draw their own, as they do unless a protocol says
-   * otherwise.
+   * Creates a session registration request; null by default, which means that clients draw their
+   * own session ids.
    *
-   * @param asking the client's own, for the answer
-   * @param sequence number of the operation that waits for it
+   * @param asking the client's provisional session, to which the reply goes
+   * @param sequence the number of the operation that waits for the session
    */
   default @Nullable M openSession(Session asking, long sequence) {
     return null;
   }
 
-  /** What a message tells a client; null when it is not for clients. */
+  /** Returns the reply in a message, or null if the message is not a reply. */
   @Nullable Reply reply(M message);
 }

@@ -1,8 +1,7 @@
 /**
- * What every replicated state machine of this project needs around its agreement on a log: the
- * commands in the log, the key-value store that executes them, the sessions that keep a repeated
- * command from taking effect twice, the leases and questions by which servers answer reads without
- * the log, and a client.
+ * The parts of a replicated state machine that do not depend on the consensus protocol: log
+ * commands, a key-value store, client sessions for deduplication, lease and read-index reads, and a
+ * client.
  */
 @API(status = API.Status.INTERNAL)
 @NullMarked

@@ -79,7 +79,6 @@ class FailureDetectorTest {
   void nobodyIsTakenForDeadBetweenTwoHeartbeats() {
     assertThatThrownBy(() -> new Heartbeats(INTERVAL, INTERVAL))
         .hasMessage(
-            "a server is silent for longer than a heartbeat takes to come, got 50ms and a heartbeat"
-                + " each 50ms");
+            "the failure timeout must be longer than the heartbeat interval, got 50ms and 50ms");
   }
 }
