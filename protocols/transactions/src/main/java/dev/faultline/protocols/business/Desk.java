@@ -60,7 +60,7 @@ public final class Desk {
   }
 
   /**
-   * @param worked runs when a step has been decided at the end of its duration, outside any request
+   * @param onStepFinished runs when a step ends after its duration, outside any request
    */
   public Desk(
       Context<?> context,
