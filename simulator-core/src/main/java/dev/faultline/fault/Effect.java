@@ -616,7 +616,7 @@ public sealed interface Effect {
   /** Validates a slowdown factor. */
   private static void requireSlowdown(double factor) {
     if (!(factor >= 1 && factor <= 1e6)) {
-      throw new IllegalArgumentException("factor is at least 1, got " + factor);
+      throw new IllegalArgumentException("factor is between 1 and 1000000, got " + factor);
     }
   }
 }

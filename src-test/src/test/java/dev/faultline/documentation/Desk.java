@@ -11,6 +11,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -19,7 +20,7 @@ import java.util.stream.Stream;
  */
 final class Desk implements AutoCloseable {
   /** How the documentation calls the jars of the program. */
-  private static final String JARS = "scenarios/target/dist/faultline/lib/*";
+  static final String JARS = "scenarios/target/dist/faultline/lib/*";
 
   private static final Pattern WORD = Pattern.compile("'([^']*)'|\"([^\"]*)\"|(\\S+)");
 
@@ -72,6 +73,23 @@ final class Desk implements AutoCloseable {
     Path path = folder.resolve(file);
     Files.createDirectories(path.getParent());
     Files.writeString(path, text);
+  }
+
+  /** Applies one hunk of a diff, whose old lines must be in the file. */
+  void edit(String file, List<String> hunk) throws IOException {
+    String text = Files.readString(folder.resolve(file));
+    String before = without('+', hunk);
+    if (!text.contains(before)) {
+      throw new IllegalArgumentException(file + " does not contain:\n" + before);
+    }
+    write(file, text.replace(before, without('-', hunk)));
+  }
+
+  private static String without(char marker, List<String> hunk) {
+    return hunk.stream()
+        .filter(line -> line.charAt(0) != marker)
+        .map(line -> line.substring(1) + "\n")
+        .collect(Collectors.joining());
   }
 
   /** Types a command, as a shell would take it. */
@@ -135,6 +153,7 @@ final class Desk implements AutoCloseable {
   private static List<String> tool(List<String> words) {
     List<String> command = new ArrayList<>(words);
     command.set(0, ofJdk(words.get(0)));
+    JVM_OPTIONS.forEach(option -> command.add(1, "-J" + option));
     command.replaceAll(word -> word.equals(JARS) ? System.getProperty("java.class.path") : word);
     return command;
   }

@@ -53,12 +53,17 @@ class DocumentationTest {
   private void follow(Page page, Desk desk) throws IOException, InterruptedException {
     desk.clear();
     for (Block block : page.blocks()) {
-      if (block.title().isPresent()) {
+      if (block.title().isPresent() && !isEdit(block)) {
         desk.write(block.title().get(), block.text());
       }
     }
+    List<String> tests = new ArrayList<>();
     List<String> updated = new ArrayList<>(page.lines());
     for (Block block : page.blocks()) {
+      if (isEdit(block)) {
+        desk.edit(block.title().orElseThrow(), block.lines());
+      }
+      block.title().filter(file -> file.startsWith("src/test/java/")).ifPresent(tests::add);
       List<String> dialogue = play(block, desk);
       if (block.language().equals("console") && !block.lines().contains(Transcript.ANYTHING)) {
         int end = updated.size() - (page.lines().size() - block.firstLine() - block.lines().size());
@@ -66,9 +71,18 @@ class DocumentationTest {
         updated.addAll(end - block.lines().size(), dialogue);
       }
     }
+    for (String test : tests) {
+      Desk.Done done = desk.type("javac -cp " + Desk.JARS + " -d target/test-classes " + test);
+      assertThat(done.exit()).as(done.output()).isZero();
+    }
     if (UPDATE) {
       Files.write(page.file(), updated);
     }
+  }
+
+  /** A titled {@code diff} block changes its file at that point of the page. */
+  private static boolean isEdit(Block block) {
+    return block.title().isPresent() && block.language().equals("diff");
   }
 
   /** Types the commands of a block; gives back the dialogue as it was. */

@@ -25,6 +25,18 @@ class ExcerptsTest {
         .allSatisfy(block -> assertThat(sources).contains(words(block.text())));
   }
 
+  @Test
+  @DisplayName("the tutorial's excerpts are code of the template that it generates")
+  void template() throws IOException {
+    Path template =
+        Path.of("scenarios/cli/src/main/resources/dev/faultline/cli/new/Protocol.java.txt");
+    String source = words(Files.readString(Page.ROOT.resolve(template)));
+    assertThat(Page.read(Page.ROOT.resolve("docs/guides/writing-a-protocol.md")).blocks())
+        .filteredOn(block -> block.language().equals("java") && block.title().isEmpty())
+        .isNotEmpty()
+        .allSatisfy(block -> assertThat(source).contains(words(block.text())));
+  }
+
   private static String sources(Path folder) throws IOException {
     StringBuilder text = new StringBuilder();
     try (Stream<Path> files = Files.walk(folder)) {

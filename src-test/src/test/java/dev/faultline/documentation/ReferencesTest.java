@@ -52,7 +52,7 @@ class ReferencesTest {
   }
 
   @ParameterizedTest(name = "{0} has at most {1} lines")
-  @CsvSource({"README.md, 120", "ARCHITECTURE.md, 250"})
+  @CsvSource({"README.md, 120", "ARCHITECTURE.md, 250", "docs/guides/writing-a-protocol.md, 300"})
   @DisplayName("the overview pages stay short")
   void length(String name, int limit) throws IOException {
     int lines = Page.read(Page.ROOT.resolve(name)).lines().size();

@@ -69,8 +69,8 @@ class RaftConfigTest {
     assertThatCode(config.withLeases(Drift.parse("49%"))::check).doesNotThrowAnyException();
     refuses(
         config.withLeases(Drift.parse("50%"))::check,
-        "heartbeat is shorter than a lease, which is the shortest election timeout less what clocks"
-            + " may be off, got 50ms and 50ms");
+        "heartbeat is shorter than a lease, which is the shortest election timeout minus the clock"
+            + " error, got 50ms and 50ms");
   }
 
   private static void refuses(ThrowingCallable making, String rule) {

@@ -12,6 +12,7 @@ import dev.faultline.values.Durations;
 import dev.faultline.values.NodeId;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -60,20 +61,17 @@ public final class RestartOutlook {
 
   private static Optional<String> unfinished(
       Effect.RollingRestart rolling, Duration start, Optional<Duration> lasts, RunSettings run) {
-    long every = rolling.every().toNanos();
-    // Batches that `for` excludes are excluded on purpose.
-    long allowed = lasts.map(time -> Math.ceilDiv(time.toNanos(), every)).orElse(Long.MAX_VALUE);
-    long turns = Math.min(rolling.batches(knownTargets(rolling, run)).size(), allowed);
-    Duration end = start.plus(rolling.every().multipliedBy(turns - 1)).plus(rolling.down());
-    return turns > 0 && end.compareTo(run.duration()) > 0
-        ? Optional.of(
+    return rolling.turns(knownTargets(rolling, run), lasts).stream()
+        .map(turn -> start.plus(turn.end()))
+        .max(Comparator.naturalOrder())
+        .filter(end -> end.compareTo(run.duration()) > 0)
+        .map(end ->
             "the rolling restart at "
                 + Durations.words(start)
                 + " is cut short: its last turn would end at "
                 + Durations.words(end)
                 + ", and duration is "
-                + Durations.words(run.duration()))
-        : Optional.empty();
+                + Durations.words(run.duration()));
   }
 
   /** Returns the targets; empty if they are random, or admin commands may change the members. */

@@ -53,7 +53,7 @@ class RaftUpgradeTest {
   void heartbeats() {
     String rule =
         "heartbeat is below the shortest election timeout before an upgrade and after it, or"
-            + " servers lose patience with a leader of the other kind, got 150ms and 150ms..300ms";
+            + " servers time out on a leader of the other kind, got 150ms and 150ms..300ms";
     refuses(USUAL, timeouts("1s..2s", 150), rule);
     refuses(timeouts("1s..2s", 150), USUAL, rule);
     accepts(USUAL, timeouts("1s..2s", 149));
