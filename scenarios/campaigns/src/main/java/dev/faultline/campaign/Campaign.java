@@ -14,15 +14,14 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs a scenario under many seeds, many at once.
+ * Runs a scenario under many seeds in parallel.
  *
- * <p>Work goes in generations of fixed size. The scenarios of a generation are made in the order of
- * seeds, run by whichever thread is free, and counted again in the order of seeds, so nothing
- * depends on the number of threads. Where the campaign ends, seeds that had run further on do not
- * count.
+ * <p>Seeds run in generations of fixed size. The scenarios of a generation are created in seed
+ * order, run by any free thread, and counted in seed order, so the result does not depend on the
+ * number of threads. When the campaign ends early, later seeds that have already run are discarded.
  */
 public final class Campaign {
-  /** Large, so that threads seldom wait for the last run; small, so that strategies learn soon. */
+  /** Large enough to keep all threads busy, and small enough for strategies to learn early. */
   private static final int GENERATION = 128;
 
   private final CampaignSettings settings;
@@ -33,16 +32,16 @@ public final class Campaign {
   private final Reserve reserve = new Reserve();
   private final long began = System.nanoTime();
 
-  private final Groups groups = new Groups();
-  private final Sample sample = new Sample();
+  private final FailureGrouper groups = new FailureGrouper();
+  private final RunSampler sample = new RunSampler();
   private final SeedTally tally;
   private long clientBusy;
   private long events;
   private long simulatedNanos;
-  private boolean isExhausted;
+  private boolean outOfMemory;
   private @Nullable CampaignEnd end;
 
-  /** A seed that was handed in. */
+  /** A seed that was submitted and is not counted yet. */
   private record Pending(long seed, Trial trial, Shift<SeedRun> shift) {}
 
   private Campaign(
@@ -63,7 +62,7 @@ public final class Campaign {
   /**
    * Runs a campaign.
    *
-   * @param strategy decides what is run; a fresh one
+   * @param strategy a new instance, which chooses the scenarios
    * @param facts the kinds of facts that the system can report, as far as they are known
    */
   public static CampaignResult run(
@@ -73,14 +72,14 @@ public final class Campaign {
       SeedRunner runner,
       CampaignWatcher watcher) {
     try (Crew crew = new Crew(settings.jobs())) {
-      return new Campaign(settings, strategy, facts, runner, watcher, crew).toEnd();
+      return new Campaign(settings, strategy, facts, runner, watcher, crew).runToEnd();
     }
   }
 
-  private CampaignResult toEnd() {
+  private CampaignResult runToEnd() {
     for (long from = 0; end == null && from < settings.seeds().count(); from += GENERATION) {
       try {
-        generation(settings.seeds().slice(from, GENERATION).toArray());
+        runGeneration(settings.seeds().slice(from, GENERATION).toArray());
       } catch (OutOfMemoryError full) {
         end = new CampaignEnd.Broke(settings.seeds().first() + tally.counts().total(), full);
       }
@@ -97,7 +96,7 @@ public final class Campaign {
         clientBusy);
   }
 
-  private void generation(long[] seeds) {
+  private void runGeneration(long[] seeds) {
     Deque<Pending> pending = new ArrayDeque<>();
     for (long seed : seeds) {
       Trial trial = strategy.next(seed);
@@ -105,10 +104,10 @@ public final class Campaign {
     }
     while (end == null && !pending.isEmpty()) {
       Pending next = pending.remove();
-      settle(next.seed(), next.trial(), next.shift());
-      if (isExhausted) {
+      awaitAndCount(next.seed(), next.trial(), next.shift());
+      if (outOfMemory) {
         pending.addFirst(next);
-        breakOff(pending);
+        abortOutOfMemory(pending);
       }
     }
   }
@@ -121,32 +120,32 @@ public final class Campaign {
     return run;
   }
 
-  private void settle(long seed, Trial trial, Shift<SeedRun> shift) {
+  private void awaitAndCount(long seed, Trial trial, Shift<SeedRun> shift) {
     switch (shift.await(settings.patience(), this::isInterrupted)) {
       case Shift.End.Done<SeedRun>(SeedRun run) -> {
-        isExhausted = Reserve.isNeededAfter(run.result());
-        if (!isExhausted) {
+        outOfMemory = Reserve.isNeededAfter(run.result());
+        if (!outOfMemory) {
           count(seed, trial, run);
         }
       }
       case Shift.End.Skipped<SeedRun> skipped -> {
         end = watcher.interrupts() ? new CampaignEnd.Interrupted() : new CampaignEnd.TimeUp();
         // A later seed may have used the memory up before this one began.
-        isExhausted = !watcher.interrupts() && !settings.isUp(began);
+        outOfMemory = !watcher.interrupts() && !settings.isUp(began);
       }
       case Shift.End.Stuck<SeedRun>(Hang hang) -> end = new CampaignEnd.Stuck(hang);
       case Shift.End.Threw<SeedRun>(Throwable thrown) -> {
-        isExhausted = thrown instanceof OutOfMemoryError;
+        outOfMemory = thrown instanceof OutOfMemoryError;
         end = new CampaignEnd.Broke(seed, thrown);
       }
     }
   }
 
   /**
-   * There is no memory left. Runs that go on come to their end, so that none takes the reserve too;
-   * the first in which the system was out of memory, and not the simulation, tally.counts().
+   * Ends the campaign when memory is exhausted. Waits for the runs in progress, so that none uses
+   * up the reserve, and counts the first run in which the system under test ran out of memory.
    */
-  private void breakOff(Collection<Pending> pending) {
+  private void abortOutOfMemory(Collection<Pending> pending) {
     crew.dismiss();
     @Nullable Pending first = null;
     @Nullable SeedRun exhausted = null;
@@ -166,7 +165,7 @@ public final class Campaign {
     }
   }
 
-  /** Runs that have begun still count when the time is up, but nobody waits after Ctrl-C. */
+  /** At the time limit, runs in progress still finish. After Ctrl-C, they are abandoned. */
   private boolean isInterrupted() {
     boolean interrupted = watcher.interrupts();
     if (settings.isUp(began) || interrupted) {
@@ -182,10 +181,10 @@ public final class Campaign {
     events += run.result().events();
     simulatedNanos += run.result().end();
     clientBusy += run.result().clientBusy();
-    Optional<Groups.Added> added =
+    Optional<FailureGrouper.Added> added =
         run.violation().map(violation -> groups.add(seed, run, violation));
     if (added.isPresent() && added.get().smallest()) {
-      keep(added.get().group());
+      reportFailure(added.get().group());
     }
     watcher.counted(tally.counts(), groups.size(), simulatedNanos);
     if (end == null
@@ -195,7 +194,7 @@ public final class Campaign {
     }
   }
 
-  private void keep(FailureGroup group) {
+  private void reportFailure(FailureGroup group) {
     try {
       watcher.found(group);
     } catch (IOException e) {

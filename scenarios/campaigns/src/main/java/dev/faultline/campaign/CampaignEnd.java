@@ -7,25 +7,25 @@ public sealed interface CampaignEnd {
   /** All seeds were run. */
   record AllSeeds() implements CampaignEnd {}
 
-  /** The time was up. */
+  /** The time limit was reached. */
   record TimeUp() implements CampaignEnd {}
 
-  /** Enough seeds failed. */
+  /** The limit on failed seeds was reached. */
   record EnoughFailures() implements CampaignEnd {}
 
-  /** Somebody interrupted it. */
+  /** The user interrupted the campaign. */
   record Interrupted() implements CampaignEnd {}
 
   /** A handler or a check never returned. */
   record Stuck(Hang hang) implements CampaignEnd {}
 
   /**
-   * A seed could not be run: this program, or the machine, is at fault.
+   * A seed could not be run because of an internal error or a limit of the machine.
    *
-   * @param seed the first one
+   * @param seed the first such seed
    */
   record Broke(long seed, Throwable thrown) implements CampaignEnd {}
 
-  /** What was found could not be written. */
+  /** A failure could not be written to disk. */
   record CannotWrite(IOException why) implements CampaignEnd {}
 }

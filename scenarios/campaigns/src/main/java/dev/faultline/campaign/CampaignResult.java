@@ -4,19 +4,19 @@ import dev.faultline.execution.Reserve;
 import java.util.List;
 
 /**
- * What a campaign found. But for the times, and for an end that depends on them, it is the same on
- * any number of threads.
+ * The result of a campaign. It does not depend on the number of threads, except for wall-clock
+ * times and for an end caused by them.
  *
  * @param end why it ended
- * @param counts of the seeds that count: all from the first to the last, without a gap
- * @param groups the failures, by what they have in common; the smallest first
+ * @param counts the outcomes of the counted seeds, which are consecutive
+ * @param groups the failures, grouped by signature, smallest first
  * @param coverage what the seeds reached
- * @param sample a few of the runs, to run them again elsewhere
- * @param events of all these seeds
- * @param simulatedNanos virtual time of all these seeds
+ * @param sample a few runs, to be repeated in another JVM
+ * @param events the total over all counted seeds
+ * @param simulatedNanos the total virtual time of all counted seeds
  * @param wallNanos how long it took on this machine
- * @param clientBusy operations of all these seeds that never started, though all that their clients
- *     did meanwhile succeeded
+ * @param clientBusy the operations that never started because their clients were busy with
+ *     operations that succeeded
  */
 public record CampaignResult(
     CampaignEnd end,
@@ -46,7 +46,7 @@ public record CampaignResult(
         && groups.stream().noneMatch(group -> Reserve.isNeededAfter(group.smallest().result()));
   }
 
-  /** A result of clients that had time for everything. */
+  /** Creates a result in which no operation was lost to busy clients. */
   public CampaignResult(
       CampaignEnd end,
       SeedCounts counts,

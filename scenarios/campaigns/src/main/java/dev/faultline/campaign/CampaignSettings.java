@@ -5,44 +5,43 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * How far a campaign goes. What it finds in a seed depends on none of this.
+ * The limits of a campaign. They do not affect the result of any single seed.
  *
  * @param seeds to run, in order
- * @param time no seed is begun later, wall clock; empty for no limit
+ * @param time the wall-clock time after which no seed starts; empty for no limit
  * @param jobs how many seeds run at once; at least 1
- * @param stopAfter the campaign is over after so many failing seeds; empty for never
- * @param patience a handler or a check that works or waits longer is held for one that never
- *     returns
+ * @param stopAfter the number of failed seeds that ends the campaign; empty for no limit
+ * @param patience the timeout after which a handler or a check counts as hanging
  */
 public record CampaignSettings(
     Seeds seeds, Optional<Duration> time, int jobs, OptionalLong stopAfter, Duration patience) {
-  /** So many seeds, on one thread, with usual patience and no other limit. */
+  /** Returns settings with one thread, the default hang timeout and no other limit. */
   public static CampaignSettings of(Seeds seeds) {
     return new CampaignSettings(
         seeds, Optional.empty(), 1, OptionalLong.empty(), Duration.ofSeconds(10));
   }
 
-  /** The same within this time. */
+  /** Returns a copy with this time limit. */
   public CampaignSettings within(Duration limit) {
     return new CampaignSettings(seeds, Optional.of(limit), jobs, stopAfter, patience);
   }
 
-  /** Is the time up for what began then, by {@link System#nanoTime}? */
+  /** Returns whether the time limit has passed since the given {@link System#nanoTime}. */
   public boolean isUp(long began) {
     return time.isPresent() && System.nanoTime() - began > time.get().toNanos();
   }
 
-  /** The same with what is left of the time of something that began then. */
+  /** Returns a copy whose time limit is reduced by the time elapsed since {@code began}. */
   public CampaignSettings since(long began) {
     return time.map(limit -> within(limit.minusNanos(System.nanoTime() - began))).orElse(this);
   }
 
-  /** The same until so many seeds have failed. */
+  /** Returns a copy that stops after this number of failed seeds. */
   public CampaignSettings stoppingAfter(long failures) {
     return new CampaignSettings(seeds, time, jobs, OptionalLong.of(failures), patience);
   }
 
-  /** The same on so many threads. */
+  /** Returns a copy with this number of threads. */
   public CampaignSettings withJobs(int count) {
     return new CampaignSettings(seeds, time, count, stopAfter, patience);
   }

@@ -6,10 +6,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What a campaign says about a system.
+ * The overall verdict of a campaign.
  *
- * @param verdict pass only when its seeds together judged all there is to judge
- * @param doubts what speaks against a pass, a sentence each, whatever the verdict
+ * @param verdict a pass only if the seeds together exercised every check
+ * @param doubts the reasons against a pass, one sentence each, whatever the verdict
  */
 public record CampaignVerdict(Verdict verdict, List<String> doubts) {
   public CampaignVerdict {
@@ -17,13 +17,13 @@ public record CampaignVerdict(Verdict verdict, List<String> doubts) {
   }
 
   /**
-   * Judges all seeds of a campaign together.
+   * Computes the verdict over all seeds of a campaign.
    *
-   * @param maxUndecided how many of the seeds may be undecided
+   * @param maxUndecided the share of seeds that may be undecided
    */
   public static CampaignVerdict of(CampaignResult result, Share maxUndecided) {
     List<String> doubts = new ArrayList<>();
-    judgeEnd(result.end(), doubts);
+    checkEnd(result.end(), doubts);
     doubts.addAll(doubts(result.counts(), result.coverage(), maxUndecided));
     boolean broken = !result.groups().isEmpty() || result.end() instanceof CampaignEnd.Stuck;
     Verdict verdict =
@@ -32,36 +32,36 @@ public record CampaignVerdict(Verdict verdict, List<String> doubts) {
   }
 
   /**
-   * What speaks against a pass of these seeds, a sentence each.
+   * Returns the reasons why these seeds do not amount to a pass, one sentence each.
    *
-   * @param coverage what they reached together
-   * @param maxUndecided how many of them may be undecided
+   * @param coverage the combined coverage of the seeds
+   * @param maxUndecided the share of seeds that may be undecided
    */
   public static List<String> doubts(SeedCounts counts, Coverage coverage, Share maxUndecided) {
     List<String> doubts = new ArrayList<>();
-    judgeSeeds(counts, maxUndecided, doubts);
+    checkSeeds(counts, maxUndecided, doubts);
     if (counts.total() > 0) {
-      judgeCoverage(coverage, doubts);
+      checkCoverage(coverage, doubts);
     }
     return doubts;
   }
 
-  /** The same, knowing of something broken that is not among the seeds. */
+  /** Returns a copy that reports a violation which was found outside the seeds. */
   public CampaignVerdict broken() {
     return new CampaignVerdict(Verdict.VIOLATION, doubts);
   }
 
-  /** The same, knowing of one more reason not to believe in a pass. */
+  /** Returns a copy with one more reason against a pass. */
   public CampaignVerdict doubting(String doubt) {
     List<String> more = new ArrayList<>(doubts);
     more.add(doubt);
     return new CampaignVerdict(verdict == Verdict.PASS ? Verdict.UNDECIDED : verdict, more);
   }
 
-  private static void judgeEnd(CampaignEnd end, List<String> doubts) {
+  private static void checkEnd(CampaignEnd end, List<String> doubts) {
     switch (end) {
       case CampaignEnd.Interrupted interrupted -> doubts.add("the campaign was interrupted");
-      case CampaignEnd.Broke broke -> doubts.add("the campaign broke off in seed " + broke.seed());
+      case CampaignEnd.Broke broke -> doubts.add("the campaign aborted at seed " + broke.seed());
       case CampaignEnd.CannotWrite trouble ->
           doubts.add("the campaign ended because a failure could not be written");
       case CampaignEnd.AllSeeds all -> {}
@@ -71,9 +71,9 @@ public record CampaignVerdict(Verdict verdict, List<String> doubts) {
     }
   }
 
-  private static void judgeSeeds(SeedCounts counts, Share maxUndecided, List<String> doubts) {
+  private static void checkSeeds(SeedCounts counts, Share maxUndecided, List<String> doubts) {
     if (counts.total() == 0) {
-      doubts.add("no seed was run to its end");
+      doubts.add("no seed ran to completion");
       return;
     }
     if (counts.undecided() > maxUndecided.value() * counts.total()) {
@@ -90,8 +90,8 @@ public record CampaignVerdict(Verdict verdict, List<String> doubts) {
     }
   }
 
-  private static void judgeCoverage(Coverage coverage, List<String> doubts) {
-    coverage.checksNeverMade().forEach(check -> doubts.add(check + " never had anything to judge"));
+  private static void checkCoverage(Coverage coverage, List<String> doubts) {
+    coverage.checksNeverMade().forEach(check -> doubts.add(check + " never had anything to check"));
     coverage.signsNeverSeen(true).forEach(sign -> doubts.add(sign + " never happened"));
   }
 }

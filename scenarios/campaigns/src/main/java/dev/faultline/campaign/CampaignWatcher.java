@@ -2,28 +2,28 @@ package dev.faultline.campaign;
 
 import java.io.IOException;
 
-/** Somebody who follows a campaign; always called by the thread that runs it. */
+/** A listener for a campaign. It is always called on the thread that runs the campaign. */
 public interface CampaignWatcher {
-  /** Nobody. */
+  /** Ignores all notifications. */
   CampaignWatcher NONE = new CampaignWatcher() {};
 
   /**
-   * One more seed counts.
+   * Is called after each seed is counted.
    *
    * @param counts so far
-   * @param groups how many kinds of failure so far
+   * @param groups the number of failure groups so far
    * @param simulatedNanos virtual time so far
    */
   default void counted(SeedCounts counts, int groups, long simulatedNanos) {}
 
   /**
-   * A group of failures is new, or has a smaller failure than before.
+   * Is called when a failure group is new, or has a smaller failure than before.
    *
-   * @throws IOException when it cannot be kept; the campaign ends
+   * @throws IOException if the failure cannot be stored; the campaign then ends
    */
   default void found(FailureGroup group) throws IOException {}
 
-  /** Asked now and then: should the campaign end before its time? */
+  /** Returns whether the campaign is to end early. It is polled periodically. */
   default boolean interrupts() {
     return false;
   }

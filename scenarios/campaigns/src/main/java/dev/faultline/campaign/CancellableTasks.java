@@ -14,38 +14,39 @@ import java.util.function.Function;
  * period to finish. Results that are complete by then are kept.
  */
 public final class CancellableTasks {
-  /** For work that comes to an end by itself after Ctrl-C; the process waits longer. */
+  /** The grace period for tasks that stop by themselves after Ctrl-C; the process waits longer. */
   public static final Duration LONG_GRACE = Duration.ofSeconds(15);
 
-  /** For work that may just be done. */
+  /** The grace period for tasks that do not react to Ctrl-C but may be nearly finished. */
   public static final Duration SHORT_GRACE = Duration.ofSeconds(2);
 
   private final BooleanSupplier cancelled;
   private final int jobs;
-  private final Duration patience;
+  private final Duration hangTimeout;
   private final Duration grace;
 
   /**
-   * @param jobs how many are done at once
-   * @param patience how long a run may work or wait without an event
-   * @param grace how long those that have begun may go on after Ctrl-C
+   * @param jobs the number of tasks that run in parallel
+   * @param hangTimeout how long a run may work or wait without an event
+   * @param grace how long running tasks may continue after Ctrl-C
    */
-  public CancellableTasks(BooleanSupplier cancelled, int jobs, Duration patience, Duration grace) {
+  public CancellableTasks(
+      BooleanSupplier cancelled, int jobs, Duration hangTimeout, Duration grace) {
     this.cancelled = cancelled;
     this.jobs = jobs;
-    this.patience = patience;
+    this.hangTimeout = hangTimeout;
     this.grace = grace;
   }
 
-  /** Does one piece; empty when it was interrupted. */
+  /** Runs one task, and returns empty if it was cancelled. */
   public <T> Optional<T> one(Function<Vigil, T> work) {
     return all(List.of(work), Progress.NONE).getFirst();
   }
 
   /**
-   * Does pieces.
+   * Runs the tasks.
    *
-   * @return what each gave, in their order; empty for those that were interrupted
+   * @return their results in order; empty for tasks that were cancelled
    * @throws HangException when a run never ends
    */
   public <T> List<Optional<T>> all(List<Function<Vigil, T>> work, Progress progress) {
@@ -53,15 +54,15 @@ public final class CancellableTasks {
   }
 
   /**
-   * Does pieces, and tells how each ended, in their order. One that never ends keeps a processor
-   * busy: when there are as many as jobs, those that have not begun are skipped.
+   * Runs the tasks, and returns how each ended, in order. A hung task keeps a processor busy, so
+   * the remaining tasks are skipped once as many have hung as there are jobs.
    */
   public <T> List<Shift.End<T>> ends(List<Function<Vigil, T>> work, Progress progress) {
     return all(work, progress, end -> end);
   }
 
   /**
-   * @param outcome of a piece; what it throws ends all the others
+   * @param outcome converts the end of a task; if it throws, all other tasks are cancelled
    */
   private <T, R> List<R> all(
       List<Function<Vigil, T>> work, Progress progress, Function<Shift.End<T>, R> outcome) {
@@ -70,24 +71,24 @@ public final class CancellableTasks {
     int stuck = 0;
     try (Crew crew = new Crew(jobs)) {
       List<Shift<Optional<T>>> shifts =
-          work.stream().map(piece -> crew.submit(unlessInterrupted(piece))).toList();
+          work.stream().map(task -> crew.submit(unlessInterrupted(task))).toList();
       for (Shift<Optional<T>> shift : shifts) {
-        Shift.End<Optional<T>> end = shift.await(patience, abandoned);
+        Shift.End<Optional<T>> end = shift.await(hangTimeout, abandoned);
         if (end instanceof Shift.End.Stuck<Optional<T>>) {
           if (++stuck >= jobs) {
             crew.dismiss();
           }
           crew.replaceOne();
         }
-        outcomes.add(outcome.apply(begun(end)));
+        outcomes.add(outcome.apply(unwrap(end)));
         progress.at((double) outcomes.size() / shifts.size());
       }
     }
     return outcomes;
   }
 
-  private <T> Function<Vigil, Optional<T>> unlessInterrupted(Function<Vigil, T> piece) {
-    return vigil -> cancelled.getAsBoolean() ? Optional.empty() : Optional.of(piece.apply(vigil));
+  private <T> Function<Vigil, Optional<T>> unlessInterrupted(Function<Vigil, T> task) {
+    return vigil -> cancelled.getAsBoolean() ? Optional.empty() : Optional.of(task.apply(vigil));
   }
 
   private BooleanSupplier graceIsOver() {
@@ -104,7 +105,7 @@ public final class CancellableTasks {
     };
   }
 
-  private static <T> Shift.End<T> begun(Shift.End<Optional<T>> end) {
+  private static <T> Shift.End<T> unwrap(Shift.End<Optional<T>> end) {
     return switch (end) {
       case Shift.End.Done<Optional<T>>(Optional<T> result) ->
           result.<Shift.End<T>>map(Shift.End.Done::new).orElseGet(Shift.End.Skipped::new);

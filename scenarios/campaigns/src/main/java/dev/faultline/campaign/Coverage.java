@@ -8,19 +8,19 @@ import java.util.TreeMap;
 import org.apiguardian.api.API;
 
 /**
- * What the seeds of a campaign reached: for each thing in how many seeds it happened.
+ * The coverage of a campaign: in how many seeds each fact, goal and check occurred.
  *
  * @param facts the kinds of facts that the system can report, by name
- * @param signs what should happen sometimes, by name
- * @param checks the checks, by name: in how many seeds they judged something
+ * @param signs the coverage goals, by name
+ * @param checks for each check, the number of seeds in which it evaluated something
  */
 @API(status = API.Status.STABLE)
 public record Coverage(
     SortedMap<String, Long> facts, SortedMap<String, Sign> signs, SortedMap<String, Long> checks) {
   /**
-   * Something that should happen sometimes.
+   * A coverage goal: a situation that some seeds should reach.
    *
-   * @param required does a campaign without it prove nothing?
+   * @param required whether a campaign that never reaches it is undecided
    */
   public record Sign(boolean required, long seeds) {}
 
@@ -39,7 +39,7 @@ public record Coverage(
     return never(facts);
   }
 
-  /** The checks that never judged anything. */
+  /** Returns the checks that never evaluated anything. */
   public List<String> checksNeverMade() {
     return never(checks);
   }
@@ -51,7 +51,7 @@ public record Coverage(
         .toList();
   }
 
-  /** What should happen sometimes and never did; the required ones, or the others. */
+  /** Returns the coverage goals that no seed reached: the required ones, or the optional ones. */
   public List<String> signsNeverSeen(boolean required) {
     return signs.entrySet().stream()
         .filter(entry -> entry.getValue().seeds() == 0 && entry.getValue().required() == required)

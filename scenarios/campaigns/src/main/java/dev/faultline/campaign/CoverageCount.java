@@ -7,7 +7,7 @@ import java.util.Collection;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Counts what the seeds of a campaign reach. */
+/** Accumulates the coverage of the seeds of a campaign. */
 public final class CoverageCount {
   private final SortedMap<String, Long> facts = new TreeMap<>();
   private final SortedMap<String, Coverage.Sign> signs = new TreeMap<>();
@@ -20,7 +20,7 @@ public final class CoverageCount {
     kinds.forEach(kind -> facts.put(kind, 0L));
   }
 
-  /** One more seed. */
+  /** Adds the coverage of one seed. */
   public void add(SeedRun run) {
     run.census().facts().keySet().forEach(kind -> facts.merge(kind, 1L, Long::sum));
     run.census().signs().forEach(this::add);
@@ -39,7 +39,7 @@ public final class CoverageCount {
     checks.merge(check.name(), check.evaluations() > 0 ? 1L : 0L, Long::sum);
   }
 
-  /** What was reached so far. */
+  /** Returns the coverage so far. */
   public Coverage coverage() {
     return new Coverage(facts, signs, checks);
   }

@@ -10,26 +10,26 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 
 /**
- * The threads of a campaign. Work begins in the order in which it is submitted. The threads never
- * keep the process alive, so that one with an endless loop can be left behind.
+ * A worker pool. Tasks start in the order of submission. The workers are daemon threads, so one
+ * that is in an endless loop can be abandoned.
  */
 public final class Crew implements AutoCloseable {
   private final ThreadPoolExecutor threads;
-  private final Pulse pulse;
+  private final ThreadProbe probe;
   private volatile boolean dismissed;
 
   /**
    * @param jobs how many threads; at least 1
    */
   public Crew(int jobs) {
-    this(jobs, Pulse.OF_JVM);
+    this(jobs, ThreadProbe.OF_JVM);
   }
 
   /**
-   * @param pulse tells what the threads are doing
+   * @param probe inspects the worker threads
    */
-  Crew(int jobs, Pulse pulse) {
-    this.pulse = pulse;
+  Crew(int jobs, ThreadProbe probe) {
+    this.probe = probe;
     this.threads =
         new ThreadPoolExecutor(
             jobs, Integer.MAX_VALUE, 0, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), named());
@@ -44,20 +44,20 @@ public final class Crew implements AutoCloseable {
     };
   }
 
-  /** Hands in work, which tells a vigil of each of its runs. */
+  /** Submits a task, which must notify the given listener of each of its runs. */
   public <T> Shift<T> submit(Function<Vigil, T> work) {
-    Shift<T> shift = new Shift<>(work, pulse);
+    Shift<T> shift = new Shift<>(work, probe);
     shift.submitted(
         threads.submit(() -> dismissed ? Optional.empty() : Optional.of(shift.perform())));
     return shift;
   }
 
-  /** One more thread, for one that was left behind with work that is stuck. */
+  /** Adds a thread to replace one that was abandoned with a hung task. */
   public void replaceOne() {
     threads.setCorePoolSize(threads.getCorePoolSize() + 1);
   }
 
-  /** Work that has not begun is skipped from now on. */
+  /** Skips all tasks that have not started yet. */
   public void dismiss() {
     dismissed = true;
   }

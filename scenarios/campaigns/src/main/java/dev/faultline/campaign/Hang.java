@@ -7,14 +7,14 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * Code that never returned.
+ * A hang: code of the system under test that never returned.
  *
  * @param scenario what was being run
  * @param code what kind of code it is
  * @param cause why it did not return
- * @param event the number of the last event that was over or had begun; 0 when the run had not
+ * @param event the number of the last event that had started; 0 before the first event
  * @param time virtual time of the run
- * @param stack where the code was when it was looked at, a frame a line
+ * @param stack the stack trace when the hang was detected, one frame per line
  */
 public record Hang(
     Scenario scenario, Code code, Cause cause, long event, Duration time, String stack) {
@@ -25,11 +25,11 @@ public record Hang(
   private static final String SIMULATION = "dev.faultline.simulation.";
   private static final String SET_UP = "dev.faultline.simulation.Guarded";
 
-  /** Who called what never returned. */
+  /** The kind of code that hangs. */
   public enum Code {
-    /** A node: at its start, for a message, at a timer. */
+    /** A handler of a node: for its start, a message or a timer. */
     HANDLER,
-    /** A rule that is judged at every step, or after the run. */
+    /** A check that is evaluated at every step, or after the run. */
     CHECK,
     /** Something else, such as the set-up of the system. */
     OTHER
@@ -37,15 +37,15 @@ public record Hang(
 
   /** Why code does not return. */
   public enum Cause {
-    /** It works on and on. */
+    /** The code keeps using the processor, as in an endless loop. */
     WORKS,
-    /** It sleeps, or waits for what does not come. */
+    /** The code sleeps or is blocked. */
     WAITS,
-    /** It ends the program, as far as that is up to it. */
+    /** The code called {@code System.exit}. */
     EXITS
   }
 
-  /** Code that works on and on. */
+  /** Creates a hang with the cause {@link Cause#WORKS}. */
   public Hang(Scenario scenario, Code code, long event, Duration time, String stack) {
     this(scenario, code, Cause.WORKS, event, time, stack);
   }
@@ -80,7 +80,7 @@ public record Hang(
     };
   }
 
-  /** A hang, told by the stack of the thread: below the code there is what called it. */
+  /** Creates a hang from a stack trace. The calling engine frame determines the kind of code. */
   static Hang of(
       Scenario scenario, Cause cause, long event, Duration time, List<StackTraceElement> stack) {
     Code code =

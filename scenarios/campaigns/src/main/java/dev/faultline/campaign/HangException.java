@@ -11,7 +11,6 @@ public final class HangException extends RuntimeException {
     this.hang = hang;
   }
 
-  /** What was being run, and where it was. */
   public Hang hang() {
     return hang;
   }

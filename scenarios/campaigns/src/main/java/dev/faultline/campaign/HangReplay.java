@@ -44,17 +44,17 @@ public final class HangReplay {
           .start(Options.DEFAULT.taping(recording))
           .runUntilEvent(hang.event());
     } catch (Reached reached) {
-      // The event is on the tape, and its code has not begun.
+      // The event is recorded, and its handler has not started.
     }
     RunSetup setup = new RunSetup(scenario, protocols, Vigil.NONE);
     Simulation before = setup.start(Options.DEFAULT);
     before.runUntilEvent(hang.event() - 1);
     CompletedRun run =
-        new CompletedRun(scenario, blaming(before.finish(), hang), List.of(), false, 0);
+        new CompletedRun(scenario, withHangViolation(before.finish(), hang), List.of(), false, 0);
     return Optional.of(new RunRecording(run, recording, setup.prepared(), protocols));
   }
 
-  private static RunResult blaming(RunResult result, Hang hang) {
+  private static RunResult withHangViolation(RunResult result, Hang hang) {
     Violation violation =
         new Violation(
             Storyteller.HANG,

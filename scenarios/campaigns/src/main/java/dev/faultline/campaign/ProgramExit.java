@@ -6,22 +6,22 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
-/** Calls of {@link System#exit} by code of a system under test. */
+/** Detects calls of {@link System#exit} by the system under test. */
 public final class ProgramExit {
   private ProgramExit() {}
 
-  /** Is the program being ended by code that a simulation runs? */
+  /** Returns whether any thread has called {@code System.exit} from within a simulation. */
   public static boolean isUnderWay() {
     return Thread.getAllStackTraces().values().stream().anyMatch(ProgramExit::isFromSimulation);
   }
 
-  /** What a run has come to, if the program is being ended by the thread that does it. */
+  /** Describes the run as a hang if its thread has called {@code System.exit}. */
   public static Optional<Hang> of(Scenario running, Thread thread) {
     return callOn(thread)
         .map(stack -> Hang.of(running, Hang.Cause.EXITS, 0, Duration.ZERO, List.of(stack)));
   }
 
-  /** Who made the call that a thread is in, if it is in one. */
+  /** Returns the caller of {@code System.exit}, if the thread is in that call. */
   public static Optional<StackTraceElement> callerOn(Thread thread) {
     return callOn(thread).stream()
         .flatMap(Arrays::stream)
@@ -35,8 +35,8 @@ public final class ProgramExit {
   }
 
   /**
-   * Does a thread wait in such a call? It does not come back from there. One that works is not
-   * asked for its stack, which would hold it up.
+   * Returns whether the thread is blocked in {@code System.exit}, which never returns. The stack of
+   * a runnable thread is not inspected, because that would slow it down.
    */
   static boolean isCalledBy(Thread thread) {
     return thread.getState() != Thread.State.RUNNABLE && isFromSimulation(thread.getStackTrace());

@@ -3,9 +3,9 @@ package dev.faultline.campaign;
 import dev.faultline.scenario.Scenario;
 
 /**
- * One of the runs of a campaign, to run it again elsewhere.
+ * A run of a campaign that was sampled to be repeated in another JVM.
  *
  * @param scenario as it was run: concrete, with its seed
- * @param fingerprint of its run among all the others, on one of the campaign's threads
+ * @param fingerprint the fingerprint that the run had within the campaign
  */
 public record SampledRun(Scenario scenario, long fingerprint) {}

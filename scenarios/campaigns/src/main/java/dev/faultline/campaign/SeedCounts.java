@@ -3,18 +3,18 @@ package dev.faultline.campaign;
 import dev.faultline.campaign.run.SeedOutcome;
 import org.apiguardian.api.API;
 
-/** How many seeds ended how. */
+/** The number of seeds with each outcome. */
 @API(status = API.Status.STABLE)
 public record SeedCounts(long passed, long failed, long undecided, long idle) {
-  /** No seed yet. */
+  /** All counts are zero. */
   public static final SeedCounts NONE = new SeedCounts(0, 0, 0, 0);
 
-  /** All seeds. */
+  /** Returns the number of all seeds. */
   public long total() {
     return passed + failed + undecided + idle;
   }
 
-  /** Both together. */
+  /** Returns the sum of both counts. */
   public SeedCounts plus(SeedCounts other) {
     return new SeedCounts(
         passed + other.passed,
@@ -23,7 +23,7 @@ public record SeedCounts(long passed, long failed, long undecided, long idle) {
         idle + other.idle);
   }
 
-  /** One more seed. */
+  /** Returns a copy that counts one more seed with this outcome. */
   public SeedCounts plus(SeedOutcome outcome) {
     return switch (outcome) {
       case PASSED -> new SeedCounts(passed + 1, failed, undecided, idle);

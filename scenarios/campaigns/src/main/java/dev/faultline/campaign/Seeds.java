@@ -3,9 +3,9 @@ package dev.faultline.campaign;
 import java.util.stream.LongStream;
 
 /**
- * Seeds in a row.
+ * A range of consecutive seeds.
  *
- * @param first the first of them
+ * @param first the first seed
  * @param count how many; at least 1
  */
 public record Seeds(long first, long count) {
@@ -15,17 +15,17 @@ public record Seeds(long first, long count) {
     }
   }
 
-  /** The first of them. */
+  /** Returns a prefix of the range with at most this many seeds. */
   public Seeds first(long some) {
     return new Seeds(first, Math.min(count, some));
   }
 
-  /** The last of them. */
+  /** Returns the last seed. */
   public long last() {
     return first + count - 1;
   }
 
-  /** Some of them, from a position on; fewer when there are no more. */
+  /** Returns up to {@code size} seeds, starting at the position {@code from}. */
   LongStream slice(long from, long size) {
     long end = Math.min(count, from + size);
     return LongStream.range(from, end).map(position -> first + position);

@@ -11,33 +11,33 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * What violations of one cause have in common: the check, the words of its message without what
- * differs from run to run, and the kinds of facts that contradict each other; of a handler that
- * threw, what it threw and where; where nothing gets done any more, what goes on instead.
+ * A failure signature, which violations with the same cause share. It consists of the check, the
+ * message without run-specific values, and the kinds of the conflicting facts. For an exception it
+ * has the type and the location; for a stall, the activity that continues.
  *
- * @param check the name of the broken check
- * @param text the rest, in one line
- * @param standstill what goes on, of a system that gets nothing done
+ * @param check the name of the violated check
+ * @param text the rest of the signature, in one line
+ * @param standstill the remaining activity of a system that makes no progress
  */
 public record Shape(String check, String text, Optional<Standstill> standstill) {
-  /** Terms, indexes, times, names of nodes, keys and values: every word with a digit in it. */
-  private static final Pattern VARYING =
+  /** Matches words with a digit: terms, indexes, times, node names, keys and values. */
+  private static final Pattern VARIABLE_WORD =
       Pattern.compile("[^\\s,;()\\[\\]=]*[0-9][^\\s,;()\\[\\]=]*");
 
-  /** However many things of a kind there are: {@code c1, c2 and c3}. */
+  /** Matches a list of such words, whatever its length: {@code c1, c2 and c3}. */
   private static final Pattern LISTS = Pattern.compile("#(,? (and )?#)+");
 
-  /** Of a history that nothing explains, the operations that were tried last say little. */
-  private static final Pattern UNEXPLAINED = Pattern.compile("(no order explains).*");
+  /** Matches the details of a non-linearizable history, which say little about the cause. */
+  private static final Pattern NON_LINEARIZABLE = Pattern.compile("(no order explains).*");
 
   private static final Pattern CLAUSES = Pattern.compile("[,;] (and )?(after that |then )?");
 
-  /** The shape of what shows in something else than a standstill. */
+  /** Creates the signature of a failure that is not a stall. */
   public Shape(String check, String text) {
     this(check, text, Optional.empty());
   }
 
-  /** The shape of a violation. */
+  /** Returns the signature of a violation. */
   public static Shape of(Violation violation) {
     return new Shape(
         violation.check(),
@@ -45,14 +45,14 @@ public record Shape(String check, String text, Optional<Standstill> standstill) 
         violation.standstill());
   }
 
-  /** Do violations of both shapes have one cause, as far as one can see? */
+  /** Returns whether both signatures appear to have the same cause. */
   public boolean isLike(Shape other) {
     return check.equals(other.check)
         && text.equals(other.text)
         && standstill.flatMap(here -> other.standstill.map(here::isLike)).orElse(true);
   }
 
-  /** What was thrown, and the innermost place. */
+  /** Returns the type of the exception and its innermost frame. */
   private static Optional<String> ofStack(String stack) {
     Optional<String> place = stack.lines().map(String::strip).filter(Shape::isFrame).findFirst();
     String thrown = stack.lines().findFirst().orElse("").replaceFirst(":.*", "");
@@ -64,8 +64,8 @@ public record Shape(String check, String text, Optional<Standstill> standstill) 
   }
 
   private static String ofFacts(Violation violation) {
-    String words = VARYING.matcher(violation.claim()).replaceAll("#");
-    words = UNEXPLAINED.matcher(LISTS.matcher(words).replaceAll("#")).replaceAll("$1");
+    String words = VARIABLE_WORD.matcher(violation.claim()).replaceAll("#");
+    words = NON_LINEARIZABLE.matcher(LISTS.matcher(words).replaceAll("#")).replaceAll("$1");
     String message =
         Arrays.stream(CLAUSES.split(words)).distinct().collect(Collectors.joining(", "));
     String facts =
@@ -78,13 +78,13 @@ public record Shape(String check, String text, Optional<Standstill> standstill) 
   }
 
   /**
-   * A name for files: the check, and eight digits for the rest. Of a standstill only whether
-   * somebody leads is in it: which messages a campaign meets first should not give a known failure
-   * another name.
+   * Returns a file name: the check, and an eight-digit hash of the rest. For a stall, the hash only
+   * includes whether there is a leader, so the name of a known failure does not depend on which
+   * messages a campaign sees first.
    */
   public String fileName() {
-    String goingOn = standstill.map(each -> "\n" + each.isLed()).orElse("");
-    long hash = Hash.of(check + "\n" + text + goingOn);
+    String leaderState = standstill.map(each -> "\n" + each.isLed()).orElse("");
+    long hash = Hash.of(check + "\n" + text + leaderState);
     return check.replaceAll("[^A-Za-z0-9.]+", "-")
         + String.format(Locale.ROOT, "-%08x", hash & 0xffff_ffffL);
   }

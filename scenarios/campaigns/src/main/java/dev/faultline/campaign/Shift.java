@@ -12,60 +12,60 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One piece of work of a {@link Crew}, which is watched: code of a system may never return.
+ * A task of a {@link Crew}. It runs under a watchdog, because the system under test may hang.
  *
- * @param <T> what the work gives
+ * @param <T> the type of the result
  */
 public final class Shift<T> {
   private final Function<Vigil, T> work;
-  private final Pulse pulse;
+  private final ThreadProbe probe;
   private @Nullable Future<Optional<T>> future;
-  private volatile Watch.@Nullable Glance latest;
+  private volatile Watchdog.@Nullable ActiveRun latest;
 
-  /** How it ended. */
+  /** The outcome of a task. */
   public sealed interface End<T> {
-    /** The work is done. */
+    /** The task completed. */
     record Done<T>(T result) implements End<T> {}
 
-    /** It was not begun, because the crew had been told to stop; or nobody wanted it any more. */
+    /** The task did not start because the pool was stopped, or the caller abandoned it. */
     record Skipped<T>() implements End<T> {}
 
-    /** It threw. */
+    /** The task threw an exception or an error. */
     record Threw<T>(Throwable thrown) implements End<T> {}
 
-    /** It goes on and on without an event; its thread is left behind. */
+    /** The task hangs, and its thread is abandoned. */
     record Stuck<T>(Hang hang) implements End<T> {}
   }
 
-  Shift(Function<Vigil, T> work, Pulse pulse) {
+  Shift(Function<Vigil, T> work, ThreadProbe probe) {
     this.work = work;
-    this.pulse = pulse;
+    this.probe = probe;
   }
 
   void submitted(Future<Optional<T>> to) {
     future = to;
   }
 
-  /** Does the work, on a thread of the crew. */
+  /** Runs the task on a worker thread. */
   T perform() {
     Thread thread = Thread.currentThread();
     try {
       return work.apply(
-          (scenario, simulation) -> latest = new Watch.Glance(thread, scenario, simulation));
+          (scenario, simulation) -> latest = new Watchdog.ActiveRun(thread, scenario, simulation));
     } finally {
-      // Who keeps the shift for its result must not keep the whole simulation with it.
+      // A caller that keeps the task for its result must not retain the whole simulation.
       latest = null;
     }
   }
 
   /**
-   * Waits for the end.
+   * Waits until the task ends or hangs.
    *
    * @param patience how long the thread may work or wait without an event
-   * @param abandoned asked now and then: does nobody want the result any more?
+   * @param abandoned is polled, and returns true when the result is no longer needed
    */
   public End<T> await(Duration patience, BooleanSupplier abandoned) {
-    Watch watch = new Watch(pulse, patience);
+    Watchdog watchdog = new Watchdog(probe, patience);
     while (true) {
       boolean unwanted = abandoned.getAsBoolean();
       Optional<End<T>> end = poll();
@@ -75,7 +75,7 @@ public final class Shift<T> {
       if (unwanted) {
         return new End.Skipped<>();
       }
-      Optional<Hang> hang = watch.look(latest);
+      Optional<Hang> hang = watchdog.check(latest);
       if (hang.isPresent()) {
         return new End.Stuck<>(hang.get());
       }
@@ -89,7 +89,7 @@ public final class Shift<T> {
     try {
       return Optional.of(
           future
-              .get(Watch.LOOK.toMillis(), TimeUnit.MILLISECONDS)
+              .get(Watchdog.POLL_INTERVAL.toMillis(), TimeUnit.MILLISECONDS)
               .<End<T>>map(End.Done::new)
               .orElseGet(End.Skipped::new));
     } catch (TimeoutException e) {

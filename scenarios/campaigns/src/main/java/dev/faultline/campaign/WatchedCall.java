@@ -9,25 +9,25 @@ public final class WatchedCall {
   private WatchedCall() {}
 
   /**
-   * Does it.
+   * Runs the work, and returns its result.
    *
-   * @param patience how long a run may work or wait without an event
-   * @param work tells the vigil of each of its runs
+   * @param hangTimeout how long a run may work or wait without an event
+   * @param work must notify the given listener of each of its runs
    * @throws HangException when one of them never ends
    */
-  public static <T> T call(Duration patience, Function<Vigil, T> work) {
-    return result(end(patience, work));
+  public static <T> T call(Duration hangTimeout, Function<Vigil, T> work) {
+    return result(end(hangTimeout, work));
   }
 
   /** Runs the work as {@link #call} does, and returns how it ended instead of throwing. */
-  public static <T> Shift.End<T> end(Duration patience, Function<Vigil, T> work) {
+  public static <T> Shift.End<T> end(Duration hangTimeout, Function<Vigil, T> work) {
     try (Crew crew = new Crew(1)) {
-      return crew.submit(work).await(patience, () -> false);
+      return crew.submit(work).await(hangTimeout, () -> false);
     }
   }
 
   /**
-   * What work gave.
+   * Returns the result of a task, or throws what the task threw.
    *
    * @throws HangException when one of its runs never ends
    */

@@ -1,4 +1,4 @@
-/** Campaigns: a scenario under many seeds, and what they found together. */
+/** Campaigns, which run a scenario under many seeds and aggregate the results. */
 @API(status = API.Status.INTERNAL)
 @NullMarked
 package dev.faultline.campaign;

@@ -14,10 +14,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What all runs of a comparison have in common: the seed, the length, the clients, the operations
- * at the times at which they were due in the first run, and the faults at the times and on the
- * servers that they hit there. What a scenario says of its system, network, disks, clocks and
- * checks stays its own.
+ * The conditions that all runs of a comparison share: the seed, the duration, the clients, and the
+ * operations and faults exactly as they occurred in the first run. Each scenario keeps its own
+ * system, network, disks, clocks and checks.
  */
 public final class Circumstances {
   private final String name;
@@ -29,7 +28,7 @@ public final class Circumstances {
   }
 
   /**
-   * Those of a run.
+   * Captures the conditions of a run.
    *
    * @param name of the run, for messages
    * @param version of this program
@@ -39,10 +38,10 @@ public final class Circumstances {
   }
 
   /**
-   * Another scenario under these circumstances.
+   * Applies these conditions to another scenario.
    *
    * @param label what it is called, for messages
-   * @throws ScenarioException when it cannot be put under them
+   * @throws ScenarioException if the scenario is incompatible with them
    */
   public Scenario around(Scenario other, String label, Protocols protocols) {
     requireService(other, label, protocols);
@@ -58,18 +57,18 @@ public final class Circumstances {
           draft.operations = recording.operations();
           draft.faults = recording.faults();
           draft.recovery = recording.recovery();
-          draft.recorded = recording.recorded().map(this::marked);
+          draft.recorded = recording.recorded().map(this::withoutFingerprint);
           draft.fuzz = Optional.empty();
           draft.found = Optional.empty();
         });
-    // Whatever else does not fit, such as a link of a client that is not there, the loader knows.
+    // The loader detects other mismatches, such as a link to a client that does not exist.
     String text = new ScenarioWriter(protocols).print(same, Optional.empty());
     new ScenarioLoader(protocols).parse(text, label, List.of());
     return same;
   }
 
-  /** The list is a recording; the fingerprint of this run is not known yet. */
-  private Recording marked(Recording mark) {
+  /** Keeps the scenario marked as a recording, but clears the fingerprint, which will differ. */
+  private Recording withoutFingerprint(Recording mark) {
     return mark.withFingerprint(0);
   }
 
@@ -103,10 +102,7 @@ public final class Circumstances {
     }
   }
 
-  /**
-   * What is a scenario's own beside the protocol and its configuration: its servers, or sections in
-   * words of the language.
-   */
+  /** Returns the names of the sections, other than protocol and configuration, that differ. */
   public List<String> ownSections(Scenario other) {
     List<String> sections = new ArrayList<>();
     addUnless(recording.system().nodes().equals(other.system().nodes()), "servers", sections);

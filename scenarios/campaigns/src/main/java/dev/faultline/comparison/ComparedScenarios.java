@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 
 /** Loads the scenarios of a comparison, and names them for tables and charts. */
 public final class ComparedScenarios {
-  /** Before the next setting of one option, which a path begins. */
+  /** Matches the whitespace between two {@code path=value} settings of one option. */
   private static final Pattern BETWEEN_SETTINGS =
       Pattern.compile("\\s+(?=[A-Za-z][A-Za-z0-9_.\\[\\]]*=)");
 
@@ -47,8 +47,8 @@ public final class ComparedScenarios {
   }
 
   /**
-   * Loads them: the scenarios, then the variants of the first one. Warns of the settings that a
-   * variant with another protocol runs without.
+   * Loads the scenarios, and then the variants of the first one. Warns about settings that are
+   * dropped because a variant uses another protocol.
    *
    * @param names as they were typed
    * @param settings that replace those of all scenarios
@@ -106,15 +106,13 @@ public final class ComparedScenarios {
       }
       return loader.load(file, Stream.concat(settings.stream(), added.stream()).toList());
     } catch (ScenarioException e) {
-      throw blamed(variant, added, String.valueOf(e.getMessage()));
+      throw variantError(variant, added, String.valueOf(e.getMessage()));
     }
   }
 
-  /**
-   * The scenario loads without the variant, so the variant is the cause. The loader takes every
-   * override for a {@code --set}.
-   */
-  private static ScenarioException blamed(String variant, List<String> added, String message) {
+  /** Attributes a load error to {@code --with}; the loader reports all overrides as --set. */
+  private static ScenarioException variantError(
+      String variant, List<String> added, String message) {
     String problem =
         added.stream()
             .map(setting -> new InputException(Place.whole("--set " + setting), "").line())

@@ -14,16 +14,15 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * For how long each operation is counted in a level that nodes report: how long an order is half
- * done for others to see.
+ * The time per operation that a gauge accumulates, such as how long an order is visibly half done.
  *
- * @param level its name
+ * @param level the name of the gauge
  * @param heading of its column
- * @param nanosPerOperation what the level comes to over the fault phase, for each operation that
- *     succeeded there and changes something; empty when there was none
+ * @param nanosPerOperation the gauge's integral over the fault phase, divided by the number of
+ *     successful writes; empty if there were none
  */
 public record LevelMeasure(String level, String heading, Optional<Long> nanosPerOperation) {
-  /** Those by which a run is compared. */
+  /** Returns the measures of the gauges that are marked for comparison. */
   static List<LevelMeasure> of(CompletedRun run, Protocols protocols) {
     RunResult result = run.result();
     if (result.levels().stream().allMatch(level -> level.comparedAs().isEmpty())) {
@@ -39,7 +38,7 @@ public record LevelMeasure(String level, String heading, Optional<Long> nanosPer
         .toList();
   }
 
-  /** A summary does not know which operations changed something; the same run again does. */
+  /** Repeats the run with a full history if needed, because a summary does not identify writes. */
   private static RunResult withHistory(CompletedRun run, Protocols protocols) {
     return run.result().hasHistory()
         ? run.result()

@@ -10,17 +10,17 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a run is compared by, all of its fault phase; latency and availability leave its warm-up
- * out.
+ * The metrics by which a run is compared. They cover its fault phase; latency and availability
+ * exclude the warm-up.
  *
  * @param latency of the operations that succeeded; empty when none did
- * @param availability of the operations that were due
+ * @param availability of the scheduled operations
  * @param messages that were sent
  * @param syncs of disks that completed
- * @param clientLoad whether the clients had time for their operations
- * @param levels those that nodes report for systems to be compared by
+ * @param clientLoad whether the clients kept up with their operations
+ * @param levels the gauges that are marked for comparison
  * @param meanLatency nanoseconds; empty when no operation succeeded
- * @param succeeded operations that messages and syncs were for: those of the warm-up too
+ * @param succeeded the successful operations, including those of the warm-up
  */
 public record Measures(
     Optional<Latency> latency,
@@ -35,7 +35,7 @@ public record Measures(
     levels = List.copyOf(levels);
   }
 
-  /** Without a mean and a warm-up. */
+  /** Creates measures without a mean latency or a warm-up. */
   public Measures(
       Optional<Latency> latency,
       Availability availability,
@@ -54,7 +54,7 @@ public record Measures(
         availability.succeeded());
   }
 
-  /** Without levels. */
+  /** Creates measures without gauges. */
   public Measures(
       Optional<Latency> latency,
       Availability availability,
@@ -64,12 +64,12 @@ public record Measures(
     this(latency, availability, messages, syncs, clientLoad, List.of());
   }
 
-  /** Of clients that had time for their operations. */
+  /** Creates measures for clients that kept up with their operations. */
   public Measures(Optional<Latency> latency, Availability availability, long messages, long syncs) {
     this(latency, availability, messages, syncs, ClientLoad.of(List.of(), List.of(), 0));
   }
 
-  /** Measures a run, but for its levels. */
+  /** Measures a run, without its gauges. */
   public static Measures of(RunResult result) {
     return of(result, List.of());
   }
@@ -77,7 +77,7 @@ public record Measures(
   /**
    * Measures a run.
    *
-   * @param protocols know which operations change something
+   * @param protocols are used to tell writes from reads
    */
   public static Measures of(CompletedRun run, Protocols protocols) {
     return of(run.result(), LevelMeasure.of(run, protocols));
@@ -95,7 +95,7 @@ public record Measures(
         result.traffic().outcomes().ok());
   }
 
-  /** The longest time without a success although operations were due, nanoseconds; 0 for none. */
+  /** Returns the duration of the longest outage in nanoseconds; 0 if there was none. */
   public long longestOutage() {
     return availability.outages().stream()
         .mapToLong(outage -> outage.to() - outage.from())

@@ -14,14 +14,14 @@ import java.util.Map;
  * @param measures what it is compared by
  */
 public record Side(String name, CompletedRun run, Measures measures) {
-  /** A run that is compared by all but its levels. */
+  /** Creates a side that is compared without its gauges. */
   public Side(String name, CompletedRun run) {
     this(name, run, Measures.of(run.result()));
   }
 
   /**
-   * The names that the first side, whose faults all sides get, gives its nodes. A node that another
-   * side calls differently keeps its id: it plays another part there.
+   * Returns the node names of the first side, whose faults all sides share. A node that another
+   * side names differently keeps its id, because it has another role there.
    */
   public static NodeNames commonNames(List<Side> sides) {
     Map<NodeId, String> names = new LinkedHashMap<>(sides.getFirst().run().names().byNode());

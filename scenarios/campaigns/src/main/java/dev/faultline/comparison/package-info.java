@@ -1,4 +1,4 @@
-/** Several systems under the same circumstances. */
+/** Compares several systems under the same workload and faults. */
 @API(status = API.Status.INTERNAL)
 @NullMarked
 package dev.faultline.comparison;

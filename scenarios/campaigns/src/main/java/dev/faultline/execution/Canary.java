@@ -8,9 +8,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Runs some scenarios in a second JVM, with other settings, in reverse order, while the same
- * scenarios run here. What depends on the machine, or on what was run before, gives other
- * fingerprints there.
+ * A determinism check. It runs scenarios in a second JVM with other settings and in reverse order,
+ * while they also run in this one. Any dependency on the machine or on earlier runs changes the
+ * fingerprints.
  */
 public final class Canary implements AutoCloseable {
   private final SecondJvm second;
@@ -24,8 +24,8 @@ public final class Canary implements AutoCloseable {
   /**
    * Starts the second JVM.
    *
-   * @param program the arguments that make this program run scenario files, in the order in which
-   *     they follow, and print {@link #fingerprint} of each as a line
+   * @param program the arguments that make this program run the scenario files that follow, and
+   *     print the {@link #fingerprint} of each on its own line
    * @param files in the order of the first JVM
    * @throws IOException when it cannot be started
    */
@@ -35,7 +35,7 @@ public final class Canary implements AutoCloseable {
     return new Canary(SecondJvm.start(arguments), files.size());
   }
 
-  /** The fingerprint of a run with everything that messages say, in text. */
+  /** Runs the scenario, and returns its fingerprint as text, including message contents. */
   public static String fingerprint(Execution execution) {
     CompletedRun run = execution.run(RunRequest.withContents(), Progress.NONE);
     return Fingerprints.text(run.result().fingerprint());
@@ -44,7 +44,7 @@ public final class Canary implements AutoCloseable {
   /**
    * Waits for the fingerprints of the second JVM, in the order of the first.
    *
-   * @throws IOException when it did not do its work
+   * @throws IOException if the second JVM failed
    */
   public List<String> fingerprints(Progress progress) throws IOException {
     List<String> fingerprints = new ArrayList<>();

@@ -1,7 +1,7 @@
 package dev.faultline.execution;
 
 /**
- * What a run's fingerprint was at a moment.
+ * The fingerprint of a run at one point in time.
  *
  * @param time virtual nanoseconds; every event up to and including this moment has happened
  * @param events how many events there were

@@ -4,21 +4,21 @@ import java.util.Arrays;
 
 /** Combines the progress of several tasks, which may run on different threads, into their mean. */
 public final class CombinedProgress {
-  private final Progress together;
+  private final Progress combined;
   private final double[] shares;
 
-  public CombinedProgress(Progress together, int pieces) {
-    this.together = together;
-    this.shares = new double[pieces];
+  public CombinedProgress(Progress combined, int tasks) {
+    this.combined = combined;
+    this.shares = new double[tasks];
   }
 
-  /** Hears how far one piece is. */
-  public Progress of(int piece) {
-    return share -> tell(piece, share);
+  /** Returns the progress listener for one task. */
+  public Progress of(int task) {
+    return share -> update(task, share);
   }
 
-  private synchronized void tell(int piece, double share) {
-    shares[piece] = share;
-    together.at(Arrays.stream(shares).average().orElse(1));
+  private synchronized void update(int task, double share) {
+    shares[task] = share;
+    combined.at(Arrays.stream(shares).average().orElse(1));
   }
 }

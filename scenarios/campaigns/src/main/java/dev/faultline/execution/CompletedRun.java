@@ -6,12 +6,12 @@ import dev.faultline.values.NodeNames;
 import java.util.List;
 
 /**
- * A scenario, and what came of it.
+ * A scenario and the result of running it.
  *
- * @param checkpoints fingerprints on the way, in order; the last is of the end
- * @param keepGoing did it go on after violations?
+ * @param checkpoints the intermediate fingerprints in order; the last is at the end of the run
+ * @param keepGoing whether the run continued after violations
  * @param wallNanos how long it took on this machine
- * @param names what its nodes are shown as
+ * @param names the display names of its nodes
  */
 public record CompletedRun(
     Scenario scenario,
@@ -24,7 +24,7 @@ public record CompletedRun(
     checkpoints = List.copyOf(checkpoints);
   }
 
-  /** One whose nodes are shown under their ids. */
+  /** Creates a run whose nodes are displayed by their ids. */
   public CompletedRun(
       Scenario scenario,
       RunResult result,
@@ -34,7 +34,7 @@ public record CompletedRun(
     this(scenario, result, checkpoints, keepGoing, wallNanos, NodeNames.NONE);
   }
 
-  /** Did it end as the scenario expects? */
+  /** Returns whether the run ended as the scenario expects. */
   public boolean asExpected() {
     return scenario.expect().metBy(result);
   }

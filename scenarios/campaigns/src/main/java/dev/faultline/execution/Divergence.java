@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The stretch in which a repetition of a run first differed from it. The same scenario and seed
- * give the same run, so the system under test is nondeterministic.
+ * The interval in which a repetition first differed from the original run. The same scenario and
+ * seed must give the same run, so the system under test is nondeterministic.
  *
  * @param same the last checkpoint at which both runs were equal
  * @param different a checkpoint of the first run by which they differed
@@ -34,7 +34,7 @@ public record Divergence(Checkpoint same, Checkpoint different) {
     if (agreeOnViolation(first.result().violations(), again.result().violations())) {
       return Optional.empty();
     }
-    // An invariant with static state leaves all fingerprints equal, and says nothing of where.
+    // An invariant with static state leaves the fingerprints equal, so the place is unknown.
     return Optional.of(
         compared < expected.size()
             ? new Divergence(same, expected.get(compared))

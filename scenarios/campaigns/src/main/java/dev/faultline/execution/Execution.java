@@ -18,12 +18,9 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Runs a scenario from beginning to end. Each call is a run of its own; all of them have the same
- * fingerprint.
- */
+/** Runs a scenario to its end. Each call is an independent run with the same fingerprint. */
 public final class Execution {
-  /** Fingerprints are noted this often on the way. */
+  /** The number of checkpoints per run. */
   private static final int CHECKPOINTS = 500;
 
   private final Scenario scenario;
@@ -31,10 +28,10 @@ public final class Execution {
   private final boolean keepGoing;
   private final Vigil vigil;
 
-  /** Sees every step of a run. */
+  /** A listener for every step of a run. */
   public interface Witness {
     /**
-     * One step.
+     * Receives one step.
      *
      * @param fingerprint the hash of the run so far; 0 while the run is being set up
      */
@@ -42,8 +39,8 @@ public final class Execution {
   }
 
   /**
-   * @param protocols among them the one of the scenario
-   * @param keepGoing does the run go on after a violation?
+   * @param protocols must include the scenario's protocol
+   * @param keepGoing whether the run continues after a violation
    */
   public Execution(Scenario scenario, Protocols protocols, boolean keepGoing) {
     this(scenario, protocols, keepGoing, Vigil.NONE);
@@ -56,7 +53,7 @@ public final class Execution {
     this.vigil = vigil;
   }
 
-  /** The same, telling somebody of each run. */
+  /** Returns a copy that notifies the listener before each run. */
   public Execution watchedBy(Vigil other) {
     return new Execution(scenario, protocols, keepGoing, other);
   }
@@ -76,9 +73,7 @@ public final class Execution {
     return run(RunRequest.plain(), progress);
   }
 
-  /**
-   * Traces the scenario up to its first violation, or up to a checkpoint at which that is enough.
-   */
+  /** Traces the run until its first violation, or until {@code enough} holds at a checkpoint. */
   public void runUntil(BooleanSupplier enough, Consumer<TraceEntry> trace, Progress progress) {
     execute(RunRequest.tracedTo(trace), enough, progress);
   }
@@ -104,7 +99,7 @@ public final class Execution {
         .ifPresent(
             result -> recording.keepOnlyEndOf(lastEvent(result), scenario.system().nodes().size()));
     RunRequest request = new RunRequest(Options.DEFAULT.taping(recording), true, Optional.empty());
-    Outcome outcome = execute(request, () -> false, progress).orElseThrow();
+    PreparedResult outcome = execute(request, () -> false, progress).orElseThrow();
     return new RunRecording(outcome.run(), recording, outcome.prepared(), protocols);
   }
 
@@ -156,21 +151,21 @@ public final class Execution {
     return record(Optional.of(known), recording, progress).run();
   }
 
-  private record Outcome(CompletedRun run, PreparedRun prepared) {}
+  private record PreparedResult(CompletedRun run, PreparedRun prepared) {}
 
   /** Returns empty if the run was abandoned at a checkpoint. */
-  private Optional<Outcome> execute(
+  private Optional<PreparedResult> execute(
       RunRequest request, BooleanSupplier abandon, Progress progress) {
     long began = System.nanoTime();
     RunSetup setup = new RunSetup(scenario, protocols, vigil);
     return Reserve.during(() -> simulate(setup, request, abandon, progress, began));
   }
 
-  private Optional<Outcome> simulate(
+  private Optional<PreparedResult> simulate(
       RunSetup setup, RunRequest request, BooleanSupplier abandon, Progress progress, long began) {
-    boolean goesOn = keepGoing && !request.stopsAtViolation();
-    Options options = request.options().keepGoing(goesOn);
-    Optional<Watcher> watcher = request.witness().map(Watcher::new);
+    boolean continues = keepGoing && !request.stopsAtViolation();
+    Options options = request.options().keepGoing(continues);
+    Optional<WitnessAdapter> watcher = request.witness().map(WitnessAdapter::new);
     Simulation simulation = setup.start(watcher.map(options::tracing).orElse(options));
     watcher.ifPresent(each -> each.watch(simulation));
     // The fault phase advances in steps of virtual time; pausing does not change a run.
@@ -195,18 +190,18 @@ public final class Execution {
             scenario,
             result,
             checkpoints,
-            goesOn,
+            continues,
             System.nanoTime() - began,
             prepared.deployment().names());
-    return Optional.of(new Outcome(run, prepared));
+    return Optional.of(new PreparedResult(run, prepared));
   }
 
-  /** Adds the fingerprint to what a trace tells. */
-  private static final class Watcher implements Consumer<TraceEntry> {
+  /** Passes each trace entry to a witness, together with the current fingerprint. */
+  private static final class WitnessAdapter implements Consumer<TraceEntry> {
     private final Witness witness;
     private @Nullable Simulation simulation;
 
-    Watcher(Witness witness) {
+    WitnessAdapter(Witness witness) {
       this.witness = witness;
     }
 

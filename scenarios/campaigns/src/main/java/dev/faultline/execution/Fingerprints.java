@@ -14,7 +14,7 @@ public final class Fingerprints {
   /**
    * Reads a fingerprint.
    *
-   * @throws NumberFormatException when the text is none
+   * @throws NumberFormatException if the text is not a fingerprint
    */
   public static long parse(String text) {
     return Long.parseUnsignedLong(text, 16);

@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Where the runs of two scenarios part: both go on step by step, side by side, until one of them
- * does something else. Nothing of what they did before is kept.
+ * The first difference between the runs of two scenarios. Both run in lockstep, and earlier steps
+ * are not stored.
  *
  * @param event the number of the event
  * @param time virtual nanoseconds
@@ -21,35 +21,35 @@ import java.util.Optional;
 public record FirstDifference(long event, long time, String first, String second) {
   private static final String NOTHING = "nothing";
 
-  /** Looks for it. Empty when both do the same until the faults are over. */
+  /** Finds the first difference; empty if the runs are equal throughout the fault phase. */
   public static Optional<FirstDifference> between(
       Scenario first, Scenario second, boolean keepGoing, Protocols protocols) {
-    Walk one = new Walk(first, keepGoing, protocols);
-    Walk other = new Walk(second, keepGoing, protocols);
+    Stepper one = new Stepper(first, keepGoing, protocols);
+    Stepper other = new Stepper(second, keepGoing, protocols);
     boolean going = true;
     while (going) {
       if (!one.steps.equals(other.steps) || one.fingerprint() != other.fingerprint()) {
         return Optional.of(between(one, other));
       }
-      boolean oneGoesOn = one.goesOn();
-      boolean otherGoesOn = other.goesOn();
+      boolean oneGoesOn = one.advance();
+      boolean otherGoesOn = other.advance();
       going = oneGoesOn || otherGoesOn;
     }
     return Optional.empty();
   }
 
-  private static FirstDifference between(Walk one, Walk other) {
+  private static FirstDifference between(Stepper one, Stepper other) {
     int i = 0;
     int common = Math.min(one.steps.size(), other.steps.size());
     while (i < common && one.steps.get(i).equals(other.steps.get(i))) {
       i++;
     }
-    List<TraceEntry> told = i < one.steps.size() ? one.steps : other.steps;
-    if (i == told.size()) {
-      // What was done is the same, and what is counted is not: an operation.
+    List<TraceEntry> entries = i < one.steps.size() ? one.steps : other.steps;
+    if (i == entries.size()) {
+      // The traces are equal but the fingerprints differ, which an operation causes.
       return new FirstDifference(one.event(), one.time(), NOTHING, NOTHING);
     }
-    TraceEntry entry = told.get(i);
+    TraceEntry entry = entries.get(i);
     return new FirstDifference(
         StepText.event(entry), entry.time(), text(one.steps, i), text(other.steps, i));
   }
@@ -58,15 +58,15 @@ public record FirstDifference(long event, long time, String first, String second
     return index < steps.size() ? StepText.of(steps.get(index)) : NOTHING;
   }
 
-  /** One run, step by step. */
-  private static final class Walk {
-    /** What the last step did. */
+  /** Advances one run event by event. */
+  private static final class Stepper {
+    /** The trace entries of the last event. */
     private final List<TraceEntry> steps = new ArrayList<>();
 
     private final Simulation simulation;
     private final long end;
 
-    Walk(Scenario scenario, boolean keepGoing, Protocols protocols) {
+    Stepper(Scenario scenario, boolean keepGoing, Protocols protocols) {
       this.simulation =
           new RunSetup(scenario, protocols, Vigil.NONE)
               .start(Options.DEFAULT.tracing(steps::add).keepGoing(keepGoing));
@@ -74,10 +74,10 @@ public record FirstDifference(long event, long time, String first, String second
     }
 
     /**
-     * Goes on to the next event; false when there is none before the recovery. Entries of the queue
-     * that do nothing, such as those of timers that were set back, are no events.
+     * Advances to the next event; returns false if the fault phase has none left. Queue entries
+     * without effect, such as cancelled timers, are skipped.
      */
-    boolean goesOn() {
+    boolean advance() {
       steps.clear();
       boolean going = true;
       while (going && steps.isEmpty()) {

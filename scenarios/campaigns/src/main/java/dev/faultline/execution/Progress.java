@@ -1,14 +1,14 @@
 package dev.faultline.execution;
 
-/** Somebody who wants to know how far a run is. */
+/** A listener for the progress of a run. */
 public interface Progress {
-  /** Nobody asks. */
+  /** Ignores all progress. */
   Progress NONE = share -> {};
 
   /**
-   * The run has come so far.
+   * Reports the progress.
    *
-   * @param share of the fault phase, in [0, 1]
+   * @param share the completed share of the fault phase, in [0, 1]
    */
   void at(double share);
 }

@@ -6,33 +6,33 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * Memory that a run cannot use up. When a system has taken all the rest, for good if it keeps it in
- * a static field, there is still enough to tell what happened.
+ * A memory reserve. If the system under test exhausts the heap, even permanently through a static
+ * field, releasing the reserve leaves enough memory to report what happened.
  */
 public final class Reserve {
-  private static final int MOST = 8 << 20;
-  private static final int LEAST = 1 << 10;
+  private static final int MAX_BYTES = 8 << 20;
+  private static final int MIN_BYTES = 1 << 10;
 
-  private final List<byte[]> memory = new ArrayList<>(List.of(set(MOST)));
+  private final List<byte[]> memory = new ArrayList<>(List.of(allocate(MAX_BYTES)));
 
-  /** After a run that used up everything, the next one has to share what is left. */
-  private static byte[] set(int size) {
+  /** Allocates the reserve, halving its size if an earlier run left too little memory. */
+  private static byte[] allocate(int size) {
     try {
       return new byte[size];
     } catch (OutOfMemoryError scarce) {
-      if (size <= LEAST) {
+      if (size <= MIN_BYTES) {
         throw scarce;
       }
-      return set(size / 2);
+      return allocate(size / 2);
     }
   }
 
-  /** Gives the memory to whoever needs some. */
+  /** Releases the reserve for garbage collection. */
   public void release() {
     memory.clear();
   }
 
-  /** Does a run, and has the reserve back when it is over. */
+  /** Holds a reserve during the run, and releases it afterwards. */
   static <T> T during(Supplier<T> run) {
     Reserve reserve = new Reserve();
     try {
@@ -42,7 +42,7 @@ public final class Reserve {
     }
   }
 
-  /** Did the system use up the memory? Then there is none for what is not necessary. */
+  /** Returns whether the system under test ran out of memory, so optional work must be skipped. */
   public static boolean isNeededAfter(RunResult run) {
     return run.violations().stream()
         .flatMap(violation -> violation.stack().stream())

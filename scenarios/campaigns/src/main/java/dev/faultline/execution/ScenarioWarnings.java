@@ -24,8 +24,8 @@ public final class ScenarioWarnings {
   private ScenarioWarnings() {}
 
   /**
-   * What the faults of a scenario can do beyond the fault budget of its protocol, and which
-   * settings cannot work with its network or its length.
+   * Returns warnings about faults that may exceed the protocol's fault budget, and about settings
+   * that cannot work with the scenario's network or duration.
    */
   public static List<String> of(Scenario scenario, Protocols protocols) {
     PreparedRun run = scenario.prepare(protocols);
@@ -33,7 +33,7 @@ public final class ScenarioWarnings {
     Function<List<NodeId>, Budgets> budgets =
         members -> budgets(scenario.system(), members, protocols);
     List<String> faults =
-        showsBrokenPromise(scenario)
+        isSafetyCounterexample(scenario)
             ? FaultOutlook.excuses(run.settings(), protocol, budgets)
             : FaultOutlook.warnings(run.settings(), protocol, budgets);
     List<String> network = NetworkOutlook.warnings(run.settings(), run.deployment());
@@ -60,8 +60,8 @@ public final class ScenarioWarnings {
         .toList();
   }
 
-  /** A search made it small because it breaks a rule, which has to hold while nothing is served. */
-  private static boolean showsBrokenPromise(Scenario scenario) {
+  /** Returns whether this is a minimal scenario for a safety violation, which no outage excuses. */
+  private static boolean isSafetyCounterexample(Scenario scenario) {
     return scenario
         .found()
         .map(Found::check)
@@ -69,7 +69,7 @@ public final class ScenarioWarnings {
         .isPresent();
   }
 
-  /** With members that orders left; where no such system can be set up, as from the start. */
+  /** Returns the budgets for these members, or the initial ones if that system is invalid. */
   private static Budgets budgets(SystemSection system, List<NodeId> members, Protocols protocols) {
     try {
       return Budgets.of(protocols.deploy(system.withServers(members, List.of())));

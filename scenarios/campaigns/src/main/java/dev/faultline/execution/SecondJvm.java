@@ -12,8 +12,8 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * This program once more, in a JVM whose hash codes, locale, time zone, collector and heap are
- * others: what must not show in a run.
+ * Runs this program in a JVM with different hash codes, locale, time zone, garbage collector and
+ * heap size. None of these may affect a run.
  */
 public final class SecondJvm implements AutoCloseable {
   /**
@@ -35,7 +35,7 @@ public final class SecondJvm implements AutoCloseable {
           "-Duser.country=TR",
           "-Duser.timezone=Pacific/Chatham");
 
-  /** Where a JVM finds options beside its command line. It refuses two collectors. */
+  /** Environment variables with JVM options. A JVM refuses to start with two collectors. */
   private static final List<String> VARIABLES_WITH_OPTIONS =
       List.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS");
 
@@ -51,7 +51,7 @@ public final class SecondJvm implements AutoCloseable {
   }
 
   /**
-   * Starts it.
+   * Starts the second JVM.
    *
    * @param arguments of the program
    */
@@ -79,20 +79,20 @@ public final class SecondJvm implements AutoCloseable {
     }
   }
 
-  /** Not this JVM's, and not much less. */
+  /** Returns a heap size that differs from this JVM's, but is not much smaller. */
   private static long otherHeapMegabytes() {
     return Math.max(64, Runtime.getRuntime().maxMemory() / MEGABYTE * 7 / 8);
   }
 
-  /** What it prints. */
+  /** Returns the standard output of the process. */
   InputStream output() {
     return process.getInputStream();
   }
 
   /**
-   * Waits until it is over.
+   * Waits for the process to exit.
    *
-   * @throws IOException when it failed; the message is the last line of what it complained about
+   * @throws IOException if it failed; the message has the last line of its standard error
    */
   void requireSuccess() throws IOException {
     int code = waitFor();
@@ -114,7 +114,7 @@ public final class SecondJvm implements AutoCloseable {
     }
   }
 
-  /** Ends it when it is not over. */
+  /** Terminates the process if it is still running. */
   @Override
   public void close() throws IOException {
     process.destroy();

@@ -5,7 +5,7 @@ import dev.faultline.trace.TraceEntry;
 import dev.faultline.values.NodeId;
 import java.util.Optional;
 
-/** Steps of a run in words. */
+/** Formats the steps of a run as text. */
 public final class StepText {
   private StepText() {}
 

@@ -12,29 +12,29 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * Runs a scenario twice at the same time, here and in a second JVM with other settings, and
- * compares everything: messages with all they say, facts, operations and the result.
+ * Verifies determinism. It runs a scenario concurrently in this JVM and in a second one with other
+ * settings, and compares message contents, facts, operations and the result.
  *
- * <p>First both sides only report fingerprints and results. When those differ, both run once more
- * and tell every step, until the first step that differs.
+ * <p>At first both sides report only fingerprints and results. If those differ, both run again and
+ * report every step, to find the first one that differs.
  */
 public final class Verification {
-  /** The option of the second JVM that makes it tell every step. */
+  /** The option that makes the second JVM print every step. */
   public static final String STEPS = "--steps";
 
   private final Execution execution;
   private final List<String> twin;
   private final Function<CompletedRun, String> result;
 
-  /** What came of it. */
+  /** The outcome of the comparison. */
   public sealed interface Finding {
     /** Both runs were the same. */
     record Same(long events) implements Finding {}
 
     /**
-     * They were not.
+     * The runs differed.
      *
-     * @param event the first event that differs, in words
+     * @param event the number of the first event that differs
      * @param time of that event, virtual nanoseconds
      * @param here the step that differs, in this JVM
      * @param there the same step in the second JVM
@@ -43,9 +43,9 @@ public final class Verification {
         implements Finding {}
 
     /**
-     * They were not, but a second time they were.
+     * The runs differed, but the difference did not recur in the step-by-step comparison.
      *
-     * @param where in words
+     * @param where describes the first difference
      */
     record Elusive(String where) implements Finding {}
   }
@@ -53,7 +53,7 @@ public final class Verification {
   /**
    * @param twin the arguments that make this program run the same scenario and write {@link
    *     #report}
-   * @param result the result of a run in text, without what may differ
+   * @param result formats the result of a run, without the parts that may legitimately differ
    */
   public Verification(
       Execution execution, List<String> twin, Function<CompletedRun, String> result) {
@@ -62,16 +62,16 @@ public final class Verification {
     this.result = result;
   }
 
-  /** All that is compared at first: a checkpoint a line, then the result. */
+  /** Returns the text that is compared first: one checkpoint per line, then the result. */
   public static String report(CompletedRun run, String result) {
     return run.checkpoints().stream()
         .map(Verification::line)
         .collect(Collectors.joining("\n", "", "\n\n" + result));
   }
 
-  /** Tells every step as a line, for the other side to compare. */
+  /** Returns a witness that prints every step as a line, for the other JVM to compare. */
   public static Execution.Witness teller(Consumer<String> lines) {
-    return (entry, fingerprint) -> lines.accept(Comparison.line(entry, fingerprint));
+    return (entry, fingerprint) -> lines.accept(StepComparison.line(entry, fingerprint));
   }
 
   private static String line(Checkpoint checkpoint) {
@@ -83,9 +83,9 @@ public final class Verification {
   }
 
   /**
-   * Compares.
+   * Runs both sides and compares them.
    *
-   * @throws IOException when the second JVM cannot be started or does not do its work
+   * @throws IOException if the second JVM cannot be started or fails
    */
   public Finding verify(Progress progress) throws IOException {
     try (SecondJvm second = SecondJvm.start(twin)) {
@@ -105,9 +105,9 @@ public final class Verification {
     try (SecondJvm second = SecondJvm.start(arguments);
         BufferedReader steps =
             new BufferedReader(new InputStreamReader(second.output(), StandardCharsets.UTF_8))) {
-      Comparison comparison = new Comparison(steps);
+      StepComparison comparison = new StepComparison(steps);
       CompletedRun run = execution.run(RunRequest.witnessedBy(comparison), progress);
-      Optional<Comparison.Difference> found = comparison.difference(run.result().end());
+      Optional<StepComparison.Difference> found = comparison.difference(run.result().end());
       return found
           .<Finding>map(
               at -> new Finding.Different(at.event(), at.time(), at.what(), at.here(), at.there()))

@@ -4,13 +4,13 @@ import dev.faultline.scenario.Scenario;
 import dev.faultline.simulation.Simulation;
 import java.util.Optional;
 
-/** Is told what is about to be run, so that somebody on another thread sees whether it goes on. */
+/** A run listener: it receives each run, so that a watchdog on another thread can monitor it. */
 public interface Vigil {
-  /** Nobody looks. */
+  /** Ignores all runs. */
   Vigil NONE = (scenario, simulation) -> {};
 
   /**
-   * A run is set up next, or goes on next.
+   * Is called before a run is set up, and before it starts or resumes.
    *
    * @param simulation the run; empty while it is set up, which includes the start of its nodes
    */

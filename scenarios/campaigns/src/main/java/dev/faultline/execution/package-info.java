@@ -1,4 +1,4 @@
-/** Runs of a scenario: watched, traced around a violation, and repeated in a second JVM. */
+/** Runs single scenarios: with observers, with recording, or repeated in a second JVM. */
 @API(status = API.Status.INTERNAL)
 @NullMarked
 package dev.faultline.execution;

@@ -11,8 +11,9 @@ import java.util.stream.Stream;
  * A setting, and the values that a sweep gives it.
  *
  * @param values in YAML; ascending if they have an order, otherwise as they were given
- * @param isOrdered are they several quantities of one kind, or spans such as {@code 150ms..300ms}?
- * @param unit the standard one of all values, if each is a single quantity
+ * @param isOrdered whether the values are several quantities of one kind, or ranges such as {@code
+ *     150ms..300ms}
+ * @param unit the standard unit of all values, if each is a single quantity
  */
 public record Axis(String path, List<String> values, boolean isOrdered, Optional<String> unit) {
   private static final List<String> OF_GENERATOR =
@@ -42,32 +43,32 @@ public record Axis(String path, List<String> values, boolean isOrdered, Optional
     return Arrays.stream(value.split("\\.\\.", 2));
   }
 
-  /** Where a value of an ordered axis lies; a span, at its middle. */
+  /** Returns the numeric position of a value on an ordered axis; for a range, its midpoint. */
   public static double position(String value) {
     return ends(value).mapToDouble(end -> number(end).doubleValue()).average().orElseThrow();
   }
 
-  /** A value of an axis that has a unit, in that unit. */
+  /** Converts a value to a number in the standard unit of its axis. */
   public static BigDecimal number(String value) {
     return Quantity.parse(value).orElseThrow().standard().number();
   }
 
-  /** The same text for {@code 1s} and {@code 1000ms}. */
+  /** Normalizes a value, so that {@code 1s} and {@code 1000ms} give the same text. */
   static String canonical(String value) {
     return Quantity.parse(value).map(quantity -> quantity.standard().toString()).orElse(value);
   }
 
-  /** The end of the path: {@code rate}. */
+  /** Returns the last segment of the path, such as {@code rate}. */
   public String key() {
     return path.substring(path.lastIndexOf('.') + 1);
   }
 
-  /** Does a greater value ask more of the system? */
+  /** Returns whether a greater value puts more load on the system. */
   public boolean isLoad() {
     return isRate() || path.equals("workload.clients") || path.equals("workload.open");
   }
 
-  /** Is it a number of servers? */
+  /** Returns whether the axis is a number of servers. */
   boolean isSize() {
     return (path + ".").startsWith("system.nodes.");
   }
@@ -78,8 +79,8 @@ public record Axis(String path, List<String> values, boolean isOrdered, Optional
     return counts ? "at least " + value + " " + key() : key() + " at least " + value;
   }
 
-  /** Does it say which operations are generated, or when? */
-  boolean isOfGenerator() {
+  /** Returns whether the axis affects which operations are generated, or when. */
+  boolean affectsGenerator() {
     return OF_GENERATOR.stream().anyMatch(key -> (path + ".").startsWith("workload." + key + "."));
   }
 

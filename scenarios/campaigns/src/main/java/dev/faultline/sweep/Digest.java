@@ -10,7 +10,7 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
-/** A short name for some texts and files, which is another when any of them is. */
+/** A truncated SHA-256 hash over some texts and files. */
 public final class Digest {
   private static final int BYTES = 12;
 
@@ -36,7 +36,7 @@ public final class Digest {
     }
   }
 
-  /** The name, in hexadecimal digits. */
+  /** Returns the hash in hexadecimal digits. */
   public String finish() {
     return HexFormat.of().formatHex(sha.digest(), 0, BYTES);
   }

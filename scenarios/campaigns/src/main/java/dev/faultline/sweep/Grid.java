@@ -13,15 +13,15 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Every combination of the values of some axes. One ordered axis, the load if it is varied, is the
- * one that lines run along; each combination of the others is a line.
+ * The Cartesian product of some axes. One ordered axis, preferably the load, is the x-axis; each
+ * combination of the other axes forms a line along it.
  */
 public final class Grid {
   private final List<Axis> axes = new ArrayList<>();
   private final Optional<Axis> along;
 
   /**
-   * @throws InputException when a setting or a value is there twice, or a range is none
+   * @throws InputException if a setting or a value occurs twice, or a range is invalid
    */
   public Grid(List<Variation> variations) {
     for (Variation variation : variations) {
@@ -47,17 +47,17 @@ public final class Grid {
     return variations.stream().map(Variation::count).reduce(BigInteger.ONE, BigInteger::multiply);
   }
 
-  /** As they were given, but for the one that lines run along, which is the last. */
+  /** Returns the axes in the given order, except that the x-axis is last. */
   public List<Axis> axes() {
     return List.copyOf(axes);
   }
 
-  /** Empty when no axis has an order: then each line is a single point. */
+  /** Returns the x-axis; empty if no axis is ordered, so that each line is a single point. */
   public Optional<Axis> along() {
     return along;
   }
 
-  /** The axes whose values tell lines apart. */
+  /** Returns the axes whose values distinguish the lines. */
   public List<Axis> across() {
     return axes().subList(0, axes.size() - (along.isPresent() ? 1 : 0));
   }
@@ -67,9 +67,9 @@ public final class Grid {
   }
 
   /**
-   * The place of the value of {@code --at} along the lines.
+   * Returns the index of the value of {@code --at} on the x-axis.
    *
-   * @throws InputException when lines have no such value
+   * @throws InputException if the x-axis has no such value
    */
   public int place(String value) {
     Place option = Place.whole("--at " + value);
@@ -98,7 +98,7 @@ public final class Grid {
     return all;
   }
 
-  /** The overrides of a point; a whole comes before its parts, which it would replace. */
+  /** Returns the overrides of a point, with parents before the children they would overwrite. */
   List<String> overrides(List<String> values) {
     return IntStream.range(0, axes.size())
         .boxed()
@@ -107,23 +107,23 @@ public final class Grid {
         .toList();
   }
 
-  /** What people call an axis: its key, unless another has the same. */
+  /** Returns the display name of an axis: its key, or its path if the key is ambiguous. */
   public String name(Axis axis) {
     return axes.stream().filter(other -> other.key().equals(axis.key())).count() > 1
         ? axis.path()
         : axis.key();
   }
 
-  /** What people call the line of a point: {@code p2c, nodes 10}; empty for the only line. */
+  /** Returns the name of a point's line, such as {@code p2c, nodes 10}; empty for a single line. */
   String lineName(List<String> values) {
     return IntStream.range(0, across().size())
         .filter(i -> axes.get(i).values().size() > 1 || along.isEmpty())
         .mapToObj(
-            i -> (speaksForItself(values.get(i)) ? "" : name(axes.get(i)) + " ") + values.get(i))
+            i -> (isSelfExplanatory(values.get(i)) ? "" : name(axes.get(i)) + " ") + values.get(i))
         .collect(Collectors.joining(", "));
   }
 
-  private static boolean speaksForItself(String value) {
+  private static boolean isSelfExplanatory(String value) {
     return !value.matches("[-+.0-9].*|true|false|null|none|unlimited");
   }
 }

@@ -8,8 +8,8 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * What faults did to a run: each figure of the fault for which it is worst, and the totals of the
- * run. Empty where there is no such figure.
+ * A summary of fault impact: the worst value of each metric over the faults of a run, and the run's
+ * totals. A metric that does not apply is empty.
  */
 public record Harm(
     Optional<Double> share,
@@ -30,7 +30,7 @@ public record Harm(
         symptoms.writesLost().map(Symptoms.Counts::total));
   }
 
-  /** Each figure of the run for which it is worst. */
+  /** Returns the worst value of each metric over several runs. */
   static Harm worst(List<Harm> runs) {
     return new Harm(
         runs.stream().flatMap(run -> run.share.stream()).min(Double::compare),
@@ -45,7 +45,7 @@ public record Harm(
     return runs.stream().map(count).flatMap(Optional::stream).max(Long::compare);
   }
 
-  /** Did any fault do something? */
+  /** Returns whether any fault took effect. */
   public boolean hadFaults() {
     return lost.isPresent();
   }

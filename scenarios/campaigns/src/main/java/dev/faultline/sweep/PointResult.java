@@ -13,13 +13,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What came of a point over its seeds. Its measures need a point that {@link #hasTraffic}.
+ * The results of a point over its seeds. Its metrics require {@link #hasTraffic}.
  *
- * @param runs those that are done, by seed
- * @param seeds how many there are to be
+ * @param runs the finished runs, in seed order
+ * @param seeds the planned number of runs
  */
 public record PointResult(Point point, List<RunSummary> runs, long seeds) {
-  /** What broke no rule comes first; then the lower p99, then what failed less. */
+  /** Ranks points without a violated invariant first, then by p99, then by availability. */
   static int rank(PointResult one, PointResult other) {
     return Comparator.comparing((PointResult each) -> each.standing() == Standing.BROKEN)
         .thenComparingDouble(each -> each.hasTraffic() ? each.latency(99).middle() : Double.NaN)
@@ -27,7 +27,7 @@ public record PointResult(Point point, List<RunSummary> runs, long seeds) {
         .compare(one, other);
   }
 
-  /** The gravest of its runs so far. */
+  /** Returns the most severe status of its runs so far. */
   public Standing standing() {
     return runs.stream()
         .map(RunSummary::standing)
@@ -35,17 +35,17 @@ public record PointResult(Point point, List<RunSummary> runs, long seeds) {
         .orElse(Standing.HOLD);
   }
 
-  /** Do all checks hold on all seeds? */
+  /** Returns whether all checks pass on all seeds. */
   public boolean holds() {
     return runs.size() == seeds && standing() == Standing.HOLD;
   }
 
-  /** Does it take more runs to tell whether it holds? */
+  /** Returns whether more runs are needed to decide if the point passes. */
   public boolean isOpen() {
     return runs.size() < seeds && standing() == Standing.HOLD;
   }
 
-  /** Was an operation due in any of its runs? */
+  /** Returns whether any of its runs had a scheduled operation. */
   public boolean hasTraffic() {
     return withTraffic().findAny().isPresent();
   }
@@ -60,17 +60,17 @@ public record PointResult(Point point, List<RunSummary> runs, long seeds) {
     return SeedSpread.aroundMean(withTraffic().mapToDouble(RunSummary::carried));
   }
 
-  /** The outages of a run together, nanoseconds. */
+  /** Returns the total outage time per run, in nanoseconds. */
   public SeedSpread outage() {
     return SeedSpread.aroundMean(withTraffic().mapToDouble(run -> (double) run.outage()));
   }
 
-  /** The worst that faults did under any seed. */
+  /** Returns the worst fault impact over all seeds. */
   public Harm harm() {
     return Harm.worst(runs.stream().map(RunSummary::harm).toList());
   }
 
-  /** What a scoped gate judged under the worst seed, which decides whether the point holds. */
+  /** Returns the value of a scoped gate under the worst seed, which decides the point's status. */
   public Optional<JudgedFigure> worst(String gate) {
     return judged(gate)
         .max(
@@ -80,7 +80,7 @@ public record PointResult(Point point, List<RunSummary> runs, long seeds) {
                     : -figure.span().value()));
   }
 
-  /** The same with the range of all seeds. */
+  /** Returns the value of {@link #worst}, together with the range over all seeds. */
   public Optional<SeedSpread> aroundWorst(String gate) {
     DoubleSummaryStatistics all =
         judged(gate).mapToDouble(figure -> figure.span().value()).summaryStatistics();
@@ -93,7 +93,7 @@ public record PointResult(Point point, List<RunSummary> runs, long seeds) {
   }
 
   private Stream<RunSummary> withTraffic() {
-    return runs.stream().filter(run -> run.offered() > 0);
+    return runs.stream().filter(run -> run.due() > 0);
   }
 
   /** Its checks in a few words: {@code missed latency.p99 (2 of 5 seeds)}. */

@@ -17,7 +17,7 @@ import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Loads the scenario of every point of a grid, so that none is found wrong after hours. */
+/** Loads the scenario of every point of a grid up front, so that errors show before any run. */
 public final class Points {
   private static final Pattern SPAN = Pattern.compile("[^=]*=[0-9][^:]*\\.\\.[0-9][^:]*");
 
@@ -68,7 +68,7 @@ public final class Points {
   private static void requireEffect(Grid grid, List<Point> points) {
     boolean isListed = points.stream().noneMatch(point -> point.scenario().drawsOperations());
     for (Axis axis : grid.axes()) {
-      if (isListed && axis.isOfGenerator()) {
+      if (isListed && axis.affectsGenerator()) {
         throw new ScenarioException(
             "--vary "
                 + axis.path()
@@ -84,7 +84,7 @@ public final class Points {
           .keeping(Retention.SUMMARY)
           .edited(draft -> draft.workload = draft.workload.map(this::shared));
     } catch (ScenarioException e) {
-      throw new ScenarioException(placed(String.valueOf(e.getMessage()), varied));
+      throw new ScenarioException(attributeToPoint(String.valueOf(e.getMessage()), varied));
     }
   }
 
@@ -92,8 +92,8 @@ public final class Points {
     return workloads.computeIfAbsent(workload, first -> first);
   }
 
-  /** The loader takes every override for a {@code --set}, and knows of no points. */
-  private static String placed(String message, List<String> varied) {
+  /** Attributes a load error to its point; the loader reports all overrides as {@code --set}. */
+  private static String attributeToPoint(String message, List<String> varied) {
     List<String> shown =
         varied.stream().map(each -> each.replaceAll("[\\s\\p{Cntrl}]+", " ")).toList();
     return shown.stream()
@@ -110,7 +110,7 @@ public final class Points {
         : "";
   }
 
-  /** A printed scenario has every default, and the contents of the files that it names. */
+  /** Hashes the printed scenario, which includes all defaults and the contents of data files. */
   private String digest(Scenario scenario) {
     Scenario essence = scenario.withSeed(0).edited(draft -> draft.about = "");
     return new Digest()

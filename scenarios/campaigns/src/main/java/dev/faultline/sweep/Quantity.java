@@ -16,7 +16,7 @@ public record Quantity(BigDecimal number, String unit) {
       Pattern.compile(
           "([-+]?[0-9]{0,18}\\.?[0-9]{1,18}) *(ns|us|µs|ms|s|m|h|/s|/m|/min|/h|%|x|ppm|)");
 
-  /** Of a step between two values of a range. */
+  /** The number of significant digits in the step between two values of a range. */
   private static final int STEP_DIGITS = 4;
 
   static Optional<Quantity> parse(String text) {
@@ -26,7 +26,7 @@ public record Quantity(BigDecimal number, String unit) {
         : Optional.empty();
   }
 
-  /** The same in the unit that tables have for its kind: milliseconds, or per second. */
+  /** Converts to the unit that tables use for this kind: milliseconds, or per second. */
   public Quantity standard() {
     return switch (unit) {
       case "ns", "us", "µs", "s", "m", "h" -> in("ms");
@@ -39,7 +39,7 @@ public record Quantity(BigDecimal number, String unit) {
     return standard().unit.equals(other.standard().unit);
   }
 
-  /** So many, evenly spaced from this one to another of its kind, in the smaller of their units. */
+  /** Returns evenly spaced values from this one to {@code last}, in the smaller of their units. */
   List<Quantity> stepsTo(Quantity last, int count) {
     String common = size(unit) <= size(last.unit) ? unit : last.unit;
     BigDecimal from = in(common).number;
@@ -61,7 +61,7 @@ public record Quantity(BigDecimal number, String unit) {
         smallest.divide(BigDecimal.valueOf(size(other)), MathContext.DECIMAL64), other);
   }
 
-  /** How many of the smallest unit of its kind make a unit. */
+  /** Returns the size of a unit as a multiple of the smallest unit of its kind. */
   private static long size(String unit) {
     return switch (unit) {
       case "us", "µs", "ms", "s", "m", "h" -> Durations.parseNanos("1" + unit);

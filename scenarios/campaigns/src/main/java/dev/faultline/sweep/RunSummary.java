@@ -11,19 +11,19 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * All that a sweep keeps of a run. Times are virtual nanoseconds.
+ * The data that a sweep keeps of a run. Times are virtual nanoseconds.
  *
- * @param isExpected is its standing no surprise? A missed threshold never is one
- * @param failed the checks that failed, rules before thresholds
- * @param why the first of them failed, or the run is undecided; empty when all hold
+ * @param isExpected whether its status is expected; a missed threshold always is
+ * @param failed the failed checks, invariants before thresholds
+ * @param why the reason for the first failure or for being undecided; empty if all pass
  * @param due operations that count for availability
  * @param neverStarted those of them that never started
- * @param measured from the end of the warm-up to that of the fault phase
+ * @param measured the time from the end of the warm-up to the end of the fault phase
  * @param latency of the operations that succeeded
- * @param tail the latency of all that were due at {@link #PERCENTILES}, as far as they succeeded
- * @param outage all outages together
- * @param servers empty where none has workers
- * @param judged by the gates with {@code window} or {@code during}
+ * @param tail the latency of all scheduled operations at those {@link #PERCENTILES} that succeeded
+ * @param outage the total outage time
+ * @param servers empty if no server has workers
+ * @param judged the values of the gates with {@code window} or {@code during}
  */
 public record RunSummary(
     long seed,
@@ -45,13 +45,13 @@ public record RunSummary(
     Harm harm,
     List<JudgedFigure> judged) {
 
-  /** Where the distribution of latency is kept. */
+  /** The percentiles at which the latency distribution is stored. */
   public static final List<Double> PERCENTILES =
       List.of(
           10.0, 30.0, 50.0, 65.0, 80.0, 90.0, 95.0, 98.0, 99.0, 99.5, 99.8, 99.9, 99.95, 99.98,
           99.99);
 
-  /** The latency of the operations that succeeded, as thresholds judge it. */
+  /** The latency of the successful operations, which thresholds check. */
   public record Successes(long mean, long p50, long p90, long p99, long p999, long max) {
     private static Successes of(Latencies all) {
       return new Successes(
@@ -85,7 +85,7 @@ public record RunSummary(
     judged = List.copyOf(Objects.requireNonNullElse(judged, List.of()));
   }
 
-  /** That of a run without scoped gates. */
+  /** Creates the summary of a run without scoped gates. */
   public RunSummary(
       long seed,
       long fingerprint,
@@ -125,7 +125,7 @@ public record RunSummary(
         List.of());
   }
 
-  /** That of a run without faults. */
+  /** Creates the summary of a run without faults. */
   public RunSummary(
       long seed,
       long fingerprint,
@@ -163,10 +163,10 @@ public record RunSummary(
         Harm.NONE);
   }
 
-  /** Sums a run up. */
+  /** Summarizes a run. */
   public static RunSummary of(CompletedRun run) {
     RunResult result = run.result();
-    Judgement judgement = new Judgement(run);
+    RunClassifier classifier = new RunClassifier(run);
     Availability availability = result.availability();
     Latencies latencies = result.traffic().latencies();
     long neverStarted = result.traffic().neverStarted();
@@ -175,10 +175,10 @@ public record RunSummary(
     return new RunSummary(
         result.seed(),
         result.fingerprint(),
-        judgement.standing(),
-        judgement.isExpected(),
-        judgement.failed(),
-        judgement.why(),
+        classifier.standing(),
+        classifier.isExpected(),
+        classifier.failed(),
+        classifier.why(),
         availability.due(),
         availability.succeeded(),
         neverStarted,
@@ -193,18 +193,14 @@ public record RunSummary(
         JudgedFigure.of(result));
   }
 
-  /** What the gate with this {@linkplain JudgedFigure#key key} judged, if anything. */
+  /** Returns the value that the gate with this {@linkplain JudgedFigure#key key} checked. */
   public Optional<JudgedFigure> judgedBy(String gate) {
     return judged.stream().filter(figure -> figure.key().equals(gate)).findFirst();
   }
 
-  /** The share of the whole load that succeeded, what never started included. */
+  /** Returns the share of all operations that succeeded, counting those that never started. */
   double carried() {
-    return (double) succeeded / offered();
-  }
-
-  long offered() {
-    return due;
+    return (double) succeeded / due;
   }
 
   static List<Long> tail(Latencies succeeded, long due) {
@@ -218,8 +214,8 @@ public record RunSummary(
   }
 
   /**
-   * The latency of all operations that were due. One that did not succeed counts as infinitely
-   * slow, or else a system would gain by giving up its slowest.
+   * Returns a latency percentile over all scheduled operations. Unsuccessful ones count as
+   * infinitely slow; otherwise a system would gain by dropping its slowest requests.
    *
    * @param percent one of {@link #PERCENTILES}
    */

@@ -23,7 +23,7 @@ public record Series(String name, List<PointResult> points) {
         .map(Series::value);
   }
 
-  /** Do the checks hold at every value below one at which they do? */
+  /** Returns whether the checks pass at every value below one at which they pass. */
   public boolean isMonotone() {
     return points.stream()
         .filter(point -> !point.isOpen())
@@ -31,10 +31,10 @@ public record Series(String name, List<PointResult> points) {
         .noneMatch(PointResult::holds);
   }
 
-  /** Where all checks hold, to follow these words: {@code up to 700/s}. */
+  /** Describes the values at which all checks pass, such as {@code up to 700/s}. */
   public String holding(Axis along) {
     if (points.stream().anyMatch(PointResult::isOpen)) {
-      return highestHolding().isEmpty() ? "not known yet" : "so far " + stretches();
+      return highestHolding().isEmpty() ? "not known yet" : "so far " + passingRanges();
     }
     if (highestHolding().isEmpty()) {
       return along.isLoad() ? "at no load tried" : "at no value tried";
@@ -51,22 +51,22 @@ public record Series(String name, List<PointResult> points) {
         && (along.isSize() || !points.getFirst().holds())) {
       return atLeast(along);
     }
-    return stretches() + (along.isLoad() ? " (not monotone)" : "");
+    return passingRanges() + (along.isLoad() ? " (not monotone)" : "");
   }
 
-  /** A value that holds below one that does not is no answer: it may have held by luck. */
+  /** Describes the lower limit. A passing value below a failing one may have passed by chance. */
   private String atLeast(Axis along) {
     int holding = (int) points.reversed().stream().takeWhile(PointResult::holds).count();
     List<PointResult> below = points.subList(0, points.size() - holding);
     String least = "with " + along.atLeast(value(points.get(below.size())));
-    String others = new Series(name, below).stretches();
+    String others = new Series(name, below).passingRanges();
     return others.isEmpty()
         ? least
         : least + " (also " + others + ", but not at " + value(below.getLast()) + ")";
   }
 
-  private String stretches() {
-    List<String> stretches = new ArrayList<>();
+  private String passingRanges() {
+    List<String> passingRanges = new ArrayList<>();
     int from = 0;
     for (int to = 0; to < points.size(); to++) {
       if (!points.get(to).holds()) {
@@ -74,10 +74,10 @@ public record Series(String name, List<PointResult> points) {
       } else if (to + 1 == points.size() || !points.get(to + 1).holds()) {
         String start =
             from == to ? "at " : from == 0 ? "up to " : "from " + value(points.get(from)) + " to ";
-        stretches.add(start + value(points.get(to)));
+        passingRanges.add(start + value(points.get(to)));
       }
     }
-    return String.join(", ", stretches);
+    return String.join(", ", passingRanges);
   }
 
   private static String value(PointResult point) {

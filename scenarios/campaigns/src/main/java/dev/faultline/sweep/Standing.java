@@ -2,9 +2,9 @@ package dev.faultline.sweep;
 
 import java.util.Locale;
 
-/** How the checks of a run ended, from the best to the gravest. */
+/** The check status of a run, ordered from best to most severe. */
 public enum Standing {
-  /** All of them hold. */
+  /** All checks pass. */
   HOLD,
   /** None failed, but a bound was hit, a check gave up, or nothing happened. */
   UNDECIDED,
@@ -13,10 +13,10 @@ public enum Standing {
    * the load: what a sweep is there to find.
    */
   MISSED,
-  /** A rule failed that no load or setting excuses. */
+  /** An invariant was violated, which no load or setting excuses. */
   BROKEN;
 
-  /** In tables. */
+  /** Returns the name that tables show. */
   public String word() {
     return name().toLowerCase(Locale.ROOT);
   }

@@ -11,7 +11,7 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
- * What is to be run: every point of a grid under the same seeds.
+ * A parameter sweep: every point of a grid, run under the same seeds.
  *
  * @param points line by line
  * @param at the {@link #focus}, once the user or the results have chosen it
@@ -25,19 +25,17 @@ public record Sweep(Grid grid, List<Point> points, Seeds seeds, Optional<Integer
     }
   }
 
-  /** The place along the lines at which they are ranked and looked at closely. */
+  /** Returns the index on the x-axis at which lines are ranked and shown in detail. */
   public int focus() {
     return at.orElse(grid.pointsPerLine() - 1);
   }
 
-  /** Of the scenario. */
+  /** Returns the name of the scenario. */
   public String name() {
     return points.getFirst().scenario().name();
   }
 
-  /**
-   * Seed by seed, and from the focus outwards, so that a sweep that is cut short has its ranking.
-   */
+  /** Orders runs by seed and by distance from the focus, so a partial sweep has its ranking. */
   public List<Run> runs() {
     List<Point> urgent =
         points.stream()
@@ -51,7 +49,7 @@ public record Sweep(Grid grid, List<Point> points, Seeds seeds, Optional<Integer
     return points.size() * seeds.count();
   }
 
-  /** Is there just one line, whose points are compared with each other? */
+  /** Returns whether there is only one line, whose points are compared with each other. */
   public boolean isOneLine() {
     return grid.along().isPresent() && points.size() == grid.pointsPerLine();
   }

@@ -10,23 +10,23 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** What came of a sweep, as far as it is done; everything is in the order of its grid. */
+/** The results of a possibly incomplete sweep, in grid order. */
 public record SweepResult(Sweep sweep, List<Series> lines) {
-  /** A run that is done. */
+  /** A finished run. */
   public record Row(Point point, RunSummary run) {
-    /** Did it end as its scenario expects, where a missed threshold counts as a violation? */
+    /** Returns whether the run ended as expected, counting a missed threshold as a violation. */
     public boolean meetsExpectation() {
       return switch (point.scenario().expect()) {
         case Expectation.Pass pass -> run.standing() == Standing.HOLD;
         case Expectation.Undecided undecided -> run.standing() == Standing.UNDECIDED;
         case Expectation.Broken broken ->
             run.standing() != Standing.UNDECIDED
-                && run.failed().stream().filter(Judgement::isCheck).anyMatch(broken::covers);
+                && run.failed().stream().filter(RunClassifier::isCheck).anyMatch(broken::covers);
       };
     }
   }
 
-  /** How many runs were decided against what their scenario expects, missed thresholds included. */
+  /** Counts the decided runs that contradict their expectation, including missed thresholds. */
   public long failures() {
     return rows()
         .filter(row -> row.run().standing() != Standing.UNDECIDED && !row.meetsExpectation())
@@ -56,8 +56,8 @@ public record SweepResult(Sweep sweep, List<Series> lines) {
   }
 
   /**
-   * The sweep with its focus at the highest value that any line bears, unless it has one. Where all
-   * are overloaded, their order says nothing about which to choose.
+   * Returns the sweep with its focus, unless it has one, at the highest value that any line
+   * sustains. A ranking at a value that overloads all lines would be meaningless.
    */
   public Sweep focused() {
     if (sweep.at().isPresent() || sweep.isOneLine()) {
@@ -78,7 +78,7 @@ public record SweepResult(Sweep sweep, List<Series> lines) {
     return line.points().get(sweep.focus());
   }
 
-  /** Where lines are ranked: {@code rate 900/s}; empty when they are single points. */
+  /** Names the focus, such as {@code rate 900/s}; empty if the lines are single points. */
   public Optional<String> focusName() {
     return sweep
         .grid()
@@ -91,14 +91,12 @@ public record SweepResult(Sweep sweep, List<Series> lines) {
     return lines.stream().sorted(Comparator.comparing(this::focus, PointResult::rank)).toList();
   }
 
-  /** Did a run end so although its scenario does not expect it? */
+  /** Returns whether any run unexpectedly ended with this status. */
   public boolean hasUnexpected(Standing standing) {
     return rows().map(Row::run).anyMatch(run -> run.standing() == standing && !run.isExpected());
   }
 
-  /**
-   * A run for each way in which checks did not hold, the gravest first; each at its lowest value.
-   */
+  /** Returns one run for each status other than a pass, most severe first, at its lowest value. */
   public List<Row> examples() {
     Comparator<Row> telling =
         Comparator.comparing((Row row) -> row.run().isExpected())

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Executes the runs of a sweep that are not stored yet, and stores each one as it finishes. */
 public final class SweepRunner {
-  /** So many runs are handed out together. After trouble with one of them, no more are. */
+  /** The number of runs per batch. No further batch starts after a hang or an error. */
   private static final int BATCH = 256;
 
   private final Protocols protocols;
@@ -33,7 +33,7 @@ public final class SweepRunner {
   private final Map<String, RunSummary> done = new ConcurrentHashMap<>();
   private final List<Unended> unended = new ArrayList<>();
   private final List<Shift.End.Threw<?>> errors = new ArrayList<>();
-  private volatile @Nullable IOException unwritable;
+  private volatile @Nullable IOException writeFailure;
   private int reused;
 
   /** A run whose code never returned. */
@@ -57,49 +57,50 @@ public final class SweepRunner {
     this.listener = listener;
   }
 
-  /** Goes on until all is done, Ctrl-C is pressed, or there is trouble. */
-  public SweepResult run(Sweep sweep, int jobs, Duration patience) throws IOException {
+  /** Runs the sweep until it is complete, is cancelled, or hits a hang or an error. */
+  public SweepResult run(Sweep sweep, int jobs, Duration hangTimeout) throws IOException {
     done.putAll(store.open(sweep));
     List<Sweep.Run> left = store.left(sweep, done);
     reused = Math.toIntExact(sweep.size() - left.size());
 
-    CancellableTasks pieces =
-        new CancellableTasks(listener::isCancelled, jobs, patience, CancellableTasks.SHORT_GRACE);
-    runAll(sweep, left, pieces);
-    // Heat maps are kept at the focus alone: if it moves, one run of each line is done again.
+    CancellableTasks tasks =
+        new CancellableTasks(
+            listener::isCancelled, jobs, hangTimeout, CancellableTasks.SHORT_GRACE);
+    runAll(sweep, left, tasks);
+    // Heat maps are stored only at the focus. If it moves, one run per line is repeated.
     Sweep focused = sweep.result(done).focused();
-    runAll(focused, store.left(focused, done), pieces);
+    runAll(focused, store.left(focused, done), tasks);
     return focused.result(done);
   }
 
-  private void runAll(Sweep sweep, List<Sweep.Run> left, CancellableTasks pieces)
+  private void runAll(Sweep sweep, List<Sweep.Run> left, CancellableTasks tasks)
       throws IOException {
     try (ProgressMonitor.Task bar = listener.started(left.size())) {
-      for (int i = 0; i < left.size() && goesOn(); i += BATCH) {
+      for (int i = 0; i < left.size() && shouldContinue(); i += BATCH) {
         int before = i;
         List<Sweep.Run> batch = left.subList(i, Math.min(left.size(), i + BATCH));
         runBatch(
-            sweep, batch, pieces, share -> bar.at((before + share * batch.size()) / left.size()));
+            sweep, batch, tasks, share -> bar.at((before + share * batch.size()) / left.size()));
       }
     }
-    IOException trouble = unwritable;
-    if (trouble != null) {
-      throw trouble;
+    IOException failure = writeFailure;
+    if (failure != null) {
+      throw failure;
     }
   }
 
-  private boolean goesOn() {
+  private boolean shouldContinue() {
     return unended.isEmpty() && errors.isEmpty() && !isCancelled();
   }
 
   private boolean isCancelled() {
-    return unwritable != null || listener.isCancelled();
+    return writeFailure != null || listener.isCancelled();
   }
 
   private void runBatch(
-      Sweep sweep, List<Sweep.Run> batch, CancellableTasks pieces, Progress progress) {
+      Sweep sweep, List<Sweep.Run> batch, CancellableTasks tasks, Progress progress) {
     List<Shift.End<RunSummary>> ends =
-        pieces.ends(batch.stream().map(run -> piece(sweep, run)).toList(), progress);
+        tasks.ends(batch.stream().map(run -> task(sweep, run)).toList(), progress);
     for (int i = 0; i < ends.size(); i++) {
       if (ends.get(i) instanceof Shift.End.Stuck<RunSummary>(Hang hang)) {
         unended.add(new Unended(batch.get(i), hang));
@@ -110,8 +111,8 @@ public final class SweepRunner {
     }
   }
 
-  /** A run goes on after a violation, so that all are measured over the same time. */
-  private Function<Vigil, RunSummary> piece(Sweep sweep, Sweep.Run run) {
+  /** Runs continue after a violation, so that all are measured over the same period. */
+  private Function<Vigil, RunSummary> task(Sweep sweep, Sweep.Run run) {
     return vigil -> {
       Execution execution =
           new Execution(run.point().scenario().withSeed(run.seed()), protocols, true);
@@ -127,11 +128,11 @@ public final class SweepRunner {
 
   private RunSummary keep(Sweep sweep, Sweep.Run run, CompletedRun completed) {
     if (Reserve.isNeededAfter(completed.result())) {
-      // That is up to the machine and the other jobs: kept, it would outlast a larger heap.
+      // This depends on the heap and the other jobs, so the result must not be stored.
       throw new OutOfMemoryError();
     }
     if (Thread.currentThread().isInterrupted()) {
-      // It was reported as hanging, and came to an end only because of that.
+      // The run was reported as hung, and ended only because it was interrupted.
       throw new CancellationException();
     }
     RunSummary summary = RunSummary.of(completed);
@@ -139,13 +140,13 @@ public final class SweepRunner {
     try {
       store.keep(sweep, run, summary, completed.result());
     } catch (IOException e) {
-      unwritable = e;
+      writeFailure = e;
     }
     listener.finished(sweep, run, summary);
     return summary;
   }
 
-  /** How many runs were there from before. */
+  /** Returns the number of stored runs that were reused. */
   public int reused() {
     return reused;
   }
@@ -155,7 +156,7 @@ public final class SweepRunner {
     return unended.stream().findFirst();
   }
 
-  /** Throws what a run threw, such as a lack of memory; for when the others have been told of. */
+  /** Rethrows the first error of a run, such as out of memory. Call it after reporting results. */
   public void rethrow() {
     errors.forEach(WatchedCall::result);
   }

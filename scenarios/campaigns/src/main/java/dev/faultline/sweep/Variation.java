@@ -13,8 +13,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * What {@code --vary} says: {@code PATH=a,b,c}, where an item may be a range {@code FROM..TO:N}. It
- * can be counted before its ranges are written out.
+ * A parsed {@code --vary} option: {@code PATH=a,b,c}, where an item may be a range {@code
+ * FROM..TO:N}. Its values can be counted before the ranges are expanded.
  */
 public final class Variation {
   private static final Pattern RANGE = Pattern.compile("([^\\[{'\":]*?)\\.\\.([^:]*):(.*)");
@@ -42,7 +42,6 @@ public final class Variation {
     }
   }
 
-  /** How many values there are. */
   BigInteger count() {
     return items.stream()
         .map(RANGE::matcher)
@@ -58,7 +57,7 @@ public final class Variation {
     return new BigInteger(count);
   }
 
-  /** With every value written out; for a {@link #count()} that is known to be moderate. */
+  /** Expands all ranges. The caller must have checked that {@link #count()} is moderate. */
   Axis axis() {
     List<String> values = items.stream().flatMap(this::values).toList();
     Set<String> seen = new HashSet<>();
@@ -89,7 +88,7 @@ public final class Variation {
             () -> error("expected a rate, duration, share, factor or number, got '" + end + "'"));
   }
 
-  /** At commas outside brackets, braces and quotes. */
+  /** Splits at commas outside brackets, braces and quotes. */
   private List<String> split(String values) {
     List<String> parts = new ArrayList<>();
     int start = 0;
@@ -112,7 +111,7 @@ public final class Variation {
     return parts;
   }
 
-  /** After a character, or after the quotation that it opens; as in YAML, none opens in a word. */
+  /** Skips one character or a whole quoted string. As in YAML, a quote inside a word is literal. */
   private int next(String values, int at) {
     char quote = values.charAt(at);
     boolean inWord = at > 0 && Character.isLetterOrDigit(values.charAt(at - 1));

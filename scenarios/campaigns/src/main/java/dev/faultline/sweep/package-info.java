@@ -1,4 +1,4 @@
-/** One scenario over a grid of settings and seeds: what is run, kept and concluded. */
+/** Parameter sweeps, which run one scenario over a grid of settings and seeds. */
 @API(status = API.Status.INTERNAL)
 @NullMarked
 package dev.faultline.sweep;

@@ -26,13 +26,13 @@ class CampaignVerdictTest {
     assertThat(verdict(new CampaignEnd.Interrupted(), FINE, FULL))
         .isEqualTo(new CampaignVerdict(Verdict.UNDECIDED, List.of("the campaign was interrupted")));
     assertThat(verdict(new CampaignEnd.Broke(8, new OutOfMemoryError()), FINE, FULL).doubts())
-        .containsExactly("the campaign broke off in seed 8");
+        .containsExactly("the campaign aborted at seed 8");
   }
 
   @Test
   void noSeedDecidesNothing() {
     assertThat(verdict(new CampaignEnd.TimeUp(), SeedCounts.NONE, coverage(0, 0)))
-        .isEqualTo(new CampaignVerdict(Verdict.UNDECIDED, List.of("no seed was run to its end")));
+        .isEqualTo(new CampaignVerdict(Verdict.UNDECIDED, List.of("no seed ran to completion")));
   }
 
   @Test
@@ -57,7 +57,7 @@ class CampaignVerdictTest {
     assertThat(verdict(new CampaignEnd.AllSeeds(), FINE, coverage(1, 1)).verdict())
         .isEqualTo(Verdict.PASS);
     assertThat(verdict(new CampaignEnd.AllSeeds(), FINE, coverage(0, 1)).doubts())
-        .containsExactly("some/check never had anything to judge");
+        .containsExactly("some/check never had anything to check");
     assertThat(verdict(new CampaignEnd.AllSeeds(), FINE, coverage(1, 0)).doubts())
         .containsExactly("some/sign never happened");
   }

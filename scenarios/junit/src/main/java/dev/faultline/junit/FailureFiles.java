@@ -29,9 +29,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Where tests record failures: one folder a seed, as {@code faultline run} writes it, and beside
- * all of them the file {@code cli}, which tells {@code java} how to start Faultline with the class
- * path of the test. So a replay needs no installation and knows the protocol.
+ * Writes the failures of tests: one folder per seed, as {@code faultline run} does, and one Java
+ * argument file {@code cli} that starts Faultline with the test's class path. A replay therefore
+ * needs no installation and finds the protocol.
  */
 final class FailureFiles {
   private static final String FOLDER = "faultline";
@@ -45,17 +45,18 @@ final class FailureFiles {
   }
 
   /**
-   * Those of one test.
+   * Returns the files of one test.
    *
-   * @param test a folder of its own; empty for none
+   * @param test the name of its subfolder; empty for none
    */
   static FailureFiles below(String test) {
-    Path root = Path.of(System.getProperty("faultline.out", usual().toString())).toAbsolutePath();
+    Path root =
+        Path.of(System.getProperty("faultline.out", defaultRoot().toString())).toAbsolutePath();
     return new FailureFiles(root, root.resolve(test));
   }
 
-  /** Where build tools put what they make: Gradle's folder in its projects, elsewhere Maven's. */
-  private static Path usual() {
+  /** Returns the default folder: under {@code build} for Gradle, otherwise under {@code target}. */
+  private static Path defaultRoot() {
     boolean gradle =
         Files.exists(Path.of("build.gradle")) || Files.exists(Path.of("build.gradle.kts"));
     return Path.of(gradle ? "build" : "target", FOLDER);
@@ -64,7 +65,7 @@ final class FailureFiles {
   /**
    * Records a run.
    *
-   * @param nondeterminism gets a sentence if the run was another one when it was repeated
+   * @param nondeterminism receives a message if the repeated run differed
    * @return its folder
    * @throws IOException when it cannot be written
    */
@@ -78,12 +79,12 @@ final class FailureFiles {
     contents.nondeterminism().ifPresent(nondeterminism);
     // Charts would double the time that a failure takes; a replay by `run` draws them.
     folder.write(contents, place -> {});
-    writeStarter();
+    writeArgumentFile();
     return folder.path();
   }
 
   /**
-   * Records a run that never ended: its scenario, which leads to the same place again.
+   * Records a hung run, with the scenario that reproduces the hang.
    *
    * @return its folder
    * @throws IOException when it cannot be written
@@ -96,7 +97,7 @@ final class FailureFiles {
         HangReplay.record(hang, protocols)
             .map(recorded ->
                 PageRuns.of(recorded, Version.current().toString(), run(folder.path()))));
-    writeStarter();
+    writeArgumentFile();
     return folder.path();
   }
 
@@ -110,7 +111,7 @@ final class FailureFiles {
     return command("replay", folder.toString());
   }
 
-  /** The command that makes the failure in a folder smaller. */
+  /** The command that shrinks the failure in a folder. */
   String shrink(Path folder) {
     String minimal = folder.resolve(CampaignFolder.MINIMAL).toString();
     return command("shrink", folder.toString(), "--out", minimal);
@@ -118,17 +119,17 @@ final class FailureFiles {
 
   private String command(String... arguments) {
     Path java = Path.of(System.getProperty("java.home"), "bin", "java");
-    return Stream.concat(Stream.of(java.toString(), "@" + starter()), Arrays.stream(arguments))
+    return Stream.concat(Stream.of(java.toString(), "@" + argumentFile()), Arrays.stream(arguments))
         .map(ShellCommand::quoted)
         .collect(Collectors.joining(" "));
   }
 
-  private Path starter() {
+  private Path argumentFile() {
     return root.resolve("cli");
   }
 
-  /** Other processes may write the same file at the same time. */
-  private void writeStarter() throws IOException {
+  /** Writes the argument file atomically, because other processes may write it concurrently. */
+  private void writeArgumentFile() throws IOException {
     Path fresh = Files.createTempFile(root, ".cli-", "");
     String options =
         Agent.options().stream().map(option -> quoted(option) + "\n").collect(Collectors.joining())
@@ -139,10 +140,10 @@ final class FailureFiles {
             + "\n";
     Files.writeString(fresh, options, StandardCharsets.UTF_8);
     Files.move(
-        fresh, starter(), StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+        fresh, argumentFile(), StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
   }
 
-  /** As files of options have it. */
+  /** Quotes an option for a Java argument file. */
   private static String quoted(String option) {
     return "\"" + option.replace("\\", "\\\\") + "\"";
   }

@@ -15,29 +15,26 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Tells of a seed that did not end as expected, and records it. */
+/** Builds the failure message for a seed that did not end as expected, and records the run. */
 final class FailureText {
   private static final Ink INK = new Ink(false, true);
 
   private final Protocols protocols;
   private final FailureFiles files;
 
-  /** Failures are recorded in these files. */
   FailureText(Protocols protocols, FailureFiles files) {
     this.protocols = protocols;
     this.files = files;
   }
 
-  /**
-   * What is wrong in one line, then what {@code faultline run} prints, then how to see it again.
-   */
+  /** Returns a headline, the output of {@code faultline run}, and the commands to reproduce it. */
   String of(SeedRun failed) {
     Execution execution = new Execution(failed.scenario(), protocols, false);
     CompletedRun run = execution.run(Progress.NONE);
-    return headline(failed) + "\n\n" + Summary.of(run, INK) + again(run, execution);
+    return headline(failed) + "\n\n" + Summary.of(run, INK) + reproduction(run, execution);
   }
 
-  /** Where a handler never returned. */
+  /** Describes and records a hang. */
   String of(Hang hang) {
     Rows rows = new Rows(INK);
     try {
@@ -48,7 +45,7 @@ final class FailureText {
       rows.row("files", "cannot be written: " + e);
     }
     rows.whole("this seed", SeedProperties.option(hang.scenario().seed()));
-    return dev.faultline.cli.fuzz.FailureText.of(hang, "the patience of the test").strip()
+    return dev.faultline.cli.fuzz.FailureText.of(hang, "the timeout of the test").strip()
         + "\n\n"
         + rows;
   }
@@ -64,20 +61,20 @@ final class FailureText {
     return violation.check() + ": " + violation.headline();
   }
 
-  private String again(CompletedRun run, Execution execution) {
+  private String reproduction(CompletedRun run, Execution execution) {
     Rows rows = new Rows(INK);
     try {
       Path folder = files.write(run, execution, words -> rows.row("differs", words));
       page(folder, rows);
       rows.whole("files", folder.toString());
-      rows.whole("replay", files.replay(folder)).whole("make small", files.shrink(folder));
+      rows.whole("replay", files.replay(folder)).whole("shrink", files.shrink(folder));
     } catch (IOException e) {
       rows.row("files", "cannot be written: " + e);
     }
     return rows.whole("this seed", SeedProperties.option(run.result().seed())).toString();
   }
 
-  /** There is none when the system has used up the memory, or the run had not begun. */
+  /** Adds the report page, which is missing if memory ran out or the run had not started. */
   private static void page(Path folder, Rows rows) {
     Path page = folder.resolve(ReportPage.FILE);
     if (Files.exists(page)) {

@@ -20,19 +20,19 @@ import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
 
-/** Single faults that end, so that a protocol tolerates any number of them. */
+/** Generates single faults of finite duration, so a protocol tolerates any number of them. */
 final class FaultArbitraries {
-  private static final Duration LONGEST_DELAY = Duration.ofSeconds(2);
-  private static final int MOST_MESSAGES = 20;
-  private static final int GREATEST_FACTOR = 100;
-  private static final int MOST_NOISE_PERCENT = 50;
-  private static final long MOST_DRIFT_PER_MILLION = 100_000;
+  private static final Duration MAX_DELAY = Duration.ofSeconds(2);
+  private static final int MAX_MESSAGES = 20;
+  private static final int MAX_SLOWDOWN = 100;
+  private static final int MAX_NOISE_PERCENT = 50;
+  private static final long MAX_DRIFT_PPM = 100_000;
 
   private final List<NodeId> servers;
   private final Budgets budgets;
   private final Duration length;
 
-  /** What a fault does, with the word that begins its id. */
+  /** The effect of a fault, and the prefix of its id. */
   private record Kind(String word, Effect effect) {}
 
   /**
@@ -58,13 +58,13 @@ final class FaultArbitraries {
         new FaultAction(id, new Anchor.At(at), Optional.of(lasts), kind.effect()));
   }
 
-  /** Crashes are always among them. */
+  /** Returns the tolerated kinds of fault, which always include crashes. */
   private Arbitrary<Kind> kinds() {
     List<Arbitrary<Kind>> kinds = new ArrayList<>();
     kinds.add(targets().map(target -> new Kind("crash", new Effect.Crash(target, false))));
     kinds.add(targets().map(target -> new Kind("kill", new Effect.Kill(target))));
     kinds.add(
-        Combinators.combine(targets(), FaultlineArbitraries.millis(1, LONGEST_DELAY.toMillis()))
+        Combinators.combine(targets(), FaultlineArbitraries.millis(1, MAX_DELAY.toMillis()))
             .as((target, grace) -> new Kind("stop", new Effect.Stop(target, grace))));
     kinds.add(targets().map(target -> new Kind("pause", new Effect.Pause(target))));
     kinds.add(cuts().map(cut -> new Kind("partition", new Effect.Partition(cut))));
@@ -72,20 +72,20 @@ final class FaultArbitraries {
         Combinators.combine(node(), node())
             .as((from, to) -> new Kind("clog", new Effect.Clog(List.of(from), List.of(to)))));
     kinds.add(
-        Combinators.combine(targets(), Arbitraries.integers().between(2, GREATEST_FACTOR))
+        Combinators.combine(targets(), Arbitraries.integers().between(2, MAX_SLOWDOWN))
             .as((target, factor) ->
                 new Kind("slow", new Effect.Slow(target, factor, Duration.ZERO))));
     kinds.add(noise());
     kinds.add(messages());
-    addWhatIsTolerated(kinds);
+    addClockAndDiskFaults(kinds);
     return Arbitraries.oneOf(kinds).filter(kind -> budgets.bears(kind.effect()));
   }
 
-  private void addWhatIsTolerated(List<Arbitrary<Kind>> kinds) {
+  private void addClockAndDiskFaults(List<Arbitrary<Kind>> kinds) {
     FaultBudget budget = budgets.whole();
     Arbitrary<Drift> drifts =
         Arbitraries.longs()
-            .between(-MOST_DRIFT_PER_MILLION, MOST_DRIFT_PER_MILLION)
+            .between(-MAX_DRIFT_PPM, MAX_DRIFT_PPM)
             .map(ppm -> budget.clocks().nearest(Drift.parse(ppm + "ppm")));
     kinds.add(
         Combinators.combine(targets(), drifts)
@@ -113,13 +113,13 @@ final class FaultArbitraries {
   }
 
   private Arbitrary<Kind> messages() {
-    Arbitrary<Duration> delays = FaultlineArbitraries.millis(1, LONGEST_DELAY.toMillis());
+    Arbitrary<Duration> delays = FaultlineArbitraries.millis(1, MAX_DELAY.toMillis());
     Arbitrary<Effect.Fate> fates =
         Arbitraries.oneOf(
             Arbitraries.just(new Effect.Fate.Drop()),
             delays.map(Effect.Fate.Delay::new),
             delays.map(Effect.Fate.Duplicate::new));
-    return Combinators.combine(fates, node(), Arbitraries.integers().between(1, MOST_MESSAGES))
+    return Combinators.combine(fates, node(), Arbitraries.integers().between(1, MAX_MESSAGES))
         .as((fate, from, count) ->
             new Kind(
                 "message",
@@ -149,7 +149,7 @@ final class FaultArbitraries {
 
   private static Arbitrary<Share> percents() {
     return Arbitraries.integers()
-        .between(1, MOST_NOISE_PERCENT)
+        .between(1, MAX_NOISE_PERCENT)
         .map(percent -> Share.parse(percent + "%"));
   }
 }

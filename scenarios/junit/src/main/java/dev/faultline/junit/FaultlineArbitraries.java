@@ -37,49 +37,47 @@ import org.apiguardian.api.API;
  */
 @API(status = API.Status.STABLE)
 public final class FaultlineArbitraries {
-  private static final int MOST_FAULTS = 8;
-  private static final int MOST_CLIENTS = 5;
-  private static final int MOST_KEYS = 5;
+  private static final int MAX_FAULTS = 8;
+  private static final int MAX_CLIENTS = 5;
+  private static final int MAX_KEYS = 5;
   private static final int SHORTEST_MILLIS = 100;
   private static final int LONGEST_TIMEOUT_MILLIS = 2_000;
-  private static final int GREATEST_RATE = 200;
+  private static final int MAX_RATE = 200;
 
-  private final Subject subject;
+  private final TestSubject subject;
   private final Scenario base;
 
-  private FaultlineArbitraries(Subject subject) {
+  private FaultlineArbitraries(TestSubject subject) {
     this.subject = subject;
     this.base = subject.base().apply(List.of());
   }
 
-  /** About a protocol with its defaults, on three servers, in runs of at most five seconds. */
+  /** Generates scenarios for a protocol with its defaults, three servers and at most 5 s. */
   public static FaultlineArbitraries of(Protocol<?> protocol) {
-    return new FaultlineArbitraries(Subject.of(protocol));
+    return new FaultlineArbitraries(TestSubject.of(protocol));
   }
 
-  /**
-   * About a protocol, in variations of a scenario. The protocol need not be listed as a service.
-   */
+  /** Generates variations of a scenario. The protocol need not be registered as a service. */
   public static FaultlineArbitraries of(Protocol<?> protocol, Path scenario) {
-    return new FaultlineArbitraries(Subject.of(protocol, scenario));
+    return new FaultlineArbitraries(TestSubject.of(protocol, scenario));
   }
 
-  /** Variations of a scenario about a protocol of the class path. */
+  /** Generates variations of a scenario whose protocol is on the class path. */
   public static FaultlineArbitraries of(Path scenario) {
     ClassLoader classes = FaultlineArbitraries.class.getClassLoader();
-    return new FaultlineArbitraries(Subject.of(classes, scenario));
+    return new FaultlineArbitraries(TestSubject.of(classes, scenario));
   }
 
   /**
-   * The scenario with another seed, a length up to its own, and with faults and clients as {@link
-   * #faultSchedules} and {@link #workloads} give them.
+   * Generates the scenario with a random seed, a duration up to its own, and faults and clients
+   * from {@link #faultSchedules} and {@link #workloads}.
    */
   public Arbitrary<Scenario> scenarios() {
     Arbitrary<Duration> lengths = millis(SHORTEST_MILLIS, base.duration().toMillis());
-    return lengths.flatMap(this::lasting);
+    return lengths.flatMap(this::withDuration);
   }
 
-  private Arbitrary<Scenario> lasting(Duration length) {
+  private Arbitrary<Scenario> withDuration(Duration length) {
     return Combinators.combine(Arbitraries.longs(), clients(), faultSchedules(length))
         .as((seed, workload, faults) ->
             base.edited(draft -> {
@@ -90,7 +88,7 @@ public final class FaultlineArbitraries {
             }));
   }
 
-  /** Explicit operations name the scenario's own clients. */
+  /** Keeps the scenario's clients if explicit operations refer to them. */
   private Arbitrary<Optional<WorkloadSettings>> clients() {
     return base.workload().isPresent() && base.operations().isEmpty()
         ? workloads().map(Optional::of)
@@ -98,8 +96,8 @@ public final class FaultlineArbitraries {
   }
 
   /**
-   * What a campaign draws for a seed: another size, network and configuration too. It shrinks to
-   * another seed and not to a smaller scenario.
+   * Generates the scenarios that a campaign draws, which also vary size, network and configuration.
+   * jqwik shrinks only their seed, not their contents.
    */
   public Arbitrary<Scenario> drawn() {
     Swarm swarm = new Swarm(subject.protocols());
@@ -107,9 +105,9 @@ public final class FaultlineArbitraries {
   }
 
   /**
-   * Explicit faults that begin and end within the scenario's fault phase and that the protocol
-   * tolerates: servers that crash, pause or are slow, partitions, clogs, lost, late and doubled
-   * messages, unless it relies on their absence; clocks and damaged disks where it declares so.
+   * Generates explicit faults within the fault phase that the protocol tolerates: crashes, pauses,
+   * slow servers, partitions, clogs, and lost, delayed or duplicated messages, unless it assumes
+   * their absence; clock drift and disk damage if it declares them tolerated.
    */
   public Arbitrary<List<Fault>> faultSchedules() {
     return faultSchedules(base.duration());
@@ -121,11 +119,11 @@ public final class FaultlineArbitraries {
         .faults()
         .list()
         .uniqueElements(Fault::id)
-        .ofMaxSize(MOST_FAULTS);
+        .ofMaxSize(MAX_FAULTS);
   }
 
   /**
-   * What clients of the scenario's service do: how many they are, how fast, on how many keys.
+   * Generates workloads for the scenario's service, varying the clients, rate and keys.
    *
    * @throws IllegalStateException when the scenario has no clients
    */
@@ -135,9 +133,9 @@ public final class FaultlineArbitraries {
             .map(WorkloadSettings::service)
             .orElseThrow(() -> new IllegalStateException(base.name() + " has no clients"));
     return Combinators.combine(
-            Arbitraries.integers().between(1, MOST_CLIENTS),
-            Arbitraries.integers().between(1, GREATEST_RATE).optional(),
-            Arbitraries.integers().between(1, MOST_KEYS),
+            Arbitraries.integers().between(1, MAX_CLIENTS),
+            Arbitraries.integers().between(1, MAX_RATE).optional(),
+            Arbitraries.integers().between(1, MAX_KEYS),
             Arbitraries.of(Popularity.class),
             millis(SHORTEST_MILLIS, LONGEST_TIMEOUT_MILLIS))
         .as((clients, rate, keys, popularity, timeout) ->

@@ -3,7 +3,7 @@ package dev.faultline.junit;
 import dev.faultline.campaign.Seeds;
 import java.util.Optional;
 
-/** System properties that say which seeds a test runs. */
+/** The system properties that select the seeds of a test. */
 final class SeedProperties {
   private static final String SEED = "faultline.seed";
   private static final String SEEDS = "faultline.seeds";
@@ -18,8 +18,8 @@ final class SeedProperties {
   /**
    * The seeds that the properties name.
    *
-   * @param usual those of the test
-   * @throws IllegalArgumentException when a property makes no sense
+   * @param usual the test's own seeds
+   * @throws IllegalArgumentException if a property is invalid
    */
   static Seeds orElse(Seeds usual) {
     return property(SEED)

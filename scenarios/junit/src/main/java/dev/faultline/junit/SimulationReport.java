@@ -6,11 +6,11 @@ import java.util.List;
 import org.apiguardian.api.API;
 
 /**
- * What the seeds of a test did together.
+ * The aggregated results of all seeds of a test.
  *
- * @param counts how many ended how
+ * @param counts the number of seeds with each outcome
  * @param failed the seeds that did not end as the scenario expects
- * @param coverage what happened in how many of them
+ * @param coverage in how many seeds each fact, goal and check occurred
  */
 @API(status = API.Status.STABLE)
 public record SimulationReport(SeedCounts counts, List<Long> failed, Coverage coverage) {

@@ -10,10 +10,10 @@ import org.junit.jupiter.api.TestTemplate;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * Runs a scenario under many seeds. Each seed that does not end as the scenario expects is a failed
- * invocation of its own, with the command that replays it. The last invocation stands for all seeds
- * together: it fails when they leave something undecided, and otherwise runs the method, which may
- * take a {@link SimulationReport} and look at it.
+ * Runs a scenario under many seeds. Each seed that does not end as the scenario expects becomes a
+ * failed invocation, with the command that replays it. The last invocation represents all seeds: it
+ * fails if they are undecided, and otherwise runs the method, which may take a {@link
+ * SimulationReport}.
  *
  * <pre>{@code
  * @SimulationTest(scenario = "scenarios/crashes.yaml", seeds = 200)
@@ -45,15 +45,15 @@ public @interface SimulationTest {
    */
   long firstSeed() default 1;
 
-  /** Settings that replace the scenario's: {@code network.loss=2%}. */
+  /** Overrides for the scenario's settings, such as {@code network.loss=2%}. */
   String[] set() default {};
 
   /**
-   * Is a scenario drawn for each seed even though the file has no section {@code fuzz}? What is
-   * drawn stays within what the protocol tolerates.
+   * Whether a scenario is drawn for each seed even if the file has no {@code fuzz} section. Drawn
+   * faults stay within what the protocol tolerates.
    */
   boolean swarm() default false;
 
-  /** After so many failed seeds no more are run; at least 1. */
+  /** The number of failed seeds that ends the test; at least 1. */
   int stopAfter() default 3;
 }

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.extension.TestTemplateInvocationContext;
 import org.junit.jupiter.api.extension.TestTemplateInvocationContextProvider;
 import org.junit.platform.commons.support.AnnotationSupport;
 
-/** Turns the findings of a {@link SimulationTest} into invocations, as they are made. */
+/** Turns the results of a {@link SimulationTest} into test invocations as they arrive. */
 final class SimulationTestExtension implements TestTemplateInvocationContextProvider {
   @Override
   public boolean supportsTestTemplate(ExtensionContext context) {
@@ -55,7 +55,7 @@ final class SimulationTestExtension implements TestTemplateInvocationContextProv
     }
   }
 
-  private record Invocation(Finding finding) implements TestTemplateInvocationContext {
+  private record Invocation(TestResult finding) implements TestTemplateInvocationContext {
     @Override
     public String getDisplayName(int invocationIndex) {
       return finding.title();
@@ -63,12 +63,13 @@ final class SimulationTestExtension implements TestTemplateInvocationContextProv
 
     @Override
     public List<Extension> getAdditionalExtensions() {
-      return List.of(new Judge(finding));
+      return List.of(new ResultCallback(finding));
     }
   }
 
-  /** Fails before the method when there is a problem; otherwise hands it the report. */
-  private record Judge(Finding finding) implements BeforeEachCallback, ParameterResolver {
+  /** Fails before the test method if there is a problem, and otherwise injects the report. */
+  private record ResultCallback(TestResult finding)
+      implements BeforeEachCallback, ParameterResolver {
     @Override
     public void beforeEach(ExtensionContext context) {
       finding.raise();
@@ -82,9 +83,9 @@ final class SimulationTestExtension implements TestTemplateInvocationContextProv
     @Override
     public Object resolveParameter(ParameterContext parameter, ExtensionContext context) {
       return switch (finding) {
-        case Finding.AllSeeds all -> all.report();
+        case TestResult.AllSeeds all -> all.report();
         // The method of a failed seed is never reached.
-        case Finding.FailedSeed failed ->
+        case TestResult.FailedSeed failed ->
             throw new IllegalStateException(failed.title() + " has no report");
       };
     }

@@ -36,7 +36,7 @@ import org.opentest4j.AssertionFailedError;
 public final class Simulations {
   private static final long FIRST_SEED = 1;
 
-  private final Subject subject;
+  private final TestSubject subject;
   private final List<String> overrides = new ArrayList<>();
   private int seeds = 100;
   private long firstSeed = FIRST_SEED;
@@ -45,75 +45,75 @@ public final class Simulations {
   private boolean swarm;
   private String folder = "";
 
-  private Simulations(Subject subject) {
+  private Simulations(TestSubject subject) {
     this.subject = subject;
   }
 
   /**
-   * Of a protocol with its defaults, without a scenario: what happens to it is drawn for each seed,
-   * within what it tolerates.
+   * Simulates a protocol with its defaults. The scenario of each seed is drawn within what the
+   * protocol tolerates.
    */
   public static Simulations of(Protocol<?> protocol) {
-    return new Simulations(Subject.of(protocol)).swarm(true);
+    return new Simulations(TestSubject.of(protocol)).swarm(true);
   }
 
-  /** Of a protocol, in a scenario about it. The protocol need not be listed as a service. */
+  /** Simulates a protocol in a scenario. The protocol need not be registered as a service. */
   public static Simulations of(Protocol<?> protocol, Path scenario) {
-    return new Simulations(Subject.of(protocol, scenario));
+    return new Simulations(TestSubject.of(protocol, scenario));
   }
 
-  /** Of a scenario about a protocol of the class path. */
+  /** Simulates a scenario whose protocol is on the class path. */
   public static Simulations of(Path scenario) {
     return of(scenario, Simulations.class.getClassLoader());
   }
 
   static Simulations of(Path scenario, ClassLoader classes) {
-    return new Simulations(Subject.of(classes, scenario));
+    return new Simulations(TestSubject.of(classes, scenario));
   }
 
   /**
-   * Settings that replace the scenario's, such as {@code network.loss=2%}; the last one counts.
-   * What is drawn for each seed is fixed with {@code fuzz.nodes=5} and the like.
+   * Overrides settings of the scenario, such as {@code network.loss=2%}; the last one wins. Drawn
+   * values can be pinned with overrides such as {@code fuzz.nodes=5}.
    */
   public Simulations with(String... settings) {
     overrides.addAll(List.of(settings));
     return this;
   }
 
-  /** So many seeds are run; 100 when nothing is said. */
+  /** Sets the number of seeds; the default is 100. */
   public Simulations seeds(int count) {
     seeds = requirePositive("seeds", count);
     return this;
   }
 
-  /** The first seed; 1 when nothing is said, which for a minimal scenario stands for its own. */
+  /** Sets the first seed. The default is 1, or the scenario's own seed if it is minimal. */
   public Simulations from(long seed) {
     firstSeed = seed;
     return this;
   }
 
-  /** Is a scenario drawn for each seed even though it has no section {@code fuzz}? */
+  /** Sets whether a scenario is drawn for each seed even without a {@code fuzz} section. */
   public Simulations swarm(boolean always) {
     swarm = always;
     return this;
   }
 
-  /** After so many failed seeds no more are run; 3 when nothing is said. */
+  /** Sets the number of failed seeds that ends the test; the default is 3. */
   public Simulations stopAfter(int failures) {
     stopAfter = requirePositive("stopAfter", failures);
     return this;
   }
 
   /**
-   * A handler or a check that works or waits this long is held for one that never returns: it is a
-   * failure, and the last one; 10 s when nothing is said. A single seed may take any time.
+   * Sets the timeout after which a handler or a check counts as hanging, which fails and ends the
+   * test. The default is 10 s. A test of a single seed has no timeout.
    */
   public Simulations patience(Duration longest) {
     patience = longest;
     return this;
   }
 
-  /** A folder of their own for the failures of one test. */
+  /** Sets the subfolder for the failures of this test. */
   Simulations in(String name) {
     folder = name;
     return this;
@@ -135,19 +135,19 @@ public final class Simulations {
     return findings().map(finding -> DynamicTest.dynamicTest(finding.title(), finding::raise));
   }
 
-  Stream<Finding> findings() {
+  Stream<TestResult> findings() {
     Scenario scenario = subject.base().apply(overrides);
     // A minimal scenario is known to reach its bug under its own seed only.
     boolean minimal = scenario.found().isPresent() && !isDrawn(scenario);
     long first = minimal && firstSeed == FIRST_SEED ? scenario.seed() : firstSeed;
     Seeds range = SeedProperties.orElse(new Seeds(first, seeds));
     boolean regression = minimal && range.first() == scenario.seed();
-    Findings findings =
-        new Findings(
+    TestResults findings =
+        new TestResults(
             range,
             stopAfter,
             patience,
-            regression ? witnessedOnce(scenario) : drawing(scenario),
+            regression ? witnessOnlyOnOwnSeed(scenario) : scenarioPerSeed(scenario),
             regression,
             subject.protocols(),
             failureText());
@@ -158,27 +158,27 @@ public final class Simulations {
     return swarm || scenario.fuzz().isPresent();
   }
 
-  /** Other seeds take another course, so they need not reach the witness. */
-  private static LongFunction<Scenario> witnessedOnce(Scenario minimal) {
+  /** Requires the witness only under the original seed, because other seeds run differently. */
+  private static LongFunction<Scenario> witnessOnlyOnOwnSeed(Scenario minimal) {
     Scenario plain = minimal.edited(draft -> draft.found = Optional.empty());
     return seed -> seed == minimal.seed() ? minimal : plain.withSeed(seed);
   }
 
-  private LongFunction<Scenario> drawing(Scenario scenario) {
+  private LongFunction<Scenario> scenarioPerSeed(Scenario scenario) {
     Swarm drawer = new Swarm(subject.protocols());
     return isDrawn(scenario) ? seed -> drawer.scenario(scenario, seed) : scenario::withSeed;
   }
 
   /**
-   * Runs one scenario as it is, for instance one that jqwik made ({@link FaultlineArbitraries}).
+   * Runs one scenario unchanged, such as one that {@link FaultlineArbitraries} generated.
    *
-   * @return what came of it
-   * @throws AssertionFailedError when it does not end as it expects; it says why, and how to see it
-   *     again
+   * @return the run and its result
+   * @throws AssertionFailedError if it does not end as expected; the message says why, and how to
+   *     reproduce it
    */
   public SeedRun check(Scenario scenario) {
     SeedRun run = new SeedRunner(subject.protocols()).run(scenario);
-    if (Findings.failed(run)) {
+    if (TestResults.failed(run)) {
       throw new AssertionFailedError(failureText().of(run));
     }
     return run;

@@ -61,7 +61,7 @@ class SimulationTestTest {
     assertThat(type(row(message, "replay")))
         .startsWith("1: VIOLATION  forgotten-vote")
         .contains("the same run");
-    assertThat(type(row(message, "make small") + " --shrink-runs 50")).startsWith("0: ");
+    assertThat(type(row(message, "shrink") + " --shrink-runs 50")).startsWith("0: ");
     assertThat(Path.of(row(message, "files")).resolve("minimal.yaml"))
         .content()
         .contains("check: raft/one-vote-per-term");
@@ -154,7 +154,7 @@ class SimulationTestTest {
   void whoeverReadsOnlySomeOfTheSeedsLeavesNoThreadBehind() throws InterruptedException {
     Set<Thread> before = Thread.getAllStackTraces().keySet();
 
-    Stream<Finding> findings =
+    Stream<TestResult> findings =
         Simulations.of(new RaftProtocol()).with("system.flaw=R01").seeds(400).findings();
     assertThat(findings.findFirst()).isPresent();
 

@@ -13,8 +13,8 @@ public final class CampaignBudget {
   private long failures;
 
   /**
-   * @param each the settings of one campaign, which says after how many failures all are over
-   * @param time of all of them; empty for no limit
+   * @param each the settings of one campaign; its failure limit applies to all campaigns together
+   * @param time the limit for all campaigns; empty for no limit
    * @param campaigns how many there are
    */
   public CampaignBudget(CampaignSettings each, Optional<Duration> time, int campaigns) {
@@ -37,13 +37,13 @@ public final class CampaignBudget {
     return left.isNegative() ? Duration.ZERO : left;
   }
 
-  /** A campaign is over. */
+  /** Records that a campaign has ended with this number of failed seeds. */
   public void spend(long failed) {
     failures += failed;
     campaigns--;
   }
 
-  /** May no campaign begin any more? */
+  /** Returns whether the failure limit is reached, so that no further campaign may start. */
   public boolean isSpent() {
     return each.stopAfter().isPresent() && failures >= each.stopAfter().getAsLong();
   }

@@ -21,8 +21,9 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * Runs a sample of a campaign again, here and in a second JVM, and compares: the two with each
- * other, and the one here with the campaign, where other seeds ran before and at the same time.
+ * Checks determinism by repeating a sample of a campaign's runs in this JVM and in a second one. It
+ * compares the two, and compares isolated runs with those in the campaign, where other seeds ran
+ * before and concurrently.
  */
 public final class DeterminismCanary {
   private final Protocols protocols;
@@ -49,10 +50,10 @@ public final class DeterminismCanary {
   }
 
   /**
-   * Compares.
+   * Repeats the sample and compares the fingerprints.
    *
    * @param sample in the order in which it is run here
-   * @return what is wrong, if anything
+   * @return the first difference, if any
    * @throws IOException when there is no second JVM, or files cannot be written
    */
   Optional<Nondeterminism> check(List<SampledRun> sample, Progress progress) throws IOException {

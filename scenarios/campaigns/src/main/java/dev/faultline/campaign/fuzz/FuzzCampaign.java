@@ -97,17 +97,17 @@ public final class FuzzCampaign {
         scenarios);
   }
 
-  /** One seed decides: all share the kept sections, and whatever is drawn is tolerated. */
+  /** Checks only one seed: all seeds share the pinned sections, and drawn faults are tolerated. */
   private boolean isWithinBudget(Swarm swarm) {
     boolean within =
         Tolerance.permits(swarm.draw(scenario, plan.settings().seeds().first()), protocols);
     if (!within) {
       listener.warning(
-          "what "
+          "the sections that "
               + scenario.name()
-              + " keeps is more than "
+              + " keeps exceed what "
               + scenario.system().protocol()
-              + " tolerates; a violation may be no bug");
+              + " tolerates; a violation may not be a bug");
     }
     return within;
   }

@@ -29,29 +29,29 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 
 /**
- * Makes the failures of a campaign small, several at once. Each gets a first try; then those go on
- * that were cut short, the largest first, for as long as there is time.
+ * Shrinks the failure groups of a campaign in parallel. Each group gets a short first attempt.
+ * Those that were cut short then continue, largest first, while time remains.
  */
 final class GroupShrinker {
   /**
-   * A first try runs no more than so many scenarios, which makes most failures small, and no more
-   * than a quarter of those that a failure may take.
+   * The run limit of a first attempt, which is enough for most failures. A first attempt also uses
+   * at most a quarter of the runs allowed per failure.
    */
   private static final long FIRST_RUNS = 8_000;
 
   private static final Duration FIRST_TIME = Duration.ofSeconds(15);
 
-  /** In less time than this nothing comes of a try. */
-  private static final Duration LEAST_TIME = Duration.ofSeconds(1);
+  /** A shorter attempt would achieve nothing. */
+  private static final Duration MIN_TIME = Duration.ofSeconds(1);
 
-  /** Makes one failure small. */
+  /** Shrinks one failure. */
   private interface Work {
     Optional<Minimal> shrink(Vigil vigil, Progress progress);
   }
 
   private final FuzzListener listener;
   private final Shrinker shrinker;
-  private final Effort each;
+  private final Effort effortPerFailure;
   private final ShrinkBudget budget;
   private final CancellableTasks tasks;
   private final List<Hang> hangs = new ArrayList<>();
@@ -67,9 +67,10 @@ final class GroupShrinker {
       FuzzPlan.Shrinking limits,
       CampaignSettings settings) {
     this.listener = listener;
-    this.each = limits.effort();
+    this.effortPerFailure = limits.effort();
     this.budget = limits.budget();
-    this.shrinker = new Shrinker(protocols, limits.version(), each).until(listener::isCancelled);
+    this.shrinker =
+        new Shrinker(protocols, limits.version(), effortPerFailure).until(listener::isCancelled);
     this.tasks =
         new CancellableTasks(
             listener::isCancelled,
@@ -82,11 +83,11 @@ final class GroupShrinker {
   List<FuzzFailure> shrink(List<FailureGroup> groups) {
     budget.next();
     if (!groups.isEmpty()) {
-      tryAll(groups);
+      runFirstAttempts(groups);
     }
     List<Integer> unfinished = unfinished();
     while (!unfinished.isEmpty() && !listener.isCancelled()) {
-      goOn(unfinished, groups);
+      continueShrinking(unfinished, groups);
       unfinished = unfinished();
     }
     return IntStream.range(0, groups.size())
@@ -94,11 +95,12 @@ final class GroupShrinker {
         .toList();
   }
 
-  private void tryAll(List<FailureGroup> groups) {
-    int affordable = (int) Math.max(1, budget.among(1).dividedBy(LEAST_TIME));
+  private void runFirstAttempts(List<FailureGroup> groups) {
+    int affordable = (int) Math.max(1, budget.among(1).dividedBy(MIN_TIME));
     List<FailureGroup> tried = groups.subList(0, Math.min(groups.size(), affordable));
     Duration time = shorter(FIRST_TIME, budget.among(tried.size()));
-    Shrinker brief = shrinker.with(new Effort(Math.min(FIRST_RUNS, (each.runs() + 3) / 4), time));
+    Shrinker brief =
+        shrinker.with(new Effort(Math.min(FIRST_RUNS, (effortPerFailure.runs() + 3) / 4), time));
     List<Work> work = new ArrayList<>();
     for (FailureGroup group : tried) {
       work.add((vigil, progress) ->
@@ -109,11 +111,11 @@ final class GroupShrinker {
     int others = groups.size() - tried.size();
     if (others > 0) {
       listener.note(
-          "not made small: "
+          "not shrunk: "
               + others
               + " of "
               + groups.size()
-              + " groups of failures; a longer --shrink-time does that, and so does 'shrink'");
+              + " groups of failures; use a longer --shrink-time, or run 'shrink'");
     }
   }
 
@@ -121,32 +123,32 @@ final class GroupShrinker {
     return one.compareTo(other) < 0 ? one : other;
   }
 
-  /** Those with the most steps first. */
+  /** Returns the groups to shrink further in the remaining time, those with most steps first. */
   private List<Integer> unfinished() {
     List<Integer> unfinished =
         minimals.entrySet().stream()
             .filter(entry -> entry.getValue().isCutShort())
-            .filter(entry -> entry.getValue().runs() < each.runs())
+            .filter(entry -> entry.getValue().runs() < effortPerFailure.runs())
             .filter(entry -> !givenUp.contains(entry.getKey()))
             .sorted(Comparator.comparingInt(entry -> -entry.getValue().steps().size()))
             .map(Map.Entry::getKey)
             .toList();
-    int affordable = (int) budget.among(1).dividedBy(LEAST_TIME);
+    int affordable = (int) budget.among(1).dividedBy(MIN_TIME);
     return unfinished.subList(0, Math.min(unfinished.size(), affordable));
   }
 
-  private void goOn(List<Integer> unfinished, List<FailureGroup> groups) {
+  private void continueShrinking(List<Integer> unfinished, List<FailureGroup> groups) {
     Duration time = budget.among(unfinished.size());
     List<Work> work = new ArrayList<>();
     for (int group : unfinished) {
       Minimal cut = Objects.requireNonNull(minimals.get(group));
-      Shrinker rest = shrinker.with(new Effort(each.runs() - cut.runs(), time));
+      Shrinker rest = shrinker.with(new Effort(effortPerFailure.runs() - cut.runs(), time));
       work.add((vigil, progress) -> Optional.of(rest.watchedBy(vigil).further(cut, progress)));
     }
     run(unfinished, work, groups);
   }
 
-  /** Does a piece of work for each of some groups, and keeps what comes of it. */
+  /** Runs one shrinking task for each of the given groups, and records the results. */
   private void run(List<Integer> numbers, List<Work> work, List<FailureGroup> groups) {
     List<Shift.End<Optional<Minimal>>> ends;
     try (ProgressMonitor.Task bar = listener.startTask("shrinking")) {
@@ -161,7 +163,7 @@ final class GroupShrinker {
     for (int i = 0; i < numbers.size(); i++) {
       int group = numbers.get(i);
       String name = groups.get(group).fileName();
-      settle(group, name, ends.get(i));
+      recordOutcome(group, name, ends.get(i));
     }
   }
 
@@ -176,8 +178,8 @@ final class GroupShrinker {
     };
   }
 
-  /** What goes wrong here takes nothing away from what was found. */
-  private void settle(int group, String name, Shift.End<Optional<Minimal>> end) {
+  /** Records the outcome of a task. If it failed, the group keeps its previous result. */
+  private void recordOutcome(int group, String name, Shift.End<Optional<Minimal>> end) {
     switch (end) {
       case Shift.End.Done<Optional<Minimal>>(Optional<Minimal> minimal) ->
           minimal.ifPresent(smaller -> minimals.put(group, smaller));
@@ -187,7 +189,9 @@ final class GroupShrinker {
           giveUp(
               group,
               name,
-              listener.isCancelled() ? "interrupted" : "smaller scenarios of others never end");
+              listener.isCancelled()
+                  ? "interrupted"
+                  : "all workers hang in candidates of other failures");
       case Shift.End.Stuck<Optional<Minimal>>(Hang hang) -> {
         hangs.add(hang);
         giveUp(group, name, "in a smaller scenario, " + hang.describe());
@@ -197,12 +201,11 @@ final class GroupShrinker {
 
   private void giveUp(int group, String name, String why) {
     givenUp.add(group);
-    String stays =
-        minimals.containsKey(group) ? " is made no smaller: " : " stays as it was found: ";
+    String stays = minimals.containsKey(group) ? " was not shrunk further: " : " was not shrunk: ";
     listener.note(name + stays + why);
   }
 
-  /** Smaller scenarios that never ended. */
+  /** Returns the candidate scenarios that hung. */
   List<Hang> hangs() {
     return hangs;
   }

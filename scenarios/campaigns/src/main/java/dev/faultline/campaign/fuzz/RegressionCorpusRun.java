@@ -21,7 +21,7 @@ final class RegressionCorpusRun {
   private final SeedRunner runner;
   private final List<Regression> regressions = new ArrayList<>();
   private final List<String> doubts = new ArrayList<>();
-  private int gone;
+  private int fixed;
   private int skipped;
 
   RegressionCorpusRun(FuzzListener listener, SeedRunner runner) {
@@ -29,7 +29,7 @@ final class RegressionCorpusRun {
     this.runner = runner;
   }
 
-  /** Runs scenario files, as long as the time of the campaign lasts. */
+  /** Runs the scenario files until the time limit of the campaign is reached. */
   void run(List<Path> files, CampaignSettings settings) {
     long began = System.nanoTime();
     ScenarioLoader loader = new ScenarioLoader(runner.protocols());
@@ -44,18 +44,18 @@ final class RegressionCorpusRun {
         if (end instanceof Shift.End.Stuck<SeedRun>) {
           crew.replaceOne();
         }
-        settle(files.get(i), end);
+        recordOutcome(files.get(i), end);
       }
     }
     if (skipped > 0) {
       listener.note("graveyard: " + skipped + " of " + files.size() + " were not run");
     }
-    if (gone > 0) {
-      listener.note("graveyard: " + gone + " of " + files.size() + " no longer fail");
+    if (fixed > 0) {
+      listener.note("graveyard: " + fixed + " of " + files.size() + " no longer fail");
     }
   }
 
-  /** Runs that have begun still count when the time is up, but nobody waits after Ctrl-C. */
+  /** At the time limit, runs in progress still finish. After Ctrl-C, they are abandoned. */
   private boolean isInterrupted(Crew crew, CampaignSettings settings, long began) {
     if (settings.isUp(began)) {
       crew.dismiss();
@@ -63,16 +63,16 @@ final class RegressionCorpusRun {
     return listener.isCancelled();
   }
 
-  private void settle(Path file, Shift.End<SeedRun> end) {
+  private void recordOutcome(Path file, Shift.End<SeedRun> end) {
     switch (end) {
-      case Shift.End.Done<SeedRun>(SeedRun run) -> settle(file, run);
+      case Shift.End.Done<SeedRun>(SeedRun run) -> recordOutcome(file, run);
       case Shift.End.Stuck<SeedRun>(Hang hang) -> regressions.add(new Regression.Hung(file, hang));
-      case Shift.End.Threw<SeedRun>(Throwable thrown) -> settle(file, thrown);
+      case Shift.End.Threw<SeedRun>(Throwable thrown) -> recordOutcome(file, thrown);
       case Shift.End.Skipped<SeedRun> skip -> skipped++;
     }
   }
 
-  private void settle(Path file, Throwable thrown) {
+  private void recordOutcome(Path file, Throwable thrown) {
     switch (thrown) {
       case ScenarioException unfit -> doubts.add("graveyard: " + unfit.getMessage());
       case OutOfMemoryError full -> throw full;
@@ -80,18 +80,18 @@ final class RegressionCorpusRun {
     }
   }
 
-  private void settle(Path file, SeedRun run) {
+  private void recordOutcome(Path file, SeedRun run) {
     Optional<Violation> violation = run.violation();
     if (violation.isPresent()) {
       regressions.add(new Regression.Violated(file, violation.get()));
     } else if (run.outcome() == SeedOutcome.UNDECIDED) {
-      listener.note("graveyard: " + file + " decides nothing: " + doubt(run));
+      listener.note("graveyard: " + file + " is undecided: " + undecidedReason(run));
     } else {
-      gone++;
+      fixed++;
     }
   }
 
-  private static String doubt(SeedRun run) {
+  private static String undecidedReason(SeedRun run) {
     return run.result().checks().stream()
         .filter(SeedRun::gaveUp)
         .flatMap(check -> check.why().stream())
@@ -104,7 +104,7 @@ final class RegressionCorpusRun {
     return regressions;
   }
 
-  /** What could not be run: an earlier failure of which nothing is known. */
+  /** Returns a sentence for each scenario that could not be loaded. */
   List<String> doubts() {
     return doubts;
   }

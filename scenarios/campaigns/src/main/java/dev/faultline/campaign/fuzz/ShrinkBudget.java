@@ -10,21 +10,21 @@ public final class ShrinkBudget {
   private int campaigns;
 
   /**
-   * @param time of each processor
-   * @param processors how many are at work
-   * @param campaigns how many share it; what one leaves is for the next ones
+   * @param time the time per processor
+   * @param processors the number of processors in use
+   * @param campaigns the number of campaigns; time that one leaves unused goes to later ones
    */
   public ShrinkBudget(Duration time, int processors, int campaigns) {
     this.left = new AtomicLong(time.multipliedBy(processors).toNanos());
     this.campaigns = campaigns;
   }
 
-  /** The next campaign begins to make its failures small. */
+  /** Assigns the next campaign its share of the remaining time. */
   void next() {
     share.set(left.get() / Math.max(1, campaigns--));
   }
 
-  /** A fair part of what the present campaign has left. */
+  /** Divides the remaining time of the current campaign evenly among the failures. */
   Duration among(int failures) {
     return Duration.ofNanos(Math.max(0, share.get()) / failures);
   }

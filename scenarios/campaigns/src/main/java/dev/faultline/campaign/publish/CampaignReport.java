@@ -9,19 +9,19 @@ import java.util.List;
 import java.util.SequencedMap;
 
 /**
- * A campaign that is over.
+ * The report of a finished campaign.
  *
  * @param scenario its name
  * @param version of this program
  * @param strategy the name of the search strategy
- * @param seeds those that were asked for
- * @param result what came of the seeds
- * @param verdict what it says about the system
- * @param asExpected did it end as the scenario expects?
- * @param findings everything wrong, the gravest first
- * @param notes what a person should know besides, a sentence each
+ * @param seeds the requested seeds
+ * @param result the outcomes of the seeds
+ * @param verdict the overall verdict
+ * @param asExpected whether it ended as the scenario expects
+ * @param findings all problems, the most severe first
+ * @param notes further information for the user, one sentence each
  * @param rerun the command that runs the campaign again
- * @param plan what it kept of the scenario, drew and judged: sentences by their labels
+ * @param plan what the campaign kept, drew and checked: sentences by their labels
  */
 public record CampaignReport(
     String scenario,
@@ -41,7 +41,7 @@ public record CampaignReport(
     plan = Collections.unmodifiableSequencedMap(new LinkedHashMap<>(plan));
   }
 
-  /** One that says nothing of its plan. */
+  /** Creates a report without a plan. */
   public CampaignReport(
       String scenario,
       String version,

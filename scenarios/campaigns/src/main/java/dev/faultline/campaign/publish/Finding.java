@@ -6,20 +6,20 @@ import java.util.Optional;
 import java.util.OptionalInt;
 
 /**
- * Something a campaign found wrong, in words.
+ * A problem that a campaign found, described for users.
  *
  * @param kind how it was found
- * @param check the broken check
+ * @param check the violated check
  * @param name of the group, unique in the campaign
  * @param message what is wrong, in one sentence
- * @param details the rule, the facts that contradict each other, the stack: lines for people
+ * @param details the invariant, the conflicting facts and the stack trace, as lines of text
  * @param seeds the first seeds that show it; empty when no seed is meant
  * @param count how many seeds show it
- * @param steps how many steps of the smallest scenario have to happen; empty when there is none
+ * @param steps the number of required steps in the minimal scenario; empty if there is none
  * @param folder where its files are
  * @param replay the command that shows it again
- * @param goOn the command that goes on making it small; empty when nothing smaller was found, or
- *     nothing was looked for
+ * @param goOn the command that continues shrinking; empty if nothing smaller was found or shrinking
+ *     was off
  * @param headline what people read first: the anomaly where there is one, otherwise the message
  */
 public record Finding(
@@ -39,7 +39,7 @@ public record Finding(
   public enum Kind {
     /** Seeds of the campaign failed. */
     FAILURE,
-    /** An earlier failure failed again. */
+    /** A scenario of the regression corpus failed again. */
     GRAVEYARD,
     /** A handler or a check never returned. */
     HANG,
@@ -51,7 +51,7 @@ public record Finding(
     seeds = List.copyOf(seeds);
   }
 
-  /** One that is not to be made smaller. */
+  /** Creates a finding without a command to continue shrinking. */
   public Finding(
       Kind kind,
       String check,
@@ -67,7 +67,7 @@ public record Finding(
         kind, check, name, message, details, seeds, count, steps, folder, replay, Optional.empty());
   }
 
-  /** With the message as its headline. */
+  /** Creates a finding whose headline is its message. */
   public Finding(
       Kind kind,
       String check,

@@ -6,19 +6,19 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Campaigns in the language of GitHub Actions: commands that annotate a run, and a summary in
+ * Formats campaigns for GitHub Actions: workflow commands that annotate a run, and a job summary in
  * Markdown. Source: GitHub Docs, "Workflow commands for GitHub Actions".
  */
 public final class GitHubText {
-  /** GitHub shows no more of a step. */
-  private static final int MOST_ANNOTATIONS = 10;
+  /** GitHub shows at most this many annotations per step. */
+  private static final int MAX_ANNOTATIONS = 10;
 
-  /** A summary may have a megabyte. */
-  private static final int MOST_DETAILS = 20;
+  /** GitHub limits a job summary to one megabyte. */
+  private static final int MAX_DETAILS = 20;
 
   private GitHubText() {}
 
-  /** The annotations, each a line: one for each finding or doubt, as many as are shown. */
+  /** Returns one annotation line per finding or unexpected verdict, up to GitHub's limit. */
   public static List<String> annotations(List<CampaignReport> reports) {
     List<String> lines = new ArrayList<>();
     for (CampaignReport report : reports) {
@@ -34,7 +34,7 @@ public final class GitHubText {
         lines.add(annotation("warning", report.scenario() + ": not as expected", text));
       }
     }
-    return lines.subList(0, Math.min(lines.size(), MOST_ANNOTATIONS));
+    return lines.subList(0, Math.min(lines.size(), MAX_ANNOTATIONS));
   }
 
   private static String annotation(String level, String title, String text) {
@@ -46,7 +46,7 @@ public final class GitHubText {
     return text.replace("%", "%25").replace("\r", "%0D").replace("\n", "%0A");
   }
 
-  /** The summary. */
+  /** Returns the job summary in Markdown. */
   public static String summary(List<CampaignReport> reports) {
     StringBuilder text = new StringBuilder();
     reports.forEach(report -> summarize(report, text));
@@ -54,19 +54,19 @@ public final class GitHubText {
   }
 
   private static void summarize(CampaignReport report, StringBuilder text) {
-    text.append("### ").append(word(report)).append(": ").append(report.scenario());
+    text.append("### ").append(verdictLabel(report)).append(": ").append(report.scenario());
     text.append("\n\n").append(seeds(report.result().counts())).append("\n\n");
     report.verdict().doubts().forEach(doubt -> text.append("- ").append(doubt).append('\n'));
     if (!report.findings().isEmpty()) {
       text.append("\n| check | seeds | what is wrong |\n|---|---|---|\n");
       report.findings().forEach(finding -> row(finding, text));
       text.append('\n');
-      report.findings().stream().limit(MOST_DETAILS).forEach(finding -> details(finding, text));
+      report.findings().stream().limit(MAX_DETAILS).forEach(finding -> details(finding, text));
     }
     text.append("Run again: `").append(report.rerun()).append("`\n\n");
   }
 
-  private static String word(CampaignReport report) {
+  private static String verdictLabel(CampaignReport report) {
     String verdict =
         switch (report.verdict().verdict()) {
           case PASS -> "pass";
@@ -98,12 +98,12 @@ public final class GitHubText {
         .append("` | ")
         .append(finding.count())
         .append(" | ")
-        .append(cell(finding.headline()))
+        .append(escapeCell(finding.headline()))
         .append(" |\n");
   }
 
-  /** Nothing in it ends a cell or begins markup. */
-  private static String cell(String text) {
+  /** Escapes text so that it cannot end a table cell or start markup. */
+  private static String escapeCell(String text) {
     return text.replaceAll("\\s+", " ")
         .replace("\\", "\\\\")
         .replace("|", "\\|")
@@ -112,7 +112,9 @@ public final class GitHubText {
   }
 
   private static void details(Finding finding, StringBuilder text) {
-    text.append("<details><summary>").append(cell(finding.name())).append("</summary>\n\n```\n");
+    text.append("<details><summary>")
+        .append(escapeCell(finding.name()))
+        .append("</summary>\n\n```\n");
     text.append(finding.details().replace("```", "'''")).append("\n").append(finding.replay());
     text.append("\n```\n</details>\n\n");
   }

@@ -12,19 +12,18 @@ import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamWriter;
 
 /**
- * Campaigns as a report in the JUnit dialect of Jenkins: a suite for each scenario, in it a case
- * for each check that held and for each finding. What a campaign could not decide is an error of a
- * case of its own.
+ * Formats campaigns as JUnit XML in the dialect of Jenkins: one suite per scenario, with one test
+ * case per passed check and per finding. An undecided campaign is reported as an error of a
+ * separate test case.
  */
 public final class JUnitXml {
-  /** The case that stands for the campaign as a whole. */
+  /** The name of the test case that represents the whole campaign. */
   static final String WHOLE = "campaign";
 
   private final StringWriter text = new StringWriter();
   private final XMLStreamWriter xml;
 
-  /** Something that writes XML. */
-  private interface Part {
+  private interface XmlFragment {
     void write() throws XMLStreamException;
   }
 
@@ -32,7 +31,7 @@ public final class JUnitXml {
     xml = XMLOutputFactory.newFactory().createXMLStreamWriter(text);
   }
 
-  /** The report of some campaigns, as a document. */
+  /** Returns the XML document for the campaigns. */
   public static String of(List<CampaignReport> reports) {
     try {
       JUnitXml document = new JUnitXml();
@@ -71,7 +70,7 @@ public final class JUnitXml {
     attribute("errors", undecided ? 1 : 0);
     attribute("skipped", skipped);
     attribute("time", seconds(report.result().wallNanos()));
-    whole(report, undecided);
+    campaignCase(report, undecided);
     for (Map.Entry<String, Long> check : checks.entrySet()) {
       check(report, check.getKey(), check.getValue());
     }
@@ -82,7 +81,7 @@ public final class JUnitXml {
     xml.writeEndElement();
   }
 
-  private void whole(CampaignReport report, boolean undecided) throws XMLStreamException {
+  private void campaignCase(CampaignReport report, boolean undecided) throws XMLStreamException {
     testCase(
         report,
         WHOLE,
@@ -92,7 +91,7 @@ public final class JUnitXml {
             problem(
                 "error",
                 report.verdict().verdict().name(),
-                doubts.isEmpty() ? "no seed broke what should break" : doubts.getFirst(),
+                doubts.isEmpty() ? "no seed produced the expected violation" : doubts.getFirst(),
                 lines(doubts) + "run again  " + report.rerun() + "\n");
           }
         });
@@ -110,7 +109,7 @@ public final class JUnitXml {
           if (seeds == 0) {
             line(3);
             xml.writeEmptyElement("skipped");
-            attribute("message", "never had anything to judge");
+            attribute("message", "never had anything to check");
           }
         });
   }
@@ -143,7 +142,7 @@ public final class JUnitXml {
     return more > 0 ? " and " + more + " more" : "";
   }
 
-  private void testCase(CampaignReport report, String name, Part content)
+  private void testCase(CampaignReport report, String name, XmlFragment content)
       throws XMLStreamException {
     line(2);
     xml.writeStartElement("testcase");
@@ -159,13 +158,13 @@ public final class JUnitXml {
     xml.writeStartElement(element);
     attribute("type", type);
     attribute("message", message.replaceAll("\\s+", " "));
-    xml.writeCharacters(valid(content));
+    xml.writeCharacters(stripInvalid(content));
     xml.writeEndElement();
     line(2);
   }
 
   private void attribute(String name, Object value) throws XMLStreamException {
-    xml.writeAttribute(name, valid(String.valueOf(value)));
+    xml.writeAttribute(name, stripInvalid(String.valueOf(value)));
   }
 
   private void line(int depth) throws XMLStreamException {
@@ -176,8 +175,8 @@ public final class JUnitXml {
     return BigDecimal.valueOf(nanos, 9).setScale(3, RoundingMode.HALF_UP);
   }
 
-  /** Without what XML 1.0 cannot say (section 2.2, Char), such as the colours of a terminal. */
-  private static String valid(String text) {
+  /** Removes characters that XML 1.0 forbids (section 2.2, Char), such as terminal escapes. */
+  private static String stripInvalid(String text) {
     StringBuilder kept = new StringBuilder(text.length());
     text.codePoints().filter(JUnitXml::isCharacter).forEach(kept::appendCodePoint);
     return kept.toString();

@@ -1,4 +1,4 @@
-/** What a campaign found, for the programs of a build server. */
+/** Formats the results of campaigns for CI servers: JUnit XML and GitHub Actions. */
 @API(status = API.Status.INTERNAL)
 @NullMarked
 package dev.faultline.campaign.publish;

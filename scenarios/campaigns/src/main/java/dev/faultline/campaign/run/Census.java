@@ -12,34 +12,32 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.apiguardian.api.API;
 
-/** Counts the facts of a run by kind, and notes what sometimes happens. */
+/** Fact counts: counts the facts of a run by kind, and records the coverage goals it reaches. */
 @API(status = API.Status.STABLE)
 public final class Census implements FactObserver {
-  private final List<Kind> kinds = new ArrayList<>();
-  private final ClassTable<Kind> byClass = new ClassTable<>(this::newKind);
-  private final List<Watched> watched;
+  private final List<FactCounter> kinds = new ArrayList<>();
+  private final ClassTable<FactCounter> byClass = new ClassTable<>(this::newKind);
+  private final List<GoalTracker> goals;
 
-  /** A kind of fact. */
-  private static final class Kind {
+  private static final class FactCounter {
     private final String name;
 
-    /** Who wants to see it, and has not seen enough. */
-    private final List<Watched> watched;
+    /** The coverage goals that observe this kind of fact and are not reached yet. */
+    private final List<GoalTracker> goals;
 
     private long count;
 
-    Kind(String name, List<Watched> watched) {
+    FactCounter(String name, List<GoalTracker> goals) {
       this.name = name;
-      this.watched = watched;
+      this.goals = goals;
     }
   }
 
-  /** Something that should happen sometimes. */
-  private static final class Watched {
+  private static final class GoalTracker {
     private final Sometimes sometimes;
     private boolean happened;
 
-    Watched(Sometimes sometimes) {
+    GoalTracker(Sometimes sometimes) {
       this.sometimes = sometimes;
     }
 
@@ -55,33 +53,33 @@ public final class Census implements FactObserver {
   }
 
   /**
-   * Something that should happen sometimes, and whether it did in this run.
+   * A coverage goal, and whether this run reached it.
    *
-   * @param required does a campaign without it prove nothing?
+   * @param required whether a campaign that never reaches it is undecided
    */
   public record Sign(String name, boolean required, boolean happened) {}
 
   /**
-   * @param sometimes what to look for; fresh objects
+   * @param sometimes new instances of the coverage goals
    */
   public Census(List<Sometimes> sometimes) {
-    watched = sometimes.stream().map(Watched::new).toList();
+    goals = sometimes.stream().map(GoalTracker::new).toList();
   }
 
   @Override
   public void on(Fact fact, NodeId node, long time, long event) {
-    Kind kind = byClass.get(fact.getClass());
+    FactCounter kind = byClass.get(fact.getClass());
     kind.count++;
-    for (int i = kind.watched.size() - 1; i >= 0; i--) {
-      if (kind.watched.get(i).isDoneWith(fact, node)) {
-        kind.watched.remove(i);
+    for (int i = kind.goals.size() - 1; i >= 0; i--) {
+      if (kind.goals.get(i).isDoneWith(fact, node)) {
+        kind.goals.remove(i);
       }
     }
   }
 
-  private Kind newKind(Class<?> type) {
-    List<Watched> wanting = watched.stream().filter(each -> each.wants(type)).toList();
-    Kind kind = new Kind(type.getSimpleName(), new ArrayList<>(wanting));
+  private FactCounter newKind(Class<?> type) {
+    List<GoalTracker> wanting = goals.stream().filter(each -> each.wants(type)).toList();
+    FactCounter kind = new FactCounter(type.getSimpleName(), new ArrayList<>(wanting));
     kinds.add(kind);
     return kind;
   }
@@ -93,9 +91,9 @@ public final class Census implements FactObserver {
     return Collections.unmodifiableSortedMap(sorted);
   }
 
-  /** What should happen sometimes, in the order of the protocol. */
+  /** Returns the coverage goals in the order in which the protocol lists them. */
   public List<Sign> signs() {
-    return watched.stream()
+    return goals.stream()
         .map(each -> new Sign(each.sometimes.name(), each.sometimes.required(), each.happened))
         .toList();
   }

@@ -5,12 +5,12 @@ import org.apiguardian.api.API;
 /** How a seed ended, as a campaign counts it. */
 @API(status = API.Status.STABLE)
 public enum SeedOutcome {
-  /** Something was done, and every rule that could be judged held. */
+  /** The system did some work, and every evaluated check passed. */
   PASSED,
-  /** A rule was broken. */
+  /** A check was violated. */
   FAILED,
   /** A bound was hit, or a check gave up. */
   UNDECIDED,
-  /** No operation succeeded before the recovery: nothing broke, and little was tried. */
+  /** No operation succeeded before the recovery phase, so the run tested little. */
   IDLE
 }

@@ -9,7 +9,7 @@ import java.util.Optional;
 import org.apiguardian.api.API;
 
 /**
- * A scenario of a campaign, and what came of it.
+ * One run of a campaign: its scenario and its result.
  *
  * @param scenario as it was run: concrete, with its seed
  * @param census which facts were seen, and how often
@@ -21,14 +21,14 @@ public record SeedRun(Scenario scenario, RunResult result, Census census) {
     return result.seed();
   }
 
-  /** Was a rule broken? */
+  /** Returns whether a check was violated. */
   public boolean failed() {
     return result.verdict() == Verdict.VIOLATION;
   }
 
   /**
-   * How the seed counts. A check that never judged anything decides nothing here: the seeds of a
-   * campaign are judged together.
+   * Returns the outcome of the seed. A check that evaluated nothing does not make it undecided,
+   * because a campaign assesses coverage over all seeds.
    */
   public SeedOutcome outcome() {
     if (failed()) {
@@ -42,12 +42,12 @@ public record SeedRun(Scenario scenario, RunResult result, Census census) {
     return idle ? SeedOutcome.IDLE : SeedOutcome.PASSED;
   }
 
-  /** Did a check look, and decide nothing? */
+  /** Returns whether a check evaluated something but reached no verdict. */
   public static boolean gaveUp(CheckResult check) {
     return check.verdict() == Verdict.UNDECIDED && check.evaluations() > 0;
   }
 
-  /** The first broken rule. */
+  /** Returns the first violation. */
   public Optional<Violation> violation() {
     return result.violations().stream().findFirst();
   }

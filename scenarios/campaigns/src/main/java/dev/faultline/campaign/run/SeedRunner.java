@@ -9,12 +9,12 @@ import dev.faultline.simulation.Options;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Runs scenarios, each by itself. It holds no state of any run: threads may share it. */
+/** Runs single scenarios. It is stateless and thread-safe. */
 public final class SeedRunner {
   private final Protocols protocols;
   private final Vigil vigil;
 
-  /** Scenarios name these protocols. */
+  /** Creates a runner for scenarios that use these protocols. */
   public SeedRunner(Protocols protocols) {
     this(protocols, Vigil.NONE);
   }
@@ -24,7 +24,7 @@ public final class SeedRunner {
     this.vigil = vigil;
   }
 
-  /** The same, telling somebody of each run. */
+  /** Returns a copy that notifies the listener before each run. */
   public SeedRunner watchedBy(Vigil other) {
     return new SeedRunner(protocols, other);
   }
@@ -37,7 +37,7 @@ public final class SeedRunner {
   /**
    * Runs a scenario to its end.
    *
-   * @param observers see every fact, beside the census
+   * @param observers additional observers of every fact
    */
   public SeedRun run(Scenario scenario, FactObserver... observers) {
     RunSetup setup = new RunSetup(scenario, protocols, vigil);

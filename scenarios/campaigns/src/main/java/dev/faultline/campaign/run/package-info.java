@@ -1,4 +1,4 @@
-/** One run of a campaign. */
+/** Runs one seed of a campaign and classifies its outcome. */
 @API(status = API.Status.INTERNAL)
 @NullMarked
 package dev.faultline.campaign.run;

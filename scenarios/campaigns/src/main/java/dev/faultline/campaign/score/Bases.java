@@ -9,11 +9,11 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
- * What campaigns draw from.
+ * The base scenarios from which the campaigns of a score draw.
  *
- * @param plain a scenario about the protocol, without a flaw, that leaves everything to be drawn
- * @param profiles by the flaw's id, scenarios that keep the circumstances which a flaw needs
- * @param tolerated does the correct protocol promise anything in such circumstances?
+ * @param plain a scenario with the correct protocol that leaves everything to be drawn
+ * @param profiles by flaw id, scenarios that pin the conditions which a flaw needs
+ * @param tolerated tests whether the correct protocol tolerates a scenario
  */
 public record Bases(
     Scenario plain, SortedMap<String, Scenario> profiles, Predicate<Scenario> tolerated) {
@@ -21,13 +21,13 @@ public record Bases(
     profiles = Collections.unmodifiableSortedMap(new TreeMap<>(profiles));
   }
 
-  /** What is drawn from to find a flaw. */
+  /** Returns the base scenario for finding a flaw, with the flaw enabled. */
   Scenario against(Flaw flaw) {
     Scenario base = profiles.getOrDefault(flaw.id(), plain);
     return base.edited(draft -> draft.system = draft.system.withFlaw(Optional.of(flaw.id())));
   }
 
-  /** The circumstances that a flaw needs, around the correct protocol, if it tolerates them. */
+  /** Returns the flaw's profile with the correct protocol, if the protocol tolerates it. */
   Optional<Scenario> correct(Flaw flaw) {
     return profile(flaw)
         .map(profile ->
@@ -35,7 +35,7 @@ public record Bases(
         .filter(tolerated);
   }
 
-  /** The scenario that keeps the circumstances which a flaw needs, if it needs any. */
+  /** Returns the scenario that pins the conditions which a flaw needs, if there is one. */
   public Optional<Scenario> profile(Flaw flaw) {
     return Optional.ofNullable(profiles.get(flaw.id()));
   }

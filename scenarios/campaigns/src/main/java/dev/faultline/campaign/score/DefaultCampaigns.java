@@ -15,26 +15,25 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
- * Looks for every flaw with the campaign that a user starts first: {@code fuzz} with any scenario
- * that leaves everything to be drawn. The correct protocol runs once for each seed and tells which
- * flaws would have made a difference. Only there they are run; elsewhere the run would be the same,
- * and pass.
+ * Scores the default campaign: {@code fuzz} with a scenario that leaves everything to be drawn. The
+ * correct protocol runs once per seed and reports which flaws would have changed the run. A flaw
+ * runs only under those seeds; under the others its run would be identical and pass.
  */
 public final class DefaultCampaigns {
-  /** Seeds of one piece of work. */
-  private static final int STRETCH = 50;
+  /** The number of seeds per task. */
+  private static final int BATCH_SIZE = 50;
 
-  /** Of the seeds in which a flaw differs, so many are run even if it is caught before. */
-  private static final int TRIED = 10;
+  /** At least this many seeds that a flaw affects are run, even if it is found earlier. */
+  private static final int MIN_AFFECTED_RUNS = 10;
 
   private final DefaultPlan plan;
   private final BiFunction<Scenario, Long, Scenario> swarm;
-  private final Campaigns campaigns;
+  private final CampaignRunner campaigns;
   private final BooleanSupplier interruption;
 
   /**
    * @param swarm draws the scenario of a seed: complete, and with that seed
-   * @param interruption does somebody want what there is by now?
+   * @param interruption returns true when the caller wants the partial result
    */
   public DefaultCampaigns(
       DefaultPlan plan,
@@ -43,40 +42,40 @@ public final class DefaultCampaigns {
       BooleanSupplier interruption) {
     this.plan = plan;
     this.swarm = swarm;
-    this.campaigns = new Campaigns(runner, interruption);
+    this.campaigns = new CampaignRunner(runner, interruption);
     this.interruption = interruption;
   }
 
   /**
-   * Runs everything. After an interruption the score has the flaws that all campaigns were done
-   * with, and what the correct protocol did until then.
+   * Runs all campaigns. After an interruption the score includes the flaws whose campaigns all
+   * finished, and the results of the correct protocol so far.
    *
-   * @param progress hears of pieces of work, which do not all take the same time
+   * @param progress is notified after each task; tasks differ in length
    */
   public DefaultScore score(Progress progress) {
-    int stretches = (plan.seeds() + STRETCH - 1) / STRETCH;
-    int pieces = plan.campaigns() * (stretches + plan.flaws().size());
-    try (Workers workers = new Workers(plan.jobs(), pieces, progress, interruption)) {
-      List<Survey> done = workers.all(stretches());
+    int batches = (plan.seeds() + BATCH_SIZE - 1) / BATCH_SIZE;
+    int tasks = plan.campaigns() * (batches + plan.flaws().size());
+    try (TaskPool workers = new TaskPool(plan.jobs(), tasks, progress, interruption)) {
+      List<BaselineRuns> done = workers.all(batches());
       List<Encounter> encounters =
-          done.size() < plan.campaigns() * stretches
+          done.size() < plan.campaigns() * batches
               ? List.of()
-              : workers.all(encounters(surveys(done, stretches)));
-      Survey all = done.stream().reduce(Survey.empty(), Survey::and);
+              : workers.all(encounters(surveys(done, batches)));
+      BaselineRuns all = done.stream().reduce(BaselineRuns.empty(), BaselineRuns::and);
       return new DefaultScore(plan, tallies(encounters), all.counts(), all.alarms());
     }
   }
 
-  private List<Supplier<Survey>> stretches() {
-    List<Supplier<Survey>> stretches = new ArrayList<>();
+  private List<Supplier<BaselineRuns>> batches() {
+    List<Supplier<BaselineRuns>> batches = new ArrayList<>();
     for (int campaign = 0; campaign < plan.campaigns(); campaign++) {
-      for (int done = 0; done < plan.seeds(); done += STRETCH) {
+      for (int done = 0; done < plan.seeds(); done += BATCH_SIZE) {
         long first = plan.firstSeed(campaign) + done;
-        int seeds = Math.min(STRETCH, plan.seeds() - done);
-        stretches.add(() -> Survey.of(plan.protocol(), this::draw, first, seeds));
+        int seeds = Math.min(BATCH_SIZE, plan.seeds() - done);
+        batches.add(() -> BaselineRuns.of(plan.protocol(), this::draw, first, seeds));
       }
     }
-    return stretches;
+    return batches;
   }
 
   private Scenario draw(long seed) {
@@ -86,17 +85,18 @@ public final class DefaultCampaigns {
     return swarm.apply(plan.ordinary().scenario(), seed);
   }
 
-  /** One for each campaign. */
-  private List<Survey> surveys(List<Survey> stretches, int ofCampaign) {
-    List<Survey> surveys = new ArrayList<>();
-    for (int from = 0; from < stretches.size(); from += ofCampaign) {
+  /** Merges the batches into one result per campaign. */
+  private List<BaselineRuns> surveys(List<BaselineRuns> batches, int ofCampaign) {
+    List<BaselineRuns> surveys = new ArrayList<>();
+    for (int from = 0; from < batches.size(); from += ofCampaign) {
       surveys.add(
-          stretches.subList(from, from + ofCampaign).stream().reduce(Survey.empty(), Survey::and));
+          batches.subList(from, from + ofCampaign).stream()
+              .reduce(BaselineRuns.empty(), BaselineRuns::and));
     }
     return surveys;
   }
 
-  private List<Supplier<Encounter>> encounters(List<Survey> surveys) {
+  private List<Supplier<Encounter>> encounters(List<BaselineRuns> surveys) {
     List<Supplier<Encounter>> encounters = new ArrayList<>();
     for (Flaw flaw : plan.flaws()) {
       for (int campaign = 0; campaign < plan.campaigns(); campaign++) {
@@ -113,11 +113,11 @@ public final class DefaultCampaigns {
       return new Encounter(new Hunt(plan.seeds(), Optional.empty(), 0, 0), 0, 0, 0);
     }
     Scenario flawed = plan.with(flaw);
-    // The campaign counts places in the list of seeds.
+    // The campaign's seed is an index into the list of affected seeds.
     Supplier<Strategy> strategy =
         () -> Search.RANDOM.over(place -> swarm.apply(flawed, differing.get((int) place)));
     Hunt hunt = campaigns.hunt(strategy.get(), 0, differing.size());
-    int more = Math.max(0, Math.min(TRIED, differing.size()) - hunt.seeds());
+    int more = Math.max(0, Math.min(MIN_AFFECTED_RUNS, differing.size()) - hunt.seeds());
     long failed = more > 0 ? campaigns.counts(strategy.get(), hunt.seeds(), more).failed() : 0;
     int seeds =
         hunt.isCaught()
@@ -130,7 +130,7 @@ public final class DefaultCampaigns {
         Math.toIntExact(failed) + (hunt.isCaught() ? 1 : 0));
   }
 
-  /** In the order of {@link #encounters}. */
+  /** Groups the results by flaw. They must be in the order of {@link #encounters}. */
   private List<DefaultTally> tallies(List<Encounter> encounters) {
     List<DefaultTally> tallies = new ArrayList<>();
     for (Flaw flaw : plan.flaws().subList(0, encounters.size() / plan.campaigns())) {

@@ -7,12 +7,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * How thoroughly the default campaign is scored.
+ * The parameters for scoring the default campaign.
  *
- * @param flaws of the protocol, to be found
+ * @param flaws the flaws to find
  * @param ordinary what campaigns start from
- * @param campaigns with different seeds
- * @param seeds of a campaign
+ * @param campaigns the number of campaigns, each with different seeds
+ * @param seeds the number of seeds per campaign
  * @param baseSeed the first seed of the first campaign
  * @param jobs how many runs at once
  */
@@ -28,7 +28,7 @@ public record DefaultPlan(
     flaws = List.copyOf(flaws);
   }
 
-  /** The scenario as a user starts it to see whether a flaw is found. */
+  /** Returns the base scenario with the flaw enabled. */
   Scenario with(Flaw flaw) {
     return ordinary
         .scenario()

@@ -7,11 +7,11 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * What the default campaign makes of the flaws of a protocol, and of the correct protocol.
+ * The results of the default campaign for each flaw and for the correct protocol.
  *
  * @param tallies by flaw
  * @param correct the seeds of the correct protocol
- * @param alarms its failures, all of them false
+ * @param alarms the failures of the correct protocol, which are false alarms
  */
 public record DefaultScore(
     DefaultPlan plan, List<DefaultTally> tallies, SeedCounts correct, List<SeedRun> alarms) {
@@ -21,9 +21,9 @@ public record DefaultScore(
   }
 
   /**
-   * Did a campaign miss a flaw that it should find, or was the correct protocol blamed?
+   * Returns whether a campaign missed a flaw that it should find, or raised a false alarm.
    *
-   * @param special does a flaw need circumstances of its own, so that it may be missed here?
+   * @param special tests whether a flaw needs special conditions, and so may be missed here
    */
   public boolean isWanting(Predicate<Flaw> special) {
     return correct.failed() > 0
@@ -36,7 +36,7 @@ public record DefaultScore(
     return tallies.stream().filter(tally -> tally.hunts().isCaught()).count();
   }
 
-  /** Half of the flaws take no more seeds, each by the median of its campaigns; 0 for no flaws. */
+  /** Returns the median over all flaws of each flaw's median seed count; 0 for no flaws. */
   int medianSeeds() {
     List<Integer> medians =
         tallies.stream().map(tally -> tally.hunts().seedsAt(0.5)).sorted().toList();

@@ -6,26 +6,26 @@ import java.util.List;
 import java.util.function.ToIntFunction;
 
 /**
- * How a flaw fared in the default campaigns.
+ * The results of the default campaigns for one flaw.
  *
- * @param encounters of each campaign, in order
+ * @param encounters one for each campaign, in order
  */
 public record DefaultTally(Flaw flaw, List<Encounter> encounters) {
   public DefaultTally {
     encounters = List.copyOf(encounters);
   }
 
-  /** The seeds until it was caught. */
+  /** Returns the number of seeds that each campaign needed to find the flaw. */
   Tally hunts() {
     return new Tally(flaw, Search.RANDOM, encounters.stream().map(Encounter::hunt).toList());
   }
 
-  /** In how many of so many seeds it makes a difference, in [0, 1]. */
+  /** Returns the share of all seeds whose run the flaw changes, in [0, 1]. */
   double differs(long seeds) {
     return (double) sum(Encounter::differing) / seeds;
   }
 
-  /** How many of the runs in which it makes a difference fail, in [0, 1]; 0 if it never does. */
+  /** Returns the share of the changed runs that fail, in [0, 1]; 0 if there are none. */
   double fails() {
     return (double) sum(Encounter::failed) / Math.max(1, sum(Encounter::tried));
   }

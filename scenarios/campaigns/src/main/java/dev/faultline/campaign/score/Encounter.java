@@ -1,10 +1,11 @@
 package dev.faultline.campaign.score;
 
 /**
- * A flaw in one default campaign.
+ * The result of one default campaign for one flaw.
  *
- * @param hunt until it was caught; the seeds in which it makes no difference count as well
- * @param differing in how many of all seeds it makes a difference
+ * @param hunt the search up to the first failure; it also counts seeds that the flaw does not
+ *     affect
+ * @param differing the number of seeds whose run the flaw changes
  * @param tried how many of these were run
  * @param failed how many of those failed
  */

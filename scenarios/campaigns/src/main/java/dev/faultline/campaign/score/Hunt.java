@@ -4,10 +4,10 @@ import dev.faultline.scenario.Scenario;
 import java.util.Optional;
 
 /**
- * One campaign against one flaw.
+ * The result of one campaign that searched for one flaw.
  *
- * @param seeds how many were run, the last of them included
- * @param caught what the last of them found; empty when all passed
+ * @param seeds the number of seeds run, including the failing one
+ * @param caught the failure; empty if all seeds passed
  * @param events of all runs
  * @param wallNanos how long it took
  */
@@ -21,7 +21,7 @@ public record Hunt(int seeds, Optional<Caught> caught, long events, long wallNan
    */
   public record Caught(String check, Scenario scenario, long events) {}
 
-  /** Was the flaw found? */
+  /** Returns whether the flaw was found. */
   public boolean isCaught() {
     return caught.isPresent();
   }

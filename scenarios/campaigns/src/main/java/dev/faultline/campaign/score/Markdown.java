@@ -11,7 +11,6 @@ final class Markdown {
     text.append(line).append('\n');
   }
 
-  /** A row of a table. */
   void row(String... cells) {
     row(Stream.of(cells));
   }
@@ -20,7 +19,6 @@ final class Markdown {
     line(cells.collect(Collectors.joining(" | ", "| ", " |")));
   }
 
-  /** Another page goes on here. */
   void append(String page) {
     text.append(page);
   }

@@ -8,12 +8,11 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * How the correct protocol fared.
+ * A baseline result: the outcome of a campaign against the correct protocol.
  *
- * @param profile the name of the scenario that keeps the circumstances which a flaw needs, if the
- *     seeds were drawn from such a one
+ * @param profile the name of the flaw profile from which the seeds were drawn, if any
  * @param counts of the seeds
- * @param alarms violations that look alike, all of them false
+ * @param alarms the failure groups, which are false alarms
  * @param events of all runs
  * @param wallNanos how long one thread took
  */
@@ -28,7 +27,7 @@ public record Patrol(
     alarms = List.copyOf(alarms);
   }
 
-  /** Both one after the other, told as the first. */
+  /** Merges two results, keeping the strategy and the profile of this one. */
   Patrol and(Patrol next) {
     return new Patrol(
         search,

@@ -6,9 +6,9 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * How many times as many seeds plain random needs: the ratio of the mean seeds of its campaigns to
- * those of another strategy, over several flaws the geometric mean of the ratios. Above 1 the other
- * strategy is better.
+ * The speedup of a strategy over random search: the mean seed count of random campaigns divided by
+ * that of the strategy. For several flaws it is the geometric mean of the ratios. A value above 1
+ * means that the strategy is better.
  *
  * <p>A campaign that found nothing counts with the seeds that it had, which favours the strategy
  * that missed. The interval is a bootstrap over campaigns (Efron 1979, percentile method);
@@ -22,9 +22,9 @@ public record Ratio(double value, double low, double high) {
   private static final long NAME = Hash.of("bootstrap");
 
   /**
-   * Compares.
+   * Computes the ratio and its confidence interval.
    *
-   * @param random the tallies of plain random, by flaw
+   * @param random the results of random search, by flaw
    * @param other those of the other strategy, for the same flaws and as many campaigns
    */
   static Ratio of(List<Tally> random, List<Tally> other) {
@@ -62,12 +62,12 @@ public record Ratio(double value, double low, double high) {
     return seeds;
   }
 
-  /** Does the interval lie above 1? */
+  /** Returns whether the whole confidence interval is above 1. */
   public boolean isBetter() {
     return low > 1;
   }
 
-  /** Does the interval lie below 1? */
+  /** Returns whether the whole confidence interval is below 1. */
   public boolean isWorse() {
     return high < 1;
   }

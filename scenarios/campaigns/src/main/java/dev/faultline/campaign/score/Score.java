@@ -8,10 +8,10 @@ import java.util.Optional;
 import java.util.SortedMap;
 
 /**
- * How soon the flaws of a protocol are found, and whether the correct protocol is left in peace.
+ * How quickly campaigns find the flaws of a protocol, and whether they raise false alarms.
  *
  * @param tallies by flaw, and for each flaw by strategy
- * @param patrols by strategy, and for each strategy by what was drawn from, plain first
+ * @param patrols the results of the correct protocol, by strategy and then by base, plain first
  * @param shrunk by the flaw's id, the failures of the check that found it most often; absent where
  *     nothing was found
  */
@@ -26,8 +26,8 @@ public record Score(
   }
 
   /**
-   * Did a campaign of the first strategy miss a flaw, or was the correct protocol blamed, or not
-   * even tried?
+   * Returns whether the first strategy missed a flaw, or the correct protocol had a false alarm or
+   * no passing seed.
    */
   public boolean isWanting() {
     return of(plan.searches().getFirst()).stream().anyMatch(tally -> !tally.isCaught())
@@ -35,7 +35,7 @@ public record Score(
         || patrols.stream().anyMatch(patrol -> patrol.counts().passed() == 0);
   }
 
-  /** Of the failures of a flaw that were made small, one in the middle. */
+  /** Returns the median of the shrunk failures of a flaw, in the given order. */
   Optional<Shrunk> medianShrunk(Flaw flaw, Comparator<Shrunk> order) {
     List<Shrunk> sorted = shrunk.getOrDefault(flaw.id(), List.of()).stream().sorted(order).toList();
     return sorted.isEmpty() ? Optional.empty() : Optional.of(sorted.get((sorted.size() - 1) / 2));

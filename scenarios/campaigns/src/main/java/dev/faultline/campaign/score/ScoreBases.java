@@ -13,11 +13,11 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * What the campaigns of a score draw from: for a flaw whose library scenario has a section {@code
- * fuzz} that scenario, because the flaw needs the circumstances which it keeps.
+ * Finds the base scenarios for a score. If the library scenario of a flaw has a {@code fuzz}
+ * section, it becomes the flaw's profile, because it pins conditions that the flaw needs.
  */
 public final class ScoreBases {
-  /** What people try first, by its name in the folder of a protocol. */
+  /** The scenarios that users try first, by their names in a protocol's folder. */
   private static final List<String> ORDINARY = List.of("minority-partition", "calm");
 
   private final SortedMap<String, Path> library;
@@ -34,20 +34,20 @@ public final class ScoreBases {
   }
 
   /**
-   * Those of a protocol.
+   * Returns the base scenarios of a protocol.
    *
-   * @throws ScenarioException when there are two for one flaw
+   * @throws ScenarioException if one flaw has two profiles
    */
   public Bases of(String protocol) {
     SortedMap<String, Scenario> profiles = new TreeMap<>();
     for (Path file : library.values()) {
-      about(file, protocol)
+      loadProfile(file, protocol)
           .ifPresent(profile -> add(profile.system().flaw().orElseThrow(), profile, profiles));
     }
     return new Bases(plain(protocol), profiles, scenario -> Tolerance.permits(scenario, protocols));
   }
 
-  /** An ordinary scenario of the library; one that says nothing where the library has none. */
+  /** Returns an ordinary scenario of the library, or one with all defaults if there is none. */
   public Ordinary ordinary(String protocol) {
 
     return ORDINARY.stream()
@@ -63,15 +63,15 @@ public final class ScoreBases {
     return loader.parse("system: { protocol: " + protocol + " }\n", protocol + "-score", List.of());
   }
 
-  /** The scenario in a file, if it is about a flaw of the protocol and says what to draw. */
-  private Optional<Scenario> about(Path file, String protocol) {
+  /** Loads a file if it enables a flaw of the protocol and has a {@code fuzz} section. */
+  private Optional<Scenario> loadProfile(Path file, String protocol) {
     try {
       return Optional.of(loader.load(file, List.of()))
           .filter(scenario -> scenario.system().protocol().equals(protocol))
           .filter(scenario -> scenario.system().flaw().isPresent())
           .filter(scenario -> scenario.fuzz().isPresent());
     } catch (ScenarioException unusable) {
-      // About a protocol that is not on the class path, for example.
+      // For example, its protocol is not on the class path.
       return Optional.empty();
     }
   }

@@ -12,9 +12,7 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/**
- * A score as JSON, with every campaign. Base seeds are texts: 64 bits do not survive JavaScript.
- */
+/** Formats a score as JSON. Seeds are strings, because JavaScript numbers lack 64 bits. */
 public final class ScoreJson {
   private static final JsonMapper MAPPER =
       JsonMapper.builder().enable(SerializationFeature.INDENT_OUTPUT).build();
@@ -25,7 +23,7 @@ public final class ScoreJson {
     this.score = score;
   }
 
-  /** The object without the default campaign. */
+  /** Returns the JSON object without the results of the default campaign. */
   public static String of(Score score, String version, String command, String machine) {
     return of(Optional.empty(), score, version, command, machine);
   }
@@ -34,9 +32,9 @@ public final class ScoreJson {
    * Writes one object, with a newline at the end.
    *
    * @param first what the default campaign finds
-   * @param score in special circumstances
+   * @param score the results under special conditions
    * @param version of this program
-   * @param command that makes it again
+   * @param command the command that reproduces the score
    * @param machine that wall times were measured on
    */
   public static String of(
@@ -59,7 +57,7 @@ public final class ScoreJson {
     ScoreJson json = new ScoreJson(score);
     json.flaws(root.putArray("flaws"));
     json.overall(root.putArray("overall"));
-    json.clean(root.putArray("correct"));
+    json.baseline(root.putArray("correct"));
     return MAPPER.writeValueAsString(root) + "\n";
   }
 
@@ -79,7 +77,7 @@ public final class ScoreJson {
     }
   }
 
-  /** The scenario whose circumstances were kept; null when there was none. */
+  /** Returns the name of the flaw's profile; null if it has none. */
   private @Nullable String profile(Flaw flaw) {
     return score.plan().bases().profile(flaw).map(Scenario::name).orElse(null);
   }
@@ -120,7 +118,7 @@ public final class ScoreJson {
     node.put("ratio", ratio.value()).put("low", ratio.low()).put("high", ratio.high());
   }
 
-  private void clean(ArrayNode correct) {
+  private void baseline(ArrayNode correct) {
     for (Patrol patrol : score.patrols()) {
       ObjectNode node = correct.addObject();
       node.put("strategy", patrol.search().toString());

@@ -6,17 +6,16 @@ import dev.faultline.simulation.Flaw;
 import java.util.List;
 
 /**
- * What is scored, and how thoroughly.
+ * The parameters of a score.
  *
  * @param protocol its name
- * @param flaws of the protocol, to be found
+ * @param flaws the flaws to find
  * @param bases what campaigns draw from
- * @param searches the strategies that look for them; the first is shrunk and decides
- * @param campaigns of each strategy against each flaw
- * @param seeds of a campaign, at most: it is over when it finds something
- * @param cleanSeeds that the correct protocol has to survive, of each strategy; 0 for none. Half of
- *     them are drawn from the circumstances that single flaws need, where there are such that it
- *     tolerates
+ * @param searches the strategies; the first decides the verdict, and its failures are shrunk
+ * @param campaigns the number of campaigns per strategy and flaw
+ * @param seeds the seed limit of a campaign, which ends at its first failure
+ * @param cleanSeeds the number of seeds per strategy that the correct protocol must pass; 0 for
+ *     none. Half are drawn from the flaw profiles that it tolerates, if there are any
  * @param baseSeed the first seed of the first campaign; all strategies and flaws use the same ones
  * @param jobs how many campaigns run at once
  */
@@ -30,10 +29,7 @@ public record ScorePlan(
     int cleanSeeds,
     long baseSeed,
     int jobs) {
-  /**
-   * Seeds below this one are for tuning the swarm and the strategies. A table that is to be
-   * believed uses none of them.
-   */
+  /** Lower seeds were used to tune the swarm and the strategies, so reported scores avoid them. */
   public static final long FIRST_REPORTED_SEED = 1_000_000;
 
   public ScorePlan {
@@ -41,12 +37,12 @@ public record ScorePlan(
     searches = List.copyOf(searches);
   }
 
-  /** Were some of the seeds there to be tuned with? */
+  /** Returns whether the plan includes seeds that were used for tuning. */
   public boolean usesTuningSeeds() {
     return baseSeed < FIRST_REPORTED_SEED;
   }
 
-  /** The circumstances that single flaws need, around the correct protocol. */
+  /** Returns the flaw profiles that the correct protocol tolerates, with the flaw disabled. */
   List<Scenario> profiles() {
     return flaws.stream().flatMap(flaw -> bases.correct(flaw).stream()).toList();
   }
@@ -61,12 +57,11 @@ public record ScorePlan(
     return cleanSeeds / 2 / Math.max(1, profiles().size());
   }
 
-  /** Far from the seeds of the default campaign, which would draw the same scenarios again. */
+  /** Avoids the seeds of the default campaign, which would draw the same scenarios again. */
   long firstPlainSeed() {
     return baseSeed + FIRST_REPORTED_SEED / 2;
   }
 
-  /** The first seed of a campaign. */
   long firstSeed(int campaign) {
     return baseSeed + (long) campaign * seeds;
   }

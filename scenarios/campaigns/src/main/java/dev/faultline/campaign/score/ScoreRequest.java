@@ -38,7 +38,7 @@ public record ScoreRequest(
     boolean brief,
     boolean defaultOnly,
     boolean noShrink) {
-  private static final int MOST_SEEDS = 2000;
+  private static final int MAX_SEEDS = 2000;
   private static final int SHORT_CAMPAIGNS = 3;
   private static final int SHORT_CLEAN_SEEDS = 1000;
   private static final int SHORT_DEFAULT_SEEDS = 200;
@@ -72,18 +72,18 @@ public record ScoreRequest(
         chosen(scored),
         ordinary,
         campaigns != null ? campaigns : brief ? 1 : 5,
-        seeds != null ? seeds : brief ? SHORT_DEFAULT_SEEDS : MOST_SEEDS,
+        seeds != null ? seeds : brief ? SHORT_DEFAULT_SEEDS : MAX_SEEDS,
         firstSeed(),
         jobs);
   }
 
   /**
-   * Plans the campaigns in the circumstances of each flaw.
+   * Plans the campaigns under the special conditions of each flaw.
    *
    * @throws ScenarioException if a number is out of range or a flaw is unknown
    */
   public ScorePlan plan(Protocol<?> scored, Bases bases) {
-    int most = seeds != null ? seeds : MOST_SEEDS;
+    int most = seeds != null ? seeds : MAX_SEEDS;
     requireAtLeast(1, "--seeds", most);
     requireAtLeast(1, "--jobs", jobs);
     int hunts = campaigns != null ? campaigns : brief ? SHORT_CAMPAIGNS : 20;
@@ -92,7 +92,7 @@ public record ScoreRequest(
     requireAtLeast(0, "--clean-seeds", clean);
     return new ScorePlan(
         protocol,
-        inCircumstances(scored, bases),
+        selectFlaws(scored, bases),
         bases,
         searches(),
         hunts,
@@ -102,8 +102,8 @@ public record ScoreRequest(
         jobs);
   }
 
-  /** The default campaign is enough for every build, unless a bug or whoever asks needs more. */
-  private List<Flaw> inCircumstances(Protocol<?> scored, Bases bases) {
+  /** Selects the flaws. A brief score takes only those with a profile, unless given strategies. */
+  private List<Flaw> selectFlaws(Protocol<?> scored, Bases bases) {
     if (defaultOnly) {
       return List.of();
     }

@@ -22,7 +22,7 @@ public final class ScoreTable {
     this.plan = score.plan();
   }
 
-  /** The tables without the default campaign. */
+  /** Returns the tables without the results of the default campaign. */
   public static String of(Score score, String version, String command, String machine) {
     return of("", score, version, command, machine);
   }
@@ -31,9 +31,9 @@ public final class ScoreTable {
    * Writes the tables.
    *
    * @param first what the default campaign finds
-   * @param score in special circumstances
+   * @param score the results under special conditions
    * @param version of this program
-   * @param command that makes them again
+   * @param command the command that reproduces the tables
    * @param machine that wall times were measured on
    */
   public static String of(
@@ -48,7 +48,7 @@ public final class ScoreTable {
     table.text.append(first);
     table.flaws();
     table.strategies();
-    table.clean();
+    table.baseline();
     return table.text.toString();
   }
 
@@ -64,7 +64,7 @@ public final class ScoreTable {
             plan.seeds(),
             plan.baseSeed()));
     if (plan.usesTuningSeeds()) {
-      text.line("Some of these seeds were used for tuning: the figures flatter.");
+      text.line("Some of these seeds were used for tuning, so the figures are optimistic.");
     }
     text.line("");
     text.line("    " + command);
@@ -76,7 +76,7 @@ public final class ScoreTable {
     if (score.tallies().isEmpty()) {
       return;
     }
-    text.line("## In circumstances of their own, searched by `" + search + "`");
+    text.line("## Under special conditions, searched by `" + search + "`");
     text.line("");
     text.line(
         String.format(
@@ -84,8 +84,7 @@ public final class ScoreTable {
     text.line(
         "*Time* is the median of a campaign. Each failure of the check that found the flaw most");
     text.line(
-        "often is made small, which is cut after a minute; *shrink* is the median time, *steps*"
-            + " those");
+        "often is shrunk for at most a minute; *shrink* is the median time, *steps*" + " those");
     text.line(
         "that then have to happen, median and most: timers, requests, faults, needed messages.");
     text.line("");
@@ -94,7 +93,7 @@ public final class ScoreTable {
     text.row("---", "--:", "--:", "--:", "--:", "--:", "--:", "--:", "---");
     score.of(search).forEach(this::flaw);
     text.line("");
-    score.of(search).forEach(tally -> circumstances(tally.flaw()));
+    score.of(search).forEach(tally -> profileNote(tally.flaw()));
     text.line("");
   }
 
@@ -115,7 +114,7 @@ public final class ScoreTable {
         tally.foundBy());
   }
 
-  private void circumstances(Flaw flaw) {
+  private void profileNote(Flaw flaw) {
     plan.bases()
         .profile(flaw)
         .ifPresent(profile ->
@@ -161,10 +160,10 @@ public final class ScoreTable {
         "Median seeds, and how many times as many seeds `random` needs on average, with the 95 %");
     text.line(
         "confidence interval. Above 1 the strategy is better than `random`, below 1 worse; bold");
-    text.line("where the interval tells.");
+    text.line("where the difference is significant.");
     text.line("");
     text.row(
-        Stream.concat(Stream.of("flaw", "random"), others.stream().flatMap(ScoreTable::heads)));
+        Stream.concat(Stream.of("flaw", "random"), others.stream().flatMap(ScoreTable::headings)));
     text.row(Stream.generate(() -> "--:").limit(2 + 2L * others.size()));
     score.of(Search.RANDOM).forEach(tally -> compared(tally, others));
     text.row(
@@ -172,13 +171,13 @@ public final class ScoreTable {
             Stream.of("all", ""),
             others.stream()
                 .flatMap(search ->
-                    Stream.of("", score.overall(search).map(ScoreTable::words).orElse("")))));
+                    Stream.of("", score.overall(search).map(ScoreTable::formatRatio).orElse("")))));
     text.line("");
     text.line(best());
     text.line("");
   }
 
-  private static Stream<String> heads(Search search) {
+  private static Stream<String> headings(Search search) {
     return Stream.of(search.toString(), "against random");
   }
 
@@ -193,27 +192,27 @@ public final class ScoreTable {
               .findFirst()
               .orElseThrow();
       cells.add(seeds(tally.seedsAt(0.5)));
-      cells.add(score.ratio(tally).map(ScoreTable::words).orElse(""));
+      cells.add(score.ratio(tally).map(ScoreTable::formatRatio).orElse(""));
     }
     text.row(cells.stream());
   }
 
-  private static String words(Ratio ratio) {
-    String words =
+  private static String formatRatio(Ratio ratio) {
+    String formatRatio =
         String.format(Locale.ROOT, "%.2f (%.2f to %.2f)", ratio.value(), ratio.low(), ratio.high());
-    return ratio.isBetter() || ratio.isWorse() ? "**" + words + "**" : words;
+    return ratio.isBetter() || ratio.isWorse() ? "**" + formatRatio + "**" : formatRatio;
   }
 
-  /** The strategy that beats random by the most, if any does so beyond doubt. */
+  /** Names the strategy that beats random search by the most, if any does so significantly. */
   private String best() {
     return plan.searches().stream()
         .filter(search -> score.overall(search).map(Ratio::isBetter).orElse(false))
         .max(Comparator.comparingDouble(search -> score.overall(search).orElseThrow().value()))
         .map(search -> "Over all flaws `" + search + "` needs the fewest seeds.")
-        .orElse("Over all flaws no strategy is better than `random` beyond doubt.");
+        .orElse("Over all flaws no strategy is significantly better than `random`.");
   }
 
-  private void clean() {
+  private void baseline() {
     if (score.patrols().isEmpty()) {
       return;
     }
@@ -223,8 +222,8 @@ public final class ScoreTable {
         "strategy", "drawn", "seeds", "false alarms", "undecided", "idle", "events/s, one thread");
     text.row("---", "---", "--:", "--:", "--:", "--:", "--:");
     for (Search search : plan.searches()) {
-      clean(search, "freely", patrol -> patrol.profile().isEmpty());
-      clean(search, "around flaws", patrol -> patrol.profile().isPresent());
+      baseline(search, "freely", patrol -> patrol.profile().isEmpty());
+      baseline(search, "around flaws", patrol -> patrol.profile().isPresent());
     }
     text.line("");
     text.line("Idle: no operation succeeded before the recovery, so little was tried.");
@@ -232,7 +231,7 @@ public final class ScoreTable {
       text.line(
           String.format(
               Locale.ROOT,
-              "Around flaws: %d seeds in the circumstances of each flaw that is drawn from a"
+              "Around flaws: %d seeds under the conditions of each flaw that is drawn from a"
                   + " section `fuzz`.",
               plan.seedsOfProfile()));
     }
@@ -241,15 +240,15 @@ public final class ScoreTable {
     }
   }
 
-  private void clean(Search search, String drawn, Predicate<Patrol> wanted) {
+  private void baseline(Search search, String drawn, Predicate<Patrol> wanted) {
     score.patrols().stream()
         .filter(patrol -> patrol.search() == search)
         .filter(wanted)
         .reduce(Patrol::and)
-        .ifPresent(all -> clean(all, drawn));
+        .ifPresent(all -> baseline(all, drawn));
   }
 
-  private void clean(Patrol patrol, String drawn) {
+  private void baseline(Patrol patrol, String drawn) {
     SeedCounts counts = patrol.counts();
     text.row(
         patrol.search().toString(),

@@ -24,11 +24,11 @@ import java.util.function.Supplier;
 public final class Scorer {
   private final ScorePlan plan;
   private final BiFunction<Scenario, Long, Scenario> swarm;
-  private final Campaigns campaigns;
+  private final CampaignRunner campaigns;
   private final Function<Scenario, OptionalInt> shrink;
   private final BooleanSupplier interruption;
 
-  /** Nobody interrupts this one. */
+  /** Creates a scorer that cannot be interrupted. */
   public Scorer(
       ScorePlan plan,
       BiFunction<Scenario, Long, Scenario> swarm,
@@ -40,7 +40,7 @@ public final class Scorer {
   /**
    * @param swarm draws the scenario of a seed: complete, and with that seed
    * @param shrink makes a failing scenario minimal and counts its significant steps
-   * @param interruption does somebody want what there is by now?
+   * @param interruption returns true when the caller wants the partial result
    */
   public Scorer(
       ScorePlan plan,
@@ -50,22 +50,22 @@ public final class Scorer {
       BooleanSupplier interruption) {
     this.plan = plan;
     this.swarm = swarm;
-    this.campaigns = new Campaigns(runner, interruption);
+    this.campaigns = new CampaignRunner(runner, interruption);
     this.shrink = shrink;
     this.interruption = interruption;
   }
 
   /**
-   * Runs everything. After an interruption the score has the flaws that all strategies were done
-   * with, and what the correct protocol did until then.
+   * Runs all campaigns. After an interruption the score includes the flaws that all strategies
+   * finished, and the results of the correct protocol so far.
    *
-   * @param progress hears of pieces of work, which do not all take the same time
+   * @param progress is notified after each task; tasks differ in length
    */
   public Score score(Progress progress) {
     List<Supplier<Patrol>> patrols = patrols();
     int hunts = plan.flaws().size() * plan.searches().size() * plan.campaigns();
     int pieces = hunts + patrols.size() + plan.flaws().size() * plan.campaigns();
-    try (Workers workers = new Workers(plan.jobs(), pieces, progress, interruption)) {
+    try (TaskPool workers = new TaskPool(plan.jobs(), pieces, progress, interruption)) {
       List<Tally> tallies = tallies(workers.all(hunts()));
       return new Score(plan, tallies, merged(workers.all(patrols)), shrunk(tallies, workers));
     }
@@ -85,7 +85,7 @@ public final class Scorer {
     return hunts;
   }
 
-  /** In the order of {@link #hunts}. */
+  /** Groups the results by flaw and strategy. They must be in the order of {@link #hunts}. */
   private List<Tally> tallies(List<Hunt> hunts) {
     List<Tally> tallies = new ArrayList<>();
     int done = hunts.size() / (plan.searches().size() * plan.campaigns());
@@ -110,7 +110,7 @@ public final class Scorer {
     return patrols;
   }
 
-  /** As long as campaigns against flaws, so that strategies learn as much. */
+  /** Splits the seeds into campaigns as long as those for flaws, so strategies learn as much. */
   private List<Supplier<Patrol>> patrols(
       Search search, Optional<String> profile, Scenario base, int all) {
     List<Supplier<Patrol>> patrols = new ArrayList<>();
@@ -123,7 +123,7 @@ public final class Scorer {
     return patrols;
   }
 
-  /** Those of one strategy and base in one. */
+  /** Merges adjacent results with the same strategy and base scenario. */
   private static List<Patrol> merged(List<Patrol> patrols) {
     List<Patrol> merged = new ArrayList<>();
     for (Patrol patrol : patrols) {
@@ -140,13 +140,13 @@ public final class Scorer {
     return search.over(seed -> swarm.apply(scenario, seed));
   }
 
-  /** What the first strategy found, made small, in the order of campaigns. */
-  private SortedMap<String, List<Shrunk>> shrunk(List<Tally> tallies, Workers workers) {
+  /** Shrinks the failures that the first strategy found, in campaign order. */
+  private SortedMap<String, List<Shrunk>> shrunk(List<Tally> tallies, TaskPool workers) {
     List<String> flaws = new ArrayList<>();
     List<Supplier<Optional<Shrunk>>> work = new ArrayList<>();
     for (Tally tally : tallies) {
       if (tally.search() == plan.searches().get(0) && tally.caught() > 0) {
-        for (Scenario failing : typical(tally)) {
+        for (Scenario failing : failuresOfMostFrequentCheck(tally)) {
           flaws.add(tally.flaw().id());
           work.add(() -> shrunk(failing));
         }
@@ -170,7 +170,7 @@ public final class Scorer {
   }
 
   /** The failures of the check that found the flaw most often. */
-  private static List<Scenario> typical(Tally tally) {
+  private static List<Scenario> failuresOfMostFrequentCheck(Tally tally) {
     String check = tally.checks().getFirst().getKey();
     return tally.hunts().stream()
         .flatMap(hunt -> hunt.caught().stream())

@@ -1,9 +1,9 @@
 package dev.faultline.campaign.score;
 
 /**
- * A failure that was made small.
+ * The size of a shrunk failure.
  *
- * @param steps that have to happen in the minimal scenario
- * @param wallNanos how long it took to find
+ * @param steps the number of required steps in the minimal scenario
+ * @param wallNanos how long shrinking took
  */
 public record Shrunk(int steps, long wallNanos) {}

@@ -9,7 +9,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * How one strategy did against one flaw.
+ * The results of one strategy for one flaw.
  *
  * @param hunts its campaigns, in order
  */
@@ -23,14 +23,14 @@ public record Tally(Flaw flaw, Search search, List<Hunt> hunts) {
     return (int) hunts.stream().filter(Hunt::isCaught).count();
   }
 
-  /** Did every campaign find the flaw? */
+  /** Returns whether every campaign found the flaw. */
   public boolean isCaught() {
     return caught() == hunts.size();
   }
 
   /**
-   * How many seeds a share of the campaigns needed at most. Those that found nothing count as their
-   * seeds plus one, so the answer exceeds the seeds of a campaign where too few found the flaw.
+   * Returns a quantile of the number of seeds that the campaigns needed. A campaign that found
+   * nothing counts as its seeds plus one, so the result exceeds the limit if too few succeeded.
    *
    * @param share in [0, 1]: 0.5 for the median
    */
@@ -44,7 +44,7 @@ public record Tally(Flaw flaw, Search search, List<Hunt> hunts) {
     return sorted.get(Math.max(0, rank - 1));
   }
 
-  /** Half of the campaigns took no longer, wall nanoseconds. */
+  /** Returns the median wall-clock time of the campaigns, in nanoseconds. */
   public long medianNanos() {
     List<Long> sorted = hunts.stream().map(Hunt::wallNanos).sorted().toList();
     return sorted.get((sorted.size() - 1) / 2);
@@ -62,7 +62,7 @@ public record Tally(Flaw flaw, Search search, List<Hunt> hunts) {
         .toList();
   }
 
-  /** The same in words: {@code "linearizable 4×, raft/log-matching 1×"}. */
+  /** Formats {@link #checks}: {@code "linearizable 4×, raft/log-matching 1×"}. */
   String foundBy() {
     return checks().stream()
         .map(check -> check.getKey() + " " + check.getValue() + "×")

@@ -1,4 +1,4 @@
-/** The score: how soon known bugs are found, and whether correct systems are left in peace. */
+/** Scores the fuzzer: how quickly it finds known bugs, and whether it raises false alarms. */
 @API(status = API.Status.INTERNAL)
 @NullMarked
 package dev.faultline.campaign.score;

@@ -13,31 +13,30 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /**
- * Keeps the scenarios whose runs reached combinations of facts that no run before them had reached,
- * and changes them. Of those that are kept, the ones with the rarest combinations are changed most
- * often, as in AFLFast (Böhme, Pham and Roychoudhury, CCS 2016). Every other seed draws its
- * scenario anew.
+ * Coverage-guided search. It keeps a corpus of scenarios that reached new combinations of facts,
+ * and mutates them. Those with the rarest combinations are mutated most often, as in AFLFast
+ * (Böhme, Pham and Roychoudhury, CCS 2016). Half of the seeds draw a new scenario.
  */
 final class CoverageStrategy implements Strategy {
-  /** As many are kept; then the one with the least rare combinations makes room. */
-  private static final int MOST_KEPT = 256;
+  /** The size limit of the corpus. The entry with the most common combinations is evicted. */
+  private static final int MAX_CORPUS_SIZE = 256;
 
-  /** The rarest of so many is changed. */
-  private static final int CANDIDATES = 4;
+  /** The tournament size: the rarest of this many random entries is mutated. */
+  private static final int TOURNAMENT_SIZE = 4;
 
-  private static final long NAME = Hash.of("coverage");
+  private static final long RANDOM_KEY = Hash.of("coverage");
 
   private final LongFunction<Scenario> swarm;
   private final Predicate<Scenario> permitted;
-  private final List<Kept> kept = new ArrayList<>();
+  private final List<CorpusEntry> corpus = new ArrayList<>();
 
   /** How many runs reached each combination. */
   private final int[] reached = new int[FactPaths.COMBINATIONS];
 
-  private record Kept(Scenario scenario, BitSet combinations) {}
+  private record CorpusEntry(Scenario scenario, BitSet combinations) {}
 
   /**
-   * @param permitted may a changed scenario be run? The world of one may be too rough for another
+   * @param permitted tests whether a mutated scenario may run; it may exceed the fault budget
    */
   CoverageStrategy(LongFunction<Scenario> swarm, Predicate<Scenario> permitted) {
     this.swarm = swarm;
@@ -46,9 +45,9 @@ final class CoverageStrategy implements Strategy {
 
   @Override
   public Trial next(long seed) {
-    KeyedRandom random = new KeyedRandom(Hash.combine(NAME, seed));
+    KeyedRandom random = new KeyedRandom(Hash.combine(RANDOM_KEY, seed));
     Scenario drawn = swarm.apply(seed);
-    if (kept.isEmpty() || random.nextBoolean()) {
+    if (corpus.isEmpty() || random.nextBoolean()) {
       return new Trial(drawn, new FactPaths());
     }
     Scenario changed = Mutation.of(parent(random), drawn, random);
@@ -56,16 +55,16 @@ final class CoverageStrategy implements Strategy {
   }
 
   private Scenario parent(KeyedRandom random) {
-    Kept best = kept.get(random.nextInt(kept.size()));
-    for (int i = 1; i < CANDIDATES; i++) {
-      Kept other = kept.get(random.nextInt(kept.size()));
+    CorpusEntry best = corpus.get(random.nextInt(corpus.size()));
+    for (int i = 1; i < TOURNAMENT_SIZE; i++) {
+      CorpusEntry other = corpus.get(random.nextInt(corpus.size()));
       best = rarity(other) < rarity(best) ? other : best;
     }
     return best.scenario();
   }
 
   /** How many runs reached the rarest of the combinations. */
-  private int rarity(Kept one) {
+  private int rarity(CorpusEntry one) {
     return one.combinations().stream().map(combination -> reached[combination]).min().orElse(0);
   }
 
@@ -75,17 +74,17 @@ final class CoverageStrategy implements Strategy {
     boolean isNew = combinations.stream().anyMatch(combination -> reached[combination] == 0);
     combinations.stream().forEach(combination -> reached[combination]++);
     if (isNew && !run.failed()) {
-      keep(new Kept(trial.scenario(), combinations));
+      keep(new CorpusEntry(trial.scenario(), combinations));
     }
   }
 
-  private void keep(Kept one) {
-    kept.add(one);
-    if (kept.size() > MOST_KEPT) {
-      kept.remove(
-          IntStream.range(0, kept.size())
+  private void keep(CorpusEntry one) {
+    corpus.add(one);
+    if (corpus.size() > MAX_CORPUS_SIZE) {
+      corpus.remove(
+          IntStream.range(0, corpus.size())
               .boxed()
-              .max(Comparator.comparingInt(place -> rarity(kept.get(place))))
+              .max(Comparator.comparingInt(place -> rarity(corpus.get(place))))
               .orElseThrow()
               .intValue());
     }

@@ -9,25 +9,25 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * The ways that a run went, as combinations of facts: which kind of fact followed which, on one
- * node and on all together, and how often, in powers of two. Combinations share a fixed number of
- * places, as in the fuzzer AFL, so that a campaign needs no more memory the longer it goes.
+ * The path coverage of a run: which kind of fact followed which, per node and globally, and how
+ * often, bucketed by powers of two. As in the fuzzer AFL, the pairs are hashed into a fixed number
+ * of slots, so memory does not grow during a campaign.
  */
 final class FactPaths implements FactObserver {
-  private static final int PLACES = 1 << 12;
+  private static final int SLOTS = 1 << 12;
 
-  /** As many as there are powers of two in an int. */
-  private static final int COUNTS = 32;
+  /** The number of count buckets: one for each power of two in an int. */
+  private static final int BUCKETS = 32;
 
-  /** So many combinations can be told apart. */
-  static final int COMBINATIONS = PLACES * COUNTS;
+  /** The number of distinguishable combinations. */
+  static final int COMBINATIONS = SLOTS * BUCKETS;
 
-  private final int[] counts = new int[PLACES];
+  private final int[] counts = new int[SLOTS];
 
-  /** Looked up for each fact, never listed. */
+  /** The hash of each fact class; never iterated. */
   private final Map<Class<?>, Long> kinds = new HashMap<>();
 
-  /** What each node reported last; looked up, never listed. */
+  /** The last fact that each node reported; never iterated. */
   private final Map<NodeId, Long> lastOfNode = new HashMap<>();
 
   private long last;
@@ -42,16 +42,16 @@ final class FactPaths implements FactObserver {
   }
 
   private void count(long combination) {
-    counts[(int) Hash.mix(combination) & (PLACES - 1)]++;
+    counts[(int) Hash.mix(combination) & (SLOTS - 1)]++;
   }
 
-  /** The combinations of the run; equal runs have equal ones. */
+  /** Returns the combinations that the run reached. Equal runs give equal sets. */
   BitSet combinations() {
     BitSet combinations = new BitSet(COMBINATIONS);
-    for (int place = 0; place < PLACES; place++) {
-      if (counts[place] > 0) {
-        int power = COUNTS - 1 - Integer.numberOfLeadingZeros(counts[place]);
-        combinations.set(place * COUNTS + power);
+    for (int slot = 0; slot < SLOTS; slot++) {
+      if (counts[slot] > 0) {
+        int power = BUCKETS - 1 - Integer.numberOfLeadingZeros(counts[slot]);
+        combinations.set(slot * BUCKETS + power);
       }
     }
     return combinations;

@@ -10,13 +10,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Changes a scenario in one respect. */
+/** Mutates one aspect of a scenario. */
 final class Mutation {
-  /** What can be changed. */
   private enum Change {
-    /** All luck: the same system in the same world, as another seed has it. */
+    /** Replaces the seed, and so all random draws. */
     SEED,
-    /** The luck from some moment on. */
+    /** Changes the random draws from some moment on. */
     FUTURE,
     NETWORK,
     DISK,
@@ -24,20 +23,20 @@ final class Mutation {
     FAULTS
   }
 
-  /** These change nothing that names nodes. */
-  private static final List<Change> OF_ANY = List.of(Change.SEED, Change.FUTURE);
+  /** The mutations that are valid even if the two scenarios have different nodes. */
+  private static final List<Change> FOR_ANY_NODES = List.of(Change.SEED, Change.FUTURE);
 
-  private static final List<Change> OF_EQUALS = List.of(Change.values());
+  private static final List<Change> FOR_SAME_NODES = List.of(Change.values());
 
   private Mutation() {}
 
   /**
-   * A scenario that differs from its parent in one respect.
+   * Returns a scenario that differs from its parent in one aspect.
    *
-   * @param other lends its seed; or another part, when it has the same servers and as many clients
+   * @param other supplies the seed, or a section if it has the same servers and client count
    */
   static Scenario of(Scenario parent, Scenario other, KeyedRandom random) {
-    List<Change> changes = haveSameNodes(parent, other) ? OF_EQUALS : OF_ANY;
+    List<Change> changes = haveSameNodes(parent, other) ? FOR_SAME_NODES : FOR_ANY_NODES;
     Change change = changes.get(random.nextInt(changes.size()));
     return parent.edited(draft -> {
       switch (change) {
@@ -45,12 +44,12 @@ final class Mutation {
           draft.seed = other.seed();
           draft.chance = Optional.empty();
         }
-        case FUTURE -> draft.chance = Optional.of(otherFuture(parent, random));
+        case FUTURE -> draft.chance = Optional.of(reseedFromRandomTime(parent, random));
         case NETWORK -> draft.network = other.network();
         case DISK -> draft.disk = other.disk();
         case CLOCKS -> draft.clocks = other.clocks();
         case FAULTS -> {
-          // Faults begin before the end, so they bring theirs.
+          // Faults must start before the run ends, so the duration is copied with them.
           draft.duration = other.duration();
           draft.faults = other.faults();
         }
@@ -68,8 +67,8 @@ final class Mutation {
     return scenario.workload().map(WorkloadSettings::clients).orElse(0);
   }
 
-  /** Salts from later moments on are of no more use: what they changed is another future now. */
-  private static Chance otherFuture(Scenario parent, KeyedRandom random) {
+  /** Adds a salt at a random moment, and drops later salts, whose effect it invalidates. */
+  private static Chance reseedFromRandomTime(Scenario parent, KeyedRandom random) {
     Chance chance = parent.chance().orElse(Chance.PLAIN);
     Duration from = Duration.ofNanos(random.nextLong(parent.duration().toNanos()));
     Stream<Salt> earlier = chance.salts().stream().filter(salt -> salt.from().compareTo(from) < 0);

@@ -19,8 +19,8 @@ import java.util.stream.Stream;
  * points; most bugs are shallow.
  */
 final class PctStrategy implements Strategy {
-  private static final int MOST_CHANGES = 4;
-  private static final long NAME = Hash.of("pct");
+  private static final int MAX_CHANGE_POINTS = 4;
+  private static final long RANDOM_KEY = Hash.of("pct");
 
   private final LongFunction<Scenario> swarm;
 
@@ -31,9 +31,9 @@ final class PctStrategy implements Strategy {
   @Override
   public Trial next(long seed) {
     Scenario drawn = swarm.apply(seed);
-    KeyedRandom random = new KeyedRandom(Hash.combine(NAME, seed));
+    KeyedRandom random = new KeyedRandom(Hash.combine(RANDOM_KEY, seed));
     long salt = random.nextLong();
-    int depth = random.nextInt(MOST_CHANGES + 1);
+    int depth = random.nextInt(MAX_CHANGE_POINTS + 1);
     long length = drawn.duration().toNanos();
     List<Duration> changes =
         Stream.generate(() -> Duration.ofNanos(random.nextLong(length))).limit(depth).toList();

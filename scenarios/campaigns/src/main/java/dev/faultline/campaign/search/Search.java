@@ -5,23 +5,23 @@ import java.util.Locale;
 import java.util.function.LongFunction;
 import java.util.function.Predicate;
 
-/** The search strategies by name. */
+/** The search strategies that users can choose. */
 public enum Search {
-  /** Every seed draws its scenario, and chance answers within it. */
+  /** Draws an independent random scenario for each seed. */
   RANDOM {
     @Override
     public Strategy over(LongFunction<Scenario> swarm, Predicate<Scenario> permitted) {
       return new RandomStrategy(swarm);
     }
   },
-  /** As random, with delays that have priorities and few moments at which these change. */
+  /** Probabilistic concurrency testing: delays follow priorities with a few change points. */
   PCT {
     @Override
     public Strategy over(LongFunction<Scenario> swarm, Predicate<Scenario> permitted) {
       return new PctStrategy(swarm);
     }
   },
-  /** As random, half of the time; otherwise changes a run that went new ways. */
+  /** Half of the seeds are random; the others mutate a run that reached new coverage. */
   COVERAGE {
     @Override
     public boolean learns() {
@@ -34,19 +34,19 @@ public enum Search {
     }
   };
 
-  /** As the command line names it. */
+  /** Returns the name that the command line uses. */
   @Override
   public String toString() {
     return name().toLowerCase(Locale.ROOT);
   }
 
-  /** Does what a seed runs depend on the seeds before it? */
+  /** Returns whether the scenario of a seed depends on earlier seeds. */
   public boolean learns() {
     return false;
   }
 
   /**
-   * A strategy for one campaign, which may run anything.
+   * Creates a strategy for one campaign that permits every mutated scenario.
    *
    * @see #over(LongFunction, Predicate)
    */
@@ -55,10 +55,10 @@ public enum Search {
   }
 
   /**
-   * A strategy for one campaign.
+   * Creates a strategy for one campaign.
    *
    * @param swarm draws the scenario of a seed: complete, and with that seed
-   * @param permitted may a scenario be run that was not drawn but changed?
+   * @param permitted tests whether a mutated scenario may run
    */
   public abstract Strategy over(LongFunction<Scenario> swarm, Predicate<Scenario> permitted);
 }

@@ -5,19 +5,19 @@ import dev.faultline.check.FactObserver;
 import dev.faultline.scenario.Scenario;
 
 /**
- * Decides which scenario a campaign runs for a seed. A campaign goes in generations: it asks for
- * the scenarios of a generation in the order of their seeds, runs them on as many threads as there
- * are, and then shows what came of them, again in the order of seeds. So a strategy may learn, and
- * still nothing depends on the number of threads. It is called by one thread at a time.
+ * Chooses the scenario that a campaign runs for each seed. A campaign requests the scenarios of a
+ * generation in seed order, runs them in parallel, and reports the results in seed order. A
+ * strategy can therefore learn without depending on the number of threads. It is called by one
+ * thread at a time.
  *
- * <p>Every scenario is complete: run on its own, it runs the same way. Its own seed need not be the
- * one that the campaign asked for: a strategy that changes an earlier scenario keeps the seed of
- * that one, so that both have the same past.
+ * <p>Every scenario is self-contained, and runs identically outside the campaign. Its seed may
+ * differ from the requested one: a mutated scenario keeps the seed of its parent, so that both runs
+ * share a prefix.
  */
 public interface Strategy {
-  /** One scenario to run, and who watches it for the strategy. */
+  /** A scenario to run, and the observer that collects feedback for the strategy. */
   record Trial(Scenario scenario, FactObserver observer) {
-    /** Nobody watches. */
+    /** Creates a trial that collects no feedback. */
     public static Trial of(Scenario scenario) {
       return new Trial(scenario, (fact, node, time, event) -> {});
     }
@@ -26,6 +26,6 @@ public interface Strategy {
   /** The scenario of the next seed. */
   Trial next(long seed);
 
-  /** A run of this generation is over. */
+  /** Receives the result of a trial of the current generation. */
   void learn(Trial trial, SeedRun run);
 }

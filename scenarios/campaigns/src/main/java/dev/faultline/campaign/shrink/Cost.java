@@ -14,9 +14,9 @@ import java.time.Duration;
 import java.util.stream.Stream;
 
 /**
- * How much there is to read and to understand in a failing scenario, in points. A fault or an
- * operation is a line that matters; what is left to chance, noise above all, hides what matters and
- * costs more.
+ * The cost function of shrinking: how hard a failing scenario is to read, in points. Each fault and
+ * operation costs points. Random behaviour, above all network noise, hides the cause and costs
+ * more.
  */
 final class Cost {
   private static final long FAULT = 100;
@@ -26,8 +26,8 @@ final class Cost {
   private static final long SETTING = 50;
   private static final long NOISE = 300;
 
-  /** A rule that breaks only in the calm after the faults takes longer to understand. */
-  private static final long LATE = 300;
+  /** A violation that occurs only in the recovery phase takes longer to understand. */
+  private static final long LATE_VIOLATION = 300;
 
   private static final long EVENT = 3;
   private static final long DIGIT = 1;
@@ -36,16 +36,15 @@ final class Cost {
   private final Scenario defaults;
 
   /**
-   * @param defaults a scenario about the same protocol that says nothing
+   * @param defaults a scenario with the same protocol and all defaults
    */
   Cost(Scenario defaults) {
     this.defaults = defaults;
   }
 
-  /** The points of a sample. */
   long of(Sample sample) {
     Scenario scenario = sample.scenario();
-    return Parts.actions(scenario).stream().mapToLong(Cost::of).sum()
+    return ScenarioEdits.actions(scenario).stream().mapToLong(Cost::of).sum()
         + OPERATION * scenario.operations().size()
         + CLIENT * scenario.workload().map(WorkloadSettings::clients).orElse(0)
         + servers(scenario.system().nodes().size())
@@ -54,23 +53,24 @@ final class Cost {
         + settings(scenario)
         + DIGIT * digits(scenario)
         + LETTER * letters(scenario)
-        + (sample.breaksLate() ? LATE : 0)
+        + (sample.failsInRecovery() ? LATE_VIOLATION : 0)
         + EVENT * sample.result().events();
   }
 
   private long settings(Scenario scenario) {
     boolean steady = scenario.network().latency() instanceof Distribution.Constant;
-    return NOISE * Settings.differences(scenario.network(), defaults.network())
+    return NOISE * SettingsReset.differences(scenario.network(), defaults.network())
         - (steady && !isUsualLatency(scenario) ? NOISE - SETTING : 0)
         + NOISE * scenario.network().links().size()
-        + NOISE * Settings.differences(scenario.clocks(), ClockSettings.TRUE)
+        + NOISE * SettingsReset.differences(scenario.clocks(), ClockSettings.TRUE)
         + NOISE * scenario.system().serviceTime().stream().count()
         + NOISE * scenario.chance().stream().count()
-        + SETTING * Settings.differences(scenario.disk(), DiskSettings.DEFAULT)
-        + SETTING * Settings.differences(scenario.system().config(), defaults.system().config());
+        + SETTING * SettingsReset.differences(scenario.disk(), DiskSettings.DEFAULT)
+        + SETTING
+            * SettingsReset.differences(scenario.system().config(), defaults.system().config());
   }
 
-  /** An even number of servers is odd, and one that is not the usual has to be said. */
+  /** Charges extra for an even or non-default number of servers. */
   private long servers(int servers) {
     return SERVER * servers
         + (servers == defaults.system().nodes().size() ? 0 : SERVER)
@@ -80,7 +80,7 @@ final class Cost {
   private static long of(FaultAction action) {
     return FAULT
         + Traits.of(action.effect()).strangeness(action.effect())
-        + SERVER * Rewriting.nodes(action.effect()).size()
+        + SERVER * NodeRenamer.nodes(action.effect()).size()
         + (action.anchor() instanceof Anchor.At ? 0 : SERVER);
   }
 
@@ -96,9 +96,9 @@ final class Cost {
 
   private static long digits(Scenario scenario) {
     return Stream.concat(
-            Parts.actions(scenario).stream()
+            ScenarioEdits.actions(scenario).stream()
                 .flatMap(action ->
-                    Stream.concat(Stream.of(Parts.time(action)), action.lasts().stream())),
+                    Stream.concat(Stream.of(ScenarioEdits.time(action)), action.lasts().stream())),
             Stream.concat(
                 Stream.of(scenario.duration()),
                 scenario.operations().stream().map(PlannedOperation::at)))

@@ -3,13 +3,13 @@ package dev.faultline.campaign.shrink;
 import java.time.Duration;
 
 /**
- * How much a failure is worth.
+ * The limits for shrinking one failure.
  *
  * @param runs how many scenarios are run at most
- * @param time for how long a thread may work on it; it only cuts, and the result says so
+ * @param time the CPU time limit; a result that it cuts short is marked as such
  */
 public record Effort(long runs, Duration time) {
-  /** Enough for most failures to become as small as they can. */
+  /** The default limits, which are enough to shrink most failures fully. */
   public static final Effort USUAL = new Effort(60_000, Duration.ofMinutes(2));
 
   public Effort {
@@ -18,17 +18,17 @@ public record Effort(long runs, Duration time) {
     }
   }
 
-  /** The limit of time, by the name that it had while it was one of the clock on the wall. */
+  /** Returns {@link #time}, under the name it had as a wall-clock limit. */
   public Duration wall() {
     return time;
   }
 
-  /** The same with another number of runs. */
+  /** Returns a copy with another run limit. */
   public Effort withRuns(long other) {
     return new Effort(other, time);
   }
 
-  /** The same with another limit of time. */
+  /** Returns a copy with another time limit. */
   public Effort within(Duration other) {
     return new Effort(runs, other);
   }

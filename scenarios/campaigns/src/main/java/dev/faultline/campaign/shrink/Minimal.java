@@ -10,12 +10,12 @@ import java.util.List;
  *
  * @param before how large the failure was when it was found
  * @param after how large it is now
- * @param scenario with the mark of what was found
+ * @param scenario the minimal scenario, with its {@code found} section
  * @param result of its run
- * @param steps what has to happen in the run: every other delivery can be lost; none where it
- *     {@link #keepsLoad}
+ * @param steps the required steps of the run; all other messages can be lost. Empty if it {@link
+ *     #keepsLoad}
  * @param runs how many scenarios were run
- * @param end why it was not made smaller
+ * @param end why shrinking stopped
  */
 public record Minimal(
     Size before,
@@ -29,17 +29,17 @@ public record Minimal(
     steps = List.copyOf(steps);
   }
 
-  /** What is wrong. */
+  /** Returns the first violation. */
   public Violation violation() {
     return result.violations().getFirst();
   }
 
-  /** Are its operations still generated, and so its steps too many to tell? */
+  /** Returns whether the operations are still generated, so that no steps are listed. */
   public boolean keepsLoad() {
     return steps.isEmpty() && scenario.workload().isPresent() && scenario.drawsOperations();
   }
 
-  /** This one, after a search that went on from it: the smaller of both. */
+  /** Combines this result with that of a continued search, keeping the smaller scenario. */
   Minimal followedBy(Minimal next) {
     Minimal best = keepsLoad() || next.steps.size() <= steps.size() ? next : this;
     return new Minimal(
@@ -48,15 +48,15 @@ public record Minimal(
 
   /** Why the search ended. */
   public enum End {
-    /** Nothing smaller fails, as far as was tried. */
+    /** No smaller candidate that was tried fails. */
     SMALLEST,
-    /** So many runs were allowed. */
+    /** The run limit was reached. */
     OUT_OF_RUNS,
-    /** So much time was allowed, or somebody wanted to see what there was. */
+    /** The time limit was reached, or the search was interrupted. */
     OUT_OF_TIME
   }
 
-  /** Was the search cut short, so that it can go on from here? */
+  /** Returns whether the search was cut short, and so can be continued. */
   public boolean isCutShort() {
     return end != End.SMALLEST;
   }

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** The file of a minimal scenario: what is wrong, how to see it, the scenario, what happens. */
+/** Formats the file of a minimal scenario: violation, commands, scenario and required steps. */
 public final class MinimalText {
   private static final int WIDTH = 118;
 
@@ -18,17 +18,17 @@ public final class MinimalText {
     this.protocols = protocols;
   }
 
-  /** The contents of the file, without a word about making it smaller. */
+  /** Returns the contents of the file, without a command to continue shrinking. */
   public static String of(Minimal minimal, Protocols protocols, String command) {
     return of(minimal, protocols, command, Optional.empty());
   }
 
   /**
-   * The contents of the file.
+   * Returns the contents of the file.
    *
-   * @param protocols among them the one of the scenario
-   * @param command what a person types to run it
-   * @param goOn what a person types to make it smaller, if the search was cut short
+   * @param protocols must include the scenario's protocol
+   * @param command the command that runs the file
+   * @param goOn the command that continues shrinking, if the search was cut short
    */
   public static String of(
       Minimal minimal, Protocols protocols, String command, Optional<String> goOn) {
@@ -43,7 +43,7 @@ public final class MinimalText {
     if (!minimal.isCutShort()) {
       comment("Nothing simpler that breaks the rule in the same way was found.", 0);
     }
-    goOn.ifPresent(shrink -> comment("Make it smaller: " + shrink, 0));
+    goOn.ifPresent(shrink -> comment("Shrink further: " + shrink, 0));
     text.append(new ScenarioWriter(protocols).printBriefly(minimal.scenario()));
     text.append('\n');
     if (minimal.keepsLoad()) {
@@ -70,14 +70,14 @@ public final class MinimalText {
       String facts = String.join(", ", step.facts());
       comment(begin + step.what() + (facts.isEmpty() ? "" : ": " + facts), begin.length());
     }
-    if (minimal.violation().check().equals(Failure.LIVENESS)) {
-      comment("From then on nothing gets done in time, whichever messages arrive.", 0);
+    if (minimal.violation().check().equals(TargetFailure.LIVENESS)) {
+      comment("From then on no operation completes in time, whichever messages arrive.", 0);
     } else if (minimal.violation().needsRecovery()) {
-      comment("It shows when the faults are over and the system has come to rest.", 0);
+      comment("The violation appears once the faults are over and the system is quiescent.", 0);
     }
   }
 
-  /** A comment of as many lines as it needs, the later ones indented. */
+  /** Appends a comment, wrapped with a hanging indent. */
   private void comment(String words, int indent) {
     for (String line : lines(words, indent)) {
       text.append("# ").append(line).append('\n');

@@ -1,7 +1,7 @@
 package dev.faultline.campaign.shrink;
 
-/** One way of making a failing scenario smaller. */
+/** One strategy for shrinking a failing scenario. */
 interface Pass {
-  /** The smallest sample that this way leads to; the same one when there is nothing to gain. */
-  Sample shrink(Sample sample, Lab lab);
+  /** Returns the smallest sample that this pass finds; the given one if it finds none. */
+  Sample shrink(Sample sample, CandidateRunner runner);
 }

@@ -4,34 +4,32 @@ import dev.faultline.check.Violation;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.simulation.RunResult;
 
-/** A scenario and its run, which fails as a rule. */
+/** A scenario and the result of its run, which normally fails. */
 record Sample(Scenario scenario, RunResult result) {
-  /** What is wrong. */
   Violation violation() {
     return result.violations().getFirst();
   }
 
-  /** When it showed, or else when the run was over, virtual nanoseconds. */
+  /** Returns the time of the violation, or else of the run's end, in virtual nanoseconds. */
   long shows() {
     return result.violations().isEmpty() ? result.end() : violation().time();
   }
 
-  /** Was a rule broken in the recovery? */
-  boolean breaksLate() {
+  /** Returns whether a safety check was violated only in the recovery phase. */
+  boolean failsInRecovery() {
     return !violation().needsRecovery() && shows() >= scenario.duration().toNanos();
   }
 
   /**
-   * Until when there are steps that lead to the violation, virtual nanoseconds: an operation that
-   * was answered wrongly in the recovery takes steps of the recovery. Where nothing gets done any
-   * more, all that leads to it has happened when the recovery begins; each delivery of the recovery
-   * can be lost, and still nothing gets done. So it is with what is left when the system rests.
+   * Returns the time of the last step that can contribute to the violation, in virtual nanoseconds.
+   * A wrong response during the recovery phase depends on steps of that phase. A stall or a wrong
+   * quiescent state does not: its causes all precede the recovery phase.
    */
   long stepsEnd() {
     return violation().needsRecovery() ? scenario.duration().toNanos() - 1 : shows();
   }
 
-  /** How many operations there were, kept or counted. */
+  /** Returns the number of operations, whether the run stored or only counted them. */
   int operations() {
     return result.hasHistory()
         ? result.operations().size()

@@ -18,27 +18,27 @@ import java.util.function.Predicate;
 import java.util.stream.LongStream;
 
 /**
- * Makes a failing scenario small: its run is written down as explicit faults and operations, and
- * then parts of it are left out, shortened and simplified as long as the same check breaks.
+ * Shrinks a failing scenario. It converts the run to explicit faults and operations, and then
+ * removes, shortens and simplifies them for as long as the same check fails.
  *
- * <p>What comes out depends on the scenario and the number of runs alone, unless the time runs out.
+ * <p>The result depends only on the scenario and the run limit, unless the time runs out.
  */
 public final class Shrinker {
-  /** A scenario of so few points has one or two lines that matter, and a short run. */
-  private static final long ENOUGH = 400;
+  /** A scenario with at most this cost has one or two relevant lines and a short run. */
+  private static final long TARGET_COST = 400;
 
-  /** Where runs are long, other ways of making them short are tried before single items. */
-  private static final int FEW_PIECES = 32;
+  /** While runs are long, only coarse chunks are removed before other passes shorten them. */
+  private static final int COARSE_CHUNKS = 32;
 
   private static final long SEEDS = 60;
 
-  /** One that is still so large when nothing smaller is near deserves another search. */
-  private static final long LARGE = 900;
+  /** A local minimum that costs more than this justifies another search. */
+  private static final long RESTART_COST = 900;
 
   private static final int SEARCHES = 3;
 
-  /** Searches and further tries make guesses of their own: no search makes so many. */
-  private static final long GUESSES = 1_000_000;
+  /** The offset between the trial numbers of two searches; no search uses that many. */
+  private static final long TRIAL_OFFSET = 1_000_000;
 
   private final Protocols protocols;
   private final String version;
@@ -47,7 +47,7 @@ public final class Shrinker {
   private final BooleanSupplier interruption;
 
   /**
-   * @param version the program that shrinks, for the mark in the scenario
+   * @param version the program version, which the minimal scenario records
    */
   public Shrinker(Protocols protocols, String version, Effort effort) {
     this(protocols, version, effort, Vigil.NONE, () -> false);
@@ -66,60 +66,57 @@ public final class Shrinker {
     this.interruption = interruption;
   }
 
-  /** The same, telling somebody of each run. */
+  /** Returns a copy that notifies the listener before each run. */
   public Shrinker watchedBy(Vigil other) {
     return new Shrinker(protocols, version, effort, other, interruption);
   }
 
-  /** The same with another effort. */
+  /** Returns a copy with other limits. */
   public Shrinker with(Effort other) {
     return new Shrinker(protocols, version, other, vigil, interruption);
   }
 
-  /**
-   * The same, asking before each run whether somebody wants what there is by now. That is given
-   * soon after.
-   */
+  /** Returns a copy that polls the condition, and returns its best result soon after it holds. */
   public Shrinker until(BooleanSupplier other) {
     return new Shrinker(protocols, version, effort, vigil, other);
   }
 
   /**
-   * Makes a scenario small.
+   * Shrinks a scenario.
    *
-   * @return empty when the scenario breaks no check
+   * @return empty if the scenario violates no check
    */
   public Optional<Minimal> shrink(Scenario scenario) {
     return shrink(scenario, Progress.NONE);
   }
 
   /**
-   * Makes a scenario small. One that was small already, and no longer fails, is looked for under
-   * other seeds and at other times first.
+   * Shrinks a scenario. If a minimal scenario no longer fails, its failure is first searched for
+   * under other seeds and timings.
    *
-   * @return empty when the scenario breaks no check
+   * @return empty if the scenario violates no check
    */
   public Optional<Minimal> shrink(Scenario scenario, Progress progress) {
-    boolean underLoad = UnderLoad.isSo(scenario, protocols);
-    Sample sample = run(underLoad ? UnderLoad.counting(scenario) : withHistory(scenario));
-    Optional<Failure> failure = Failure.of(sample.result());
-    long guess = firstGuess(scenario);
+    boolean underLoad = LoadShrinker.appliesTo(scenario, protocols);
+    Sample sample = run(underLoad ? LoadShrinker.counting(scenario) : withHistory(scenario));
+    Optional<TargetFailure> failure = TargetFailure.of(sample.result());
+    long trial = firstTrial(scenario);
     if (failure.isPresent()) {
-      Lab lab = lab(failure.get(), scenario, progress);
-      return Optional.of(shrink(sample, failure.get(), lab, guess));
+      CandidateRunner runner = runner(failure.get(), scenario, progress);
+      return Optional.of(shrink(sample, failure.get(), runner, trial));
     }
     return scenario
         .found()
         .flatMap(found -> {
-          Failure known = Failure.of(found.check(), scenario.prepare(protocols));
-          Lab lab = lab(known, scenario, progress);
+          TargetFailure known = TargetFailure.of(found.check(), scenario.prepare(protocols));
+          CandidateRunner runner = runner(known, scenario, progress);
           Optional<Sample> failing =
               underLoad
-                  ? otherwise(sample.scenario()).stream()
-                      .flatMap(other -> lab.attempt(other).stream())
+                  ? underOtherSeeds(sample.scenario()).stream()
+                      .flatMap(other -> runner.attempt(other).stream())
                       .findFirst()
-                  : redraw(scenario).again(sample, lab);
-          return failing.map(again -> shrink(again, known, lab, guess));
+                  : redraw(scenario).again(sample, runner);
+          return failing.map(again -> shrink(again, known, runner, trial));
         });
   }
 
@@ -127,8 +124,8 @@ public final class Shrinker {
     return scenario.retention() == Retention.FULL ? scenario : scenario.keeping(Retention.FULL);
   }
 
-  /** What a search found is searched on with guesses that it did not make. */
-  private long firstGuess(Scenario scenario) {
+  /** Returns the first trial number. A scenario that was already shrunk gets new trials. */
+  private long firstTrial(Scenario scenario) {
     if (scenario.found().isEmpty()) {
       return 0;
     }
@@ -138,51 +135,55 @@ public final class Shrinker {
   }
 
   /**
-   * Goes on where a search was cut short, with guesses that it did not make.
+   * Continues a search that was cut short, with new random trials.
    *
-   * @return one that takes no more steps
+   * @return a result with no more steps than before
    */
   public Minimal further(Minimal cut, Progress progress) {
     Sample sample = new Sample(cut.scenario(), cut.result());
-    Failure failure = Failure.of(cut.result()).orElseThrow();
-    Lab lab = lab(failure, cut.scenario(), progress);
-    return cut.followedBy(shrink(sample, failure, lab, GUESSES + cut.runs()));
+    TargetFailure failure = TargetFailure.of(cut.result()).orElseThrow();
+    CandidateRunner runner = runner(failure, cut.scenario(), progress);
+    return cut.followedBy(shrink(sample, failure, runner, TRIAL_OFFSET + cut.runs()));
   }
 
   private Sample run(Scenario scenario) {
     return new Sample(scenario, new SeedRunner(protocols).watchedBy(vigil).run(scenario).result());
   }
 
-  private Lab lab(Failure failure, Scenario scenario, Progress progress) {
-    return new Lab(protocols, failure, permitted(scenario), effort, progress, vigil, interruption);
+  private CandidateRunner runner(TargetFailure failure, Scenario scenario, Progress progress) {
+    return new CandidateRunner(
+        protocols, failure, permitted(scenario), effort, progress, vigil, interruption);
   }
 
-  private Redraw redraw(Scenario scenario) {
+  private RandomVariationPass redraw(Scenario scenario) {
     Scenario defaults = new ScenarioWriter(protocols).defaults(scenario);
-    return new Redraw(new Settings(defaults), new Cost(defaults), 0);
+    return new RandomVariationPass(new SettingsReset(defaults), new Cost(defaults), 0);
   }
 
-  private Minimal shrink(Sample failing, Failure failure, Lab lab, long guess) {
+  private Minimal shrink(
+      Sample failing, TargetFailure failure, CandidateRunner runner, long trial) {
     ScenarioWriter writer = new ScenarioWriter(protocols);
-    Finishing finishing = new Finishing(failing.scenario(), writer);
+    CleanupPass finishing = new CleanupPass(failing.scenario(), writer);
     Optional<Sample> first =
-        UnderLoad.isSo(failing.scenario(), protocols)
-            ? Optional.of(new UnderLoad(failure, lab).reduce(failing))
-            : Recorded.start(failing, failure, lab);
-    if (first.isPresent() && UnderLoad.isSo(first.get().scenario(), protocols)) {
+        LoadShrinker.appliesTo(failing.scenario(), protocols)
+            ? Optional.of(new LoadShrinker(failure, runner).reduce(failing))
+            : ExplicitRun.start(failing, failure, runner);
+    if (first.isPresent() && LoadShrinker.appliesTo(first.get().scenario(), protocols)) {
       return withGenerator(
-          failing, new Sample(finishing.named(first.get().scenario()), first.get().result()), lab);
+          failing,
+          new Sample(finishing.named(first.get().scenario()), first.get().result()),
+          runner);
     }
     Sample smallest =
         first
-            .map(start -> search(start, writer.defaults(start.scenario()), lab, guess))
+            .map(start -> search(start, writer.defaults(start.scenario()), runner, trial))
             .orElse(failing);
-    Minimal.End searched = end(lab);
-    lab.finish();
-    return minimal(failing, finishing.shrink(smallest, lab), searched, lab);
+    Minimal.End searched = end(runner);
+    runner.finish();
+    return minimal(failing, finishing.shrink(smallest, runner), searched, runner);
   }
 
-  /** Who goes beyond what the protocol tolerates may go on to do so. */
+  /** Keeps candidates within the fault budget, unless the original already exceeds it. */
   private Predicate<Scenario> permitted(Scenario failing) {
     return Tolerance.permits(failing, protocols)
         ? scenario -> Tolerance.permits(scenario, protocols)
@@ -190,99 +191,108 @@ public final class Shrinker {
   }
 
   /**
-   * Searches from the same start again while the result is large: a small step from there leads
-   * nowhere, and other guesses go other ways.
+   * Restarts the search while the result is large, because other random trials may escape the local
+   * minimum.
    */
-  private static Sample search(Sample start, Scenario defaults, Lab lab, long guess) {
+  private static Sample search(
+      Sample start, Scenario defaults, CandidateRunner runner, long trial) {
     Cost cost = new Cost(defaults);
-    Sample smallest = passes(defaults, lab.protocols(), cost, guess).shrink(start, lab);
-    for (int i = 1; i < SEARCHES && cost.of(smallest) > LARGE && !lab.isSpent(); i++) {
+    Sample smallest = passes(defaults, runner.protocols(), cost, trial).shrink(start, runner);
+    for (int i = 1;
+        i < SEARCHES && cost.of(smallest) > RESTART_COST && !runner.isExhausted();
+        i++) {
       Sample other =
-          passes(defaults, lab.protocols(), cost, guess + i * GUESSES).shrink(start, lab);
+          passes(defaults, runner.protocols(), cost, trial + i * TRIAL_OFFSET)
+              .shrink(start, runner);
       smallest = cost.of(other) < cost.of(smallest) ? other : smallest;
     }
     return smallest;
   }
 
   /**
-   * A quick look for an easy way to the bug comes first, a patient one last: it costs much, and
-   * more so while runs are long.
+   * Orders the passes. A brief fresh search comes first and a thorough one last, because it is
+   * expensive while runs are long.
    */
-  private static Pass passes(Scenario defaults, Protocols protocols, Cost cost, long guess) {
-    Settings settings = new Settings(defaults);
+  private static Pass passes(Scenario defaults, Protocols protocols, Cost cost, long trial) {
+    SettingsReset settings = new SettingsReset(defaults);
     Pass fewer = fewer(Integer.MAX_VALUE);
-    Pass plainer = new Choosing(settings::simpler, cost);
-    Pass narrower = new Descent(scenario -> Servers.fewerInOtherTiers(scenario, protocols));
+    Pass plainer = new GreedyByCost(settings::simpler, cost);
+    Pass narrower =
+        new GreedySearch(scenario -> FewerServers.fewerInOtherTiers(scenario, protocols));
     Pass rough =
-        Sequence.of(
-            fewer(FEW_PIECES),
-            new Choosing(Times::shorter, cost),
+        FixedPointPass.of(
+            fewer(COARSE_CHUNKS),
+            new GreedyByCost(SimplerTimes::shorter, cost),
             plainer,
-            new Redraw(settings, cost, guess));
+            new RandomVariationPass(settings, cost, trial));
     Pass structure =
-        Sequence.of(
+        FixedPointPass.of(
             rough,
             fewer,
-            new ExplicitMessages(defaults, Sequence.of(fewer, plainer), cost),
-            new Choosing(Weaker::neighbours, cost),
-            new Choosing(Servers::withoutIdle, cost),
+            new MessageFaultsPass(defaults, FixedPointPass.of(fewer, plainer), cost),
+            new GreedyByCost(WeakenFaults::neighbours, cost),
+            new GreedyByCost(FewerServers::withoutIdle, cost),
             narrower,
-            new Choosing(scenario -> Operations.simpler(scenario, protocols), cost),
-            new Choosing(Times::briefer, cost),
-            new Choosing(Times::sooner, cost),
-            new Choosing(Times::later, cost));
-    Pass patient =
-        Sequence.of(
+            new GreedyByCost(scenario -> SimplerOperations.simpler(scenario, protocols), cost),
+            new GreedyByCost(SimplerTimes::shorterFaults, cost),
+            new GreedyByCost(SimplerTimes::sooner, cost),
+            new GreedyByCost(SimplerTimes::later, cost));
+    Pass thorough =
+        FixedPointPass.of(
             structure,
-            new Choosing(Times::rounder, cost),
-            new Choosing(Shrinker::otherwise, cost),
-            Afresh.patient(settings, cost, ENOUGH, guess));
-    Pass brief = Afresh.brief(settings, cost, guess);
-    return (sample, lab) -> patient.shrink(brief.shrink(narrower.shrink(sample, lab), lab), lab);
+            new GreedyByCost(SimplerTimes::rounder, cost),
+            new GreedyByCost(Shrinker::underOtherSeeds, cost),
+            FreshSearchPass.thorough(settings, cost, TARGET_COST, trial));
+    Pass brief = FreshSearchPass.brief(settings, cost, trial);
+    return (sample, runner) ->
+        thorough.shrink(brief.shrink(narrower.shrink(sample, runner), runner), runner);
   }
 
-  /** Without faults and operations that do not matter. */
+  /** Returns a pass that removes unnecessary faults and operations. */
   private static Pass fewer(int pieces) {
-    return Sequence.of(
-        new Removal<>(Parts::actions, Parts::withActions, pieces),
-        new Removal<>(Scenario::operations, Parts::withOperations, pieces));
+    return FixedPointPass.of(
+        new ChunkRemovalPass<>(ScenarioEdits::actions, ScenarioEdits::withActions, pieces),
+        new ChunkRemovalPass<>(Scenario::operations, ScenarioEdits::withOperations, pieces));
   }
 
-  /** The same under other seeds, some of which need fewer events. */
-  private static List<Scenario> otherwise(Scenario scenario) {
+  /** Returns the scenario under other seeds, some of which need fewer events. */
+  private static List<Scenario> underOtherSeeds(Scenario scenario) {
     return LongStream.rangeClosed(1, SEEDS).mapToObj(scenario::withSeed).toList();
   }
 
   /**
-   * @param searched why the search for smaller ones ended; what ended the search for deliveries
-   *     that are not needed counts when that came to its own end
+   * @param searched why the main search ended; if it ended normally, the end of the search for
+   *     unnecessary deliveries is reported instead
    */
-  private Minimal minimal(Sample failing, Sample smallest, Minimal.End searched, Lab lab) {
-    Told told = Told.of(smallest, lab);
-    Minimal.End end = searched == Minimal.End.SMALLEST ? end(lab) : searched;
-    Told best = told.underBestSeed(lab);
-    List<String> witness = new Witnesses(best.sample(), lab).words();
+  private Minimal minimal(
+      Sample failing, Sample smallest, Minimal.End searched, CandidateRunner runner) {
+    FailureWithSteps traced = FailureWithSteps.of(smallest, runner);
+    Minimal.End end = searched == Minimal.End.SMALLEST ? end(runner) : searched;
+    FailureWithSteps best = traced.underBestSeed(runner);
+    List<String> witness = new WitnessBuilder(best.sample(), runner).words();
     Found found = new Found(best.sample().violation().check(), version, witness);
     Scenario marked = best.sample().scenario().edited(draft -> draft.found = Optional.of(found));
-    Sample finished = new Sample(marked, lab.run(marked, Options.DEFAULT));
+    Sample finished = new Sample(marked, runner.run(marked, Options.DEFAULT));
     return new Minimal(
         Size.of(failing, protocols),
         Size.of(finished, protocols),
         finished.scenario(),
         finished.result(),
         best.steps(),
-        lab.runs(),
+        runner.runs(),
         end);
   }
 
   /**
-   * Its steps are too many to trace. With a long list of times it is a recording, which may be
-   * longer.
+   * Builds the result for a scenario that keeps its generator, and so has too many steps to list.
+   * If it is too large for a scenario file, it becomes a recording.
    */
-  private Minimal withGenerator(Sample failing, Sample smallest, Lab lab) {
+  private Minimal withGenerator(Sample failing, Sample smallest, CandidateRunner runner) {
     Found found =
         new Found(
-            smallest.violation().check(), version, List.of(Witnesses.last(smallest.violation())));
+            smallest.violation().check(),
+            version,
+            List.of(WitnessBuilder.last(smallest.violation())));
     Scenario marked = smallest.scenario().edited(draft -> draft.found = Optional.of(found));
     return new Minimal(
         Size.of(failing, protocols),
@@ -292,14 +302,14 @@ public final class Shrinker {
             : marked.recording(smallest.result(), version),
         smallest.result(),
         List.of(),
-        lab.runs(),
-        end(lab));
+        runner.runs(),
+        end(runner));
   }
 
-  private static Minimal.End end(Lab lab) {
-    if (lab.isOutOfTime()) {
+  private static Minimal.End end(CandidateRunner runner) {
+    if (runner.isOutOfTime()) {
       return Minimal.End.OUT_OF_TIME;
     }
-    return lab.isSpent() ? Minimal.End.OUT_OF_RUNS : Minimal.End.SMALLEST;
+    return runner.isExhausted() ? Minimal.End.OUT_OF_RUNS : Minimal.End.SMALLEST;
   }
 }

@@ -11,11 +11,11 @@ import java.util.SequencedMap;
 /**
  * How large a failing run is.
  *
- * @param faults explicit ones, however the scenario drew them
- * @param operations likewise
+ * @param faults the number of injected faults, whether explicit or drawn
+ * @param operations the number of operations
  * @param servers how many, of the first tier
  * @param otherTiers how many there are in each further tier, by its name
- * @param shows when the violation showed
+ * @param shows the time of the violation
  */
 public record Size(
     int faults,
@@ -23,7 +23,7 @@ public record Size(
     int servers,
     SequencedMap<String, Integer> otherTiers,
     Duration shows) {
-  /** Of a system with one tier. */
+  /** Creates the size of a system with one tier. */
   public Size(int faults, int operations, int servers, Duration shows) {
     this(faults, operations, servers, Collections.emptyNavigableMap(), shows);
   }
@@ -32,7 +32,7 @@ public record Size(
     RunResult result = sample.result();
     Scenario scenario = sample.scenario();
     SequencedMap<String, Integer> others = new LinkedHashMap<>();
-    Servers.otherTiers(scenario, protocols)
+    FewerServers.otherTiers(scenario, protocols)
         .forEach(tier -> others.put(tier.name(), tier.among(scenario.system().nodes()).size()));
     return new Size(
         result.actions().size(),

@@ -3,12 +3,12 @@ package dev.faultline.campaign.shrink;
 import java.util.List;
 
 /**
- * Something that has to happen for a violation.
+ * A step that is required for a violation.
  *
  * @param time virtual nanoseconds
  * @param who the node, or {@code fault}
  * @param what in a few words
- * @param facts what the node reported thereupon, in words
+ * @param facts the facts that the node then reported, as text
  */
 public record Step(long time, String who, String what, List<String> facts) {
   public Step {

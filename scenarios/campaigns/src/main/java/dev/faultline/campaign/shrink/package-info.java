@@ -1,4 +1,4 @@
-/** Makes failures small: the shortest scenario that still breaks the same check. */
+/** Shrinks failures: finds the smallest scenario that still violates the same check. */
 @API(status = API.Status.INTERNAL)
 @NullMarked
 package dev.faultline.campaign.shrink;

@@ -9,36 +9,36 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The seeds of a campaign that run the scenario as it is written. Its faults go by its own servers,
- * settings, load and times, so all of these stay. Which seeds they are depends on their number
- * alone, so that one seed can be run again without the others.
+ * Selects the seeds of a campaign that run the scenario unchanged, because its faults depend on its
+ * own servers, settings, load and times. The selection depends only on the seed's value, so one
+ * seed can be rerun without the others.
  */
 public final class AsWritten {
-  /** One in so many: a written scenario often takes ten times as long as a drawn one. */
+  /** One seed in this many is selected: a written scenario often runs ten times as long. */
   static final int ONE_IN = 20;
 
   private AsWritten() {}
 
-  /** The first such seed from this one on; it wraps around like the seeds of a campaign. */
+  /** Returns the first selected seed at or after this one. It wraps around on overflow. */
   public static long next(long seed) {
     return seed + Math.floorMod(1 - Math.floorMod(seed, ONE_IN), ONE_IN);
   }
 
-  /** Does the scenario have faults or a load that drawn seeds replace? */
+  /** Returns whether the scenario has faults or a workload that drawn seeds replace. */
   public static boolean applies(Scenario base) {
-    Keeping keeping = Keeping.of(base);
-    return (!base.faults().isEmpty() && !keeping.says(Kept.FAULTS))
-        || (base.workload().isPresent() && !keeping.says(Kept.WORKLOAD));
+    PinnedSections pinned = PinnedSections.of(base);
+    return (!base.faults().isEmpty() && !pinned.includes(Kept.FAULTS))
+        || (base.workload().isPresent() && !pinned.includes(Kept.WORKLOAD));
   }
 
-  /** Is it one of these seeds? */
+  /** Returns whether this seed runs the scenario unchanged. */
   public static boolean includes(Scenario base, long seed) {
     return next(seed) == seed && applies(base);
   }
 
   /**
-   * The scenario under this seed. Its limits are left out unless it keeps its checks: they may hold
-   * for its own seed only, and missing one is no bug of the protocol.
+   * Returns the scenario under this seed. Thresholds are dropped unless the checks are pinned: they
+   * may hold only for the original seed, and missing one is not a protocol bug.
    */
   static Scenario of(Scenario base, long seed, boolean beyondBudget) {
     return base.edited(draft -> {
@@ -52,7 +52,7 @@ public final class AsWritten {
   }
 
   private static List<Check> checks(Scenario base) {
-    if (Keeping.of(base).says(Kept.CHECKS)) {
+    if (PinnedSections.of(base).includes(Kept.CHECKS)) {
       return base.checks();
     }
     List<Check> rules =

@@ -16,29 +16,29 @@ import java.util.SequencedMap;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 
-/** Says what a campaign keeps of its scenario, what it draws, and what it judges. */
+/** Describes what a campaign keeps of its scenario, what it draws, and what it checks. */
 public final class CampaignPlan {
   private CampaignPlan() {}
 
   /**
-   * Sentences by their labels, in the order in which they are read.
+   * Returns the description as sentences by their labels, in display order.
    *
    * @param first the first seed that was run
-   * @param count how many were
+   * @param count the number of seeds that were run
    */
   public static SequencedMap<String, String> of(
       Scenario base, Protocols protocols, long first, long count) {
-    Keeping keeping = Keeping.of(base);
+    PinnedSections pinned = PinnedSections.of(base);
     SequencedMap<String, String> plan = new LinkedHashMap<>();
     if (AsWritten.applies(base)) {
       plan.put("as written", asWritten(first, count));
     }
-    List<String> kept = sections(keeping, true);
+    List<String> kept = sections(pinned, true);
     if (!kept.isEmpty()) {
       plan.put("kept", String.join(", ", kept));
     }
-    plan.put("drawn", drawn(keeping, protocols));
-    plan.put("judged", judged(keeping, protocols, first, count));
+    plan.put("drawn", describeDrawn(pinned, protocols));
+    plan.put("judged", describeChecks(pinned, protocols, first, count));
     return plan;
   }
 
@@ -57,26 +57,26 @@ public final class CampaignPlan {
         + " the scenario's own faults and workload";
   }
 
-  private static List<String> sections(Keeping keeping, boolean kept) {
+  private static List<String> sections(PinnedSections pinned, boolean kept) {
     return Arrays.stream(Kept.values())
-        .filter(section -> section != Kept.CHECKS && keeping.says(section) == kept)
+        .filter(section -> section != Kept.CHECKS && pinned.includes(section) == kept)
         .map(section -> section.name().toLowerCase(Locale.ROOT))
         .toList();
   }
 
-  private static String drawn(Keeping keeping, Protocols protocols) {
-    Scenario base = keeping.base();
+  private static String describeDrawn(PinnedSections pinned, Protocols protocols) {
+    Scenario base = pinned.base();
     boolean drawsFaults =
         base.fuzz().flatMap(FuzzSection::faults).map(kinds -> !kinds.isEmpty()).orElse(true);
-    List<String> parts = new ArrayList<>(sections(keeping, false));
+    List<String> parts = new ArrayList<>(sections(pinned, false));
     parts.remove("faults");
     if (parts.contains("workload")) {
       parts.set(parts.indexOf("workload"), "workload" + operations(base, protocols));
     }
     if (drawsFaults) {
-      parts.add(keeping.says(Kept.FAULTS) ? "further faults" : "faults");
+      parts.add(pinned.includes(Kept.FAULTS) ? "further faults" : "faults");
     }
-    if (!keeping.duration()) {
+    if (!pinned.duration()) {
       parts.add("duration");
     }
     if (parts.isEmpty()) {
@@ -96,10 +96,11 @@ public final class CampaignPlan {
         .orElse("");
   }
 
-  private static String judged(Keeping keeping, Protocols protocols, long first, long count) {
-    Scenario base = keeping.base();
+  private static String describeChecks(
+      PinnedSections pinned, Protocols protocols, long first, long count) {
+    Scenario base = pinned.base();
     Swarm swarm = new Swarm(protocols);
-    // Checks can go by a mode that is drawn.
+    // The checks can depend on a drawn mode.
     List<List<String>> bySeed =
         LongStream.range(0, Math.min(count, AsWritten.ONE_IN))
             .map(offset -> first + offset)
@@ -119,7 +120,7 @@ public final class CampaignPlan {
                     : name + " (some seeds)")
             .collect(Collectors.joining(", "));
     List<String> limits = base.thresholds().stream().map(Validation::name).distinct().toList();
-    return keeping.says(Kept.CHECKS) || limits.isEmpty()
+    return pinned.includes(Kept.CHECKS) || limits.isEmpty()
         ? names
         : names
             + "; not "

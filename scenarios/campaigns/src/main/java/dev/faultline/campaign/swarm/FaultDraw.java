@@ -22,42 +22,47 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Draws what goes wrong: which kinds of fault there are, and for each how often and how long. */
+/** Draws the faults of a scenario: which kinds occur, how often, and for how long. */
 final class FaultDraw {
-  /** The chance of each kind of fault to be there: some seeds are calm, some have nearly all. */
-  private static final List<Double> MOODS = List.of(0.0, 0.1, 0.1, 0.2, 0.2, 0.3, 0.3, 0.5);
+  /** The probability that a fault kind is enabled. It varies by seed, from none to many kinds. */
+  private static final List<Double> KIND_PROBABILITIES =
+      List.of(0.0, 0.1, 0.1, 0.2, 0.2, 0.3, 0.3, 0.5);
 
-  /** How many faults there are of a kind that is there. */
+  /** The possible numbers of faults of an enabled kind. */
   private static final List<Integer> COUNTS = List.of(1, 1, 2, 3);
 
-  /** Most runs begin without faults, so that there is something to break. */
-  private static final double QUIET = 0.85;
+  /** The probability that a run starts fault-free, so that the system builds up some state. */
+  private static final double QUIET_START_PROBABILITY = 0.85;
 
   private final Scene scene;
-  private final Usual usual;
-  private final WorldDraw world;
+  private final DefaultRanges usual;
+  private final EnvironmentDraw world;
 
-  FaultDraw(Scene scene, WorldDraw world, Usual usual) {
+  FaultDraw(Scene scene, EnvironmentDraw world, DefaultRanges usual) {
     this.scene = scene;
     this.usual = usual;
     this.world = world;
   }
 
   /**
-   * Faults of some of these kinds. A disk is lost only while no order makes the members fewer: of
-   * two, none may be lost for good.
+   * Draws faults of some of these kinds. Disk wipes are dropped if a fault reduces the membership,
+   * because a cluster of two cannot lose a disk.
    *
-   * @param kinds in any order, which makes no difference to what is drawn for each
+   * @param kinds their order does not affect what is drawn for each
    */
   List<Fault> draw(List<FaultKind> kinds, Luck luck) {
-    double mood = luck.at("mood").pick(MOODS);
-    Duration from = luck.at("quiet").chance(QUIET) ? beginning(luck.at("from")) : Duration.ZERO;
+    double intensity = luck.at("mood").pick(KIND_PROBABILITIES);
+    Duration from =
+        luck.at("quiet").chance(QUIET_START_PROBABILITY)
+            ? quietStart(luck.at("from"))
+            : Duration.ZERO;
     List<Fault> faults = new ArrayList<>();
     List<Fault> wipes = new ArrayList<>();
     boolean fewerMembers = false;
     for (FaultKind kind : kinds) {
       Luck own = luck.at(kind.word());
-      int count = own.at("present").chance(chance(kind, mood)) ? own.at("count").pick(COUNTS) : 0;
+      int count =
+          own.at("present").chance(chance(kind, intensity)) ? own.at("count").pick(COUNTS) : 0;
       fewerMembers |= count > 0 && (kind == FaultKind.REMOVE || kind == FaultKind.MEMBERS);
       for (int i = 1; i <= count; i++) {
         String id = kind.word() + "-" + i;
@@ -77,22 +82,22 @@ final class FaultDraw {
     return faults;
   }
 
-  /** Long enough for a system to begin its work, and never most of the run. */
-  private Duration beginning(Luck luck) {
+  /** Draws a fault-free start: long enough for the system to work, and at most half the run. */
+  private Duration quietStart(Luck luck) {
     Duration half = scene.duration().dividedBy(2);
     Duration drawn = usual.drawn(2, 8, luck);
     return drawn.compareTo(half) < 0 ? drawn : half;
   }
 
   /**
-   * Links that are cut to the end of the faults, and beyond where only a core heals: servers that
-   * hear some of the others.
+   * Draws a partial partition that lasts to the end of the fault phase, and beyond it if only a
+   * core heals.
    */
-  List<Fault> remains(List<FaultKind> kinds, Luck luck) {
+  List<Fault> lastingPartition(List<FaultKind> kinds, Luck luck) {
     if (!kinds.contains(FaultKind.PARTITION) || luck.at("none").chance(0.2)) {
       return List.of();
     }
-    Anchor anchor = new Anchor.At(moment(luck.at("at")));
+    Anchor anchor = new Anchor.At(randomTime(luck.at("at")));
     Pool pool = new ScenePool(scene, world, usual, false);
     Effect effect = new Effect.Partition(Cuts.partial(pool, luck.at("cut")));
     return List.of(
@@ -100,29 +105,29 @@ final class FaultDraw {
   }
 
   /**
-   * Clocks as wrong as a system says that they may be: one server's is slow, all others are fast.
-   * So a leader believes for the longest time that it leads, and the others do for the shortest.
+   * Draws the worst drift that a system tolerates: one clock is slow and all others are fast. This
+   * maximizes how long a leader trusts its lease, and minimizes how long the others do.
    */
-  List<Fault> wrongClocks(Drift most, Luck luck) {
+  List<Fault> worstCaseDrift(Drift most, Luck luck) {
     NodeId slow = luck.at("slow").pick(scene.servers());
     List<NodeId> others = scene.servers().stream().filter(server -> !server.equals(slow)).toList();
     List<Fault> faults = new ArrayList<>();
-    faults.add(wrongClock("slow", List.of(slow), new Drift(-most.partsPerBillion())));
+    faults.add(driftFault("slow", List.of(slow), new Drift(-most.partsPerBillion())));
     if (!others.isEmpty()) {
-      faults.add(wrongClock("fast", others, most));
+      faults.add(driftFault("fast", others, most));
     }
     return faults;
   }
 
-  private static Fault wrongClock(String name, List<NodeId> servers, Drift drift) {
+  private static Fault driftFault(String name, List<NodeId> servers, Drift drift) {
     Effect effect = new Effect.ClockDrift(new Target.Named(servers), drift);
     Anchor start = new Anchor.At(Duration.ZERO);
     return new Fault.Once(new FaultAction("clock-" + name, start, Optional.empty(), effect));
   }
 
-  /** Servers that stop for good, as many as there may be. */
-  List<Fault> stops(Luck luck) {
-    List<Fault> stops = new ArrayList<>();
+  /** Draws permanent crashes, which may hit any number of servers. */
+  List<Fault> permanentCrashes(Luck luck) {
+    List<Fault> permanentCrashes = new ArrayList<>();
     int count = luck.at("count").pick(COUNTS);
     for (int i = 1; i <= count; i++) {
       Luck own = luck.at("stop", i);
@@ -134,8 +139,8 @@ final class FaultDraw {
                       new Target.Minority(),
                       new Target.All(),
                       new Target.Leader()));
-      Anchor anchor = new Anchor.At(moment(own.at("at")));
-      stops.add(
+      Anchor anchor = new Anchor.At(randomTime(own.at("at")));
+      permanentCrashes.add(
           new Fault.Once(
               new FaultAction(
                   "crash-for-good-" + i,
@@ -143,62 +148,63 @@ final class FaultDraw {
                   Optional.empty(),
                   new Effect.Crash(target, false))));
     }
-    return stops;
+    return permanentCrashes;
   }
 
   /**
-   * Crashes and partitions make histories that everything else can add to: they come more often. So
-   * do upgrades, which few systems can have.
+   * Raises the probability of crashes and partitions, which other faults build on, and of upgrades,
+   * which few systems support.
    */
-  private static double chance(FaultKind kind, double mood) {
-    return kind.traits().isFrequent() ? Math.min(0.8, 2.5 * mood) : mood;
+  private static double chance(FaultKind kind, double intensity) {
+    return kind.traits().isFrequent() ? Math.min(0.8, 2.5 * intensity) : intensity;
   }
 
   private Fault repeated(FaultKind kind, String id, Duration from, Luck luck) {
-    Timing timing = new Timing(scene, usual, from, kind, luck);
+    ScheduleDraw timing = new ScheduleDraw(scene, usual, from, kind, luck);
     Schedule schedule = timing.schedule();
     Effect effect =
         kind.traits()
             .draw(new ScenePool(scene, world, usual, schedule instanceof Each), luck.at("effect"));
-    DurationRange lasts = effect instanceof Effect.Order ? patience(luck) : timing.lasts();
+    DurationRange lasts = effect instanceof Effect.Order ? commandTimeout(luck) : timing.lasts();
     return new Fault.Repeated(new FaultRule(id, schedule, Optional.of(lasts), effect));
   }
 
-  /** How long an operator waits for an order to be carried out. */
-  private DurationRange patience(Luck luck) {
+  /** Draws the timeout of an admin command. */
+  private DurationRange commandTimeout(Luck luck) {
     return DurationRange.of(usual.drawn(1, 30, luck.at("patience")));
   }
 
-  /** A member leaves, and is told to come back: the system never stays smaller for good. */
+  /** Removes a member and adds it back later, so the cluster never stays smaller. */
   private List<Fault> removal(int number, Luck luck) {
     Target member = new Target.Named(List.of(luck.at("member").pick(scene.members())));
-    Duration leaves = moment(luck.at("at"));
+    Duration leaves = randomTime(luck.at("at"));
     Duration returns = leaves.plus(usual.drawn(0.1, 10, luck.at("away")));
-    Optional<Duration> patience = Optional.of(patience(luck).max());
+    Optional<Duration> commandTimeout = Optional.of(commandTimeout(luck).max());
     Effect add = new Effect.Order(new Ask.Add(false), member);
     FaultAction removed =
         new FaultAction(
             "remove-" + (2 * number - 1),
             new Anchor.At(leaves),
-            patience,
+            commandTimeout,
             new Effect.Order(new Ask.Remove(), member));
     return returns.compareTo(scene.duration()) < 0
         ? List.of(
             new Fault.Once(removed),
             new Fault.Once(
-                new FaultAction("remove-" + 2 * number, new Anchor.At(returns), patience, add)))
+                new FaultAction(
+                    "remove-" + 2 * number, new Anchor.At(returns), commandTimeout, add)))
         : List.of();
   }
 
-  /** A moment before the end of the fault phase, when it is rounded up too. */
-  private Duration moment(Luck luck) {
-    return Spread.duration(luck.unit() * scene.duration().toNanos() * 0.95);
+  /** Draws a time that is before the end of the fault phase even after rounding. */
+  private Duration randomTime(Luck luck) {
+    return ValueDraw.duration(luck.unit() * scene.duration().toNanos() * 0.95);
   }
 
-  /** Always the same server's disk: a budget that allows wipes allows one. */
+  /** Always wipes the same server, because a budget that allows wipes allows only one. */
   private Fault wipe(String id, Luck who, Luck luck) {
     Target target = new Target.Named(List.of(who.pick(scene.losable())));
-    Anchor anchor = new Anchor.At(moment(luck.at("at")));
+    Anchor anchor = new Anchor.At(randomTime(luck.at("at")));
     Duration lasts = usual.drawn(0.01, 10, luck.at("for"));
     return new Fault.Once(
         new FaultAction(id, anchor, Optional.of(lasts), new Effect.Crash(target, true)));

@@ -13,22 +13,23 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Draws whom faults hit, and for how long, by what is usual for a protocol.
+ * Draws the targets and the magnitudes of faults, scaled to the protocol.
  *
- * @param reported is there a server that reported what the fault waits for?
+ * @param reported whether the fault has a trigger, whose reporting server can be the target
  */
-record ScenePool(Scene scene, WorldDraw world, Usual usual, boolean reported) implements Pool {
-  private static final double AT_GROUPS = 0.5;
-  private static final double AT_CLIENTS = 0.15;
-  private static final double AT_SITES = 0.4;
+record ScenePool(Scene scene, EnvironmentDraw world, DefaultRanges usual, boolean reported)
+    implements Pool {
+  private static final double GROUP_PROBABILITY = 0.5;
+  private static final double CLIENT_PROBABILITY = 0.15;
+  private static final double SITE_PROBABILITY = 0.4;
 
-  /** In a system of servers that do different things, clients may matter as much. */
+  /** Sometimes targets clients, if the system has groups of servers with different roles. */
   @Override
   public Target anybody(Luck luck) {
     boolean client =
         !scene.groups().isEmpty()
             && !scene.clients().isEmpty()
-            && luck.at("client").chance(AT_CLIENTS);
+            && luck.at("client").chance(CLIENT_PROBABILITY);
     return client ? of(Target.Group.CLIENTS, luck) : target(luck);
   }
 
@@ -41,10 +42,10 @@ record ScenePool(Scene scene, WorldDraw world, Usual usual, boolean reported) im
     if (reported && luck.at("reporter").chance(0.7)) {
       return new Target.Reporter();
     }
-    if (!scene.sites().isEmpty() && luck.at("sited").chance(AT_SITES)) {
+    if (!scene.sites().isEmpty() && luck.at("sited").chance(SITE_PROBABILITY)) {
       return site(luck);
     }
-    if (!scene.groups().isEmpty() && luck.at("grouped").chance(AT_GROUPS)) {
+    if (!scene.groups().isEmpty() && luck.at("grouped").chance(GROUP_PROBABILITY)) {
       return of(luck.at("group").pick(scene.groups()), luck);
     }
     List<Target> targets = new ArrayList<>();
@@ -65,7 +66,7 @@ record ScenePool(Scene scene, WorldDraw world, Usual usual, boolean reported) im
     return luck.at("target").pick(targets);
   }
 
-  /** A whole region, zone or rack: the same each time, or any of its level. */
+  /** Draws a whole region, zone or rack: a fixed one, or a random one of the same level. */
   private Target site(Luck luck) {
     Site site = luck.at("site").pick(scene.sites());
     if (luck.at("same").chance(0.3)) {
@@ -96,7 +97,7 @@ record ScenePool(Scene scene, WorldDraw world, Usual usual, boolean reported) im
 
   @Override
   public double size(double least, double most, Luck luck) {
-    return Spread.rounded(luck.magnitude(least, most));
+    return ValueDraw.rounded(luck.magnitude(least, most));
   }
 
   @Override
@@ -106,7 +107,7 @@ record ScenePool(Scene scene, WorldDraw world, Usual usual, boolean reported) im
 
   @Override
   public Distribution around(Duration median, Luck luck) {
-    return Shapes.around(median, luck);
+    return DistributionDraw.around(median, luck);
   }
 
   @Override

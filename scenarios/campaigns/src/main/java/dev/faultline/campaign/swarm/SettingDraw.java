@@ -12,68 +12,65 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
- * Draws another value for a setting of a protocol, from its type alone. Counts like to be 1, or at
- * least small, also where none was said; waits change together, and ranges become narrow, so that
- * what they keep apart meets. Lists of servers name some of them, and a type that knows its
- * variants is asked for them.
+ * Draws a new value for a protocol setting, based only on its type. Counts are biased towards 1 and
+ * other small values. Timeouts are scaled together, and ranges are narrowed to provoke collisions.
+ * Server lists get a subset, and a {@code Varied} type supplies its own variants.
  */
 final class SettingDraw {
-  private static final double UNCHANGED = 0.5;
-  private static final List<Double> TEMPOS = List.of(1.0, 1.0, 0.5, 0.2, 0.1);
+  private static final double UNCHANGED_PROBABILITY = 0.5;
+  private static final List<Double> TIME_SCALES = List.of(1.0, 1.0, 0.5, 0.2, 0.1);
   private static final List<Integer> NARROWINGS = List.of(1, 1, 3, 10, 30, 30);
-  private static final int FEW = 8;
+  private static final int MAX_COUNT = 8;
 
-  /** How wrong clocks may be, where a system relies on it. */
-  private static final List<Drift> ERRORS =
+  /** The clock error bounds to draw from, for systems that rely on one. */
+  private static final List<Drift> CLOCK_ERRORS =
       List.of(Drift.parse("1%"), Drift.parse("10%"), Drift.parse("30%"));
 
-  /** All waits are so many times as long. */
-  private final double tempo;
+  /** The factor by which all timeouts are scaled. */
+  private final double timeScale;
 
-  private final SettingMood mood;
+  private final ConfigBias bias;
   private final List<NodeId> servers;
 
   /**
    * @param servers of the system, at least one
-   * @param luck of all settings
+   * @param luck the random draws shared by all settings
    */
   SettingDraw(List<NodeId> servers, Luck luck) {
     this.servers = servers;
-    this.mood = SettingMood.draw(luck.at("mood"));
-    this.tempo = luck.at("tempo").pick(TEMPOS);
+    this.bias = ConfigBias.draw(luck.at("mood"));
+    this.timeScale = luck.at("tempo").pick(TIME_SCALES);
   }
 
   /**
-   * A value of the same type; the value itself where no other suggests itself.
+   * Draws a value of the same type, or returns the value itself if the type has no rule.
    *
-   * @param value of the configuration, a whole number as a {@code Long}
+   * @param value the configured value; an integer is passed as a {@code Long}
    */
   Object draw(Object value, Luck luck) {
     boolean unchanged = isUnchanged(luck);
     return switch (value) {
-      case Duration wait -> scaled(wait, tempo);
+      case Duration wait -> scaled(wait, timeScale);
       case DurationRange range -> range(range, luck.pick(NARROWINGS));
       case Long count when !unchanged -> count(count, luck);
-      case Boolean truth when mood == SettingMood.GUARDED -> true;
+      case Boolean truth when bias == ConfigBias.GUARDED -> true;
       case Boolean truth when !unchanged -> luck.chance(0.5);
       case Enum<?> constant when !unchanged ->
           luck.pick(Arrays.asList(constant.getDeclaringClass().getEnumConstants()));
-      case Drift error when !unchanged -> luck.pick(ERRORS);
+      case Drift error when !unchanged -> luck.pick(CLOCK_ERRORS);
       case Varied varied when !unchanged -> luck.pick(varied.variants(servers));
       default -> value;
     };
   }
 
-  /**
-   * A section that the scenario leaves out: for half of the settings, a variant of its defaults.
-   */
+  /** For an omitted section, draws a variant of its defaults about half of the time. */
   Optional<?> drawSection(Varied defaults, Luck luck) {
     List<? extends Varied> variants = defaults.variants(servers);
-    boolean absent = variants.isEmpty() || (mood != SettingMood.GUARDED && isUnchanged(luck));
+    boolean absent = variants.isEmpty() || (bias != ConfigBias.GUARDED && isUnchanged(luck));
     return absent ? Optional.empty() : Optional.of(luck.pick(variants));
   }
 
-  /** Some of the servers instead of those that a setting lists, for half of the settings. */
+  /** For a list of servers, draws a subset of all servers about half of the time. */
   Object drawServers(Object listed, Luck luck) {
     if (isUnchanged(luck)) {
       return listed;
@@ -87,12 +84,12 @@ final class SettingDraw {
   }
 
   private boolean isUnchanged(Luck luck) {
-    return mood == SettingMood.PLAIN || luck.at("unchanged").chance(UNCHANGED);
+    return bias == ConfigBias.PLAIN || luck.at("unchanged").chance(UNCHANGED_PROBABILITY);
   }
 
   private DurationRange range(DurationRange range, int narrowing) {
-    Duration least = scaled(range.min(), tempo);
-    Duration width = scaled(range.max(), tempo).minus(least).dividedBy(narrowing);
+    Duration least = scaled(range.min(), timeScale);
+    Duration width = scaled(range.max(), timeScale).minus(least).dividedBy(narrowing);
     return new DurationRange(least, least.plus(width));
   }
 
@@ -101,7 +98,7 @@ final class SettingDraw {
   }
 
   private static long count(long usual, Luck luck) {
-    long most = usual > 1 ? Math.min(usual, FEW) : FEW;
+    long most = usual > 1 ? Math.min(usual, MAX_COUNT) : MAX_COUNT;
     return luck.at("least").chance(0.5) ? 1 : luck.whole(1, (int) most);
   }
 }

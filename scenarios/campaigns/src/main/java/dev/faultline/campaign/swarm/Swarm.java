@@ -15,18 +15,18 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Draws for each seed another scenario about the same system: its size and settings, the network,
- * the disks, the clocks, what clients do, and which faults there are at all. The section {@code
- * fuzz} of a scenario says what may be drawn; what it leaves open is drawn from what is usual for
- * the protocol. Faults stay within what the protocol tolerates, so that a violation is a bug.
+ * Swarm testing: draws a different scenario of the same system for each seed, varying its size,
+ * settings, network, disks, clocks, workload and fault kinds. The {@code fuzz} section limits what
+ * is drawn; the rest comes from default ranges scaled to the protocol. Faults stay within what the
+ * protocol tolerates, so every violation is a bug.
  *
- * <p>It holds no state: threads may share it.
+ * <p>It is stateless and thread-safe.
  */
 public final class Swarm {
   private final Protocols protocols;
   private final boolean beyondBudget;
 
-  /** Scenarios name these protocols. */
+  /** Creates a swarm for scenarios that use these protocols. */
   public Swarm(Protocols protocols) {
     this(protocols, false);
   }
@@ -37,17 +37,14 @@ public final class Swarm {
   }
 
   /**
-   * The same, with faults that stop more servers for good than the protocol tolerates. Service may
-   * then end, so progress after the faults is not judged; every promise about safety still is.
+   * Returns a swarm whose faults permanently stop more servers than the protocol tolerates.
+   * Liveness is then not checked, but safety still is.
    */
   public Swarm beyondBudget() {
     return new Swarm(protocols, true);
   }
 
-  /**
-   * Why kinds of fault which the section {@code fuzz} names are never drawn, a sentence for each
-   * such kind.
-   */
+  /** Explains, in one sentence each, which fault kinds in {@code fuzz} can never be drawn. */
   public List<String> neverDrawn(Scenario base) {
     List<String> named = base.fuzz().flatMap(FuzzSection::faults).orElse(List.of());
     Deployment<?> system = protocols.deploy(base.system());
@@ -72,15 +69,15 @@ public final class Swarm {
         : scenario;
   }
 
-  /** A rule that sees the cause would end each run before the expected rule is broken. */
+  /** Removes invariants that detect the cause and would end the run before the expected one. */
   private Scenario withoutCauses(Scenario scenario, Expectation.Broken expected) {
-    List<Invariant> judged = scenario.prepare(protocols).invariants();
-    if (judged.stream().noneMatch(expected::isForestalledBy)) {
+    List<Invariant> active = scenario.prepare(protocols).invariants();
+    if (active.stream().noneMatch(expected::isForestalledBy)) {
       return scenario;
     }
-    // A rule that is named must have something to judge.
+    // An explicitly named invariant must evaluate something, so possibly idle ones are dropped.
     List<Check> others =
-        judged.stream()
+        active.stream()
             .filter(rule -> !expected.isForestalledBy(rule))
             .filter(rule -> !rule.mayBeIdle() || expected.covers(rule.name()))
             .<Check>map(rule -> new Check.Rule(rule.name()))
@@ -100,15 +97,15 @@ public final class Swarm {
    * @param base says what may be drawn, and what stays as it is
    */
   public Scenario draw(Scenario base, long seed) {
-    Keeping keeping = Keeping.of(base);
-    Scenario drawn = draw(keeping, seed);
-    // What is drawn has to be readable as a file. The base's own system and network go together.
+    PinnedSections pinned = PinnedSections.of(base);
+    Scenario drawn = draw(pinned, seed);
+    // The drawn scenario must be valid as a file. The base's system and network always match.
     return drawn.isMisfit(protocols)
-        ? draw(keeping.and(Kept.SYSTEM).and(Kept.NETWORK), seed)
+        ? draw(pinned.and(Kept.SYSTEM).and(Kept.NETWORK), seed)
         : drawn;
   }
 
-  private Scenario draw(Keeping keeping, long seed) {
-    return new Drawing(protocols, beyondBudget, keeping, Luck.of("swarm", seed)).scenario(seed);
+  private Scenario draw(PinnedSections pinned, long seed) {
+    return new ScenarioDraw(protocols, beyondBudget, pinned, Luck.of("swarm", seed)).scenario(seed);
   }
 }

@@ -21,20 +21,20 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Draws the servers and their settings. What the protocol refuses is drawn again, a few times; then
- * that part stays as the scenario has it.
+ * Draws the servers and their settings. A value that the protocol rejects is redrawn a few times,
+ * and then keeps the scenario's value.
  */
 final class SystemDraw {
   private static final int ATTEMPTS = 8;
 
-  /** A timeout is longer than so many round trips, which leaves time to serve the request. */
-  private static final int LEAST_ROUND_TRIPS = 2;
+  /** A timeout must exceed this many round trips, which leaves time to serve the request. */
+  private static final int MIN_ROUND_TRIPS = 2;
 
-  /** How often servers can be upgraded to settings of their own. */
-  private static final double UPGRADABLE = 0.25;
+  /** The probability that a seed has an upgrade with different settings. */
+  private static final double UPGRADE_PROBABILITY = 0.25;
 
-  /** How often settings are drawn that the scenario omits. */
-  private static final double FILLED = 0.7;
+  /** The probability that a seed draws settings which the scenario omits. */
+  private static final double FILL_PROBABILITY = 0.7;
 
   private final Protocols protocols;
   private final FuzzSection fuzz;
@@ -47,16 +47,17 @@ final class SystemDraw {
   SystemSection draw(SystemSection base, boolean keepsNodes, Luck luck) {
     SystemSection sized = keepsNodes ? base : withNodes(base, luck.at("nodes"));
     SystemSection configured = withConfig(sized, luck.at("config"));
-    SystemSection filled = withOmitted(configured, Usual.of(base.config()), luck.at("omitted"));
+    SystemSection filled =
+        withOmitted(configured, DefaultRanges.of(base.config()), luck.at("omitted"));
     return withServiceTime(withUpgrade(filled, luck.at("upgrade")), luck.at("serviceTime"));
   }
 
-  /** For most seeds, some of the settings that a scenario seldom states. */
-  private SystemSection withOmitted(SystemSection base, Usual pace, Luck luck) {
-    if (!luck.chance(FILLED)) {
+  /** For most seeds, draws some optional settings that scenarios rarely state. */
+  private SystemSection withOmitted(SystemSection base, DefaultRanges pace, Luck luck) {
+    if (!luck.chance(FILL_PROBABILITY)) {
       return base;
     }
-    OmittedDraw omitted = new OmittedDraw(base.firstTier(), pace);
+    OptionalSettingDraw omitted = new OptionalSettingDraw(base.firstTier(), pace);
     RecordShape shape = RecordShape.of(base.config().getClass());
     RecordComponent[] components = base.config().getClass().getRecordComponents();
     SystemSection drawn = base;
@@ -78,17 +79,19 @@ final class SystemDraw {
   }
 
   /**
-   * For some seeds, something to upgrade servers to: for a while they differ in whatever settings
-   * may differ then. Waits stay, for a system promises progress by those that all servers have; so
-   * do sections, which have waits inside.
+   * For some seeds, draws an upgrade, so that servers temporarily run with different settings.
+   * Timeouts do not change, because liveness assumes that all servers share them. Nor do sections,
+   * which contain timeouts.
    */
   private SystemSection withUpgrade(SystemSection base, Luck luck) {
-    if (base.upgrade().isPresent() || fuzz.faults().isPresent() || !luck.chance(UPGRADABLE)) {
+    if (base.upgrade().isPresent()
+        || fuzz.faults().isPresent()
+        || !luck.chance(UPGRADE_PROBABILITY)) {
       return base;
     }
     SystemSection drawn = base.withUpgrade(Optional.of(base.config()));
     RecordShape shape = RecordShape.of(base.config().getClass());
-    for (Map.Entry<Integer, Object> setting : wanted(base, luck).entrySet()) {
+    for (Map.Entry<Integer, Object> setting : proposedValues(base, luck).entrySet()) {
       Object value = setting.getValue();
       if (!(value instanceof Duration || value instanceof DurationRange)
           && shape.sectionDefaults(setting.getKey()).isEmpty()) {
@@ -104,16 +107,16 @@ final class SystemDraw {
     return RecordShape.of(config.getClass())
         .with(config, setting, value)
         .map(changed -> system.withUpgrade(Optional.of((Record) changed)))
-        .filter(this::works);
+        .filter(this::isValid);
   }
 
   private SystemSection withNodes(SystemSection base, Luck luck) {
-    Possible<Integer> nodes = fuzz.nodes().orElse(Usual.NODES);
+    Possible<Integer> nodes = fuzz.nodes().orElse(DefaultRanges.NODES);
     for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
-      int count = Spread.draw(nodes, luck.at("attempt", attempt));
+      int count = ValueDraw.draw(nodes, luck.at("attempt", attempt));
       int spares = spares(base, luck.at("spares"));
       SystemSection drawn = base.resized(count, spares);
-      if (works(drawn)) {
+      if (isValid(drawn)) {
         return drawn;
       }
     }
@@ -122,10 +125,10 @@ final class SystemDraw {
 
   private int spares(SystemSection base, Luck luck) {
     boolean orders = protocols.deploy(base).administrator().isPresent();
-    return orders ? Spread.draw(Usual.SPARES, luck) : base.spares().size();
+    return orders ? ValueDraw.draw(DefaultRanges.SPARES, luck) : base.spares().size();
   }
 
-  private boolean works(SystemSection system) {
+  private boolean isValid(SystemSection system) {
     try {
       protocols.check(system);
       return true;
@@ -135,17 +138,19 @@ final class SystemDraw {
   }
 
   private SystemSection withServiceTime(SystemSection base, Luck luck) {
-    Usual usual = Usual.of(base.config());
+    DefaultRanges usual = DefaultRanges.of(base.config());
     Possible<Duration> possible =
-        fuzz.serviceTime().orElseGet(() -> usual.serviceTime(clientPatience(base)));
-    Duration time = Spread.draw(possible, luck);
+        fuzz.serviceTime().orElseGet(() -> usual.serviceTime(clientTimeout(base)));
+    Duration time = ValueDraw.draw(possible, luck);
     Optional<Distribution> service =
-        time.isZero() ? Optional.empty() : Optional.of(Shapes.around(time, luck.at("shape")));
+        time.isZero()
+            ? Optional.empty()
+            : Optional.of(DistributionDraw.around(time, luck.at("shape")));
     return base.withServiceTime(service);
   }
 
-  /** How long clients wait for an answer before they ask again; empty when none does. */
-  private Optional<Duration> clientPatience(SystemSection system) {
+  /** Returns the shortest retry timeout of clients; empty if they do not retry. */
+  private Optional<Duration> clientTimeout(SystemSection system) {
     return protocols.deploy(system).timeouts().stream()
         .filter(timeout -> timeout.waiting() == Timeout.Waiting.CLIENTS)
         .map(Timeout::longest)
@@ -154,68 +159,68 @@ final class SystemDraw {
 
   private SystemSection withConfig(SystemSection base, Luck luck) {
     SystemSection drawn = base;
-    SortedMap<Integer, Object> wanted = wanted(base, luck);
-    // A setting may be possible only once another has changed: those refused get a second chance.
+    SortedMap<Integer, Object> proposedValues = proposedValues(base, luck);
+    // A setting may become valid only after another has changed, so rejected ones are retried.
     for (int round = 0; round < 2; round++) {
       SortedMap<Integer, Object> refused = new TreeMap<>();
-      for (Map.Entry<Integer, Object> setting : wanted.entrySet()) {
+      for (Map.Entry<Integer, Object> setting : proposedValues.entrySet()) {
         Optional<SystemSection> changed = with(drawn, setting.getKey(), setting.getValue());
         if (setting.getValue() instanceof Duration
             && !isStated(base, setting.getKey())
-            && waitsLongEnough(drawn)) {
-          changed = changed.filter(this::waitsLongEnough);
+            && hasViableTimeouts(drawn)) {
+          changed = changed.filter(this::hasViableTimeouts);
         }
         if (changed.isEmpty()) {
           refused.put(setting.getKey(), setting.getValue());
         }
         drawn = changed.orElse(drawn);
       }
-      wanted = refused;
+      proposedValues = refused;
     }
     return drawn;
   }
 
   /**
-   * Waits are drawn shorter than the scenario has them. Where one is then over before an answer can
-   * come, even in the recovery phase, nothing succeeds, and that is no bug.
+   * Returns whether every timeout leaves time for a response in the recovery phase. With shorter
+   * timeouts nothing could succeed, which would not be a bug.
    */
-  private boolean waitsLongEnough(SystemSection system) {
+  private boolean hasViableTimeouts(SystemSection system) {
     Deployment<?> deployment = protocols.deploy(system);
-    Duration least = deployment.recovery().latency().longest().multipliedBy(2L * LEAST_ROUND_TRIPS);
+    Duration least = deployment.recovery().latency().longest().multipliedBy(2L * MIN_ROUND_TRIPS);
     return deployment.timeouts().stream()
         .allMatch(timeout -> timeout.longest().compareTo(least) > 0);
   }
 
-  /** Does the section {@code fuzz} say what a setting may be? */
+  /** Returns whether the {@code fuzz} section lists the possible values of a setting. */
   private boolean isStated(SystemSection system, int setting) {
     String key = RecordShape.of(system.config().getClass()).key(setting);
     return fuzz.config().filter(stated -> stated.containsKey(key)).isPresent();
   }
 
-  private SortedMap<Integer, Object> wanted(SystemSection base, Luck luck) {
+  private SortedMap<Integer, Object> proposedValues(SystemSection base, Luck luck) {
     Record config = base.config();
     RecordShape shape = RecordShape.of(config.getClass());
     SettingDraw usually = new SettingDraw(base.nodes(), luck);
     SortedMap<String, Possible<?>> stated = fuzz.config().orElseGet(TreeMap::new);
-    SortedMap<Integer, Object> wanted = new TreeMap<>();
+    SortedMap<Integer, Object> proposedValues = new TreeMap<>();
     for (int i = 0; i < shape.size(); i++) {
       Object value = shape.read(config, i);
       Luck own = luck.at(shape.name(i));
       Possible<?> possible = stated.get(shape.key(i));
       if (possible != null) {
-        Object drawn = Spread.draw(possible, own);
+        Object drawn = ValueDraw.draw(possible, own);
         boolean bare = value instanceof Optional && !(drawn instanceof Optional);
-        wanted.put(i, bare ? Optional.of(drawn) : drawn);
+        proposedValues.put(i, bare ? Optional.of(drawn) : drawn);
       } else if (Optional.empty().equals(value)
           && shape.sectionDefaults(i).orElse(null) instanceof Varied defaults) {
-        wanted.put(i, usually.drawSection(defaults, own));
+        proposedValues.put(i, usually.drawSection(defaults, own));
       } else if (value != null && shape.isListOf(NodeId.class, i)) {
-        wanted.put(i, usually.drawServers(value, own));
+        proposedValues.put(i, usually.drawServers(value, own));
       } else if (value != null) {
-        wanted.put(i, usually.draw(value, own));
+        proposedValues.put(i, usually.draw(value, own));
       }
     }
-    return wanted;
+    return proposedValues;
   }
 
   /** The system with one setting changed; empty when the protocol refuses it. */
@@ -224,6 +229,6 @@ final class SystemDraw {
     return RecordShape.of(config.getClass())
         .with(config, setting, value)
         .map(changed -> system.withConfig((Record) changed))
-        .filter(this::works);
+        .filter(this::isValid);
   }
 }

@@ -19,47 +19,47 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Draws what clients do: always an open loop, so that a fast system makes no long run. */
+/** Draws the workload. It is always open-loop, so a fast system does not lengthen the run. */
 final class WorkloadDraw {
   private static final List<Integer> WEIGHTS = List.of(0, 1, 1, 4);
 
   private static final List<Double> KEYS_PER_OPERATION = List.of(0.2, 0.5, 1.0, 4.0);
-  private static final int MOST_KEYS = 20_000;
+  private static final int MAX_KEYS = 20_000;
   private static final List<Capacity> OPEN =
       List.of(Capacity.UNLIMITED, Capacity.UNLIMITED, new Capacity(4), Capacity.ONE);
 
-  /** So many operations, one after the other, fit into a time limit at least. */
+  /** At least this many consecutive operations must fit into the clients' timeout. */
   private static final int WORKS_PER_TIMEOUT = 20;
 
   private final FuzzSection fuzz;
-  private final Usual usual;
+  private final DefaultRanges usual;
 
-  WorkloadDraw(FuzzSection fuzz, Usual usual) {
+  WorkloadDraw(FuzzSection fuzz, DefaultRanges usual) {
     this.fuzz = fuzz;
     this.usual = usual;
   }
 
   /**
-   * @param duration how long clients are at work
+   * @param duration how long clients issue operations
    * @param base says which kinds of operation there may be
    */
   WorkloadSettings draw(Service service, Scenario base, Duration duration, Luck luck) {
-    Rate rate = Spread.draw(fuzz.rate().orElseGet(usual::rate), luck.at("rate"));
+    Rate rate = ValueDraw.draw(fuzz.rate().orElseGet(usual::rate), luck.at("rate"));
     double operations = duration.toNanos() / rate.meanNanos();
     return new WorkloadSettings(
         service.name(),
-        Spread.draw(fuzz.clients().orElse(Usual.CLIENTS), luck.at("clients")),
+        ValueDraw.draw(fuzz.clients().orElse(DefaultRanges.CLIENTS), luck.at("clients")),
         Optional.of(rate),
         new WorkloadSettings.Keys(
             keys(service, operations, luck.at("keys")),
             luck.at("popularity").pick(List.of(Popularity.values()))),
         fuzz.mix()
-            .<SortedMap<String, Share>>map(mixes -> Spread.draw(mixes, luck.at("mix")))
+            .<SortedMap<String, Share>>map(mixes -> ValueDraw.draw(mixes, luck.at("mix")))
             .orElseGet(() -> mix(service, base, luck.at("mix"))),
-        Spread.draw(fuzz.timeout().orElseGet(usual::timeout), luck.at("timeout")));
+        ValueDraw.draw(fuzz.timeout().orElseGet(usual::timeout), luck.at("timeout")));
   }
 
-  /** The same for clients that can have many operations open, which may come in bursts. */
+  /** Draws a concurrency limit and an arrival pattern for clients with many open operations. */
   WorkloadSettings multiplexed(WorkloadSettings drawn, Luck luck) {
     Arrivals bursts =
         new Arrivals.Bursts(
@@ -69,23 +69,23 @@ final class WorkloadDraw {
     return drawn.withOpen(luck.at("open").pick(OPEN)).withArrivals(drawn.rate(), arrivals);
   }
 
-  /** The same with so much work that servers of one worker each have time for it, as a rule. */
+  /** Draws work per operation that single-worker servers can normally keep up with. */
   static WorkloadSettings withWork(WorkloadSettings drawn, int servers, Luck luck) {
     double carried = luck.magnitude(0.05, 0.6) * servers * drawn.rate().orElseThrow().meanNanos();
     double awaited = (double) drawn.timeout().toNanos() / WORKS_PER_TIMEOUT;
     return drawn.withWork(
-        Shapes.around(Spread.duration(Math.min(carried, awaited)), luck.at("shape")));
+        DistributionDraw.around(ValueDraw.duration(Math.min(carried, awaited)), luck.at("shape")));
   }
 
   /**
-   * Few, so that operations meet; of those that are used up, enough to have work for them to the
-   * end of the run.
+   * Draws few keys, so that operations conflict. If operations consume keys, it draws enough to
+   * last for the run.
    */
   private int keys(Service service, double operations, Luck luck) {
     if (fuzz.keys().isPresent() || !service.usesUpKeys()) {
-      return Spread.draw(fuzz.keys().orElse(Usual.KEYS), luck);
+      return ValueDraw.draw(fuzz.keys().orElse(DefaultRanges.KEYS), luck);
     }
-    return (int) Math.clamp(operations * luck.pick(KEYS_PER_OPERATION), 1, MOST_KEYS);
+    return (int) Math.clamp(operations * luck.pick(KEYS_PER_OPERATION), 1, MAX_KEYS);
   }
 
   /**
@@ -108,13 +108,13 @@ final class WorkloadDraw {
   }
 
   /**
-   * The same with work of up to the longest wait of the system, such as a lease, and so few
-   * operations that most get their turn.
+   * Draws work that lasts up to the system's longest timeout, such as a lease, and a rate that is
+   * low enough for most operations to get their turn.
    */
-  static WorkloadSettings withLongWork(WorkloadSettings drawn, Usual pace, Luck luck) {
+  static WorkloadSettings withLongWork(WorkloadSettings drawn, DefaultRanges pace, Luck luck) {
     Duration work = pace.times(0.2 + 0.8 * luck.at("length").unit());
     double load = luck.at("load").magnitude(0.5, 4);
-    Rate rate = new Rate(Spread.rounded(load * 1e9 / (double) work.toNanos()));
+    Rate rate = new Rate(ValueDraw.rounded(load * 1e9 / (double) work.toNanos()));
     return new WorkloadSettings(
             drawn.service(),
             drawn.clients(),
@@ -122,10 +122,10 @@ final class WorkloadDraw {
             drawn.keys(),
             drawn.mix(),
             drawn.timeout())
-        .withWork(Shapes.around(work, luck.at("shape")));
+        .withWork(DistributionDraw.around(work, luck.at("shape")));
   }
 
-  /** Some kinds of operation are missing, some are frequent; one that writes is always there. */
+  /** Draws an operation mix that omits some kinds and favours others, but always has a write. */
   private static SortedMap<String, Share> mix(Service service, Scenario base, Luck luck) {
     List<String> allowed = kinds(service, base);
     SortedMap<String, Integer> weights = new TreeMap<>();

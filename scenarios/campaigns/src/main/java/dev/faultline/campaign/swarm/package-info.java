@@ -1,5 +1,5 @@
 /**
- * A swarm of scenarios: for each seed another world, other faults, another load, drawn from what a
+ * Swarm testing: draws a different environment, faults and workload for each seed, within what a
  * scenario allows.
  *
  * <p>Source of the idea: Groce and others, "Swarm Testing", ISSTA 2012. Runs that each leave some

@@ -5,8 +5,8 @@ import java.util.Optional;
 /**
  * One assumption of a fault budget.
  *
- * @param name what goes wrong, for people
- * @param inside the worst that is tolerated; empty when nothing of it is
- * @param beyond the least that is not; empty when any of it is tolerated
+ * @param name what goes wrong, as shown to users
+ * @param inside the worst tolerated condition; empty if none is tolerated
+ * @param beyond the mildest condition that is not tolerated; empty if all are
  */
 public record Assumption(String name, Optional<Condition> inside, Optional<Condition> beyond) {}

@@ -17,17 +17,17 @@ import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** The assumptions of a fault budget as conditions that can be tried. */
+/** Converts the assumptions of a fault budget into conditions that can be tested. */
 final class Assumptions {
-  /** How long a server is away when it loses its disk, if there is time. */
-  private static final Duration AWAY = Duration.ofMillis(200);
+  /** The downtime of a server that loses its disk, if the trial is long enough. */
+  private static final Duration WIPE_DOWNTIME = Duration.ofMillis(200);
 
-  /** Beyond a bound is so many times as long, which matters in a short trial; calm as much less. */
-  private static final int BEYOND = 10;
+  /** A bound is multiplied by this to exceed it clearly, and divided to stay well within it. */
+  private static final int BOUND_FACTOR = 10;
 
   private final Budgets budgets;
   private final FaultBudget budget;
-  private final TimingAssumption reliedOn;
+  private final TimingAssumption timingBounds;
   private final List<NodeId> servers;
   private final Duration duration;
   private final List<Assumption> all = new ArrayList<>();
@@ -35,30 +35,30 @@ final class Assumptions {
   private Assumptions(Budgets budgets, List<NodeId> servers, Duration duration) {
     this.budgets = budgets;
     this.budget = budgets.whole();
-    this.reliedOn = budgets.timing();
+    this.timingBounds = budgets.timing();
     this.servers = servers;
     this.duration = duration;
   }
 
   /**
-   * All assumptions of a system of these servers.
+   * Returns all assumptions of a system with these servers.
    *
    * @param duration of a trial
    */
   static List<Assumption> of(Budgets budgets, List<NodeId> servers, Duration duration) {
     Assumptions assumptions = new Assumptions(budgets, servers, duration);
-    assumptions.kinds().forEach(assumptions::addServers);
+    assumptions.serverSets().forEach(assumptions::addServers);
     assumptions.addMessages();
     assumptions.addClocks();
     assumptions.addDisks();
-    return assumptions.all.stream().map(assumptions::onPromptNetwork).toList();
+    return assumptions.all.stream().map(assumptions::withBoundedLatency).toList();
   }
 
-  /** The usual network has no bound; where one is relied on, messages are well within it. */
-  private Assumption onPromptNetwork(Assumption assumption) {
-    return reliedOn
+  /** Keeps the otherwise unbounded network well within the latency bound, if there is one. */
+  private Assumption withBoundedLatency(Assumption assumption) {
+    return timingBounds
         .delay()
-        .map(most -> "network.latency=" + Durations.format(most.dividedBy(BEYOND)))
+        .map(most -> "network.latency=" + Durations.format(most.dividedBy(BOUND_FACTOR)))
         .map(prompt ->
             new Assumption(
                 assumption.name(),
@@ -67,8 +67,9 @@ final class Assumptions {
         .orElse(assumption);
   }
 
-  /** Servers that count together: all of them, or a group. */
-  private record Kind(String name, List<NodeId> servers, FaultBudget budget, String drawnFrom) {
+  /** Servers that share a fault budget: all of them, or one group. */
+  private record ServerSet(
+      String name, List<NodeId> servers, FaultBudget budget, String drawnFrom) {
     int stopped() {
       return Math.min(servers.size(), budget.stopped());
     }
@@ -77,30 +78,31 @@ final class Assumptions {
       return Math.min(servers.size(), budget.wiped());
     }
 
-    /** So many of these, drawn. */
+    /** Returns the YAML of a target with this many random servers of the set. */
     String drawn(int count) {
       return "{ random: " + count + drawnFrom + " }";
     }
   }
 
-  /** Where groups tolerate something else than the whole, nobody is drawn from all servers. */
-  private List<Kind> kinds() {
+  /** Returns one set per group if any group has its own budget, and otherwise all servers. */
+  private List<ServerSet> serverSets() {
     FaultBudget whole = budgets.whole();
     boolean alike =
         budgets.groups().values().stream().allMatch(group -> group.budget().equals(whole));
     if (alike) {
-      return List.of(new Kind("servers", servers, whole, ""));
+      return List.of(new ServerSet("servers", servers, whole, ""));
     }
-    List<Kind> kinds = new ArrayList<>();
+    List<ServerSet> serverSets = new ArrayList<>();
     budgets
         .groups()
         .forEach((name, group) ->
-            kinds.add(new Kind(name, group.servers(), whole.and(group.budget()), ", of: " + name)));
-    return kinds;
+            serverSets.add(
+                new ServerSet(name, group.servers(), whole.and(group.budget()), ", of: " + name)));
+    return serverSets;
   }
 
-  /** One that freezes stands still for longer than any bound, and nobody hears one cut off. */
-  private void addServers(Kind kind) {
+  /** Adds the server faults. A freeze exceeds any pause bound, and an isolation cuts links. */
+  private void addServers(ServerSet kind) {
     Optional<Duration> pause = kind.budget().timing().pause();
     upTo(kind, "crash for good", kind.stopped(), n -> at("1s", "crash: " + target(kind, n)));
     upTo(
@@ -127,10 +129,10 @@ final class Assumptions {
   }
 
   private boolean canCutLinks() {
-    return !reliedOn.connected() && reliedOn.delay().isEmpty();
+    return !timingBounds.connected() && timingBounds.delay().isEmpty();
   }
 
-  private static String target(Kind kind, int count) {
+  private static String target(ServerSet kind, int count) {
     return "{ target: " + kind.drawn(count) + " }";
   }
 
@@ -138,11 +140,11 @@ final class Assumptions {
     return "{ at: " + time + ", " + effect + " }";
   }
 
-  /** One server after another, each back before the next, the last with time left to be missed. */
-  private String wipes(Kind kind, int count) {
+  /** Wipes servers one at a time, early enough for the last loss to have an effect. */
+  private String wipes(ServerSet kind, int count) {
     Duration first = duration.dividedBy(10);
     Duration apart = duration.multipliedBy(8).dividedBy(10L * count);
-    String away = Durations.format(Collections.min(List.of(AWAY, apart.dividedBy(2))));
+    String away = Durations.format(Collections.min(List.of(WIPE_DOWNTIME, apart.dividedBy(2))));
     return IntStream.range(0, count)
         .mapToObj(n ->
             at(
@@ -151,18 +153,18 @@ final class Assumptions {
         .collect(Collectors.joining(", "));
   }
 
-  /** So many servers inside, one more beyond. */
-  private void upTo(Kind kind, String what, int most, IntFunction<String> faults) {
+  /** Adds an assumption that tolerates {@code most} affected servers, but not one more. */
+  private void upTo(ServerSet kind, String what, int most, IntFunction<String> faults) {
     Optional<Condition> inside =
-        most == 0 ? Optional.empty() : Optional.of(hitting(kind, most, faults));
+        most == 0 ? Optional.empty() : Optional.of(affecting(kind, most, faults));
     Optional<Condition> beyond =
         most < kind.servers().size()
-            ? Optional.of(hitting(kind, most + 1, faults))
+            ? Optional.of(affecting(kind, most + 1, faults))
             : Optional.empty();
     all.add(new Assumption(kind.name() + " " + what, inside, beyond));
   }
 
-  private static Condition hitting(Kind kind, int count, IntFunction<String> faults) {
+  private static Condition affecting(ServerSet kind, int count, IntFunction<String> faults) {
     return new Condition(
         count + " of " + kind.servers().size(),
         List.of("faults=[" + faults.apply(count) + "]"),
@@ -170,12 +172,12 @@ final class Assumptions {
   }
 
   private void addMessages() {
-    boolean canLose = reliedOn.delay().isEmpty();
+    boolean canLose = timingBounds.delay().isEmpty();
     allOrNothing("messages are lost", canLose, condition("20 %", "network.loss=20%"));
     allOrNothing("messages arrive twice", true, condition("30 %", "network.duplicate=30%"));
     within(
         "messages are delayed",
-        reliedOn.delay(),
+        timingBounds.delay(),
         Duration.ofMillis(100),
         time -> "network.latency=0ms.." + Durations.format(time));
     allOrNothing(
@@ -198,19 +200,19 @@ final class Assumptions {
     return new Condition(words, List.of(settings), false);
   }
 
-  private void allOrNothing(String name, boolean borne, Condition condition) {
+  private void allOrNothing(String name, boolean tolerated, Condition condition) {
     Optional<Condition> tried = Optional.of(condition);
     all.add(
-        borne
+        tolerated
             ? new Assumption(name, tried, Optional.empty())
             : new Assumption(name, Optional.empty(), tried));
   }
 
   /**
-   * Something that takes time.
+   * Adds an assumption that bounds a duration.
    *
-   * @param most that the system bears; empty for any time
-   * @param usual what is tried when it bears any
+   * @param most the tolerated bound; empty if any duration is tolerated
+   * @param usual the duration to test if there is no bound
    */
   private void within(
       String name, Optional<Duration> most, Duration usual, Function<Duration, String> setting) {
@@ -218,7 +220,7 @@ final class Assumptions {
         new Assumption(
             name,
             Optional.of(upTo(most.orElse(usual), setting)),
-            most.map(time -> upTo(time.multipliedBy(BEYOND), setting))));
+            most.map(time -> upTo(time.multipliedBy(BOUND_FACTOR), setting))));
   }
 
   private static Condition upTo(Duration time, Function<Duration, String> setting) {
@@ -243,7 +245,7 @@ final class Assumptions {
         });
     allOrNothing(
         "wall clocks jump",
-        !reliedOn.steadyClocks(),
+        !timingBounds.steadyClocks(),
         condition(
             "by an hour",
             "faults=[{ every: 700ms, for: 300ms, clock: { target: { random: 1 }, jump: 1h } },"

@@ -10,14 +10,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What came of the trials of a condition.
+ * The results of the trials of one condition.
  *
- * @param seeds how many there were
- * @param unsafe in how many of them a promise about results was broken
- * @param unserved in how many clients were not served as they should have been
- * @param undecided in how many a bound was hit, or a check gave up
+ * @param seeds the number of trials
+ * @param unsafe the number of trials that violated safety
+ * @param unserved the number of trials that violated only availability or liveness
+ * @param undecided the number of trials in which a bound was hit or a check gave up
  * @param availability the mean share of operations that succeeded, in [0, 1]
- * @param counterexample the first of the runs that broke something, an unsafe one if there is one
+ * @param counterexample the first failed run, preferring one that violated safety
  */
 public record Cell(
     Condition condition,
@@ -27,8 +27,8 @@ public record Cell(
     long undecided,
     double availability,
     Optional<SeedRun> counterexample) {
-  /** Checks that tell of service; all others tell of safety. */
-  private static final List<String> SERVICE = List.of("availability", "liveness");
+  /** The availability and liveness checks. All others are safety checks. */
+  private static final List<String> LIVENESS_CHECKS = List.of("availability", "liveness");
 
   static Cell of(Condition condition, List<SeedRun> runs) {
     List<SeedRun> unsafe = runs.stream().filter(Cell::isUnsafe).toList();
@@ -44,14 +44,14 @@ public record Cell(
         example);
   }
 
-  /** A system that lost data may be stuck too, and that may be found out first. */
+  /** Considers all violations: a system that lost data may be reported as stalled first. */
   private static boolean isUnsafe(SeedRun run) {
     return unsafe(run).isPresent();
   }
 
   private static Optional<Violation> unsafe(SeedRun run) {
     return run.result().violations().stream()
-        .filter(found -> !SERVICE.contains(found.check()))
+        .filter(found -> !LIVENESS_CHECKS.contains(found.check()))
         .findFirst();
   }
 
@@ -59,26 +59,28 @@ public record Cell(
     return run.result().availability().share();
   }
 
-  /** What the counter-example broke; a promise about results, if it broke one. */
+  /** Returns the violation of the counterexample, preferring a safety violation. */
   public Optional<Violation> violation() {
     return counterexample.flatMap(run -> unsafe(run).or(run::violation));
   }
 
-  /** Is what broke service, rather than a rule? */
+  /** Returns whether the violation is of availability or liveness, rather than safety. */
   public boolean isOfService() {
-    return violation().filter(found -> SERVICE.contains(found.check())).isPresent();
+    return violation().filter(found -> LIVENESS_CHECKS.contains(found.check())).isPresent();
   }
 
   /**
-   * The scenario of the counter-example, judged so that {@link #violation} is the first that it
-   * breaks: without the checks of service, when one of those comes first.
+   * Returns the scenario of the counterexample with {@link #violation} as its first violation.
+   * Availability and liveness checks are removed if one of them would fail first.
    */
   public Optional<Scenario> showing() {
     return counterexample.map(run ->
-        violation().equals(run.violation()) ? run.scenario() : withoutService(run.scenario()));
+        violation().equals(run.violation())
+            ? run.scenario()
+            : withoutLivenessChecks(run.scenario()));
   }
 
-  private static Scenario withoutService(Scenario scenario) {
+  private static Scenario withoutLivenessChecks(Scenario scenario) {
     return scenario.edited(draft -> {
       draft.recovery = Healing.NONE;
       draft.checks =
@@ -86,7 +88,7 @@ public record Cell(
     });
   }
 
-  /** Was a promise broken in any of the trials? */
+  /** Returns whether any trial had a violation. */
   public boolean isBroken() {
     return unsafe + unserved > 0;
   }

@@ -4,18 +4,18 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * What a system has to bear in a trial.
+ * The faults and settings that a system is subjected to in a trial.
  *
- * @param words for people, short: {@code 2 of 5}
- * @param settings that make a calm scenario so, in the form of overrides
- * @param served should clients be served all the while, by the fault budget?
+ * @param words a short label: {@code 2 of 5}
+ * @param settings the overrides that apply it to a fault-free scenario
+ * @param served whether clients are expected to be served throughout
  */
 public record Condition(String words, List<String> settings, boolean served) {
   public Condition {
     settings = List.copyOf(settings);
   }
 
-  /** The same after another setting, which these may replace. */
+  /** Returns a copy with one more override in front, which the existing ones may replace. */
   Condition after(String setting) {
     return new Condition(
         words, Stream.concat(Stream.of(setting), settings.stream()).toList(), served);

@@ -4,13 +4,13 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * What came of an assumption.
+ * The results for one assumption.
  *
  * @param inside the trials inside the bound, if there is an inside
  * @param beyond the trials just beyond it, if there is a beyond
  */
 public record Row(Assumption assumption, Optional<Cell> inside, Optional<Cell> beyond) {
-  /** Both, as far as there are. */
+  /** Returns the cells that are present. */
   public Stream<Cell> cells() {
     return Stream.concat(inside.stream(), beyond.stream());
   }

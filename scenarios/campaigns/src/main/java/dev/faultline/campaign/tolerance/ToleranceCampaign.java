@@ -23,18 +23,17 @@ import java.util.stream.Stream;
 public final class ToleranceCampaign {
   private final ProgressMonitor monitor;
   private final int jobs;
-  private final Duration patience;
+  private final Duration hangTimeout;
 
   /**
-   * A scenario that shows what breaks under a condition.
+   * A scenario that demonstrates a violation under a condition.
    *
    * @param title the condition in words
    * @param trial the scenario as it was tried
-   * @param broken what breaks in the trial
-   * @param minimal how it was made small, if it was
+   * @param broken the violation in the trial
+   * @param minimal the result of shrinking, if it was shrunk
    */
   public record Example(String title, Scenario trial, Violation broken, Optional<Minimal> minimal) {
-    /** A name for its file. */
     public String fileName() {
       return title.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]+", "-").replaceAll("-$", "")
           + ".yaml";
@@ -44,22 +43,22 @@ public final class ToleranceCampaign {
       return new Example(title, trial, broken, smaller);
     }
 
-    /** What breaks. */
+    /** Returns the violation of the minimal scenario, or else that of the trial. */
     public Violation violation() {
       return minimal.map(Minimal::violation).orElse(broken);
     }
   }
 
-  public ToleranceCampaign(ProgressMonitor monitor, int jobs, Duration patience) {
+  public ToleranceCampaign(ProgressMonitor monitor, int jobs, Duration hangTimeout) {
     this.monitor = monitor;
     this.jobs = jobs;
-    this.patience = patience;
+    this.hangTimeout = hangTimeout;
   }
 
   /**
-   * Tries everything.
+   * Runs the trials of all assumptions.
    *
-   * @return what became of each assumption; without those that were interrupted
+   * @return the results by assumption, without those that were interrupted
    * @throws HangException when a run never ends
    */
   public List<Row> rows(Trials trials) {
@@ -88,10 +87,9 @@ public final class ToleranceCampaign {
   }
 
   /**
-   * A scenario for each cell in which something broke. Where service did, the trial is the smallest
-   * that says why: it has no more than the faults of the condition. A search for less would end at
-   * one operation that nobody can serve yet, fault or not. One whose search was interrupted stays
-   * as it was tried, too.
+   * Returns a shrunk scenario for each cell with a violation. Availability and liveness failures
+   * are not shrunk: the trial has only the faults of its condition, and shrinking would end at one
+   * early operation that fails even without faults. An interrupted search also keeps the trial.
    */
   public List<Example> examples(
       List<Row> rows, Protocols protocols, String version, Effort effort) {
@@ -130,7 +128,7 @@ public final class ToleranceCampaign {
 
   private <T> List<Optional<T>> all(String task, List<Function<Vigil, T>> work, Duration grace) {
     try (ProgressMonitor.Task bar = monitor.startTask(task)) {
-      return new CancellableTasks(monitor::isCancelled, jobs, patience, grace).all(work, bar);
+      return new CancellableTasks(monitor::isCancelled, jobs, hangTimeout, grace).all(work, bar);
     }
   }
 }

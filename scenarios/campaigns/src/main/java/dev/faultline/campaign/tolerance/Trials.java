@@ -15,12 +15,12 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.IntStream;
 
-/** Tries what a protocol should bear, each condition under several seeds. */
+/** Tests which conditions a protocol tolerates, each under several seeds. */
 public final class Trials {
-  /** Clients that are served get at least this much of what they ask for. */
-  private static final String LEAST_SERVICE = "50%";
+  /** The minimum availability at which clients count as served. */
+  private static final String MIN_AVAILABILITY = "50%";
 
-  /** Where keys are used up, nearly every operation has its own. */
+  /** If operations consume keys, nearly every operation needs its own. */
   private static final String MANY_KEYS = ", keys: { count: 10000 }";
 
   private final String protocol;
@@ -30,8 +30,8 @@ public final class Trials {
   private final int seeds;
 
   /**
-   * @param settings of the system, in the form of overrides
-   * @param seeds how many for each condition, from 1 on
+   * @param settings overrides for the system
+   * @param seeds the number of seeds per condition, starting at seed 1
    */
   public Trials(
       String protocol, int servers, List<String> settings, Protocols protocols, int seeds) {
@@ -54,7 +54,7 @@ public final class Trials {
   }
 
   /**
-   * What every condition adds to.
+   * Returns the fault-free scenario to which each condition is applied.
    *
    * @throws dev.faultline.scenario.ScenarioException when the system cannot be set up
    */
@@ -62,7 +62,7 @@ public final class Trials {
     return load(List.of());
   }
 
-  /** Tries one condition. */
+  /** Runs the trials of one condition. */
   public Cell attempt(Condition condition, Vigil vigil) {
     SeedRunner runner = new SeedRunner(protocols).watchedBy(vigil);
     Scenario scenario = scenario(condition);
@@ -79,7 +79,7 @@ public final class Trials {
       return scenario;
     }
     List<Check> checks = new ArrayList<>(scenario.checks());
-    checks.add(new Check.Limit(new AvailabilityThreshold(Share.parse(LEAST_SERVICE))));
+    checks.add(new Check.Limit(new AvailabilityThreshold(Share.parse(MIN_AVAILABILITY))));
     return scenario.edited(draft -> draft.checks = checks);
   }
 

@@ -1,4 +1,4 @@
-/** What a protocol tolerates, tried just inside and just beyond each bound. */
+/** Tests a protocol just inside and just beyond each bound of its fault budget. */
 @API(status = API.Status.INTERNAL)
 @NullMarked
 package dev.faultline.campaign.tolerance;

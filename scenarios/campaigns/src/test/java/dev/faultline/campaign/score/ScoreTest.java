@@ -170,7 +170,7 @@ class ScoreTest {
             "| R01 | 30 % | 25 % | 7 | 7 | 30 |  | a 1×, b 1× |",
             "| R04 | 0.5 % | 0 % | > 100 | > 100 | > 100 | 2 |  |",
             "The correct protocol: 200 seeds, 0 false alarms, 0 undecided, 1 idle.",
-            "Some of these seeds were used for tuning: the figures flatter.",
+            "Some of these seeds were used for tuning, so the figures are optimistic.",
             "| R01 | 20 | 8 to 40 | 60 |  | 20 ms | 3 ms | 21, 34 | a 4× |",
             "| R04 | 4 | 4 to 4 | 4 |  | 4 ms |  |  | a 4× |",
             "| R01 | 20 | 10 | **2.00 (2.00 to 2.00)** |",
@@ -180,7 +180,7 @@ class ScoreTest {
             "- R04 is drawn from the section `fuzz` of `any`.",
             "| random | freely | 50 | 0 | 1 | 1 | 2,000,000 |",
             "| random | around flaws | 25 | 0 | 0 | 0 | 2,000,000 |",
-            "Around flaws: 25 seeds in the circumstances of each flaw that is drawn from a section"
+            "Around flaws: 25 seeds under the conditions of each flaw that is drawn from a section"
                 + " `fuzz`.");
   }
 

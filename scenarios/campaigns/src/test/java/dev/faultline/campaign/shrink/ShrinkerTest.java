@@ -113,7 +113,7 @@ class ShrinkerTest {
     assertThat(minimal.scenario().recovery()).isEqualTo(Healing.ALL);
     assertThat(minimal.scenario().faults()).as(text).hasSizeLessThanOrEqualTo(1);
     assertThat(minimal.scenario().operations()).as(text).hasSizeLessThanOrEqualTo(1);
-    assertThat(text).contains("# It shows when the faults are over");
+    assertThat(text).contains("# The violation appears once the faults are over");
   }
 
   @Test

@@ -50,7 +50,7 @@ class ScenePoolTest {
             List.of(),
             Duration.ofSeconds(30),
             new FaultBudget(2, 1, new ClockAssumption.None(), true));
-    Usual usual = new Usual(1e8);
-    return new ScenePool(scene, new WorldDraw(FuzzSection.USUAL, usual), usual, false);
+    DefaultRanges usual = new DefaultRanges(1e8);
+    return new ScenePool(scene, new EnvironmentDraw(FuzzSection.USUAL, usual), usual, false);
   }
 }

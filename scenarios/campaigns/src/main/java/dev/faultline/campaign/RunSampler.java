@@ -1,0 +1,30 @@
+package dev.faultline.campaign;
+
+import dev.faultline.campaign.run.SeedRun;
+import dev.faultline.values.Hash;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** A fixed-size, uniform sample of the runs of a campaign. */
+final class RunSampler {
+  private static final int SIZE = 16;
+
+  private final NavigableMap<Long, Long> seedOfHash = new TreeMap<>();
+  private final SortedMap<Long, SampledRun> runOfSeed = new TreeMap<>();
+
+  /** Offers a run. The sample keeps the seeds with the lowest hashes. */
+  void offer(long seed, SeedRun run) {
+    seedOfHash.put(Hash.mix(seed), seed);
+    runOfSeed.put(seed, new SampledRun(run.scenario(), run.result().fingerprint()));
+    if (runOfSeed.size() > SIZE) {
+      runOfSeed.remove(seedOfHash.pollLastEntry().getValue());
+    }
+  }
+
+  /** Returns the sampled runs in seed order. */
+  List<SampledRun> runs() {
+    return List.copyOf(runOfSeed.values());
+  }
+}

@@ -1,0 +1,92 @@
+package dev.faultline.campaign;
+
+import dev.faultline.scenario.Scenario;
+import dev.faultline.simulation.Simulation;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Detects a hung thread: the event number of its run stays the same while the thread works or waits
+ * for longer than the timeout. It measures the thread's own time, so other load on the machine
+ * causes no false alarms.
+ */
+final class Watchdog {
+  /** Waiting time is counted in polls, so time in which the machine is suspended is ignored. */
+  static final Duration POLL_INTERVAL = Duration.ofMillis(50);
+
+  /** Most slow events end within this many polls, so the thread is not inspected earlier. */
+  private static final long GRACE_POLLS = 20;
+
+  private final ThreadProbe probe;
+  private final Duration timeout;
+  private final long gracePolls;
+  private @Nullable ActiveRun seen;
+  private long progress;
+  private long polls;
+  private long clock;
+  private long worked;
+  private long waited;
+
+  /** The run that a thread is executing. The simulation is empty during setup. */
+  record ActiveRun(Thread thread, Scenario scenario, Optional<Simulation> simulation) {
+    private long events() {
+      return simulation.map(Simulation::events).orElse(0L);
+    }
+
+    private long progress() {
+      return simulation.map(Simulation::progress).orElse(0L);
+    }
+
+    private Duration now() {
+      return simulation.map(Simulation::now).orElse(Duration.ZERO);
+    }
+  }
+
+  /**
+   * @param timeout how long a thread may work or wait at an event
+   */
+  Watchdog(ThreadProbe probe, Duration timeout) {
+    this.probe = probe;
+    this.timeout = timeout;
+    this.gracePolls = Math.clamp(timeout.dividedBy(POLL_INTERVAL) / 4, 1, GRACE_POLLS);
+  }
+
+  /** Checks the thread once, and returns the hang if it has detected one. */
+  Optional<Hang> check(@Nullable ActiveRun now) {
+    if (now == null || now != seen || now.progress() != progress) {
+      seen = now;
+      progress = now == null ? -1 : now.progress();
+      polls = 0;
+      return Optional.empty();
+    }
+    if (ProgramExit.isCalledBy(now.thread())) {
+      return Optional.of(hang(now, Hang.Cause.EXITS));
+    }
+    if (++polls >= gracePolls) {
+      measure(now.thread());
+    }
+    return polls > gracePolls && worked + waited >= timeout.toNanos()
+        ? Optional.of(hang(now, waited > worked ? Hang.Cause.WAITS : Hang.Cause.WORKS))
+        : Optional.empty();
+  }
+
+  private void measure(Thread thread) {
+    long before = clock;
+    clock = probe.cpuNanos(thread);
+    if (polls == gracePolls) {
+      worked = 0;
+      waited = 0;
+    } else if (clock - before < POLL_INTERVAL.toNanos() / 2 && probe.isBlocked(thread)) {
+      waited += POLL_INTERVAL.toNanos();
+    } else {
+      worked += clock - before;
+    }
+  }
+
+  private Hang hang(ActiveRun at, Hang.Cause cause) {
+    return Hang.of(
+        at.scenario(), cause, at.events(), at.now(), List.of(at.thread().getStackTrace()));
+  }
+}

@@ -1,0 +1,69 @@
+package dev.faultline.campaign.score;
+
+import dev.faultline.campaign.SeedCounts;
+import dev.faultline.campaign.run.SeedRun;
+import dev.faultline.campaign.run.SeedRunner;
+import dev.faultline.scenario.Protocols;
+import dev.faultline.scenario.Scenario;
+import dev.faultline.simulation.Flaw;
+import dev.faultline.simulation.Protocol;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.LongFunction;
+
+/**
+ * The results of runs of the correct protocol, and the seeds that each flaw would affect.
+ *
+ * @param counts of the seeds
+ * @param alarms the failures, which are false alarms
+ * @param differing by flaw id, the seeds whose run the flaw would change, in order
+ */
+record BaselineRuns(
+    SeedCounts counts, List<SeedRun> alarms, SortedMap<String, List<Long>> differing) {
+  static BaselineRuns empty() {
+    return new BaselineRuns(SeedCounts.NONE, List.of(), new TreeMap<>());
+  }
+
+  /**
+   * Runs some seeds.
+   *
+   * @param drawn gives the scenario of a seed
+   */
+  static BaselineRuns of(
+      Protocol<?> protocol, LongFunction<Scenario> drawn, long first, int seeds) {
+    SeedCounts counts = SeedCounts.NONE;
+    List<SeedRun> alarms = new ArrayList<>();
+    SortedMap<String, List<Long>> differing = new TreeMap<>();
+    for (long seed = first; seed < first + seeds; seed++) {
+      FlawTrackingProtocol<?> comparing = new FlawTrackingProtocol<>(protocol);
+      SeedRun run = new SeedRunner(Protocols.of(List.of(comparing))).run(drawn.apply(seed));
+      counts = counts.plus(run.outcome());
+      if (run.failed()) {
+        alarms.add(run);
+      }
+      for (String flaw : comparing.differing()) {
+        differing.computeIfAbsent(flaw, none -> new ArrayList<>()).add(seed);
+      }
+    }
+    return new BaselineRuns(counts, alarms, differing);
+  }
+
+  /** Merges this result with one for later seeds. */
+  BaselineRuns and(BaselineRuns later) {
+    List<SeedRun> all = new ArrayList<>(alarms);
+    all.addAll(later.alarms);
+    SortedMap<String, List<Long>> seeds = new TreeMap<>();
+    for (BaselineRuns survey : List.of(this, later)) {
+      survey.differing.forEach(
+          (flaw, more) -> seeds.computeIfAbsent(flaw, none -> new ArrayList<>()).addAll(more));
+    }
+    return new BaselineRuns(counts.plus(later.counts), all, seeds);
+  }
+
+  /** Returns the seeds whose run the flaw would change, in order. */
+  List<Long> differing(Flaw flaw) {
+    return differing.getOrDefault(flaw.id(), List.of());
+  }
+}

@@ -1,0 +1,58 @@
+package dev.faultline.campaign.shrink;
+
+import dev.faultline.fault.FaultAction;
+import dev.faultline.scenario.Expectation;
+import dev.faultline.scenario.Scenario;
+import dev.faultline.scenario.ScenarioWriter;
+import dev.faultline.workload.PlannedOperation;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.UnaryOperator;
+
+/** Tidies a shrunk scenario: restores its recovery mode, sorts it by time and renumbers ids. */
+final class CleanupPass implements Pass {
+  private static final String SUFFIX = "-minimal";
+
+  private final Scenario origin;
+  private final ScenarioWriter writer;
+
+  CleanupPass(Scenario origin, ScenarioWriter writer) {
+    this.origin = origin;
+    this.writer = writer;
+  }
+
+  @Override
+  public Sample shrink(Sample sample, CandidateRunner runner) {
+    List<UnaryOperator<Scenario>> edits =
+        List.of(
+            scenario -> scenario.edited(draft -> draft.recovery = origin.recovery()),
+            CleanupPass::inOrder,
+            writer::withUsualIds);
+    Sample finished = new Sample(named(sample.scenario()), sample.result());
+    for (UnaryOperator<Scenario> edit : edits) {
+      Scenario candidate = edit.apply(finished.scenario());
+      finished = runner.attempt(candidate).orElse(finished);
+    }
+    return finished;
+  }
+
+  /** Renames the scenario, and resets its description and expectation. The run is unaffected. */
+  Scenario named(Scenario scenario) {
+    String name = origin.name();
+    return scenario.edited(draft -> {
+      draft.name = name.endsWith(SUFFIX) ? name : name + SUFFIX;
+      draft.about = "";
+      draft.expect = new Expectation.Pass();
+    });
+  }
+
+  private static Scenario inOrder(Scenario scenario) {
+    List<FaultAction> actions =
+        ScenarioEdits.actions(scenario).stream()
+            .sorted(Comparator.comparing(ScenarioEdits::time))
+            .toList();
+    List<PlannedOperation> operations =
+        scenario.operations().stream().sorted(Comparator.comparing(PlannedOperation::at)).toList();
+    return ScenarioEdits.withOperations(ScenarioEdits.withActions(scenario, actions), operations);
+  }
+}

@@ -1,0 +1,119 @@
+package dev.faultline.campaign.shrink;
+
+import dev.faultline.campaign.shrink.RunTrace.Message;
+import dev.faultline.fault.Anchor;
+import dev.faultline.fault.Effect;
+import dev.faultline.fault.Effect.Fate;
+import dev.faultline.fault.FaultAction;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/**
+ * Drops every message that the violation does not depend on, which leaves the required steps. It
+ * starts with the last messages, whose loss changes the least. It drops growing batches while that
+ * succeeds, so a long run takes little longer than a short one.
+ */
+final class DeliveryPruner {
+  /** The id prefix of the faults that drop these messages. */
+  static final String LOST = "not-needed-";
+
+  /** Matches times in violation messages, which differ from run to run. */
+  private static final Pattern TIMES = Pattern.compile("[0-9.]+(ns|us|ms|s)\\b");
+
+  private final CandidateRunner runner;
+  private final String violation;
+
+  /** The messages that proved necessary for the violation in the current round. */
+  private final Set<Key> needed = new HashSet<>();
+
+  private Sample smallest;
+  private StepList story;
+
+  private record Key(String from, String to, String type, long sent) {
+    static Key of(Message message) {
+      return new Key(message.from().name(), message.to().name(), message.type(), message.time());
+    }
+  }
+
+  private DeliveryPruner(Sample sample, CandidateRunner runner) {
+    this.runner = runner;
+    this.violation = withoutTimes(sample);
+    this.smallest = sample;
+    this.story = StepList.of(sample, runner);
+  }
+
+  /** Returns the required steps of a sample's run. */
+  static StepList needed(Sample sample, CandidateRunner runner) {
+    DeliveryPruner deliveries = new DeliveryPruner(sample, runner);
+    boolean lost = true;
+    while (lost && !runner.isExhausted()) {
+      lost = deliveries.dropFromTheEnd();
+    }
+    return deliveries.story;
+  }
+
+  private boolean dropFromTheEnd() {
+    needed.clear();
+    boolean any = false;
+    int count = 1;
+    List<Message> last = last(count);
+    while (!last.isEmpty() && !runner.isExhausted()) {
+      if (tryDropping(last)) {
+        any = true;
+        count = 2 * last.size();
+      } else if (last.size() == 1) {
+        needed.add(Key.of(last.getFirst()));
+      } else {
+        count = last.size() / 2;
+      }
+      last = last(count);
+    }
+    return any;
+  }
+
+  /** Returns the last deliveries that are not yet known to be necessary. */
+  private List<Message> last(int count) {
+    return story.deliveries().reversed().stream()
+        .filter(message -> !needed.contains(Key.of(message)))
+        .limit(count)
+        .toList();
+  }
+
+  private boolean tryDropping(List<Message> messages) {
+    List<FaultAction> actions = new ArrayList<>(ScenarioEdits.actions(smallest.scenario()));
+    messages.forEach(message -> actions.add(loss(message, actions.size())));
+    Optional<Sample> same =
+        runner
+            .attempt(ScenarioEdits.withActions(smallest.scenario(), actions))
+            .filter(other -> withoutTimes(other).equals(violation));
+    Optional<StepList> shorter =
+        same.map(other -> StepList.of(other, runner))
+            .filter(other -> other.steps().size() < story.steps().size());
+    if (shorter.isPresent()) {
+      smallest = same.get();
+      story = shorter.get();
+    }
+    return shorter.isPresent();
+  }
+
+  private static FaultAction loss(Message message, int number) {
+    Effect effect =
+        new Effect.MessageFault(
+            new Fate.Drop(),
+            List.of(message.from()),
+            List.of(message.to()),
+            Optional.of(message.type()),
+            1);
+    Anchor sent = new Anchor.At(Duration.ofNanos(message.time()));
+    return new FaultAction(LOST + number, sent, Optional.empty(), effect);
+  }
+
+  private static String withoutTimes(Sample sample) {
+    return TIMES.matcher(sample.violation().claim()).replaceAll("");
+  }
+}

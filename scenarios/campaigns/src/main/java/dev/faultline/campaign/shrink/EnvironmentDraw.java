@@ -1,0 +1,66 @@
+package dev.faultline.campaign.shrink;
+
+import dev.faultline.random.Distribution;
+import dev.faultline.random.KeyedRandom;
+import dev.faultline.scenario.NetworkSection;
+import dev.faultline.scenario.Scenario;
+import java.time.Duration;
+import java.util.List;
+
+/** Draws environments that are no noisier than that of a scenario. */
+final class EnvironmentDraw {
+  private static final Duration FASTEST = Duration.ofMillis(1);
+
+  /** A latency that is long enough for two servers to act before they hear from each other. */
+  private static final Duration SLOWEST = Duration.ofMillis(30);
+
+  private final SettingsReset settings;
+
+  EnvironmentDraw(SettingsReset settings) {
+    this.settings = settings;
+  }
+
+  /** Draws default settings most often, and otherwise the scenario's own with at most one reset. */
+  Scenario drawn(Scenario scenario, KeyedRandom random) {
+    return switch (random.nextInt(6)) {
+      case 0, 1 -> settings.plain(scenario);
+      case 2 -> withLatency(settings.plain(scenario), random);
+      case 3 -> withLatency(withConfig(settings.plain(scenario), scenario), random);
+      case 4 -> scenario;
+      default -> Draws.of(simpler(scenario), random);
+    };
+  }
+
+  private List<Scenario> simpler(Scenario scenario) {
+    List<Scenario> simpler = settings.simpler(scenario);
+    return simpler.isEmpty() ? List.of(scenario) : simpler;
+  }
+
+  /** Usually gives all messages one random, constant latency. */
+  private static Scenario withLatency(Scenario scenario, KeyedRandom random) {
+    if (random.nextInt(4) == 0) {
+      return scenario;
+    }
+    Duration latency = Draws.length(FASTEST, SLOWEST, random);
+    return scenario.edited(draft -> draft.network = steady(scenario.network(), latency));
+  }
+
+  /** Returns a copy of the network with a constant latency. */
+  static NetworkSection steady(NetworkSection network, Duration latency) {
+    return new NetworkSection(
+            new Distribution.Constant(latency),
+            network.loss(),
+            network.duplicate(),
+            network.corrupt(),
+            network.burst(),
+            network.fifo(),
+            network.checksums(),
+            network.links())
+        .with(network.geography(), network.bandwidth())
+        .over(network.tcp());
+  }
+
+  private static Scenario withConfig(Scenario scenario, Scenario origin) {
+    return SettingsReset.withConfig(scenario, origin.system().config());
+  }
+}

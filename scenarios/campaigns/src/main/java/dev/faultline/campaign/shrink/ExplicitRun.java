@@ -1,0 +1,112 @@
+package dev.faultline.campaign.shrink;
+
+import dev.faultline.fault.Anchor;
+import dev.faultline.fault.Anchor.DiskPoint;
+import dev.faultline.fault.FaultAction;
+import dev.faultline.scenario.Scenario;
+import dev.faultline.simulation.Healing;
+import dev.faultline.simulation.RunResult;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Turns a run that failed into the scenario that shrinking starts from. */
+final class ExplicitRun {
+  /** How long a run continues after a violation, so that the violation falls within it. */
+  private static final Duration MARGIN = Duration.ofMillis(1);
+
+  private ExplicitRun() {}
+
+  /** Returns the smallest explicit form of the run that still fails. */
+  static Optional<Sample> start(Sample run, TargetFailure failure, CandidateRunner runner) {
+    return forms(run, failure).flatMap(form -> runner.attempt(form).stream()).findFirst();
+  }
+
+  /**
+   * Returns explicit forms of the run, smallest first: with only the violated check, cut off after
+   * the violation, and without the recovery phase.
+   */
+  static Stream<Scenario> forms(Sample run, TargetFailure failure) {
+    Scenario all = recording(run);
+    Scenario focused = all.edited(draft -> draft.checks = failure.among(all));
+    if (failure.needsRecovery()) {
+      return Stream.concat(withFixedTimes(focused, run.result()), Stream.of(focused, all));
+    }
+    Scenario withoutRecovery = focused.edited(draft -> draft.recovery = Healing.NONE);
+    Scenario cut = cut(withoutRecovery, run.shows());
+    return Stream.concat(
+        withFixedTimes(cut, run.result()), Stream.of(cut, withoutRecovery, focused, all));
+  }
+
+  /**
+   * Replaces triggers with the times at which the faults started. A fault that followed a sync is
+   * tried both one nanosecond later and at the same instant.
+   */
+  private static Stream<Scenario> withFixedTimes(Scenario scenario, RunResult result) {
+    return Stream.of(withFixedTimes(scenario, result, 1), withFixedTimes(scenario, result, 0))
+        .distinct();
+  }
+
+  private static Scenario withFixedTimes(Scenario scenario, RunResult result, long lateness) {
+    Map<String, Long> begun = new HashMap<>();
+    result.faults().forEach(span -> begun.put(span.id(), span.from()));
+    return ScenarioEdits.withActions(
+        scenario,
+        ScenarioEdits.actions(scenario).stream()
+            .map(action ->
+                begun.containsKey(action.id())
+                    ? ScenarioEdits.at(
+                        action,
+                        Duration.ofNanos(
+                            begun.get(action.id()) + (isAfterSync(action) ? lateness : 0)))
+                    : action)
+            .toList());
+  }
+
+  private static boolean isAfterSync(FaultAction action) {
+    return action.anchor() instanceof Anchor.OnDisk disk && disk.point() == DiskPoint.AFTER_SYNC;
+  }
+
+  /** Replaces triggers and roles with actual times and servers, and cuts at the violation. */
+  static Optional<Sample> makeExplicit(Sample run, CandidateRunner runner) {
+    Scenario cut = cut(recording(run), run.shows());
+    return Stream.concat(withFixedTimes(cut, run.result()), Stream.of(cut))
+        .flatMap(form -> runner.attempt(form).stream())
+        .findFirst();
+  }
+
+  private static Scenario recording(Sample run) {
+    Scenario recording = run.scenario().recording(run.result(), "");
+    return ScenarioEdits.withOperations(recording, run.result().operations())
+        .edited(draft -> {
+          draft.recorded = Optional.empty();
+          draft.history = Optional.empty();
+          draft.fuzz = Optional.empty();
+          draft.found = Optional.empty();
+        });
+  }
+
+  /** Returns a copy that ends shortly after the given time. */
+  static Scenario cut(Scenario scenario, long nanos) {
+    Duration end = Duration.ofNanos(nanos).plus(MARGIN);
+    return end.compareTo(scenario.duration()) < 0 ? endingAt(scenario, end) : scenario;
+  }
+
+  /** Returns a copy with another duration, without later faults and operations. */
+  static Scenario endingAt(Scenario scenario, Duration end) {
+    Scenario cut =
+        ScenarioEdits.withActions(
+            scenario,
+            ScenarioEdits.actions(scenario).stream()
+                .filter(action -> ScenarioEdits.time(action).compareTo(end) < 0)
+                .toList());
+    return ScenarioEdits.withOperations(
+            cut,
+            cut.operations().stream()
+                .filter(operation -> operation.at().compareTo(end) < 0)
+                .toList())
+        .edited(draft -> draft.duration = end);
+  }
+}

@@ -1,0 +1,32 @@
+package dev.faultline.campaign.shrink;
+
+import java.util.List;
+import java.util.stream.LongStream;
+
+/**
+ * A failing run and its required steps.
+ *
+ * @param complete whether every delivery was tested for necessity
+ */
+record FailureWithSteps(Sample sample, List<Step> steps, boolean complete) {
+  /** The number of other seeds that are tried, and of failing ones whose steps are counted. */
+  private static final long SEEDS = 1_000;
+
+  private static final int MAX_EXAMINED = 10;
+
+  static FailureWithSteps of(Sample sample, CandidateRunner runner) {
+    List<Step> steps = DeliveryPruner.needed(sample, runner).steps();
+    return new FailureWithSteps(sample, steps, !runner.isExhausted());
+  }
+
+  /** Tries a few other seeds, and returns the failing run with the fewest steps. */
+  FailureWithSteps underBestSeed(CandidateRunner runner) {
+    return LongStream.rangeClosed(1, SEEDS)
+        .mapToObj(sample.scenario()::withSeed)
+        .flatMap(candidate -> runner.attempt(candidate).stream())
+        .limit(MAX_EXAMINED)
+        .map(other -> of(other, runner))
+        .filter(FailureWithSteps::complete)
+        .reduce(this, (best, other) -> other.steps.size() < best.steps.size() ? other : best);
+  }
+}

@@ -1,0 +1,197 @@
+package dev.faultline.campaign.shrink;
+
+import dev.faultline.campaign.shrink.TriggerBinder.TriggerKind;
+import dev.faultline.fault.Anchor;
+import dev.faultline.fault.FaultAction;
+import dev.faultline.random.KeyedRandom;
+import dev.faultline.scenario.Scenario;
+import dev.faultline.simulation.Healing;
+import dev.faultline.values.Hash;
+import dev.faultline.workload.PlannedOperation;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * Searches for the same failure in random variations that are easier to read: with other seeds,
+ * default settings, earlier times, or faults triggered by facts. A variation that fails is
+ * converted back to explicit faults and operations.
+ */
+final class RandomVariationPass implements Pass {
+  private static final long RANDOM_KEY = Hash.of("redraw");
+
+  /** The search gives up after this many trials without a gain; a costly sample gets more. */
+  private static final long MIN_TRIALS = 1_500;
+
+  private static final long LATEST_BEGIN = Duration.ofMillis(600).toNanos();
+  private static final long SHORTEST_GAP = Duration.ofMillis(10).toNanos();
+  private static final long LONGEST_GAP = Duration.ofMillis(600).toNanos();
+  private static final long LONGEST_TAIL = Duration.ofSeconds(1).toNanos();
+  private static final long SLACK = Duration.ofMillis(400).toNanos();
+  private static final long MAX_TRIALS = 2000;
+  private static final int SMALL_SUBSET = 3;
+  private static final int SEEDS = 1_000;
+  private static final List<Double> KEEP_PROBABILITIES = List.of(1.0, 1.0, 1.0, 0.7, 0.4, 0.0, 0.0);
+  private static final List<TriggerKind> TRIGGER_KINDS = List.of(TriggerKind.values());
+  private static final List<Double> TIME_SCALES = List.of(1.0, 1.0, 1.0, 0.5, 2.0, 5.0);
+
+  private final EnvironmentDraw environments;
+  private final Cost cost;
+  private long trial;
+
+  /**
+   * @param trial the number of the first trial, which seeds the random draws
+   */
+  RandomVariationPass(SettingsReset settings, Cost cost, long trial) {
+    this.environments = new EnvironmentDraw(settings);
+    this.cost = cost;
+    this.trial = trial;
+  }
+
+  @Override
+  public Sample shrink(Sample sample, CandidateRunner runner) {
+    long points = cost.of(sample);
+    long trials = Math.min(MAX_TRIALS, MIN_TRIALS + points / 2);
+    return find(sample, trials, points, runner).orElse(sample);
+  }
+
+  /** Searches for the failure in variations of a scenario that no longer fails. */
+  Optional<Sample> again(Sample sample, CandidateRunner runner) {
+    return find(sample, MAX_TRIALS, Long.MAX_VALUE, runner);
+  }
+
+  private Optional<Sample> find(Sample sample, long trials, long points, CandidateRunner runner) {
+    TriggerBinder anchors = new TriggerBinder(RunTrace.of(sample, runner));
+    for (long i = 0; i < trials && !runner.isExhausted(); i++) {
+      Optional<Sample> found =
+          runner
+              .attempt(
+                  candidate(
+                      sample,
+                      anchors,
+                      runner.needsRecovery(),
+                      new KeyedRandom(Hash.combine(RANDOM_KEY, trial++))))
+              .flatMap(other -> ExplicitRun.makeExplicit(other, runner))
+              .filter(other -> cost.of(other) < points);
+      if (found.isPresent()) {
+        return found;
+      }
+    }
+    return Optional.empty();
+  }
+
+  private Scenario candidate(
+      Sample sample, TriggerBinder anchors, boolean needsRecovery, KeyedRandom random) {
+    Scenario frame = smaller(environments.drawn(sample.scenario(), random), random);
+    Timeline timeline = Timeline.draw(sample, random);
+    List<FaultAction> actions =
+        randomSubset(ScenarioEdits.actions(frame), random).stream()
+            .map(action -> moved(action, timeline, anchors, random))
+            .toList();
+    List<PlannedOperation> operations =
+        randomSubset(frame.operations(), random).stream()
+            .map(each ->
+                new PlannedOperation(timeline.moved(each.at()), each.client(), each.operation()))
+            .toList();
+    Duration end = timeline.end(sample.shows(), random).plusNanos(SLACK);
+    Scenario candidate =
+        ScenarioEdits.withOperations(ScenarioEdits.withActions(frame, actions), operations);
+    return candidate.edited(draft -> {
+      draft.seed = 1L + random.nextInt(SEEDS);
+      draft.duration = end;
+      draft.recovery = needsRecovery ? draft.recovery : Healing.NONE;
+    });
+  }
+
+  /** Returns all items, a random share of them, or just a few. */
+  private static <T> List<T> randomSubset(List<T> items, KeyedRandom random) {
+    double share = Draws.of(KEEP_PROBABILITIES, random);
+    if (share == 0) {
+      List<T> left = new ArrayList<>(items);
+      while (left.size() > SMALL_SUBSET) {
+        left.remove(random.nextInt(left.size()));
+      }
+      return left;
+    }
+    return items.stream().filter(item -> random.nextDouble() < share).toList();
+  }
+
+  /** Removes servers half of the time, and renumbers the clients a third of the time. */
+  private static Scenario smaller(Scenario scenario, KeyedRandom random) {
+    List<Integer> sizes = FewerServers.fewer(scenario.system().firstTier().size());
+    boolean same = sizes.isEmpty() || random.nextBoolean();
+    Scenario smaller =
+        same ? scenario : FewerServers.drawn(scenario, Draws.of(sizes, random), random);
+    return random.nextInt(3) == 0 ? SimplerOperations.renumberClients(smaller) : smaller;
+  }
+
+  private static FaultAction moved(
+      FaultAction action, Timeline timeline, TriggerBinder anchors, KeyedRandom random) {
+    FaultAction retargeted = random.nextInt(3) == 0 ? anchors.retargeted(action) : action;
+    TriggerKind kind = Draws.of(TRIGGER_KINDS, random);
+    FaultAction rebound =
+        random.nextBoolean() ? anchors.rebound(retargeted, kind, timeline.begin()) : retargeted;
+    FaultAction triggered =
+        rebound.anchor() instanceof Anchor.At(Duration time)
+            ? ScenarioEdits.at(rebound, timeline.moved(time))
+            : TriggerBinder.atSomeOccurrence(rebound, random);
+    return ScenarioEdits.lasting(triggered, action.lasts().map(timeline::scaled));
+  }
+
+  /** Maps the times of a run to new times, preserving their order. */
+  private static final class Timeline {
+    private final TreeMap<Long, Long> moments = new TreeMap<>();
+    private final double scale;
+    private final long begin;
+
+    private Timeline(List<Long> times, long first, long longestGap, double scale) {
+      this.scale = scale;
+      this.begin = times.isEmpty() ? 0 : Math.max(0, times.getFirst() - first);
+      long before = 0;
+      long moved = 0;
+      for (long time : times) {
+        long gap = Math.min((long) ((time - before) * scale), longestGap);
+        moved = moments.isEmpty() ? Math.min(time, first) : moved + gap;
+        moments.put(time, moved);
+        before = time;
+      }
+    }
+
+    static Timeline draw(Sample sample, KeyedRandom random) {
+      List<Long> times = ScenarioEdits.times(sample.scenario());
+      long first = random.nextInt(4) == 0 ? Long.MAX_VALUE : random.nextLong(LATEST_BEGIN);
+      long longestGap =
+          random.nextBoolean() ? Long.MAX_VALUE : random.nextLong(SHORTEST_GAP, LONGEST_GAP);
+      double scale = Draws.of(TIME_SCALES, random);
+      return new Timeline(times, first, longestGap, scale);
+    }
+
+    /** Facts before this moment of the old run have no counterpart in the new one. */
+    long begin() {
+      return begin;
+    }
+
+    Duration moved(Duration time) {
+      long nanos = time.toNanos();
+      Map.Entry<Long, Long> before = moments.floorEntry(nanos);
+      return before == null
+          ? Duration.ofNanos(Math.min(nanos, LATEST_BEGIN))
+          : Duration.ofNanos(before.getValue() + (long) ((nanos - before.getKey()) * scale));
+    }
+
+    /** Draws the end of the run; half of the time it is soon after the last scheduled item. */
+    Duration end(long shows, KeyedRandom random) {
+      long last = moments.isEmpty() ? 0 : moments.lastEntry().getValue();
+      Duration end = moved(Duration.ofNanos(shows));
+      Duration soon = Duration.ofNanos(last + random.nextLong(LONGEST_TAIL));
+      return random.nextBoolean() || end.compareTo(soon) < 0 ? end : soon;
+    }
+
+    Duration scaled(Duration length) {
+      return Duration.ofNanos((long) (length.toNanos() * scale));
+    }
+  }
+}

@@ -1,0 +1,117 @@
+package dev.faultline.campaign.shrink;
+
+import dev.faultline.simulation.Options;
+import dev.faultline.trace.EventKind;
+import dev.faultline.trace.TraceEntry;
+import dev.faultline.trace.TraceEntry.Handled;
+import dev.faultline.trace.TraceEntry.Lost;
+import dev.faultline.trace.TraceEntry.Reported;
+import dev.faultline.trace.TraceEntry.Sent;
+import dev.faultline.values.NodeId;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+
+/** The events, facts and messages of a sample's run. */
+final class RunTrace implements Consumer<TraceEntry> {
+  private final List<Handled> events = new ArrayList<>();
+  private final List<Reported> facts = new ArrayList<>();
+  private final List<Message> messages = new ArrayList<>();
+
+  /** The messages by sending event, endpoints and content; never iterated. */
+  private final Map<Key, Message> latest = new HashMap<>();
+
+  private record Key(long event, NodeId from, NodeId to, String type, String content) {}
+
+  /** A message and its delivery times, in virtual nanoseconds. */
+  static final class Message {
+    private final Sent sent;
+    private final List<Long> arrivals = new ArrayList<>();
+
+    Message(Sent sent) {
+      this.sent = sent;
+    }
+
+    NodeId from() {
+      return sent.from();
+    }
+
+    NodeId to() {
+      return sent.to();
+    }
+
+    String type() {
+      return sent.type();
+    }
+
+    /** When it was sent. */
+    long time() {
+      return sent.time();
+    }
+
+    /** Returns the latency; {@code Long.MAX_VALUE} if the message was lost or sent to self. */
+    long latency() {
+      return arrivals.isEmpty() || from().equals(to())
+          ? Long.MAX_VALUE
+          : arrivals.getFirst() - time();
+    }
+
+    /** Returns the delivery times: none, one, or two for a duplicated message. */
+    List<Long> arrivals() {
+      return List.copyOf(arrivals);
+    }
+  }
+
+  private RunTrace() {}
+
+  /** Runs a sample again and traces it. */
+  static RunTrace of(Sample sample, CandidateRunner runner) {
+    RunTrace trace = new RunTrace();
+    runner.run(sample.scenario(), Options.DEFAULT.tracing(trace));
+    return trace;
+  }
+
+  @Override
+  public void accept(TraceEntry entry) {
+    switch (entry) {
+      case Handled handled -> handle(handled);
+      case Reported reported -> facts.add(reported);
+      case Sent sent -> send(sent);
+      case Lost lost -> {} // A lost message simply has no arrival.
+    }
+  }
+
+  private void send(Sent entry) {
+    Message message = new Message(entry);
+    messages.add(message);
+    latest.put(
+        new Key(entry.event(), entry.from(), entry.to(), entry.type(), entry.content()), message);
+  }
+
+  private void handle(Handled event) {
+    events.add(event);
+    if (event.kind() == EventKind.MESSAGE) {
+      NodeId from = event.peer().orElseThrow();
+      Message message =
+          latest.get(new Key(event.cause(), from, event.node(), event.type(), event.content()));
+      if (message != null) {
+        message.arrivals.add(event.time());
+      }
+    }
+  }
+
+  List<Handled> events() {
+    return events;
+  }
+
+  List<Reported> facts() {
+    return facts;
+  }
+
+  /** The messages, in the order of sending. */
+  List<Message> messages() {
+    return messages;
+  }
+}

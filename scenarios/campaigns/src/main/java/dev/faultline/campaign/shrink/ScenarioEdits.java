@@ -1,0 +1,118 @@
+package dev.faultline.campaign.shrink;
+
+import dev.faultline.fault.Anchor;
+import dev.faultline.fault.Effect;
+import dev.faultline.fault.FaultAction;
+import dev.faultline.fault.Target;
+import dev.faultline.scenario.Fault;
+import dev.faultline.scenario.Scenario;
+import dev.faultline.values.NodeId;
+import dev.faultline.workload.PlannedOperation;
+import dev.faultline.workload.WorkloadSettings;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.LongUnaryOperator;
+import java.util.stream.Stream;
+
+/** Reads and edits the explicit faults and operations of a recorded scenario. */
+final class ScenarioEdits {
+  private ScenarioEdits() {}
+
+  /** The explicit faults. */
+  static List<FaultAction> actions(Scenario scenario) {
+    return scenario.faults().stream()
+        .flatMap(fault -> fault instanceof Fault.Once once ? Stream.of(once.action()) : Stream.of())
+        .toList();
+  }
+
+  /** Returns a copy with these explicit faults. */
+  static Scenario withActions(Scenario scenario, List<FaultAction> actions) {
+    return scenario.edited(
+        draft -> draft.faults = actions.stream().<Fault>map(Fault.Once::new).toList());
+  }
+
+  /**
+   * Returns a copy with these operations. An empty list also removes the clients, which would
+   * otherwise generate their own.
+   */
+  static Scenario withOperations(Scenario scenario, List<PlannedOperation> operations) {
+    return scenario.edited(draft -> {
+      draft.operations = operations;
+      if (operations.isEmpty()) {
+        draft.workload = Optional.empty();
+      }
+    });
+  }
+
+  /** Returns the earliest time at which a fault can start. */
+  static Duration time(FaultAction action) {
+    return action.anchor() instanceof Anchor.At(Duration time) ? time : Duration.ZERO;
+  }
+
+  /** Returns the named targets of a fault; empty for partitions and message faults. */
+  static List<NodeId> targets(Effect effect) {
+    return effect.aim().orElse(null) instanceof Target.Named(List<NodeId> nodes)
+        ? nodes
+        : List.of();
+  }
+
+  /** Returns the sorted times of explicit faults and operations, in virtual nanoseconds. */
+  static List<Long> times(Scenario scenario) {
+    return Stream.concat(
+            actions(scenario).stream()
+                .filter(action -> action.anchor() instanceof Anchor.At)
+                .map(ScenarioEdits::time),
+            scenario.operations().stream().map(PlannedOperation::at))
+        .map(Duration::toNanos)
+        .distinct()
+        .sorted()
+        .toList();
+  }
+
+  /** Returns a copy of the fault that starts at another time. */
+  static FaultAction at(FaultAction action, Duration time) {
+    return new FaultAction(action.id(), new Anchor.At(time), action.lasts(), action.effect());
+  }
+
+  /**
+   * Returns a default workload with the clients that the operations name; empty without any.
+   *
+   * @param defaults supplies the default client settings
+   */
+  static Optional<WorkloadSettings> clients(Scenario scenario, Scenario defaults) {
+    int last =
+        scenario.operations().stream()
+            .mapToInt(operation -> Integer.parseInt(operation.client().name().substring(1)))
+            .max()
+            .orElse(0);
+    return last == 0 ? Optional.empty() : defaults.workload().map(usual -> usual.withClients(last));
+  }
+
+  /** Returns a copy in which all times, including the end, are mapped by the function. */
+  static Scenario moved(Scenario scenario, LongUnaryOperator move) {
+    List<FaultAction> actions =
+        actions(scenario).stream()
+            .map(action ->
+                action.anchor() instanceof Anchor.At(Duration time)
+                    ? at(action, moved(time, move))
+                    : action)
+            .toList();
+    List<PlannedOperation> operations =
+        scenario.operations().stream()
+            .map(each ->
+                new PlannedOperation(moved(each.at(), move), each.client(), each.operation()))
+            .toList();
+    return withOperations(withActions(scenario, actions), operations)
+        .edited(draft -> draft.duration = moved(scenario.duration(), move));
+  }
+
+  private static Duration moved(Duration time, LongUnaryOperator move) {
+    return Duration.ofNanos(move.applyAsLong(time.toNanos()));
+  }
+
+  /** Returns a copy of the fault with another duration. */
+  static FaultAction lasting(FaultAction action, Optional<Duration> lasts) {
+    return new FaultAction(action.id(), action.anchor(), lasts, action.effect());
+  }
+}

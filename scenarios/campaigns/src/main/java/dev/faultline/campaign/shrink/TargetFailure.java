@@ -1,0 +1,86 @@
+package dev.faultline.campaign.shrink;
+
+import dev.faultline.campaign.Shape;
+import dev.faultline.check.Standstill;
+import dev.faultline.check.Violation;
+import dev.faultline.scenario.Check;
+import dev.faultline.scenario.PreparedRun;
+import dev.faultline.scenario.Scenario;
+import dev.faultline.simulation.RunResult;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Identifies the failure being shrunk: the first violated check of a run, and the details that
+ * distinguish different bugs with the same check.
+ *
+ * @param shape the text of the failure signature; empty to match any
+ * @param standstill the remaining activity during a stall; empty to match any
+ * @param needsRecovery whether the failure is detected in the recovery phase
+ */
+record TargetFailure(
+    String check, String shape, Optional<Standstill> standstill, boolean needsRecovery) {
+  /** The check that clients make progress after the faults. */
+  static final String LIVENESS = "liveness";
+
+  /** Returns the failure of a run; empty if it has no violation. */
+  static Optional<TargetFailure> of(RunResult result) {
+    return result.violations().stream().findFirst().map(TargetFailure::of);
+  }
+
+  private static TargetFailure of(Violation violation) {
+    return new TargetFailure(
+        violation.check(), shape(violation), violation.standstill(), violation.needsRecovery());
+  }
+
+  /** Without a stack or evidence, as for a non-linearizable history, any signature matches. */
+  private static String shape(Violation violation) {
+    return violation.stack().isEmpty() && violation.evidence().isEmpty()
+        ? ""
+        : Shape.of(violation).text();
+  }
+
+  /** Returns a failure that matches any violation of the check. */
+  static TargetFailure of(String check, PreparedRun run) {
+    boolean atRest =
+        run.invariants().stream().anyMatch(rule -> rule.name().equals(check) && rule.judgesRest());
+    return new TargetFailure(check, "", Optional.empty(), atRest || check.equals(LIVENESS));
+  }
+
+  /**
+   * Returns whether a run fails in the same way.
+   *
+   * @param servers the number of servers in the run
+   */
+  boolean isMetBy(RunResult result, int servers) {
+    return of(result)
+        .filter(other -> check.equals(other.check))
+        .filter(other -> shape.isEmpty() || shape.equals(other.shape))
+        .filter(other -> isStuckLike(other, servers))
+        .isPresent();
+  }
+
+  private boolean isStuckLike(TargetFailure other, int servers) {
+    return standstill.isEmpty()
+        || other.standstill.isEmpty()
+        || (servers == 1
+            ? standstill.get().isLedLike(other.standstill.get())
+            : standstill.get().isLike(other.standstill.get()));
+  }
+
+  /** Returns the checks of a scenario that are needed to detect this failure. */
+  List<Check> among(Scenario scenario) {
+    if (check.equals("linearizable")) {
+      return List.of(new Check.Linearizable());
+    }
+    if (check.contains("/")) {
+      return List.of(new Check.Rule(check));
+    }
+    List<Check> limits =
+        scenario.checks().stream()
+            .filter(
+                each -> each instanceof Check.Limit limit && limit.threshold().name().equals(check))
+            .toList();
+    return limits.isEmpty() ? scenario.checks() : limits;
+  }
+}

@@ -1,0 +1,44 @@
+package dev.faultline.campaign.swarm;
+
+import dev.faultline.scenario.FuzzSection.Kept;
+import dev.faultline.scenario.Scenario;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * The sections of a scenario that are not drawn: those in {@code fuzz.keep}, and those that they
+ * refer to. Faults, links and operations refer to servers, clients and times.
+ */
+record PinnedSections(Scenario base, List<Kept> listed) {
+  PinnedSections {
+    listed = List.copyOf(listed);
+  }
+
+  static PinnedSections of(Scenario base) {
+    return new PinnedSections(base, base.fuzz().map(fuzz -> fuzz.keep()).orElse(List.of()));
+  }
+
+  PinnedSections and(Kept section) {
+    return new PinnedSections(base, Stream.concat(listed.stream(), Stream.of(section)).toList());
+  }
+
+  boolean includes(Kept section) {
+    return listed.contains(section);
+  }
+
+  boolean nodes() {
+    return includes(Kept.SYSTEM) || includes(Kept.FAULTS) || links();
+  }
+
+  boolean clients() {
+    return base.workload().isPresent() && (includes(Kept.FAULTS) || links());
+  }
+
+  boolean duration() {
+    return includes(Kept.FAULTS) || (includes(Kept.WORKLOAD) && !base.operations().isEmpty());
+  }
+
+  private boolean links() {
+    return includes(Kept.NETWORK) && !base.network().links().isEmpty();
+  }
+}
