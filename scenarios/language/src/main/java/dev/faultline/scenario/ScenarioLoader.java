@@ -96,7 +96,7 @@ public final class ScenarioLoader {
   /** Applies an override, which may use either name of a renamed key. */
   static Tree override(String override, Tree tree, Protocols protocols) {
     Optional<Protocol<?>> protocol =
-        ProtocolChange.protocol(tree, protocols).map(protocols::require);
+        ProtocolChange.protocol(tree, protocols).map(protocols::guarded);
     return Overrides.apply(override, tree, path -> alias(path, protocol));
   }
 
@@ -107,7 +107,7 @@ public final class ScenarioLoader {
           case "" -> Optional.of(Scenario.class);
           case "checks" -> path.size() == 3 ? Optional.of(Check.class) : Optional.empty();
           case "system", "fuzz" ->
-              path.size() > 2 ? protocol.map(Object::getClass) : Optional.empty();
+              path.size() > 2 ? protocol.map(each -> each.defaults().getClass()) : Optional.empty();
           default -> Optional.empty();
         };
     return owner.flatMap(type -> RenamedKeys.of(type).alias(path.getLast()));

@@ -7,11 +7,16 @@ import com.networknt.schema.InputFormat;
 import com.networknt.schema.Schema;
 import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.SpecificationVersion;
+import dev.faultline.protocols.paxos.PaxosConfig;
+import dev.faultline.protocols.paxos.system.PaxosProtocol;
 import dev.faultline.scenario.form.Forms;
 import dev.faultline.scenario.form.RecordForm;
 import dev.faultline.scenario.form.Roster;
 import dev.faultline.scenario.form.Value;
 import dev.faultline.scenario.tree.TreeReader;
+import dev.faultline.simulation.Deployment;
+import dev.faultline.simulation.Protocol;
+import dev.faultline.values.NodeId;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -75,6 +80,27 @@ class RenamedKeysTest {
       assertThat(text).contains(current + ":").doesNotContain(former + ":");
       assertThat(read(text)).isEqualTo(scenario);
     }
+  }
+
+  private record OwnPaxos(String name, String about, PaxosConfig defaults, List<String> services)
+      implements Protocol<PaxosConfig> {
+    @Override
+    public Deployment<?> deploy(PaxosConfig config, List<NodeId> nodes, Optional<String> flaw) {
+      return new PaxosProtocol().deploy(config, nodes, flaw);
+    }
+  }
+
+  @Test
+  void aliasesFollowTheConfigurationIntoAUsersProtocol() {
+    PaxosProtocol paxos = new PaxosProtocol();
+    Protocols own =
+        Protocols.of(List.of(new OwnPaxos("mine", "", paxos.defaults(), paxos.services())));
+    String file = system("mine", "timeout: 70ms");
+
+    Scenario scenario =
+        new ScenarioLoader(own).parse(file, "test", List.of("system.config.patience=90ms"));
+
+    assertThat(((PaxosConfig) scenario.system().config()).patience()).hasMillis(90);
   }
 
   @ParameterizedTest

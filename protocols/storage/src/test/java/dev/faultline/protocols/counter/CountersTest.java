@@ -116,6 +116,23 @@ class CountersTest {
                 context.embed("", message -> message), SERVERS, gossip, new CounterRules(), 4));
   }
 
+  @Test
+  void aSnapshotKeepsTheRepliesOfOtherClients() {
+    SingleServer server = started(new SingleServer(context, new CounterRules(), 2));
+    for (String client : List.of("c1", "c2", "c3", "c4", "c5")) {
+      ask(server, client);
+      context.fakeDisk().completeSyncs();
+    }
+    context.takeSent();
+
+    SingleServer restarted = started(new SingleServer(context, new CounterRules(), 2));
+    ask(restarted, "c1");
+    context.fakeDisk().completeSyncs();
+
+    assertThat(sent(CounterAnswer.class)).map(CounterAnswer::value).containsExactly(1L);
+    assertThat(restarted.valueOf("k")).isEqualTo(5);
+  }
+
   /** Sends two increments for each decrement, and retries each after a restart. */
   private void compacts(int requests, Supplier<DurableCounterServer> servers) {
     NodeId client = NodeId.of("c1");
