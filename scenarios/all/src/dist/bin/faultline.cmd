@@ -1,6 +1,6 @@
 @echo off
 rem Starts Faultline from an unpacked release. Needs a JDK 21 or newer, nothing else.
-rem Nothing here stands in a block: a path such as C:\Program Files (x86) would end it.
+rem Avoid parenthesized blocks: a path such as C:\Program Files (x86) would close them.
 setlocal
 for %%I in ("%~dp0..") do set "FAULTLINE_HOME=%%~fI"
 set "FAULTLINE_JAVA=java"
@@ -12,15 +12,15 @@ if not defined FAULTLINE_VERSION goto none
 for /f "tokens=1 delims=.-+" %%M in ("%FAULTLINE_VERSION%") do set "FAULTLINE_MAJOR=%%M"
 if %FAULTLINE_MAJOR% LSS 21 goto old
 
-rem One run wants the least to start; thousands of runs want every core and both compilers.
+rem A single run needs fast startup; thousands of runs need every core and both compilers.
 set "FAULTLINE_COMPILER=-XX:TieredStopAtLevel=1"
 set "FAULTLINE_COLLECTOR=-XX:+UseSerialGC"
 for %%C in (fuzz score shrink sweep) do if /i "%~1"=="%%C" set "FAULTLINE_COMPILER="
 if not defined FAULTLINE_COMPILER set "FAULTLINE_COLLECTOR=-XX:+UseParallelGC"
-rem The user's choice; a JVM takes only one.
+rem Prefer the user's garbage collector; a JVM accepts only one.
 for %%O in (FAULTLINE_JAVA_OPTS JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS _JAVA_OPTIONS) do set %%O 2>nul | findstr /r /c:"-XX:+Use.*GC" >nul && set "FAULTLINE_COLLECTOR="
 
-rem The JVM makes the class archive at the first exit, and anew when the jars change.
+rem The JVM makes the class archive at the first exit, and again when the jars change.
 set "FAULTLINE_ARCHIVE="
 if not defined LOCALAPPDATA goto start
 if not exist "%LOCALAPPDATA%\faultline" mkdir "%LOCALAPPDATA%\faultline" 2>nul

@@ -1,5 +1,5 @@
 # Finds a JDK and starts Faultline. POSIX sh; sourced by bin/faultline of a release and by ./faultline
-# of a checkout. Everything on the way to `exec java` stays inside the shell: it runs on every command.
+# of a checkout. It runs for every command, so it avoids subprocesses before `exec java`.
 
 # Prints one line to stderr and ends with the exit code of an internal error.
 faultline_fail() {
@@ -8,7 +8,7 @@ faultline_fail() {
 }
 
 # Sets java_version ("25.0.1"), java_major ("25") and java_home of the JDK in $1, from its `release` file;
-# asks its `java` only where there is none. Fails when $1 holds no runnable java.
+# runs its `java` only if that file is missing. Fails when $1 holds no runnable java.
 faultline_read_version() {
   java_version=
   java_home=$1
@@ -28,9 +28,9 @@ faultline_read_version() {
   [ -n "$java_major" ]
 }
 
-# Sets java_version and java_home to what the program $1 says of itself. It may be no JDK but something
-# that starts one, as /usr/bin/java of macOS does: that obeys JAVA_HOME, and would start itself for ever
-# where JAVA_HOME is its own folder.
+# Sets java_version and java_home by querying the program $1. It may be a wrapper
+# that starts a JDK, like /usr/bin/java on macOS, which obeys JAVA_HOME and would recurse forever
+# if JAVA_HOME were its own folder.
 faultline_ask() {
   faultline_value=$(
     unset JAVA_HOME JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS _JAVA_OPTIONS
@@ -49,8 +49,8 @@ faultline_ask() {
   [ -x "$java_home/bin/java" ]
 }
 
-# Looks at the JDK in $1: takes it when it is new enough and (when $2 is "javac") can compile.
-# Remembers what was too old, for the message.
+# Selects the JDK in $1 if it is new enough and (when $2 is "javac") can compile.
+# Records a JDK that is too old, for the error message.
 faultline_try() {
   faultline_read_version "$1" || return 1
   if [ "$java_major" -lt 21 ]; then
@@ -91,7 +91,7 @@ faultline_find_java() {
       faultline_best_home=$faultline_home
     fi
   done
-  # The last resort is a `java` that has to be asked what it is: that takes as long as a start.
+  # The last resort is to run `java` to get its version, which costs a JVM startup.
   if [ -z "$faultline_best_home" ] && [ -n "$faultline_path" ] && faultline_try "$faultline_path" "$1"; then
     return
   fi
@@ -126,7 +126,7 @@ faultline_cache_is_fresh() {
 # included, into a folder that is thrown away. Leaves nothing behind when it fails. $3: library folder.
 faultline_train() {
   faultline_lock=$1.lock
-  # A lock older than ten minutes belonged to someone who is gone.
+  # A lock older than ten minutes is stale.
   if [ -d "$faultline_lock" ] && [ -n "$(find "$faultline_lock" -prune -mmin +10 2>/dev/null)" ]; then
     rm -rf "$faultline_lock"
   fi
@@ -153,7 +153,7 @@ faultline_train() {
   rm -rf "$faultline_lock"
 }
 
-# What the cache remembers of one run's hot code holds the second compiler back: with it a campaign takes
+# The method profiles in the cache hinder the C2 compiler: with them a campaign takes
 # more than twice as long. The classes in the cache still help. Any release of the JVM may drop a
 # diagnostic option, and would then refuse to start.
 faultline_forget_profiles() {
@@ -164,17 +164,17 @@ faultline_forget_profiles() {
 }
 
 # Sets faultline_options for the command $1, and for the training of the class cache. -Xlog:disable: a
-# cache that does not fit is ignored in silence.
+# mismatched cache is silently ignored.
 faultline_set_options() {
   faultline_options="-XX:-UsePerfData -Xlog:disable --enable-native-access=ALL-UNNAMED -Djava.awt.headless=true"
   faultline_options="$faultline_options -Dslf4j.internal.verbosity=ERROR" # libraries log to nobody
   case "${1:-}" in
     fuzz | score | shrink | sweep)
-      # Thousands of runs keep every core busy, with garbage too.
+      # Thousands of runs use every core, and produce much garbage.
       faultline_collector=-XX:+UseParallelGC
       faultline_forget_profiles
-      # Runs that only count keep little. A young generation that grows to gigabytes would cost them a
-      # fifth of their time, in pages that are touched for the first time. With less inlining the second
+      # Runs without a history retain little. A young generation that grows to gigabytes would cost them a
+      # fifth of their time, in pages that are touched for the first time. With less inlining the C2
       # compiler is done sooner, and leaves the cores to the runs.
       if [ "$1" = sweep ] && faultline_cores=$(getconf _NPROCESSORS_ONLN 2>/dev/null); then
         faultline_options="$faultline_options -XX:MaxNewSize=$((48 * faultline_cores))m"
@@ -182,9 +182,9 @@ faultline_set_options() {
       fi
       ;;
     *)
-      # One run is one thread and wants the least to start. It is over before the second compiler pays:
+      # A single run uses one thread and needs fast startup. It ends before the C2 compiler pays off:
       # a minute takes half the time without it, an hour of virtual time a fifth more. Comparisons and
-      # the short trials of `tolerates` are over before it pays as well.
+      # the short trials of `tolerates` also end before it pays off.
       faultline_collector=-XX:+UseSerialGC
       case "${FAULTLINE_JAVA_OPTS:-}" in
         *-XX:TieredStopAtLevel=4*) faultline_forget_profiles ;; # the user knows that the run is long
@@ -198,8 +198,8 @@ faultline_set_options() {
   esac
 }
 
-# Lets the JVM read names of files beyond ASCII where the locale is plain C, or is not installed: the
-# names are UTF-8 all the same. $@: everything that may hold such names.
+# Lets the JVM read non-ASCII file names when the locale is plain C or is not installed, since the
+# names are still UTF-8. $@: everything that may hold such names.
 faultline_set_locale() {
   case ${LC_ALL:-${LC_CTYPE:-${LANG:-C}}} in
     C | POSIX) ;;
@@ -213,8 +213,8 @@ faultline_set_locale() {
   export LC_ALL=C.UTF-8
 }
 
-# Succeeds when the class cache may be used. The JVM refuses to start with it beside options of class
-# data sharing, which a file of options may hold too.
+# Succeeds when the class cache may be used. The JVM refuses to combine it with options for class
+# data sharing, which may also be in an options file.
 faultline_wants_cache() {
   [ -z "${FAULTLINE_NO_CACHE:-}" ] || return 1
   case " ${FAULTLINE_JAVA_OPTS:-} ${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-} ${_JAVA_OPTIONS:-}" in
@@ -258,7 +258,7 @@ faultline_start() {
       fi
     fi
   fi
-  # Progress bars go to stderr; Java cannot tell where that leads.
+  # Progress bars go to stderr; Java cannot detect whether that is a terminal.
   faultline_interactive=false
   if [ -t 2 ]; then
     faultline_interactive=true

@@ -38,7 +38,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Help.Ansi;
 import picocli.CommandLine.ParameterException;
 
-/** The command line, from arguments to an exit code. Nothing in it ends the process. */
+/** The command-line application: it turns arguments into an exit code, and never exits the JVM. */
 public final class Faultline {
   private final CliEnvironment environment;
 
@@ -61,7 +61,7 @@ public final class Faultline {
     return lost ? ExitCode.INTERNAL_ERROR : code;
   }
 
-  /** Errors of the JVM pass by the handlers of Picocli. */
+  /** Catches JVM errors too, which bypass picocli's exception handlers. */
   private int execute(String... arguments) {
     try {
       return command().execute(arguments);
@@ -102,12 +102,12 @@ public final class Faultline {
         CommandLine.Help.defaultColorScheme(environment.ink().colours() ? Ansi.ON : Ansi.OFF));
     root.setOut(environment.out());
     root.setErr(environment.err());
-    root.setParameterExceptionHandler((exception, words) -> misused(exception));
+    root.setParameterExceptionHandler((exception, words) -> usageError(exception));
     root.setExecutionExceptionHandler((exception, failed, result) -> failed(exception));
     return root;
   }
 
-  private int misused(ParameterException exception) {
+  private int usageError(ParameterException exception) {
     environment.complain(UsageErrorHandler.explain(exception, environment.command()));
     return ExitCode.BAD_INPUT;
   }
@@ -127,20 +127,20 @@ public final class Faultline {
     }
     if (exception instanceof OutOfMemoryError) {
       environment.complain(
-          "faultline: out of memory; FAULTLINE_JAVA_OPTS=-Xmx4g gives it more, and so does"
-              + " less work at once (--jobs)");
+          "faultline: out of memory; raise the limit with FAULTLINE_JAVA_OPTS=-Xmx4g, or run"
+              + " fewer jobs at once (--jobs)");
       return ExitCode.INTERNAL_ERROR;
     }
     environment.complain(
-        "faultline: internal error: " + inOneLine(exception) + whereTheStackIs(exception));
+        "faultline: internal error: " + firstLine(exception) + saveStackTrace(exception));
     return ExitCode.INTERNAL_ERROR;
   }
 
-  private static String inOneLine(Throwable exception) {
+  private static String firstLine(Throwable exception) {
     return exception.toString().lines().findFirst().orElse("");
   }
 
-  private static String whereTheStackIs(Throwable exception) {
+  private static String saveStackTrace(Throwable exception) {
     StringWriter stack = new StringWriter();
     exception.printStackTrace(new PrintWriter(stack, true));
     try {

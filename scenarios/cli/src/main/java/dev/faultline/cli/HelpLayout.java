@@ -11,7 +11,7 @@ import picocli.CommandLine.Help;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.UsageMessageSpec;
 
-/** How help looks: the commands in groups, an example, and the exit codes everywhere. */
+/** The layout of {@code --help}: grouped commands, then examples, then the exit codes. */
 final class HelpLayout {
   private static final int WIDTH = 96;
   private static final int COMMAND_WIDTH = 22;
@@ -19,7 +19,7 @@ final class HelpLayout {
 
   private HelpLayout() {}
 
-  /** The commands by what they are for. */
+  /** Returns the command names, grouped by purpose. */
   private static Map<String, List<String>> groups() {
     Map<String, List<String>> groups = new LinkedHashMap<>();
     groups.put("Run", List.of("run", "replay", "compare", "sweep"));
@@ -29,7 +29,7 @@ final class HelpLayout {
     return groups;
   }
 
-  /** Applies the layout to a command and all below it. */
+  /** Applies the layout to a command and all its subcommands. */
   static void apply(CommandLine command, String version) {
     CommandSpec spec = command.getCommandSpec();
     spec.mixinStandardHelpOptions(true);

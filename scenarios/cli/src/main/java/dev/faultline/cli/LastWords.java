@@ -8,45 +8,46 @@ import java.util.concurrent.FutureTask;
 import java.util.function.Supplier;
 
 /**
- * What is said when a system under test ends the process in the middle of a run, so that nobody
- * else can tell. The process fails then, whatever the system asked for.
+ * A shutdown hook that prints a failure message if the system under test exits the JVM during a
+ * run. The process then fails, whatever exit code was requested.
  */
 public final class LastWords {
   private LastWords() {}
 
   /**
-   * Does a run. Does not come back from one that ends the process.
+   * Executes a run with the hook installed. Never returns if the run exits the JVM.
    *
-   * @param words asked when the process ends; empty when the system is not to blame
+   * @param words supplies the message at shutdown; empty if the system did not cause the exit
    */
   public static <T> T during(Supplier<T> run, Supplier<Optional<String>> words) {
-    FutureTask<?> saying = new FutureTask<>(() -> words.get().ifPresent(LastWords::say), null);
-    Thread hook = new Thread(saying, "last words");
+    FutureTask<?> hookTask =
+        new FutureTask<>(() -> words.get().ifPresent(LastWords::printAndHalt), null);
+    Thread hook = new Thread(hookTask, "last words");
     Runtime.getRuntime().addShutdownHook(hook);
     try {
       return run.get();
     } finally {
-      withdraw(hook, saying);
+      removeHook(hook, hookTask);
     }
   }
 
-  private static void say(String words) {
+  private static void printAndHalt(String words) {
     System.err.println(words);
     Runtime.getRuntime().halt(ExitCode.NOT_AS_EXPECTED);
   }
 
-  private static void withdraw(Thread hook, Future<?> saying) {
+  private static void removeHook(Thread hook, Future<?> hookTask) {
     try {
       Runtime.getRuntime().removeShutdownHook(hook);
     } catch (IllegalStateException ending) {
-      await(saying);
+      await(hookTask);
     }
   }
 
-  /** The process is being ended at this moment: nobody else is to tell the same meanwhile. */
-  private static void await(Future<?> saying) {
+  /** Waits for the running hook, so that the caller does not report the same failure again. */
+  private static void await(Future<?> hookTask) {
     try {
-      saying.get();
+      hookTask.get();
     } catch (ExecutionException e) {
       throw new IllegalStateException(e);
     } catch (InterruptedException e) {

@@ -5,7 +5,7 @@ import dev.faultline.cli.support.CliEnvironment;
 import dev.faultline.cli.support.ShutdownHandler;
 import org.apiguardian.api.API;
 
-/** The front door of the program. */
+/** The entry point of the {@code faultline} command. */
 @API(status = API.Status.STABLE)
 public final class Main {
   private Main() {}
@@ -13,11 +13,11 @@ public final class Main {
   /** Runs a command and ends the process with its exit code. */
   public static void main(String[] arguments) {
     ShutdownHandler interruption = new ShutdownHandler();
-    // The first JVM compares what its twin prints with its own text, character by character.
+    // The first JVM compares the second JVM's output with its own, character by character.
     boolean verbatim = arguments.length > 0 && arguments[0].equals(TwinCommand.NAME);
     CliEnvironment environment =
         CliEnvironment.ofProcess(Version.current().toString(), interruption, verbatim);
-    // What a system under test prints is for people who debug it, not part of a result.
+    // Anything that the system under test prints is debug output, so it goes to stderr.
     System.setOut(System.err);
     interruption.exit(new Faultline(environment).run(arguments));
   }

@@ -5,11 +5,12 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** The program itself: shows what it can do. */
+/** The top-level command, which only provides help and requires a subcommand. */
 @Command(
     name = "faultline",
     synopsisSubcommandLabel = "COMMAND",
-    description = "Simulates distributed systems: one seed and one scenario decide everything.",
+    description =
+        "Simulates distributed systems. The same scenario and seed always give the same run.",
     footer = {
       "",
       "Example:",

@@ -11,13 +11,10 @@ import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.UnmatchedArgumentException;
 
-/**
- * Explains a wrong command line in one line: what is wrong, the nearest right word, where help is.
- */
+/** Formats a usage error as one line, with a spelling suggestion and a pointer to the help. */
 final class UsageErrorHandler {
   private UsageErrorHandler() {}
 
-  /** The explanation. */
   static String explain(ParameterException exception, String program) {
     CommandLine command = exception.getCommandLine();
     String qualified = command.getCommandSpec().qualifiedName();

@@ -6,15 +6,15 @@ import java.io.UncheckedIOException;
 import java.util.Properties;
 
 /**
- * Which program this is.
+ * The version of Faultline.
  *
- * @param number of the release
- * @param commit it was built from; {@code unknown} when it was built without one
+ * @param number the release number
+ * @param commit the Git commit of the build, or {@code unknown}
  */
 public record Version(String number, String commit) {
   private static final String UNKNOWN = "unknown";
 
-  /** Of the running program. */
+  /** Returns the version of the running program. */
   public static Version current() {
     Properties properties = new Properties();
     try (InputStream file = Version.class.getResourceAsStream("version.properties")) {
@@ -28,7 +28,7 @@ public record Version(String number, String commit) {
         properties.getProperty("version", UNKNOWN), properties.getProperty("commit", UNKNOWN));
   }
 
-  /** {@code 0.1.0+1f5c00b}; in results and recordings. */
+  /** Returns the form stored in results and recordings, such as {@code 0.1.0+1f5c00b}. */
   @Override
   public String toString() {
     return commit.equals(UNKNOWN) ? number : number + "+" + commit;

@@ -141,11 +141,11 @@ class BisectCommandTest {
         .extracting(Answer::out)
         .asString()
         .endsWith("no answer     the failure does not happen at the bad revision\n");
-    assertThat(bisect("--bad", "v3").out()).endsWith("the bad revision cannot be tried\n");
+    assertThat(bisect("--bad", "v3").out()).endsWith("the bad revision cannot be tested\n");
     assertThat(bisect("--bad", "v1", "--good", "v0").out())
         .endsWith("the failure happens at the good revision too\n");
     assertThat(bisect("--bad", "v1").out())
-        .endsWith("no older revision that was tried is free of the failure\n");
+        .endsWith("the failure happens at every older revision that was tested\n");
   }
 
   @Test
@@ -207,12 +207,12 @@ class BisectCommandTest {
             new Answer(
                 64,
                 "",
-                "bisect: nothing of this repository would be run; give --classpath, and"
+                "bisect: no code from this repository would run; pass --classpath and"
                     + " --build\n"));
     shell = shell.at(folder);
     assertThat(bisect())
         .isEqualTo(
-            new Answer(64, "", "bisect: " + folder.toRealPath() + " is in no git repository\n"));
+            new Answer(64, "", "bisect: " + folder.toRealPath() + " is not in a git repository\n"));
   }
 
   private Answer bisect(String... more) {

@@ -32,7 +32,7 @@ class CanaryTest extends Fuzzing {
 
     assertThat(answer.code()).isEqualTo(3);
     assertThat(answer.out())
-        .contains("ran differently in the campaign and alone", "not when it was run alone");
+        .contains("ran differently in the campaign and alone", "not reproduced in isolation");
   }
 
   @Test

@@ -35,7 +35,7 @@ class DebugCommandTest {
 
   @Test
   @DisplayName("a bad command line gets one line")
-  void misused() {
+  void usageError() {
     assertThat(shell.run("debug", "nothing").code()).isEqualTo(ExitCode.BAD_INPUT);
     Answer seed = shell.probe("debug", shell.scenario(SOUND), "--seed", "x");
     assertThat(seed.code()).isEqualTo(ExitCode.BAD_INPUT);

@@ -156,7 +156,7 @@ class ExplainCommandTest {
     Path truncated = shell.write("truncated.yaml", whole.substring(0, whole.length() / 2));
 
     assertRefused(shell.file("missing.yaml"), "there is no such file");
-    assertRefused(page, "is a page to read");
+    assertRefused(page, "is a report with no scenario file beside it");
     assertRefused(picture, "not a text file");
     assertRefused(shell.write("notes.txt", "Ask Ada."), "expected a scenario");
     assertRefused(truncated, "truncated.yaml:");

@@ -81,7 +81,7 @@ class FuzzCommandTest extends Fuzzing {
     assertThat(passing.code()).isEqualTo(2);
     assertThat(passing.out()).contains("; interrupted\n", "the campaign was interrupted");
     assertThat(failing.code()).isEqualTo(2);
-    assertThat(failing.err()).contains("throwing.yaml was not begun");
+    assertThat(failing.err()).contains("throwing.yaml was not started");
   }
 
   @Test
@@ -90,7 +90,7 @@ class FuzzCommandTest extends Fuzzing {
 
     assertThat(fuzz(scenario, "--seeds", "3", "--no-shrink").out()).contains("\n  facts  ");
     assertThat(fuzz(scenario, "--seeds", "3", "--no-shrink", "--stop-after", "1").out())
-        .contains("; enough failed\n")
+        .contains("; failure limit reached\n")
         .doesNotContain("\n  facts  ", "\n  gaps  ", "\n  sometimes  ");
   }
 
@@ -106,6 +106,6 @@ class FuzzCommandTest extends Fuzzing {
         .contains("VIOLATION, as expected  throwing  2 seeds in ")
         .doesNotContain("forgetting ");
     assertThat(answer.code()).isEqualTo(2);
-    assertThat(answer.err()).isEqualTo("faultline: " + forgetting + " was not begun\n");
+    assertThat(answer.err()).isEqualTo("faultline: " + forgetting + " was not started\n");
   }
 }

@@ -20,7 +20,7 @@ class FuzzOptionsTest extends Fuzzing {
 
     assertThat(fuzz(scenario, "--seeds", "2", "--set", "workload.rate=5/s").err())
         .startsWith("faultline: warning: --set workload.rate=5/s changes only the seeds that run ")
-        .endsWith(": it is drawn for each seed; the section fuzz says from what\n");
+        .endsWith(": it is drawn at random for each seed; set its range in the fuzz section\n");
     assertThat(fuzz(scenario, "--seeds", "2", "--set", "fuzz.rate=5/s").err()).isEmpty();
     assertThat(fuzz(scenario, "--seeds", "2", "--set", "network.latency=3ms").err()).isEmpty();
   }
@@ -76,7 +76,7 @@ class FuzzOptionsTest extends Fuzzing {
     assertThat(fuzz(scenario, "--seeds", "2", "--base-seed", "40", "--no-shrink").out())
         .contains("seeds         40, 41\n");
     assertThat(fuzz(scenario, "--seeds", "9", "--stop-after", "1", "--no-shrink").out())
-        .contains("VIOLATION  throwing  1 seed in ", "; enough failed\n");
+        .contains("VIOLATION  throwing  1 seed in ", "; failure limit reached\n");
   }
 
   @Test
@@ -122,7 +122,7 @@ class FuzzOptionsTest extends Fuzzing {
     Answer answer = fuzz(shell.scenario(SOUND, CALM), "--seeds", "1..2", "--base-seed", "7");
 
     assertThat(answer.code()).isEqualTo(64);
-    assertThat(answer.err()).contains("--base-seed tells where to begin, and so does --seeds 1..2");
+    assertThat(answer.err()).contains("--base-seed cannot be combined with the range --seeds 1..2");
   }
 
   @Test

@@ -175,6 +175,16 @@ class NewCommandTest {
     assertThat(compileCommand("two", ours + ":" + older)).startsWith("javac -cp ");
   }
 
+  @Test
+  void thePrintedCommandCompilesTheTemplateWithoutWarnings() throws Exception {
+    String command = compileCommand("printed", "");
+    Process javac =
+        new ProcessBuilder("sh", "-c", command + " -Xlint:all").redirectErrorStream(true).start();
+
+    assertThat(javac.inputReader().lines()).isEmpty();
+    assertThat(javac.waitFor()).isZero();
+  }
+
   private String compileCommand(String name, String path) {
     Answer answer =
         shell.knowing(Map.of("PATH", path)).run("new", "protocol", folder.resolve(name).toString());

@@ -28,7 +28,7 @@ class RepeatedRunTest {
 
     assertThat(answer.code()).isEqualTo(ExitCode.NONDETERMINISM);
     assertThat(answer.err())
-        .startsWith("faultline: nondeterminism: the same seed gave another run")
+        .startsWith("faultline: nondeterminism: the same seed ran differently")
         .containsPattern("between event [1-9][0-9]* and event [1-9]")
         .hasLineCount(1);
     Path results = shell.results("remembering", 1);
@@ -68,7 +68,7 @@ class RepeatedRunTest {
             "--out=" + shell.file("out"));
 
     assertThat(answer.code()).isEqualTo(ExitCode.NONDETERMINISM);
-    assertThat(answer.err()).contains("gave another run when it was repeated for report.html");
+    assertThat(answer.err()).contains("ran differently when it was repeated for report.html");
     assertThat(shell.file("out/remembering/fuzz/report.html")).doesNotExist();
   }
 

@@ -155,7 +155,7 @@ class ReplayCommandTest {
     assertThat(shell.probe("replay", recorded, "--out", "elsewhere"))
         .satisfies(answer -> {
           assertThat(answer.code()).isEqualTo(64);
-          assertThat(answer.err()).startsWith("--out goes with --set: ").hasLineCount(1);
+          assertThat(answer.err()).startsWith("--out requires --set: ").hasLineCount(1);
         });
   }
 
@@ -223,7 +223,7 @@ class ReplayCommandTest {
         .startsWith("sound  seed 1  system.serviceTime=3ms\n")
         .containsPattern("latency p50 +2 ms +5 ms +\\+3 ms\n")
         .containsPattern("available +100 % +100 % +the same\n")
-        .containsPattern("fingerprint +another one, as expected: [0-9a-f]{16} instead of ")
+        .containsPattern("fingerprint +different, as expected: [0-9a-f]{16} instead of ")
         .containsPattern("first differs +in event [0-9]+ at 0\\.01[0-9] s\n")
         .contains(" --set system.serviceTime=3ms --classpath ");
     Path results = shell.file("out/sound/what-if-seed-1");
@@ -283,9 +283,10 @@ class ReplayCommandTest {
     Answer answer = whatIf("sound", "bounds.events=1000000");
 
     assertThat(answer.out())
-        .containsPattern("fingerprint +the same, [0-9a-f]{16}: the deviation changes nothing\n")
+        .containsPattern("fingerprint +the same, [0-9a-f]{16}: the change has no effect\n")
         .doesNotContain("first differs");
-    assertThat(whatIf("sound", "seed=1").err()).isEqualTo("--set seed=1: this is how it was\n");
+    assertThat(whatIf("sound", "seed=1").err())
+        .isEqualTo("--set seed=1: the recorded run already has this value\n");
   }
 
   @Test

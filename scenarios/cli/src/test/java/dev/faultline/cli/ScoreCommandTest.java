@@ -116,8 +116,8 @@ class ScoreCommandTest {
 
     assertThat(answer.code()).isEqualTo(ExitCode.UNDECIDED);
     assertThat(answer.err())
-        .startsWith("faultline: interrupted: the score has what was done by then; ")
-        .endsWith("/score stays as it was\n");
+        .startsWith("faultline: interrupted: the score covers only the completed work; ")
+        .endsWith("/score is unchanged\n");
     assertThat(answer.out()).contains("The correct protocol: 0 seeds");
     assertThat(table).hasContent("of yesterday");
   }

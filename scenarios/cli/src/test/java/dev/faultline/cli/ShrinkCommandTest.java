@@ -42,7 +42,7 @@ class ShrinkCommandTest {
         .startsWith("raft/match-grows\n  in term 1, leader n")
         .containsPattern("before +1 fault · 24 operations · 3 servers · fails at 0.249 s")
         .containsPattern("after +0 faults · 1 operation · 3 servers · fails at 0\\.[0-9]+ s")
-        .containsPattern("steps +(1[0-9]|2[0-2]) have to happen")
+        .containsPattern("steps +(1[0-9]|2[0-2]) are required")
         .contains("./faultline replay " + file)
         .doesNotContain("cut short");
     assertThat(Shell.read(file))
@@ -97,7 +97,7 @@ class ShrinkCommandTest {
 
     assertThat(answer.code()).isZero();
     assertThat(answer.out())
-        .contains("all runs were used; --shrink-runs allows more")
+        .contains("run limit reached; raise it with --shrink-runs")
         .contains("make smaller  ./faultline shrink " + file);
     assertThat(Shell.read(file))
         .doesNotContain("Nothing simpler")
@@ -160,7 +160,7 @@ class ShrinkCommandTest {
 
     assertThat(answer.code()).isEqualTo(4);
     assertThat(answer.err())
-        .isEqualTo("faultline: " + calm + ": breaks no check, so there is nothing to make small\n");
+        .isEqualTo("faultline: " + calm + ": violates no check, so there is nothing to shrink\n");
     assertThat(folder.resolve("minimal.yaml")).doesNotExist();
   }
 
@@ -173,7 +173,7 @@ class ShrinkCommandTest {
     assertThat(answer.code()).isEqualTo(1);
     assertThat(answer.out()).isEmpty();
     assertThat(answer.err())
-        .startsWith("faultline: " + failure + " stays as it is: a run that was tried never ended\n")
+        .startsWith("faultline: " + failure + " was not shrunk: a candidate run hung\n")
         .containsPattern("\nfaultline: a handler of seed [0-9]+ never returned, after event ")
         .contains("at dev.faultline.testkit.ProbeProtocol$Server.loop");
   }

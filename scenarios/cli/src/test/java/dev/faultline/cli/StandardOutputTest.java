@@ -33,7 +33,7 @@ class StandardOutputTest {
   @Test
   void aReaderThatLeftWantsNoMore() {
     assertThat(schemaTo("Broken pipe")).isZero();
-    String inTheLanguageOfTheUser = StandardOutput.wordsForBrokenPipe();
+    String inTheLanguageOfTheUser = StandardOutput.brokenPipeMessage();
     assertThat(inTheLanguageOfTheUser).isNotEmpty();
     assertThat(schemaTo(inTheLanguageOfTheUser)).isZero();
     assertThat(err.toString()).isEmpty();

@@ -56,10 +56,12 @@ class TraceCommandTest {
             network: { loss: 30% }
             """);
     List<String> all = shell.probe("trace", failing).out().lines().toList();
-    List<String> story = shell.probe("trace", failing, "--story").out().lines().toList();
+    List<String> story = shell.probe("trace", failing, "--explain").out().lines().toList();
 
     assertThat(all).containsSubsequence(story).hasSizeGreaterThan(2 * story.size());
     assertThat(story.getLast()).contains("reports Wrote");
+    assertThat(shell.probe("trace", failing, "--story").out().lines()).isEqualTo(story);
+    assertThat(shell.run("trace", "--help").out()).contains("--explain").doesNotContain("--story");
   }
 
   @Test
@@ -77,7 +79,7 @@ class TraceCommandTest {
 
   @Test
   @DisplayName("a time without a unit and an unknown format get one line")
-  void misused() {
+  void usageError() {
     Answer time = shell.probe("trace", scenario, "--from", "5");
     assertThat(time.code()).isEqualTo(ExitCode.BAD_INPUT);
     assertThat(time.err()).contains("expected a duration with a unit").hasLineCount(1);
@@ -93,7 +95,7 @@ class TraceCommandTest {
     Answer whole = shell.probe("trace", scenario, "--format=mermaid", "--set=duration=20s");
     assertThat(whole.code()).isZero();
     assertThat(whole.out().length()).isGreaterThan(50_000);
-    assertThat(whole.err()).contains("mermaid refuses more than 50", "--story", "--from", "--to");
+    assertThat(whole.err()).contains("mermaid refuses more than 50", "--explain", "--from", "--to");
 
     assertThat(shell.probe("trace", scenario, "--format=mermaid").err()).isEmpty();
   }

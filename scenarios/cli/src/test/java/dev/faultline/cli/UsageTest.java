@@ -68,8 +68,8 @@ class UsageTest {
             Exit codes:
               0    ended as expected
               1    did not end as expected
-              2    undecided: a bound was hit, a check gave up, or nothing happened
-              3    nondeterminism detected: the same seed gave another run
+              2    undecided: a limit was hit, a check gave up, or nothing happened
+              3    nondeterminism detected: the same seed gave a different run
               4    nothing matched
               64   bad usage or bad scenario
               70   internal error, or results that could not be written
@@ -171,7 +171,7 @@ class UsageTest {
                 "",
                 "--classpath "
                     + folder
-                    + ": gives no protocol, for it has no file"
+                    + ": provides no protocol, because it has no file"
                     + " META-INF/services/dev.faultline.simulation.Protocol or"
                     + " META-INF/services/dev.faultline.protocols.balancer.policy.PolicyProvider\n"));
     assertThat(shell.run("run", scenario.toString(), "-cp", broken.toString()))

@@ -12,18 +12,15 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/**
- * Finds the first commit that shows a failure, with {@code git bisect run}, in a working tree of
- * its own.
- */
+/** Finds the first commit with a failure, using {@code git bisect run} in a temporary worktree. */
 public final class Bisection {
-  /** An exit code that makes {@code git bisect run} give up; a smaller one would blame a commit. */
+  /** The exit code that aborts {@code git bisect run}; a smaller one would mark the commit bad. */
   public static final int GIVE_UP = 255;
 
-  /** What {@code git bisect run} takes for a commit that cannot be tried. */
+  /** The exit code that makes {@code git bisect run} skip an untestable commit. */
   private static final int SKIP = 125;
 
-  private static final String TOLD = "faultline: ";
+  private static final String PREFIX = "faultline: ";
 
   private final WorkTree tree;
   private final Trial trial;
@@ -31,23 +28,23 @@ public final class Bisection {
   private final Consumer<String> progress;
   private final BooleanSupplier interruption;
 
-  /** What came of it. */
+  /** The result of a bisection. */
   public sealed interface Answer {
-    /** The failure came with this commit. */
+    /** This commit introduced the failure. */
     record First(String commit) implements Answer {}
 
-    /** It came with one of these commits; those in between could not be tried. */
+    /** One of these commits introduced the failure; skipped commits prevent narrowing it down. */
     record OneOf(List<String> commits) implements Answer {}
 
-    /** There is nothing between a good and a bad commit; a sentence says why. */
+    /** No range between a good and a bad commit was found, for the given reason. */
     record None(String why) implements Answer {}
   }
 
   /**
-   * @param step the command that tries the commit that is checked out, asking for a check, and
-   *     prints {@link #told}
-   * @param progress gets a line for each commit that was tried
-   * @param interruption does somebody want what is known by now?
+   * @param step maps a check name to the command that tests the checked-out commit and prints
+   *     {@link #told}
+   * @param progress receives a line for each tested commit
+   * @param interruption returns true when the user wants to stop with a partial result
    */
   public Bisection(
       WorkTree tree,
@@ -62,22 +59,22 @@ public final class Bisection {
     this.interruption = interruption;
   }
 
-  /** One that nobody interrupts. */
+  /** Creates a bisection that cannot be interrupted. */
   public Bisection(
       WorkTree tree, Trial trial, Function<String, List<String>> step, Consumer<String> progress) {
     this(tree, trial, step, progress, () -> false);
   }
 
-  /** What a step prints, about the commit that is checked out where it was started. */
+  /** Returns the line that a step prints for the commit checked out in the current folder. */
   public static String told(Outcome outcome) throws IOException {
-    return TOLD + line(new Git(Path.of("").toAbsolutePath()), "HEAD", outcome);
+    return PREFIX + line(new Git(Path.of("").toAbsolutePath()), "HEAD", outcome);
   }
 
   private static String line(Git git, String commit, Outcome outcome) throws IOException {
     return git.require("rev-parse", "--short", commit).strip() + "  " + outcome.inWords();
   }
 
-  /** The exit code of a step. */
+  /** Maps an outcome to the exit code that {@code git bisect run} expects. */
   public static int code(Outcome outcome) {
     return switch (outcome) {
       case Passes passes -> 0;
@@ -87,10 +84,10 @@ public final class Bisection {
   }
 
   /**
-   * Finds it.
+   * Runs the bisection.
    *
    * @param bad a commit that shows the failure
-   * @param good an ancestor that does not; without, one is looked for further and further back
+   * @param good an ancestor that does not; if empty, the history is searched for one
    */
   public Answer find(String bad, Optional<String> good) throws IOException {
     Answer answer = search(bad, good);
@@ -102,7 +99,7 @@ public final class Bisection {
   private Answer search(String bad, Optional<String> good) throws IOException {
     return switch (attempt(bad)) {
       case Passes passes -> new Answer.None("the failure does not happen at the bad revision");
-      case Skipped skipped -> new Answer.None("the bad revision cannot be tried");
+      case Skipped skipped -> new Answer.None("the bad revision cannot be tested");
       case Fails(List<String> checks) ->
           good.isPresent()
               ? from(good.get(), bad, checks.getFirst())
@@ -127,7 +124,7 @@ public final class Bisection {
   private Answer from(String good, String bad, String check) throws IOException {
     return switch (attempt(good).about(check)) {
       case Passes passes -> between(good, bad, check);
-      case Skipped skipped -> new Answer.None("the good revision cannot be tried");
+      case Skipped skipped -> new Answer.None("the good revision cannot be tested");
       case Fails fails -> new Answer.None("the failure happens at the good revision too");
     };
   }
@@ -142,32 +139,32 @@ public final class Bisection {
         return between(older, bad, check);
       }
     }
-    return new Answer.None("no older revision that was tried is free of the failure");
+    return new Answer.None("the failure happens at every older revision that was tested");
   }
 
   private Answer between(String good, String bad, String check) throws IOException {
     Git git = tree.git();
     git.require("bisect", "start", bad, good);
-    if (git.suspects().size() > 1 && !interruption.getAsBoolean()) {
-      Finished finished = git.bisect(step.apply(check), this::hear);
-      // 2: only commits are left that cannot be tried.
+    if (git.candidates().size() > 1 && !interruption.getAsBoolean()) {
+      ProcessResult finished = git.bisect(step.apply(check), this::forwardProgress);
+      // Exit code 2 means that only skipped commits are left.
       if (finished.code() != 0 && finished.code() != 2 && !finished.isInterrupted()) {
-        throw new IOException("git bisect run: " + finished.lastWords());
+        throw new IOException("git bisect run: " + finished.lastLine());
       }
     }
-    List<String> suspects = new ArrayList<>();
-    for (String suspect : git.suspects()) {
-      suspects.add(git.describe(suspect));
+    List<String> candidates = new ArrayList<>();
+    for (String candidate : git.candidates()) {
+      candidates.add(git.describe(candidate));
     }
-    return suspects.size() == 1
-        ? new Answer.First(suspects.getFirst())
-        : new Answer.OneOf(suspects);
+    return candidates.size() == 1
+        ? new Answer.First(candidates.getFirst())
+        : new Answer.OneOf(candidates);
   }
 
-  /** Passes on what steps tell; git's own words say nothing more. */
-  private void hear(String line) {
-    if (line.startsWith(TOLD)) {
-      progress.accept(line.substring(TOLD.length()));
+  /** Forwards the lines printed by steps, and drops git's own output. */
+  private void forwardProgress(String line) {
+    if (line.startsWith(PREFIX)) {
+      progress.accept(line.substring(PREFIX.length()));
     }
   }
 }

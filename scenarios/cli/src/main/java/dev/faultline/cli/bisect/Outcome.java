@@ -7,12 +7,12 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** What a revision does with a failure. */
+/** The result of running the failing scenario on one revision. */
 public sealed interface Outcome {
-  /** In words, after the name of the revision. */
+  /** Returns the text that is printed after the commit hash. */
   String inWords();
 
-  /** It breaks rules. */
+  /** The run violates these checks. */
   record Fails(List<String> checks) implements Outcome {
     public Fails {
       checks = List.copyOf(checks);
@@ -24,7 +24,7 @@ public sealed interface Outcome {
     }
   }
 
-  /** It breaks none. */
+  /** The run violates no check. */
   record Passes() implements Outcome {
     @Override
     public String inWords() {
@@ -32,7 +32,7 @@ public sealed interface Outcome {
     }
   }
 
-  /** It cannot be told. */
+  /** The revision could not be tested. */
   record Skipped(String why) implements Outcome {
     @Override
     public String inWords() {
@@ -41,8 +41,8 @@ public sealed interface Outcome {
   }
 
   /**
-   * The same, asking for one check: a revision that breaks another one tells nothing about it,
-   * because a run ends with its first violation.
+   * Restricts the outcome to one check. A revision that violates only other checks is skipped,
+   * because a run stops at its first violation.
    */
   default Outcome about(String check) {
     return switch (this) {

@@ -8,13 +8,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Builds the revision that is checked out and runs a failure with it.
+ * Builds the checked-out revision and runs the failing scenario on it.
  *
  * @param failure the scenario file
- * @param folder where both happen
- * @param program the words that start Faultline
+ * @param folder the working directory of the build and the run
+ * @param program the command that starts Faultline
  * @param build a shell command; empty when nothing has to be built
- * @param classPath with protocols that are not Faultline's own
+ * @param classPath the class path of custom protocols
  */
 public record Trial(
     Path failure,
@@ -22,41 +22,41 @@ public record Trial(
     List<String> program,
     Optional<String> build,
     Optional<String> classPath) {
-  /** Violations, passes and undecided runs; with any other code there is no result. */
-  private static final int GREATEST_CODE_OF_A_RUN = 2;
+  /** Exit codes up to this one mean pass, violation or undecided; others carry no result. */
+  private static final int MAX_VERDICT_CODE = 2;
 
   public Trial {
     program = List.copyOf(program);
   }
 
-  /** Builds and runs. */
+  /** Builds the revision and runs the scenario. */
   public Outcome outcome() {
     if (!Files.isDirectory(folder)) {
       return new Outcome.Skipped("has no folder " + folder.getFileName());
     }
     try {
-      Optional<String> trouble = buildTrouble();
-      return trouble.isPresent() ? new Outcome.Skipped("does not build: " + trouble.get()) : run();
+      Optional<String> error = buildError();
+      return error.isPresent() ? new Outcome.Skipped("does not build: " + error.get()) : run();
     } catch (IOException e) {
       return new Outcome.Skipped("cannot be run: " + e.getMessage());
     }
   }
 
-  private Optional<String> buildTrouble() throws IOException {
+  private Optional<String> buildError() throws IOException {
     if (build.isEmpty()) {
       return Optional.empty();
     }
-    Finished built = Finished.of(folder, List.of("sh", "-c", build.get()));
-    return built.code() == 0 ? Optional.empty() : Optional.of(built.lastWords());
+    ProcessResult built = ProcessResult.of(folder, List.of("sh", "-c", build.get()));
+    return built.code() == 0 ? Optional.empty() : Optional.of(built.lastLine());
   }
 
   private Outcome run() throws IOException {
     List<String> command = new ArrayList<>(program);
     command.addAll(List.of("run", failure.toString(), "--no-files", "--json"));
     classPath.ifPresent(path -> command.addAll(List.of("--classpath", path)));
-    Finished ran = Finished.of(folder, command);
-    return ran.code() <= GREATEST_CODE_OF_A_RUN
+    ProcessResult ran = ProcessResult.of(folder, command);
+    return ran.code() <= MAX_VERDICT_CODE
         ? Outcome.of(ran.output())
-        : new Outcome.Skipped(ran.lastWords());
+        : new Outcome.Skipped(ran.lastLine());
   }
 }

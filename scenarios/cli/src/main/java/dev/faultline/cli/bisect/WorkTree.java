@@ -9,9 +9,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A second working tree of a repository, in a temporary folder. Revisions are built and run there,
- * so nothing happens to the tree that the user works in, and it needs no cleaning beforehand. It is
- * gone when it is closed.
+ * A temporary Git worktree. Revisions are built and run in it, so the user's checkout is untouched
+ * and need not be clean. Closing it removes it.
  */
 public final class WorkTree implements AutoCloseable {
   private final Git main;
@@ -39,7 +38,7 @@ public final class WorkTree implements AutoCloseable {
     tree.require("checkout", "--quiet", "--force", "--detach", commit);
   }
 
-  /** The same place in this tree, for what is in the user's; other places stay as they are. */
+  /** Maps a path in the user's checkout to this worktree; other paths are returned unchanged. */
   public Path counterpart(Path place) {
     return place.startsWith(main.folder())
         ? tree.folder().resolve(main.folder().relativize(place).normalize())
@@ -47,9 +46,9 @@ public final class WorkTree implements AutoCloseable {
   }
 
   /**
-   * A class path of counterparts.
+   * Applies {@link #counterpart} to each entry of a class path.
    *
-   * @param here where relative parts begin
+   * @param here the base of relative entries
    */
   public String counterparts(Path here, String classPath) {
     return parts(classPath)
@@ -57,7 +56,7 @@ public final class WorkTree implements AutoCloseable {
         .collect(Collectors.joining(File.pathSeparator));
   }
 
-  /** Is something of this tree in a class path? */
+  /** Returns whether any entry of a class path is inside this worktree. */
   public boolean holdsPartOf(String classPath) {
     return parts(classPath).anyMatch(part -> Path.of(part).startsWith(tree.folder()));
   }
@@ -69,10 +68,10 @@ public final class WorkTree implements AutoCloseable {
   @Override
   public void close() {
     try {
-      main.type("worktree", "remove", "--force", "--force", tree.folder().toString());
+      main.run("worktree", "remove", "--force", "--force", tree.folder().toString());
       Files.deleteIfExists(temporary);
     } catch (IOException e) {
-      // It is a temporary folder: whoever cleans those up removes it, and git forgets it then.
+      // The folder is temporary: the system removes it eventually, and git then prunes it.
     }
   }
 }

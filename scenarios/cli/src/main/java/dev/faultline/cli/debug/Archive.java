@@ -2,15 +2,15 @@ package dev.faultline.cli.debug;
 
 import java.io.IOException;
 
-/** Keeps scenarios. */
+/** The destination of the debugger's {@code save} command. */
 public interface Archive {
   /**
-   * Keeps one.
+   * Saves a scenario.
    *
-   * @param file its name
+   * @param file the file name
    * @param text the scenario in YAML
    * @return the command that runs it
-   * @throws IOException when it cannot be written; the message says all
+   * @throws IOException when it cannot be written; the message is shown to the user
    */
   String keep(String file, String text) throws IOException;
 }

@@ -3,13 +3,13 @@ package dev.faultline.cli.debug;
 import java.util.function.Consumer;
 
 /**
- * Something that can be typed.
+ * A debugger command.
  *
- * @param usage its name, and what follows
+ * @param usage its name and argument syntax
  * @param about what it does, in a few words
- * @param action gets the words that follow
+ * @param action executes it, given the arguments
  */
-record Command(String usage, String about, Consumer<Words> action) {
+record Command(String usage, String about, Consumer<Arguments> action) {
   String name() {
     return usage.split(" ", 2)[0];
   }

@@ -4,16 +4,16 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Knows what can follow in a command, from how its usage is written. */
+/** Tab completion, derived from each command's usage string. */
 final class Completion implements Prompt.Choices {
   private final List<Command> commands;
-  private final Explorer explorer;
-  private final Cast cast;
+  private final DebuggedRun debugged;
+  private final RunNames runNames;
 
-  Completion(List<Command> commands, Explorer explorer, Cast cast) {
+  Completion(List<Command> commands, DebuggedRun debugged, RunNames runNames) {
     this.commands = commands;
-    this.explorer = explorer;
-    this.cast = cast;
+    this.debugged = debugged;
+    this.runNames = runNames;
   }
 
   @Override
@@ -34,18 +34,18 @@ final class Completion implements Prompt.Choices {
       choices.put("when", "");
     }
     if (usage.contains("NODE")) {
-      cast.nodes().forEach(node -> choices.put(node, ""));
+      runNames.nodes().forEach(node -> choices.put(node, ""));
     }
     if (usage.contains("FACT")) {
-      cast.facts().forEach(fact -> choices.put(fact, ""));
+      runNames.facts().forEach(fact -> choices.put(fact, ""));
     }
-    if (usage.contains(Cast.VIOLATION)) {
-      choices.put(Cast.VIOLATION, "");
+    if (usage.contains(RunNames.VIOLATION)) {
+      choices.put(RunNames.VIOLATION, "");
     }
     if (usage.contains("MESSAGE")) {
-      explorer
+      debugged
           .inFlight()
-          .forEach(flight -> choices.put(Long.toString(flight.sent()), Narrator.text(flight)));
+          .forEach(flight -> choices.put(Long.toString(flight.sent()), EventPrinter.text(flight)));
     }
   }
 }

@@ -18,9 +18,9 @@ import org.jline.terminal.spi.SystemStream;
 import org.jline.terminal.spi.TerminalProvider;
 import org.jline.utils.OSUtils;
 
-/** Commands that somebody types, with the earlier ones at hand, and completed by the tab key. */
+/** An interactive prompt with history and tab completion. */
 public final class Keyboard implements Prompt, AutoCloseable {
-  private static final int USUAL_WIDTH = 96;
+  private static final int DEFAULT_WIDTH = 96;
 
   private final Terminal terminal;
   private final Prompt lines;
@@ -49,10 +49,10 @@ public final class Keyboard implements Prompt, AutoCloseable {
         .build();
   }
 
-  /** Does somebody type, rather than a file or another program send, what this process reads? */
+  /** Returns whether standard input is a terminal rather than a file or a pipe. */
   public static boolean isThere() {
     try {
-      // Asks a small program of the system: no library to load for a pipe.
+      // The exec provider calls a system tool, so piped input loads no native library.
       return TerminalProvider.load(OSUtils.IS_WINDOWS ? "jni" : "exec")
           .isSystemStream(SystemStream.Input);
     } catch (IOException e) {
@@ -61,9 +61,9 @@ public final class Keyboard implements Prompt, AutoCloseable {
   }
 
   /**
-   * That of this process.
+   * Opens the terminal of this process.
    *
-   * @param lines reads from what stands in its place: a pipe, a file, a terminal that only prints
+   * @param lines the fallback for a pipe, a file or a dumb terminal
    */
   public static Keyboard ofProcess(Prompt lines) {
     try {
@@ -74,9 +74,9 @@ public final class Keyboard implements Prompt, AutoCloseable {
     }
   }
 
-  /** How many columns there are. */
+  /** Returns the terminal's width in columns. */
   public int width() {
-    return terminal.getWidth() > 0 ? terminal.getWidth() : USUAL_WIDTH;
+    return terminal.getWidth() > 0 ? terminal.getWidth() : DEFAULT_WIDTH;
   }
 
   @Override

@@ -6,14 +6,14 @@ import java.io.PrintWriter;
 import java.io.UncheckedIOException;
 import java.util.Optional;
 
-/** Commands from a pipe, a file, or a terminal that can do no more than print. */
+/** A prompt without line editing, for a pipe, a file or a dumb terminal. */
 public final class Lines implements Prompt {
   private final BufferedReader in;
   private final PrintWriter out;
   private final boolean echo;
 
   /**
-   * @param echo are the commands to be seen in what is printed? A terminal shows them by itself
+   * @param echo whether to print each command; a terminal echoes input itself
    */
   public Lines(BufferedReader in, PrintWriter out, boolean echo) {
     this.in = in;

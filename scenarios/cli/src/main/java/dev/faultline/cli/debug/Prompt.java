@@ -4,25 +4,25 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Where commands come from. */
+/** A source of debugger commands. */
 public interface Prompt {
   /**
-   * The next line; empty when there will be none.
+   * Reads the next line; returns empty at the end of the input.
    *
-   * @param place where the run stands, in a few words
-   * @param choices for somebody who does not know what to type
+   * @param place the current position, shown in the prompt
+   * @param choices supplies tab completions
    */
   Optional<String> read(String place, Choices choices);
 
-  /** Tells when somebody wants the present command to stop. */
+  /** Registers the handler for Ctrl-C, which stops the current command. */
   default void onInterruption(Runnable stop) {}
 
-  /** What can be typed. */
+  /** A source of tab completions. */
   interface Choices {
     /**
-     * The next word, and what it means, if that is worth a word.
+     * Returns the completions of the next word, each with a description that may be empty.
      *
-     * @param words that stand before it
+     * @param words the preceding words
      */
     Map<String, String> after(List<String> words);
   }

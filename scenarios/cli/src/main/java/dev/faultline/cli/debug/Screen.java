@@ -5,8 +5,8 @@ import java.io.PrintWriter;
 import java.util.function.IntSupplier;
 
 /**
- * Where answers are read.
+ * The debugger's output.
  *
- * @param width in columns; a window may change while it is looked at
+ * @param width supplies the current width in columns, since the window may be resized
  */
 public record Screen(PrintWriter out, Ink ink, IntSupplier width) {}

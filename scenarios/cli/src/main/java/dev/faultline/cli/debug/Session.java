@@ -8,83 +8,87 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** A talk about one run: a line in, a few lines out, until somebody has seen enough. */
+/** An interactive debugger session for one run. */
 public final class Session implements AutoCloseable {
   private final String title;
-  private final Explorer explorer;
-  private final Narrator narrator;
-  private final Looks looks;
+  private final DebuggedRun debugged;
+  private final EventPrinter printer;
+  private final InspectCommands inspection;
   private final Completion completion;
   private final List<Command> commands = new ArrayList<>();
-  private boolean goesOn = true;
+  private boolean active = true;
 
   /**
    * Sets the run up.
    *
-   * @param patience how long code may work or wait without an event
-   * @param archive for scenarios that are worth keeping
+   * @param hangTimeout how long code may run or block before it counts as hung
+   * @param archive receives the scenarios that the user saves
    */
   public Session(
-      Scenario scenario, Protocols protocols, Duration patience, Screen screen, Archive archive) {
+      Scenario scenario,
+      Protocols protocols,
+      Duration hangTimeout,
+      Screen screen,
+      Archive archive) {
     this.title = scenario.name() + ", seed " + scenario.seed();
-    this.explorer = new Explorer(scenario, protocols, patience);
-    this.narrator = new Narrator(screen);
-    Cast cast = Cast.of(scenario.prepare(protocols));
-    this.looks = new Looks(explorer, narrator, cast);
-    commands.addAll(new Moves(explorer, narrator, cast).commands());
-    commands.addAll(looks.commands());
-    commands.addAll(new Hands(explorer, narrator, cast, archive).commands());
-    commands.add(new Command("help", "this list", this::help));
-    commands.add(new Command("quit", "ends the session", words -> goesOn = false));
-    this.completion = new Completion(commands, explorer, cast);
+    this.debugged = new DebuggedRun(scenario, protocols, hangTimeout);
+    this.printer = new EventPrinter(screen);
+    RunNames runNames = RunNames.of(scenario.prepare(protocols));
+    this.inspection = new InspectCommands(debugged, printer, runNames);
+    commands.addAll(new NavigationCommands(debugged, printer, runNames).commands());
+    commands.addAll(inspection.commands());
+    commands.addAll(new InterventionCommands(debugged, printer, runNames, archive).commands());
+    commands.add(new Command("help", "prints this list", this::help));
+    commands.add(new Command("quit", "ends the session", words -> active = false));
+    this.completion = new Completion(commands, debugged, runNames);
   }
 
-  /** Does what it is told to. */
+  /** Reads and executes commands until the user quits or the input ends. */
   public void talk(Prompt prompt) {
-    narrator.say(title + "; 'help' lists the commands");
-    prompt.onInterruption(() -> explorer.here().interrupt());
-    while (goesOn) {
-      explorer.track().rest();
+    printer.println(title + "; 'help' lists the commands");
+    prompt.onInterruption(() -> debugged.here().interrupt());
+    while (active) {
+      debugged.cursor().startPrefetch();
       Optional<String> line = prompt.read(place(), completion);
-      explorer.track().rouse();
-      line.ifPresentOrElse(this::obey, () -> goesOn = false);
+      debugged.cursor().stopPrefetch();
+      line.ifPresentOrElse(this::execute, () -> active = false);
     }
   }
 
   private String place() {
-    HeldRun here = explorer.here();
+    PausableRun here = debugged.here();
     return "#" + here.events() + " " + Figures.moment(here.time());
   }
 
-  private void obey(String line) {
-    Words words = new Words(line);
+  private void execute(String line) {
+    Arguments words = new Arguments(line);
     Optional<String> name = words.next();
     try {
       name.ifPresent(word -> command(word).action().accept(words));
-    } catch (Mistake mistake) {
-      narrator.say(mistake.line());
+    } catch (CommandException error) {
+      printer.println(String.valueOf(error.getMessage()));
     }
-    looks.noteMove();
+    inspection.noteMove();
   }
 
-  /** One letter means the first command that begins so: most often it is {@code step}. */
+  /** Resolves a command name. A single letter selects the first command that starts with it. */
   private Command command(String word) {
     List<String> names = commands.stream().map(Command::name).toList();
     List<String> meant = names.stream().filter(name -> name.startsWith(word)).limit(1).toList();
     String name =
-        Words.known(word, "command", word.length() == 1 && !meant.isEmpty() ? meant : names);
+        Arguments.known(word, "command", word.length() == 1 && !meant.isEmpty() ? meant : names);
     return commands.get(names.indexOf(name));
   }
 
-  private void help(Words words) {
+  private void help(Arguments words) {
     words.end();
     int column = commands.stream().mapToInt(command -> command.usage().length()).max().orElse(0);
-    commands.forEach(command -> narrator.row(command.usage(), column, command.about()));
-    narrator.say("The beginning of a word is enough; 's' is step, 'n' next, 'b' back.");
+    commands.forEach(command -> printer.row(command.usage(), column, command.about()));
+    printer.println("Commands and names can be abbreviated; 's' is step, 'n' next, 'b' back.");
   }
 
   @Override
   public void close() {
-    explorer.close();
+    debugged.close();
   }
 }

@@ -6,10 +6,10 @@ import dev.faultline.trace.TraceEntry.Handled;
 import java.util.List;
 
 /**
- * What happened between two places at which a run can stand: one event, seldom more. Few steps are
- * ever told, so only those become text.
+ * Everything between two pause points of a run, usually one event. Entries are converted to text
+ * lazily, since few steps are ever printed.
  *
- * @param ended the operations that ended in it, by their numbers
+ * @param ended the ids of the operations that completed in this step
  */
 record Step(List<Happening> happenings, List<Long> ended) {
   Step {
@@ -21,7 +21,7 @@ record Step(List<Happening> happenings, List<Long> ended) {
     this(happenings, List.of());
   }
 
-  /** Everything in the order in which it happened. */
+  /** Returns all entries in chronological order. */
   List<TraceEntry> entries() {
     return happenings.stream().map(Happening::entry).toList();
   }

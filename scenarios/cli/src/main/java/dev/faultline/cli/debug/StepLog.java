@@ -13,10 +13,9 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The latest steps of a run. */
+/** A bounded log of the most recent steps of a run. */
 final class StepLog implements Tape {
-  /** So many at most. */
-  static final int KEPT = 5_000;
+  static final int MAX_STEPS = 5_000;
 
   private final Deque<Step> steps = new ArrayDeque<>();
   private final List<Happening> present = new ArrayList<>();
@@ -60,42 +59,42 @@ final class StepLog implements Tape {
   }
 
   /**
-   * Another event is over, and the run could stand here. Entries of the queue that are no events
-   * belong to the next one.
+   * Closes the current step at a pause point. Entries without an event of their own are carried
+   * over to the next step.
    */
   void endStep() {
-    boolean told = present.stream().anyMatch(Happening.Step.class::isInstance);
-    if (isOld || !told) {
+    boolean shown = present.stream().anyMatch(Happening.Step.class::isInstance);
+    if (isOld || !shown) {
       steps.clear();
     }
-    if (told) {
+    if (shown) {
       steps.add(new Step(present, ended));
       present.clear();
       isOld = false;
-      if (steps.size() > KEPT) {
+      if (steps.size() > MAX_STEPS) {
         steps.remove();
       }
     }
     ended.clear();
   }
 
-  /** The run goes on: what is known is forgotten with the next event. */
+  /** Marks the logged steps as stale; the next event discards them. */
   void beginMove() {
     isOld = true;
   }
 
-  /** Has something been told since the run went on? */
-  boolean hasNews() {
+  /** Returns whether a step was logged since the run resumed. */
+  boolean hasNewSteps() {
     return !isOld && !steps.isEmpty();
   }
 
-  /** What the last move brought: its latest steps, and what was lost after its last event. */
-  List<Step> news() {
-    Stream<Step> told = isOld ? Stream.empty() : steps.stream();
-    return Stream.concat(told, Stream.of(new Step(present))).toList();
+  /** Returns the latest steps of the last move, and the messages lost after its last event. */
+  List<Step> newSteps() {
+    Stream<Step> shown = isOld ? Stream.empty() : steps.stream();
+    return Stream.concat(shown, Stream.of(new Step(present))).toList();
   }
 
-  /** The latest steps of the last move; empty when the last event was not told. */
+  /** Returns the latest steps of the last move; empty if the last event was not traced. */
   List<Step> steps() {
     return List.copyOf(steps);
   }

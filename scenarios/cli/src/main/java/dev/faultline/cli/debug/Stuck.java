@@ -3,8 +3,8 @@ package dev.faultline.cli.debug;
 import dev.faultline.campaign.Hang;
 import dev.faultline.cli.fuzz.FailureText;
 
-/** Code of the system never returned, so that the run can go no further. */
-public final class Stuck extends Mistake {
+/** Thrown when code of the system under test hangs, so that the run cannot continue. */
+public final class Stuck extends CommandException {
   private static final long serialVersionUID = 1;
 
   private final transient Hang hang;
@@ -14,7 +14,7 @@ public final class Stuck extends Mistake {
     this.hang = hang;
   }
 
-  /** Where it was. */
+  /** Returns the details of the hang. */
   public Hang hang() {
     return hang;
   }

@@ -1,4 +1,4 @@
-/** A run in the hands of a person: step by step, back, and by other ways than its own. */
+/** The time-travel debugger: it steps through a run in both directions and injects faults. */
 @API(status = API.Status.INTERNAL)
 @NullMarked
 package dev.faultline.cli.debug;

@@ -12,21 +12,21 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** The folder of a campaign, which belongs to one campaign at a time. */
+/** The output folder of a campaign, locked while the campaign runs. */
 public final class CampaignFolder implements AutoCloseable {
-  /** The smallest scenario that shows a failure. */
+  /** The file with the shrunk scenario of a failure. */
   public static final String MINIMAL = "minimal.yaml";
 
-  /** The recorded run that shows a failure. */
+  /** The file with the recorded run of a failure, before shrinking. */
   public static final String FOUND = "found.yaml";
 
-  /** What a failure is about, for people. */
+  /** The file with the human-readable description of a failure. */
   public static final String TEXT = "failure.txt";
 
-  /** What was being run when no result came of it. */
+  /** The file with the scenario of a hung or nondeterministic run. */
   public static final String SCENARIO = "scenario.yaml";
 
-  /** The folder of what earlier campaigns found. */
+  /** The folder of the regression corpus. */
   public static final String GRAVEYARD = "graveyard";
 
   private static final String NAME = "fuzz";
@@ -40,31 +40,31 @@ public final class CampaignFolder implements AutoCloseable {
   }
 
   /**
-   * Makes the folder, if it is not there, and takes it.
+   * Creates the folder if necessary, and locks it.
    *
-   * @param out the folder of all results
+   * @param out the root output folder
    * @param scenario the name of the scenario
-   * @throws IOException when another campaign has it, or it cannot be written
+   * @throws IOException when another campaign holds the lock, or it cannot be written
    */
   public static CampaignFolder open(Path out, String scenario) throws IOException {
     Path folder = RunFolder.ofScenario(out, scenario).resolve(NAME);
     return new CampaignFolder(folder, FolderLock.take(folder, "campaign"));
   }
 
-  /** Where it is. */
+  /** Returns the path of the folder. */
   public Path path() {
     return folder;
   }
 
-  /** Where the files of a finding are. */
+  /** Returns the subfolder of a finding. */
   public Path of(String finding) {
     return folder.resolve(finding);
   }
 
   /**
-   * Writes the files of a finding, in place of those that were there.
+   * Writes the files of a finding, replacing any earlier ones.
    *
-   * @param files their contents by their names
+   * @param files the contents by file name
    */
   public void write(String finding, Map<String, String> files) throws IOException {
     WholeFolder.write(
@@ -77,16 +77,16 @@ public final class CampaignFolder implements AutoCloseable {
         });
   }
 
-  /** The failures of earlier campaigns. */
+  /** Returns the regression corpus, which holds the failures of earlier campaigns. */
   public Graveyard graveyard() {
     return new Graveyard(folder.resolve(GRAVEYARD));
   }
 
-  /** Moves what an earlier campaign found into the graveyard. */
+  /** Moves the findings of the previous campaign into the regression corpus. */
   public void buryEarlierFindings() throws IOException {
     Files.deleteIfExists(folder.resolve(ReportPage.FILE));
     for (Path finding : findings()) {
-      graveyard().bury(finding);
+      graveyard().add(finding);
     }
   }
 
@@ -96,7 +96,7 @@ public final class CampaignFolder implements AutoCloseable {
     }
   }
 
-  /** A hidden folder is one whose writing was broken off. */
+  /** Excludes hidden folders, which are left over from interrupted writes. */
   private static boolean isFinding(Path entry) {
     return !entry.getFileName().toString().startsWith(".")
         && Files.isRegularFile(entry.resolve(TEXT));

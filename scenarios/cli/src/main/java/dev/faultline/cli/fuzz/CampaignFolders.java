@@ -6,18 +6,18 @@ import java.util.Collection;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The folders of several campaigns, taken together so that all can be written or none begins. */
+/** The output folders of several campaigns, all locked before any campaign starts. */
 public final class CampaignFolders implements AutoCloseable {
   private final Map<String, CampaignFolder> folders = new TreeMap<>();
 
   private CampaignFolders() {}
 
   /**
-   * Makes the folders, as far as they are not there, and takes them.
+   * Creates the folders if necessary, and locks them.
    *
-   * @param out the folder of all results
+   * @param out the root output folder
    * @param scenarios their names
-   * @throws IOException when another campaign has one, or one cannot be written; none is taken then
+   * @throws IOException when one is locked or cannot be written; all locks are then released
    */
   public static CampaignFolders open(Path out, Collection<String> scenarios) throws IOException {
     CampaignFolders taken = new CampaignFolders();

@@ -14,8 +14,8 @@ import java.util.SortedMap;
 import tools.jackson.core.JsonGenerator;
 
 /**
- * Campaigns as one JSON object: what {@code fuzz --json} prints. Seeds are texts, because 64 bits
- * do not survive JavaScript.
+ * The output of {@code fuzz --json}. Seeds are strings, because JavaScript numbers cannot hold 64
+ * bits.
  */
 public final class CampaignJson {
   private final JsonGenerator json;
@@ -24,7 +24,7 @@ public final class CampaignJson {
     this.json = json;
   }
 
-  /** The object, with a newline at the end. */
+  /** Returns the JSON object, followed by a newline. */
   public static String of(List<CampaignReport> reports) {
     StringWriter text = new StringWriter();
     try (JsonGenerator json = JsonText.pretty(text)) {
@@ -64,7 +64,7 @@ public final class CampaignJson {
     json.writeEndObject();
   }
 
-  /** {@code all-seeds}, {@code time-up} and so on. */
+  /** Returns why the campaign ended, such as {@code all-seeds} or {@code time-up}. */
   private static String end(CampaignReport report) {
     String name = report.result().end().getClass().getSimpleName();
     return name.replaceAll("(?<=[a-z])(?=[A-Z])", "-").toLowerCase(Locale.ROOT);

@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Tells a person what a campaign found, the most important first. */
+/** Formats the terminal summary of a campaign, the most important parts first. */
 public final class CampaignSummary {
   private static final int SHOWN_FINDINGS = 5;
   private static final int SHOWN_BRIEFLY = 10;
@@ -33,7 +33,7 @@ public final class CampaignSummary {
     this.rows = new Rows(ink);
   }
 
-  /** The summary in text, several lines. */
+  /** Returns the summary as multi-line text. */
   public static String of(CampaignReport report, Ink ink) {
     CampaignSummary summary = new CampaignSummary(report, ink);
     summary.write();
@@ -41,7 +41,7 @@ public final class CampaignSummary {
   }
 
   private void write() {
-    rows.line(0, word() + "  " + ink.strong(report.scenario()) + "  " + course());
+    rows.line(0, verdictText() + "  " + ink.strong(report.scenario()) + "  " + statistics());
     report.plan().forEach(rows::row);
     findings();
     rows.gap();
@@ -50,7 +50,7 @@ public final class CampaignSummary {
     if (!report.verdict().doubts().isEmpty()) {
       rows.row("doubts", report.verdict().doubts());
     }
-    // Says how much a pass proves; whoever stops at a failure asked for that failure.
+    // Coverage shows how much a pass proves; it is noise after a stop at a failure.
     if (report.result().counts().total() > 0
         && !(report.result().end() instanceof CampaignEnd.EnoughFailures)) {
       coverage(report.result().coverage());
@@ -59,20 +59,20 @@ public final class CampaignSummary {
     rows.whole("again", report.rerun());
   }
 
-  private String word() {
+  private String verdictText() {
     Verdict verdict = report.verdict().verdict();
-    String word = verdict.name();
+    String verdictText = verdict.name();
     if (report.asExpected()) {
-      return ink.good(verdict == Verdict.PASS ? word : word + ", as expected");
+      return ink.good(verdict == Verdict.PASS ? verdictText : verdictText + ", as expected");
     }
     return switch (verdict) {
-      case PASS -> ink.bad(word + ", not as expected");
-      case VIOLATION -> ink.bad(word);
-      case UNDECIDED -> ink.doubtful(word);
+      case PASS -> ink.bad(verdictText + ", not as expected");
+      case VIOLATION -> ink.bad(verdictText);
+      case UNDECIDED -> ink.doubtful(verdictText);
     };
   }
 
-  private String course() {
+  private String statistics() {
     long seeds = report.result().counts().total();
     double seconds = report.result().wallNanos() / NANOS_PER_SECOND;
     return Figures.count(seeds, "seed")
@@ -85,7 +85,7 @@ public final class CampaignSummary {
         + " simulated";
   }
 
-  /** In the shortest unit of time that has one seed at least. */
+  /** Formats a rate per second, minute or hour, whichever first gives at least one seed. */
   static String rate(double perSecond) {
     if (perSecond >= 1) {
       return Figures.count(Math.round(perSecond)) + "/s";
@@ -95,19 +95,19 @@ public final class CampaignSummary {
         : Math.round(perSecond * 3600) + "/h";
   }
 
-  /** Those of the campaign, as many as a person reads at once; then the others in brief. */
+  /** Prints the first findings in full and summarizes the rest. */
   private void findings() {
-    List<Finding> told = new ArrayList<>(report.findings());
-    told.removeIf(finding -> finding.kind() == Finding.Kind.GRAVEYARD);
-    told.subList(Math.min(told.size(), SHOWN_FINDINGS), told.size()).clear();
-    told.forEach(this::finding);
-    told.stream()
+    List<Finding> shown = new ArrayList<>(report.findings());
+    shown.removeIf(finding -> finding.kind() == Finding.Kind.GRAVEYARD);
+    shown.subList(Math.min(shown.size(), SHOWN_FINDINGS), shown.size()).clear();
+    shown.forEach(this::finding);
+    shown.stream()
         .map(finding -> finding.folder().resolveSibling(ReportPage.FILE))
         .filter(Files::exists)
         .findFirst()
         .ifPresent(page -> rows.gap().whole("report", page.toString()));
     List<Finding> others = new ArrayList<>(report.findings());
-    others.removeAll(told);
+    others.removeAll(shown);
     if (!others.isEmpty()) {
       rows.gap();
       others.stream().limit(SHOWN_BRIEFLY).forEach(this::brief);
@@ -164,16 +164,16 @@ public final class CampaignSummary {
   private String end() {
     return switch (report.result().end()) {
       case CampaignEnd.AllSeeds all -> "";
-      case CampaignEnd.TimeUp up -> "; the time was up";
-      case CampaignEnd.EnoughFailures enough -> "; enough failed";
+      case CampaignEnd.TimeUp up -> "; time limit reached";
+      case CampaignEnd.EnoughFailures enough -> "; failure limit reached";
       case CampaignEnd.Interrupted interrupted -> "; interrupted";
-      case CampaignEnd.Stuck stuck -> "; the next one never ended";
-      case CampaignEnd.Broke broke -> "; the next one could not be run";
-      case CampaignEnd.CannotWrite trouble -> "; what failed last could not be written";
+      case CampaignEnd.Stuck stuck -> "; the next seed hung";
+      case CampaignEnd.Broke broke -> "; the next seed could not be run";
+      case CampaignEnd.CannotWrite failure -> "; the last failure could not be written";
     };
   }
 
-  /** The rarest first: what is rare needs more seeds. */
+  /** Prints the coverage, rarest first, since rare situations need more seeds. */
   private void coverage(Coverage coverage) {
     Map<String, Long> signs = new TreeMap<>();
     coverage.signs().forEach((name, sign) -> signs.put(name, sign.seeds()));

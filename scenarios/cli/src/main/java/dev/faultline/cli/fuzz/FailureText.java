@@ -10,31 +10,31 @@ import dev.faultline.cli.terminal.Violations;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Failures in words. */
+/** Formats violations, hangs and seed lists as text. */
 public final class FailureText {
-  /** The option that says how long code may take. */
+  /** The name of the option that sets the hang timeout. */
   public static final String HANG_AFTER = Hang.TIMEOUT_OPTION;
 
   private static final Ink INK = new Ink(false, true);
 
   private FailureText() {}
 
-  /** The rule and the facts that contradict each other, lines for people; the first is no gap. */
+  /** Formats a violation with its evidence, without a leading blank line. */
   public static String of(Violation violation) {
     Rows rows = new Rows(INK);
     new Violations(rows, List.of(violation)).write();
     return rows.toString().substring(1);
   }
 
-  /** What never ended, and where it was. */
+  /** Formats a hang with its stack trace. */
   public static String of(Hang hang) {
     return of(hang, HANG_AFTER);
   }
 
   /**
-   * What never ended, and where it was.
+   * Formats a hang with its stack trace.
    *
-   * @param limit what says how long code may take
+   * @param limit the name of the setting for the hang timeout
    */
   public static String of(Hang hang, String limit) {
     Rows rows = new Rows(INK);
@@ -43,26 +43,26 @@ public final class FailureText {
     return rows.toString();
   }
 
-  /** What never ended, in one sentence. */
+  /** Describes a hang in one sentence. */
   public static String message(Hang hang) {
     return message(hang, HANG_AFTER);
   }
 
   /**
-   * What never ended, in one sentence.
+   * Describes a hang in one sentence.
    *
-   * @param limit what says how long code may take
+   * @param limit the name of the setting for the hang timeout
    */
   public static String message(Hang hang, String limit) {
     return hang.describe(limit);
   }
 
-  /** The first seeds of a group, and how many more there are. */
+  /** Lists the first seeds of a group and counts the rest. */
   public static String seeds(FailureGroup group) {
     return seeds(group.seeds(), group.count());
   }
 
-  /** The first of some seeds, and how many more there are. */
+  /** Lists the given seeds and counts the rest. */
   public static String seeds(List<Long> first, long count) {
     String shown =
         first.stream().map(seed -> Long.toString(seed)).collect(Collectors.joining(", "));

@@ -10,30 +10,30 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The failures of earlier campaigns: scenario files, and folders of failures with one in them. Each
- * is run again before a campaign; none is ever removed.
+ * A regression corpus: the failures of earlier campaigns, as scenario files or failure folders.
+ * Each is rerun before a campaign, and none is ever removed.
  */
 public final class Graveyard {
-  /** What shows a failure, the best first. */
+  /** The scenario files of a failure folder, in order of preference. */
   private static final List<String> SCENARIOS =
       List.of(CampaignFolder.MINIMAL, CampaignFolder.FOUND, CampaignFolder.SCENARIO);
 
   private static final Pattern COMMENTS = Pattern.compile("(?m)^#.*\\R?");
 
-  /** The version in the section of a scenario that tells where it comes from. */
+  /** Matches the version in a scenario's {@code found} or {@code recorded} section. */
   private static final Pattern VERSION =
       Pattern.compile("(?m)^((?:found|recorded):.*(?:\\R\\h.*)*?\\bversion: )[^,}\\s]+");
 
   private final Path folder;
 
   /**
-   * @param folder it need not be there
+   * @param folder the corpus folder, which need not exist
    */
   public Graveyard(Path folder) {
     this.folder = folder;
   }
 
-  /** The scenarios in it, in the order of their names. */
+  /** Returns the scenario files, sorted by name. */
   public List<Path> scenarios() throws IOException {
     if (!Files.isDirectory(folder)) {
       return List.of();
@@ -51,32 +51,32 @@ public final class Graveyard {
   }
 
   /**
-   * Moves the folder of a failure here. One that is here already is not needed twice; another one
-   * of the same name gets a number.
+   * Moves a failure's folder into the corpus. A duplicate is deleted; a different failure with the
+   * same name gets a numeric suffix.
    */
-  void bury(Path failure) throws IOException {
+  void add(Path failure) throws IOException {
     Files.createDirectories(folder);
-    Path grave = folder.resolve(failure.getFileName());
-    for (int number = 2; Files.exists(grave); number++) {
-      if (showTheSame(failure, grave)) {
+    Path target = folder.resolve(failure.getFileName());
+    for (int number = 2; Files.exists(target); number++) {
+      if (isSameFailure(failure, target)) {
         WholeFolder.delete(failure);
         return;
       }
-      grave = folder.resolve(failure.getFileName() + "-" + number);
+      target = folder.resolve(failure.getFileName() + "-" + number);
     }
-    WholeFolder.move(failure, grave);
+    WholeFolder.move(failure, target);
   }
 
-  private static boolean showTheSame(Path one, Path other) throws IOException {
+  private static boolean isSameFailure(Path one, Path other) throws IOException {
     Optional<Path> here = scenario(one);
     Optional<Path> there = scenario(other);
     return here.isPresent()
         && there.isPresent()
-        && essence(here.get()).equals(essence(there.get()));
+        && normalized(here.get()).equals(normalized(there.get()));
   }
 
-  /** Without the version that found it, and without what the file tells of itself. */
-  private static String essence(Path scenario) throws IOException {
+  /** Returns the text of a scenario without comments and version. */
+  private static String normalized(Path scenario) throws IOException {
     String text = COMMENTS.matcher(Files.readString(scenario)).replaceAll("");
     return VERSION.matcher(text).replaceAll("$1");
   }

@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Which seeds the options of a campaign mean. */
+/** Parses the options {@code --seeds} and {@code --base-seed}. */
 public final class SeedsOption {
   private static final Pattern RANGE = Pattern.compile("(-?[0-9]+)\\.\\.(-?[0-9]+)");
   private static final Pattern NUMBER = Pattern.compile("-?[0-9]+");
@@ -16,18 +16,18 @@ public final class SeedsOption {
   private SeedsOption() {}
 
   /**
-   * Reads them.
+   * Parses a seed count or range.
    *
    * @param seeds how many, from the base seed on; or {@code A..B}, both included
-   * @param base the first seed: a number, or any other text, whose hash counts; 1 when left out
-   * @throws IllegalArgumentException when they have another form, or none is left
+   * @param base the first seed: a number, or any other text, which is hashed; 1 by default
+   * @throws IllegalArgumentException when the text is malformed or selects no seed
    */
   public static Seeds parse(String seeds, Optional<String> base) {
     Matcher range = RANGE.matcher(seeds);
     if (range.matches()) {
       if (base.isPresent()) {
         throw new IllegalArgumentException(
-            "--base-seed tells where to begin, and so does --seeds " + seeds);
+            "--base-seed cannot be combined with the range --seeds " + seeds);
       }
       return between(number(range.group(1)), number(range.group(2)), seeds);
     }
@@ -67,7 +67,7 @@ public final class SeedsOption {
     }
   }
 
-  /** A text, such as the hash of a commit, leads to a number of at most fifteen digits. */
+  /** Parses the base seed. Other text, such as a commit id, is hashed to at most 15 digits. */
   private static long first(Optional<String> base) {
     try {
       return base.map(SeedText::parse).orElse(1L);

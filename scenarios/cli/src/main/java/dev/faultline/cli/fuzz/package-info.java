@@ -1,4 +1,4 @@
-/** What {@code fuzz} writes and tells: folders of failures, the summary of a campaign. */
+/** The output of {@code fuzz}: failure folders, the regression corpus and the summary. */
 @API(status = API.Status.INTERNAL)
 @NullMarked
 package dev.faultline.cli.fuzz;

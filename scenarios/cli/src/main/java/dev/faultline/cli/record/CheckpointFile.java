@@ -11,11 +11,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Writes and reads {@code checkpoints.txt}: how the run was made, then a line for each checkpoint
- * with its virtual time in nanoseconds, the number of events so far and their fingerprint. A replay
- * compares them to say where it first differed.
+ * Writes and reads {@code checkpoints.txt}: whether the run continued after violations, then a line
+ * for each checkpoint with its virtual time in nanoseconds, the number of events so far and their
+ * fingerprint. A replay compares them to say where it first differed.
  *
- * @param keepGoing did the run go on after violations?
+ * @param keepGoing whether the run continued after violations
  * @param checkpoints in order
  */
 public record CheckpointFile(boolean keepGoing, List<Checkpoint> checkpoints) {
@@ -38,7 +38,7 @@ public record CheckpointFile(boolean keepGoing, List<Checkpoint> checkpoints) {
   /**
    * Reads the file.
    *
-   * @throws IOException when it is not there or has another form
+   * @throws IOException when it is missing or malformed
    */
   public static CheckpointFile read(Path file) throws IOException {
     List<String> lines = RecordedRun.lines(file);

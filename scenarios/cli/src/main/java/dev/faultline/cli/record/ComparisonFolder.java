@@ -8,24 +8,24 @@ import java.util.SequencedMap;
 import tools.jackson.core.exc.JacksonIOException;
 
 /**
- * The files of runs that were compared: {@code comparison.json}, the chart, and a folder for each
- * run that {@code replay} takes.
+ * Writes the files of a comparison: {@code comparison.json}, the chart, and a replayable folder for
+ * each run.
  */
 public final class ComparisonFolder {
   public static final String COMPARISON = "comparison.json";
 
   private ComparisonFolder() {}
 
-  /** The name of the folder of a run: its place and what it is called, as far as files can be. */
+  /** Returns the folder of a run, named after its position and its sanitized name. */
   public static Path ofRun(Path folder, int place, String name) {
     return RunFolder.ofScenario(folder, place + "-" + name);
   }
 
   /**
-   * Writes everything, in place of what an earlier comparison left.
+   * Writes all files, replacing those of an earlier comparison.
    *
    * @param json the contents of {@code comparison.json}
-   * @param runs what is written about each run, by the folder of {@link #ofRun}
+   * @param runs the files of each run, keyed by the folder from {@link #ofRun}
    * @throws IOException when the disk is full or cannot be written
    */
   public static void write(

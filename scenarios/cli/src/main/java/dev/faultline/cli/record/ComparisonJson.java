@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import tools.jackson.core.JsonGenerator;
 
-/** Runs side by side as one JSON object: what {@code --json} prints. */
+/** The JSON output of {@code compare} and of a what-if replay. */
 public final class ComparisonJson {
   private final JsonGenerator json;
 
@@ -25,9 +25,9 @@ public final class ComparisonJson {
    * Writes the object, with a newline at the end.
    *
    * @param sides the runs, at least one
-   * @param difference where the first two part, when that was asked
-   * @param version of this program
-   * @param command that compares them again
+   * @param difference the first difference between the first two runs, if it was computed
+   * @param version the version of Faultline
+   * @param command the command that repeats the comparison
    */
   public static String of(
       List<Side> sides, Optional<FirstDifference> difference, String version, String command) {
@@ -80,7 +80,7 @@ public final class ComparisonJson {
     json.writeEndObject();
   }
 
-  /** Only where nodes report some that systems are compared by. */
+  /** Writes the gauges that systems are compared by, if the nodes report any. */
   private void levels(List<LevelMeasure> levels) {
     if (!levels.isEmpty()) {
       json.writeArrayPropertyStart("levels");

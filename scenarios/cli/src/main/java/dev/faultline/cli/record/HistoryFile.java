@@ -14,7 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import tools.jackson.core.JsonGenerator;
 
-/** Writes {@code history.jsonl}: an operation a line, by invocation. */
+/** Writes {@code history.jsonl}: one operation per line, in order of invocation. */
 final class HistoryFile {
   private HistoryFile() {}
 

@@ -8,11 +8,11 @@ import dev.faultline.simulation.RunResult;
 import java.util.Optional;
 import tools.jackson.core.JsonGenerator;
 
-/** What the faults of a run did, as members of the JSON object of that run. */
+/** Writes the impact of each fault into a run's JSON object. */
 final class ImpactsJson {
   private ImpactsJson() {}
 
-  /** Counts only where the system tells them. */
+  /** Writes duplicates and lost writes only if the system reports them. */
   static void write(JsonGenerator json, RunResult result) {
     Symptoms symptoms = result.readings().symptoms();
     counts(

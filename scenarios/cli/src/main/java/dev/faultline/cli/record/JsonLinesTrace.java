@@ -4,7 +4,7 @@ import dev.faultline.trace.TraceEntry;
 import java.io.IOException;
 import java.util.List;
 
-/** The steps as {@code trace.jsonl} has them. */
+/** The trace format of {@code trace.jsonl}: one JSON object per step. */
 final class JsonLinesTrace implements TraceFormat {
   @Override
   public void write(List<TraceEntry> entries, Appendable out) throws IOException {

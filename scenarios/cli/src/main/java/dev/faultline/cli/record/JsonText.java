@@ -17,21 +17,21 @@ import tools.jackson.core.util.DefaultIndenter;
 import tools.jackson.core.util.DefaultPrettyPrinter;
 import tools.jackson.core.util.Separators;
 
-/** Writes JSON: in ASCII, so that no locale spoils it, and numbers exactly. */
+/** JSON helpers. Output is ASCII, to be locale-independent, and numbers have no exponent. */
 public final class JsonText {
   private JsonText() {}
 
-  /** A generator of compact documents, one a line. */
+  /** Returns a generator of compact documents, one per line. */
   static JsonGenerator lines(Writer writer) {
     return factory().createGenerator(new Lines(), writer);
   }
 
-  /** A generator of a document for people: a line for each member. */
+  /** Returns a pretty-printing generator. */
   public static JsonGenerator pretty(Writer writer) {
     return factory().createGenerator(new Spread(), writer);
   }
 
-  /** Ends the last line of a file of lines. */
+  /** Terminates the last line of a JSON Lines file. */
   static void end(JsonGenerator lines) {
     lines.writeRaw('\n');
   }
@@ -66,12 +66,12 @@ public final class JsonText {
     }
   }
 
-  /** A measured number to the hundredth, never rounded up. */
+  /** Truncates a number to two decimal places. */
   static BigDecimal rounded(double number) {
     return BigDecimal.valueOf(number).setScale(2, RoundingMode.DOWN).stripTrailingZeros();
   }
 
-  /** The same to the millionth. */
+  /** Truncates a number to six decimal places. */
   static BigDecimal fine(double number) {
     return BigDecimal.valueOf(number).setScale(6, RoundingMode.DOWN).stripTrailingZeros();
   }

@@ -3,18 +3,16 @@ package dev.faultline.cli.record;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * Cuts the long lists of a printed scenario, such as a million arrival times, which nobody reads.
- */
+/** Truncates very long lists, such as arrival times, in the scenario shown in a report. */
 final class LongLists {
-  private static final int MOST_ITEMS = 10_000;
+  private static final int MAX_ITEMS = 10_000;
   private static final int SHOWN_ITEMS = 20;
 
   private LongLists() {}
 
   /**
-   * An item stands for the rest, not a comment: a copy is refused rather than run as another
-   * scenario.
+   * Replaces the tail of each long list with an invalid item rather than a comment, so that a copy
+   * of the text is rejected instead of running as a different scenario.
    */
   static String abbreviated(String yaml) {
     List<String> lines = yaml.lines().toList();
@@ -26,7 +24,7 @@ final class LongLists {
       while (!dash.isEmpty() && to < lines.size() && lines.get(to).startsWith(dash)) {
         to++;
       }
-      if (to - from > MOST_ITEMS) {
+      if (to - from > MAX_ITEMS) {
         kept.addAll(lines.subList(from, from + SHOWN_ITEMS));
         kept.add(dash + "and " + (to - from - SHOWN_ITEMS) + " more, left out of this page");
       } else {
@@ -37,7 +35,7 @@ final class LongLists {
     return String.join("\n", kept) + "\n";
   }
 
-  /** With its indentation; empty where no item begins. */
+  /** Returns the indentation and dash of a list item, or "" for any other line. */
   private static String dash(String line) {
     return line.stripLeading().startsWith("- ") ? line.substring(0, line.indexOf('-') + 2) : "";
   }

@@ -15,15 +15,15 @@ import java.util.SortedSet;
 
 /**
  * A sequence diagram (mermaid.js.org): messages as they arrive, with a cross where they are lost,
- * and what nodes report. Timers, disks and levels are left out.
+ * and what nodes report. Timers, disks and gauges are left out.
  */
 final class MermaidTrace implements TraceFormat {
   /** Mermaid's default of {@code maxTextSize}. */
-  private static final int MOST_CHARACTERS = 50_000;
+  private static final int MAX_CHARACTERS = 50_000;
 
   @Override
   public OptionalInt mostCharacters() {
-    return OptionalInt.of(MOST_CHARACTERS);
+    return OptionalInt.of(MAX_CHARACTERS);
   }
 
   @Override
@@ -74,7 +74,7 @@ final class MermaidTrace implements TraceFormat {
     return "Note over " + node.name() + ": " + escaped(text);
   }
 
-  /** Both begin something else in this language; a number between them stands for a letter. */
+  /** Escapes {@code #} and {@code ;}, which are special in Mermaid, as entity codes. */
   private static String escaped(String text) {
     return text.replace("#", "#35\0").replace(";", "#59;").replace('\0', ';').replace('\n', ' ');
   }

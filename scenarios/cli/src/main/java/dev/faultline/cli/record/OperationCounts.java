@@ -7,13 +7,14 @@ import dev.faultline.metrics.Traffic;
 import java.util.List;
 
 /**
- * How the operations of a run's fault phase ended; the writes of the recovery do not count. For
- * programs that were written before {@link Traffic#outcomes}, which needs no history.
+ * The outcome counts of the fault phase, without the writes of the recovery phase. It remains for
+ * compatibility; prefer {@link Traffic#outcomes}, which needs no history.
  *
- * @param clientBusy never started, though all that their client did meanwhile succeeded
+ * @param clientBusy operations that never started because their client was busy with successful
+ *     ones
  */
 public record OperationCounts(long ok, long failed, long unknown, long clientBusy) {
-  /** Of clients that had time for all of them. */
+  /** Creates counts in which no operation was skipped by a busy client. */
   public OperationCounts(long ok, long failed, long unknown) {
     this(ok, failed, unknown, 0);
   }
@@ -21,7 +22,7 @@ public record OperationCounts(long ok, long failed, long unknown, long clientBus
   /**
    * Counts a history.
    *
-   * @param until operations that were due later are left out, virtual nanoseconds
+   * @param until operations scheduled after this time, in virtual nanoseconds, are ignored
    */
   public static OperationCounts of(List<Operation> history, long until) {
     Tally.Outcomes counted = Traffic.of(history, Readings.NONE, until, until).outcomes();
@@ -29,7 +30,7 @@ public record OperationCounts(long ok, long failed, long unknown, long clientBus
         counted.ok(), counted.failed(), counted.unknown(), counted.clientBusy());
   }
 
-  /** All of them. */
+  /** Returns the sum of all counts. */
   public long total() {
     return ok + failed + unknown + clientBusy;
   }

@@ -23,15 +23,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Puts together what the page {@code report.html} shows of runs. */
+/** Assembles the data that {@code report.html} shows for a run. */
 public final class PageRuns {
   private PageRuns() {}
 
   /**
    * Returns the page of a recorded run.
    *
-   * @param version of this program
-   * @param replay the command that runs it again
+   * @param version the version of Faultline
+   * @param replay the command that replays the run
    */
   public static PageRun of(RunRecording recorded, String version, String replay) {
     CompletedRun run = recorded.run();
@@ -52,14 +52,14 @@ public final class PageRuns {
         tiers(recorded.prepared().deployment().groups()));
   }
 
-  /** Returns the page of a run whose prepared form is not at hand, and prepares it again. */
+  /** Returns the page of a run, preparing its scenario again. */
   public static PageRun of(
       CompletedRun run, Recording recording, Protocols protocols, String version, String replay) {
     PreparedRun prepared = run.scenario().prepare(protocols);
     return of(new RunRecording(run, recording, prepared, protocols), version, replay);
   }
 
-  /** The first group of each server; a single group would tell nothing apart. */
+  /** Maps each server to its first group; empty if there is only one group. */
   private static Map<NodeId, String> tiers(Map<String, List<NodeId>> groups) {
     Map<NodeId, String> tiers = new HashMap<>();
     if (groups.size() > 1) {

@@ -21,15 +21,15 @@ import tools.jackson.core.JsonGenerator;
 /**
  * A timeline for ui.perfetto.dev, in the Trace Event Format of Chrome: a process for each node, a
  * slice for each handler, an arrow for each message that arrives, a point for each fact, a curve
- * for each level, and a bar for each fault.
+ * for each gauge, and a bar for each fault.
  */
 final class PerfettoTrace implements TraceFormat {
-  /** Handlers take no virtual time; so long they look, unless the next one comes sooner. */
+  /** The drawn length of a handler, which takes no virtual time, unless the next starts sooner. */
   private static final long SLICE_NANOS = 50_000;
 
   /**
-   * Handlers of one node and instant are drawn so far apart. Perfetto binds an arrow to the topmost
-   * slice of its instant, and may round a timestamp down by a nanosecond.
+   * The offset between handlers of the same node and instant. Perfetto binds an arrow to the
+   * topmost slice of its instant, and may round a timestamp down by a nanosecond.
    */
   private static final long STEP_NANOS = 10;
 
@@ -51,7 +51,7 @@ final class PerfettoTrace implements TraceFormat {
     out.append(text.getBuffer());
   }
 
-  /** Where a handler is drawn; nanoseconds. */
+  /** The drawn start and length of a handler, in nanoseconds. */
   private static final class Slice {
     private final Handled handled;
     private final long start;
@@ -63,13 +63,13 @@ final class PerfettoTrace implements TraceFormat {
     }
   }
 
-  /** One file as it is written. */
+  /** Writes the events of one trace file. */
   private static final class Timeline {
     private final JsonGenerator json;
     private final List<TraceEntry> entries;
     private final Map<NodeId, Integer> processes = new TreeMap<>();
 
-    /** By the number of an event; never iterated. */
+    /** The slices by event number; never iterated. */
     private final Map<Long, Slice> slices = new HashMap<>();
 
     Timeline(JsonGenerator json, List<TraceEntry> entries) {
@@ -176,7 +176,7 @@ final class PerfettoTrace implements TraceFormat {
       json.writeEndObject();
     }
 
-    /** An arrow begins or ends in the slice that is there. */
+    /** Writes one end of a message arrow, which binds to the slice at that time. */
     private void flow(String phase, String type, NodeId node, long time, long message) {
       start(phase, type, process(node), time);
       json.writeStringProperty("cat", "message");
@@ -187,7 +187,7 @@ final class PerfettoTrace implements TraceFormat {
       json.writeEndObject();
     }
 
-    /** Faults overlap, which slices must not. */
+    /** Writes a fault as an async event, because faults may overlap and slices may not. */
     private void fault(Handled handled) {
       boolean begins = handled.kind() == EventKind.FAULT;
       start(begins ? "b" : "e", handled.type(), FAULTS, handled.time());

@@ -6,11 +6,11 @@ import dev.faultline.work.ServerLoad;
 import java.util.List;
 import tools.jackson.core.JsonGenerator;
 
-/** What a run measured on its way, as members of the JSON object of that run. */
+/** Writes the warm-up and the server loads into a run's JSON object. */
 final class ReadingsJson {
   private ReadingsJson() {}
 
-  /** Each member only where the run has such a thing. */
+  /** Omits the members that do not apply to the run. */
   static void write(JsonGenerator json, Readings readings) {
     if (readings.tally().isPresent()) {
       json.writeStringProperty("history", "summary");

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** What an earlier run wrote down about its course, as far as it is still there. */
+/** The checkpoints and the trace of a recorded run, where those files exist. */
 public final class RecordedRun {
   private final @Nullable CheckpointFile checkpoints;
   private final List<String> trace;
@@ -22,9 +22,9 @@ public final class RecordedRun {
   }
 
   /**
-   * Reads what stands beside a recorded scenario.
+   * Reads the files next to a recorded scenario.
    *
-   * @throws IOException when it cannot be read, or has another form
+   * @throws IOException when a file is unreadable or malformed
    */
   public static RecordedRun beside(Path scenario) throws IOException {
     Path checkpoints = scenario.resolveSibling(RunFolder.CHECKPOINTS);
@@ -43,18 +43,18 @@ public final class RecordedRun {
     }
   }
 
-  /** Did the run go on after violations? */
+  /** Returns whether the run continued after violations. */
   public boolean keptGoing() {
     return checkpoints != null && checkpoints.keepGoing();
   }
 
-  /** Compares, step by step, a run with the trace; empty when there is none. */
+  /** Returns a step-by-step comparator for the recorded trace, or empty if there is none. */
   public Optional<TraceComparison> traceComparison() {
     return trace.isEmpty() ? Optional.empty() : Optional.of(new TraceComparison(trace));
   }
 
   /**
-   * Between which checkpoints another run first differed.
+   * Finds the two checkpoints between which another run first differs.
    *
    * @return empty when there are no checkpoints, or none differs
    */
@@ -75,10 +75,10 @@ public final class RecordedRun {
   }
 
   /**
-   * A stretch of a recorded run in which another one first differed.
+   * The interval of a recorded run in which another run first differs.
    *
-   * @param same up to here, both ran alike
-   * @param different here they had parted
+   * @param same the last checkpoint that matches
+   * @param different the first checkpoint that differs
    */
   public record Parting(Checkpoint same, Checkpoint different) {}
 }

@@ -29,7 +29,7 @@ import tools.jackson.core.JsonGenerator;
 
 /**
  * The result of a run as one JSON object: what {@code run --json} prints and {@code result.json}
- * holds. Seeds and fingerprints are texts, because 64 bits do not survive JavaScript.
+ * holds. Seeds and fingerprints are strings, because JavaScript numbers cannot hold 64 bits.
  */
 public final class ResultJson {
   private final CompletedRun run;
@@ -45,7 +45,7 @@ public final class ResultJson {
   /**
    * Writes the object, with a newline at the end.
    *
-   * @param version of this program
+   * @param version the version of Faultline
    * @param replay the command that replays the run
    */
   public static String of(CompletedRun run, String version, String replay) {
@@ -56,12 +56,12 @@ public final class ResultJson {
     return text.append('\n').toString();
   }
 
-  /** A verdict in the words of results and of {@code expect}. */
+  /** Returns a verdict as it is spelled in results and in {@code expect}. */
   public static String word(Verdict verdict) {
     return verdict.name().toLowerCase(Locale.ROOT);
   }
 
-  /** An expectation as a scenario writes it. */
+  /** Returns an expectation in scenario syntax. */
   public static String words(Expectation expectation) {
     return switch (expectation) {
       case Expectation.Pass pass -> "pass";
@@ -148,7 +148,7 @@ public final class ResultJson {
     json.writeEndObject();
   }
 
-  /** Only when they had too much to do. */
+  /** Writes the client load only if the clients, and no server, were overloaded. */
   private void clients(ClientLoad load) {
     if (load.isTooMuch() && result.readings().saturated().isEmpty()) {
       json.writeObjectPropertyStart("overloadedClients");
@@ -160,7 +160,7 @@ public final class ResultJson {
     }
   }
 
-  /** Null where no operation succeeded: there is no such latency. */
+  /** Writes the latencies, which are null if no operation succeeded. */
   private void latency(Optional<Latency> latency) {
     json.writeObjectPropertyStart("latencyMillis");
     JsonText.millis(json, "p50", latency.map(Latency::p50));
@@ -201,7 +201,7 @@ public final class ResultJson {
     json.writeEndArray();
   }
 
-  /** Only where nodes report some. */
+  /** Writes the gauges, if the nodes report any. */
   private void levels(RunResult result) {
     if (!result.levels().isEmpty()) {
       json.writeArrayPropertyStart("levels");

@@ -22,8 +22,8 @@ import java.util.Optional;
 import tools.jackson.core.exc.JacksonIOException;
 
 /**
- * Writes the files of a run. They are made in a folder beside their place and moved there as a
- * whole, so that nobody ever sees half a result.
+ * Writes the files of a run into a temporary folder and then moves it into place, so that readers
+ * never see a partial result.
  */
 public final class RunFolder {
   public static final String RESULT = "result.json";
@@ -42,7 +42,7 @@ public final class RunFolder {
   /** Draws the charts of a run into a folder. */
   public interface Illustrator {
     /**
-     * Draws.
+     * Draws the charts.
      *
      * @throws IOException when the disk is full or cannot be written
      */
@@ -50,15 +50,14 @@ public final class RunFolder {
   }
 
   /**
-   * What is written.
+   * The contents of a run's folder.
    *
    * @param json the contents of {@code result.json}
    * @param yaml the contents of {@code scenario.yaml}
    * @param service what clients used, if there were any
-   * @param trace what led to the first violation, or to the end if somebody asked for that
+   * @param trace the steps before the first violation, or before the end if that was requested
    * @param page what the page shows; empty when there is no memory for it
-   * @param divergence where the run that was made for page and trace differed from this one; there
-   *     is neither then
+   * @param divergence where the rerun for the page and the trace differed; both are then omitted
    */
   public record Contents(
       CompletedRun run,
@@ -68,7 +67,7 @@ public final class RunFolder {
       Optional<Trace> trace,
       Optional<PageRun> page,
       Optional<Divergence> divergence) {
-    /** Of a run that repeats exactly. */
+    /** Creates the contents of a run whose rerun did not diverge. */
     public Contents(
         CompletedRun run,
         String json,
@@ -82,8 +81,8 @@ public final class RunFolder {
     /**
      * Returns the files that need no recording.
      *
-     * @param version of this program
-     * @param replay the command that runs it again
+     * @param version the version of Faultline
+     * @param replay the command that replays the run
      */
     public static Contents unrecorded(
         CompletedRun run, Protocols protocols, String version, String replay) {
@@ -125,15 +124,15 @@ public final class RunFolder {
           .with(Repetition.of(run, execution, trace, progress), trace, version, replay);
     }
 
-    /** The same without the page and all that was recorded for it. */
+    /** Returns a copy without the page, which releases its recording. */
     public Contents withoutPage() {
       return new Contents(run, json, yaml, service, trace, Optional.empty(), divergence);
     }
 
-    /** A sentence on the {@link #divergence}, if there is one. */
+    /** Describes the {@link #divergence}, if there is one. */
     public Optional<String> nondeterminism() {
       return divergence.map(where ->
-          "the same seed gave another run when it was repeated for "
+          "the same seed ran differently when it was repeated for "
               + ReportPage.FILE
               + " and "
               + TRACE
@@ -146,7 +145,7 @@ public final class RunFolder {
   }
 
   /**
-   * @param out the folder of all results
+   * @param out the root output folder
    * @param scenario the name of the scenario
    */
   public RunFolder(Path out, String scenario, long seed) {
@@ -154,19 +153,19 @@ public final class RunFolder {
     this.folder = runs.resolve("seed-" + seed);
   }
 
-  /** Where the files are. */
+  /** Returns the path of the run's folder. */
   public Path path() {
     return folder;
   }
 
-  /** The folder of all results of a scenario, named as it is as far as files can be. */
+  /** Returns the root output folder of a scenario, with a sanitized name. */
   public static Path ofScenario(Path out, String scenario) {
     String name = scenario.replaceAll("[^\\p{L}\\p{M}\\p{N}._-]+", "-");
     return out.resolve(name.isEmpty() || name.startsWith(".") ? "_" + name : name);
   }
 
   /**
-   * Writes everything, in place of what an earlier run of the same seed left.
+   * Writes all files, replacing those of an earlier run of the same seed.
    *
    * @throws IOException when the disk is full or cannot be written
    */
@@ -188,8 +187,8 @@ public final class RunFolder {
   }
 
   /**
-   * Writes a run that never ended, in place of what an earlier run of the same seed left: its
-   * scenario, which leads to the same place again, and the page.
+   * Writes the scenario and the page of a run that hung, replacing the files of an earlier run of
+   * the same seed.
    *
    * @param yaml the contents of {@code scenario.yaml}
    * @param page what the page shows; empty when the run had not begun
@@ -207,7 +206,7 @@ public final class RunFolder {
     pointLatest();
   }
 
-  /** Without memory for the page, the other files still say how the run went. */
+  /** Writes the page, or omits it if memory runs out; the other files are still useful. */
   private static void writePage(Path fresh, PageRun page) throws IOException {
     try {
       PageRuns.write(fresh, page);
@@ -231,7 +230,7 @@ public final class RunFolder {
   }
 
   /**
-   * Points {@code latest} at this run; where links are not possible, it is a file with the name.
+   * Points {@code latest} at this run; without symbolic links, it is a file with the run's name.
    */
   private void pointLatest() throws IOException {
     Path pointer = Files.createTempFile(runs, "." + LATEST + "-", "");

@@ -17,8 +17,9 @@ import java.util.StringJoiner;
 import java.util.TreeMap;
 
 /**
- * A log for ShiViz (bestchai.bitbucket.io/shiviz): the expression that reads it, an empty line, and
- * for each event its text and its vector clock. The clocks tell which event came before which.
+ * A log for ShiViz (bestchai.bitbucket.io/shiviz): the regular expression that parses it, an empty
+ * line, and for each event its text and its vector clock. The clocks encode the happens-before
+ * order.
  */
 final class ShivizTrace implements TraceFormat {
   private static final String EXPRESSION = "(?<event>.*)\\n(?<host>\\S*) (?<clock>{.*})";

@@ -8,7 +8,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 
-/** A step a line, in words. */
+/** The plain-text trace format: one step per line. */
 final class TextTrace implements TraceFormat {
   @Override
   public void write(List<TraceEntry> entries, Appendable out) throws IOException {

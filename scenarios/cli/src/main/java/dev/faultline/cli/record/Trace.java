@@ -23,14 +23,14 @@ import java.util.regex.Pattern;
 import tools.jackson.core.JsonGenerator;
 
 /**
- * What led to a violation, or to the end of a run without one: the last steps of a run, and the
- * facts of all the steps before. Its size is bounded, however long the run.
+ * A bounded trace: the last steps before a violation or the end of a run, and the facts from
+ * earlier steps.
  */
 public final class Trace implements Consumer<TraceEntry> {
-  /** So many steps are kept, the last ones. */
+  /** The number of most recent steps that are kept. */
   public static final int STEPS = 20_000;
 
-  /** So many earlier facts are kept, the last ones. */
+  /** The most facts that are kept from before those steps. */
   public static final int FACTS = 100_000;
 
   private static final Pattern EARLIER_FACTS = Pattern.compile("\"earlierFacts\":([0-9]{1,9})");
@@ -41,24 +41,22 @@ public final class Trace implements Consumer<TraceEntry> {
   private long facts;
   private final String end;
 
-  /** A trace up to a violation. */
+  /** Creates a trace that ends at a violation. */
   public Trace() {
     this("violation");
   }
 
   /**
-   * A trace.
-   *
-   * @param end with what it ends: {@code "violation"}
+   * @param end names the end of the trace, such as {@code "violation"}
    */
   Trace(String end) {
     this.end = end;
   }
 
   /**
-   * The trace of a run that was recorded; only what it keeps becomes text.
+   * Builds the trace of a recorded run, converting only the retained steps to text.
    *
-   * @param end with what it ends: {@code "violation"}
+   * @param end names the end of the trace, such as {@code "violation"}
    */
   static Trace of(Recording recording, String end) {
     Trace trace = new Trace(end);
@@ -111,21 +109,21 @@ public final class Trace implements Consumer<TraceEntry> {
     }
   }
 
-  /** What is kept, in order. */
+  /** Returns the retained entries in order. */
   List<TraceEntry> entries() {
     List<TraceEntry> entries = new ArrayList<>(earlierFacts);
     entries.addAll(steps);
     return entries;
   }
 
-  /** How many lines of a trace file come before its unbroken steps: the first, and early facts. */
+  /** Counts the lines before the contiguous steps of a trace file: header and earlier facts. */
   static int linesBeforeSteps(List<String> lines) {
     Matcher matcher = EARLIER_FACTS.matcher(lines.isEmpty() ? "" : lines.getFirst());
     int facts = matcher.find() ? Integer.parseInt(matcher.group(1)) : 0;
     return Math.min(lines.size(), facts + 1);
   }
 
-  /** In words, what is kept and what is not. */
+  /** Describes how much of the run the trace retains. */
   public String about() {
     if (seen == steps.size()) {
       return "all " + seen + " steps up to the " + end;
@@ -142,7 +140,7 @@ public final class Trace implements Consumer<TraceEntry> {
         + " facts before them";
   }
 
-  /** Writes {@code trace.jsonl}: first what it holds, then a step a line. */
+  /** Writes {@code trace.jsonl}: a header line, then one step per line. */
   void write(Path file) throws IOException {
     try (Writer writer = Files.newBufferedWriter(file, StandardCharsets.US_ASCII);
         JsonGenerator json = JsonText.lines(writer)) {
@@ -155,7 +153,7 @@ public final class Trace implements Consumer<TraceEntry> {
     }
   }
 
-  /** A step as a line of the file, without its end. */
+  /** Formats a step as one JSON line, without the newline. */
   static String line(TraceEntry entry) {
     StringWriter text = new StringWriter();
     try (JsonGenerator json = JsonText.lines(text)) {
@@ -216,7 +214,7 @@ public final class Trace implements Consumer<TraceEntry> {
     json.writeNumberProperty("timeNanos", time);
   }
 
-  /** Ties what arrives, or is lost, to its sending. */
+  /** Writes the message number, which links a delivery or a loss to its send. */
   private static void number(JsonGenerator json, long message) {
     if (message > 0) {
       json.writeNumberProperty("message", message);

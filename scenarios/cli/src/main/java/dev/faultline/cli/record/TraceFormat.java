@@ -5,13 +5,13 @@ import java.io.IOException;
 import java.util.List;
 import java.util.OptionalInt;
 
-/** A form in which people read the steps of a run, or a tool does. */
+/** An output format for the steps of a run. */
 public interface TraceFormat {
   /**
    * Writes steps.
    *
-   * @param entries in order; what they refer to may be missing
-   * @param out gets text with a line feed at the end of each line
+   * @param entries the steps in order; they may refer to steps that were filtered out
+   * @param out receives lines that end with a line feed
    */
   void write(List<TraceEntry> entries, Appendable out) throws IOException;
 
@@ -22,7 +22,7 @@ public interface TraceFormat {
 
   /** The formats by their names. */
   enum Name {
-    /** For people: a step a line. */
+    /** Plain text, one step per line. */
     TEXT,
     /** For programs: the lines of {@code trace.jsonl}. */
     JSONL,

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/** Who takes part in the steps of a trace. */
+/** Finds the nodes that trace entries involve. */
 public final class TraceNodes {
   private TraceNodes() {}
 
@@ -24,14 +24,14 @@ public final class TraceNodes {
     };
   }
 
-  /** The nodes of several steps, in the order in which people read them. */
+  /** Returns the nodes of several steps, in their natural order. */
   static SortedSet<NodeId> of(Collection<TraceEntry> entries) {
     SortedSet<NodeId> nodes = new TreeSet<>();
     entries.forEach(entry -> nodes.addAll(of(entry)));
     return nodes;
   }
 
-  /** Faults are no doing of a node. */
+  /** Returns whether the event starts or ends a fault, rather than running a node's code. */
   static boolean isFault(TraceEntry.Handled handled) {
     return handled.kind() == EventKind.FAULT || handled.kind() == EventKind.FAULT_END;
   }

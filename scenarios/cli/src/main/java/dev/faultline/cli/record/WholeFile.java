@@ -10,17 +10,14 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.concurrent.ThreadLocalRandom;
 
-/**
- * Writes files as a whole, in place of those that are there. A pipe, a device and a symbolic link
- * stay what they are and are written into.
- */
+/** Replaces files atomically. Pipes, devices and symbolic links are written in place instead. */
 public final class WholeFile {
   private WholeFile() {}
 
   /**
    * Writes a file.
    *
-   * @throws IOException when the disk is full or cannot be written; what was there stays
+   * @throws IOException when the disk is full or cannot be written; the old file is kept
    */
   public static void write(Path file, String text) throws IOException {
     if (Files.isSymbolicLink(file) || isSpecial(file)) {
@@ -41,7 +38,7 @@ public final class WholeFile {
   }
 
   /**
-   * Fails now rather than when the work is done whose result is to be written. Leaves nothing.
+   * Checks that a file can be written, before any long work starts. It leaves nothing behind.
    *
    * @throws IOException when the file could not be written
    */

@@ -13,20 +13,19 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Writes folders as a whole: their files are made in a folder beside their place and moved there
- * together, so that nobody ever sees half a result. Commands that write the same folder at once all
- * succeed, and the last one's result stays.
+ * Replaces folders atomically: the files are written to a temporary sibling, which is then moved
+ * into place. Concurrent writers all succeed, and the last one wins.
  */
 public final class WholeFolder {
   /** An attempt fails only if another command has just succeeded, so few are ever needed. */
-  private static final int MOST_ATTEMPTS = 1000;
+  private static final int MAX_ATTEMPTS = 1000;
 
   private WholeFolder() {}
 
-  /** Makes the files of a folder. */
+  /** Writes the files of a folder. */
   public interface Filler {
     /**
-     * Makes them.
+     * Writes the files.
      *
      * @param fresh an empty folder
      */
@@ -34,10 +33,10 @@ public final class WholeFolder {
   }
 
   /**
-   * Writes a folder, in place of one that is there. A symbolic link goes on pointing to it.
+   * Writes a folder, replacing any existing one. A symbolic link to it is preserved.
    *
-   * @throws IOException when the disk is full or cannot be written, or a file is in the way; what
-   *     was there stays
+   * @throws IOException when the disk is full or cannot be written, or a file is in the way; the
+   *     old folder is kept
    */
   public static void write(Path place, Filler filler) throws IOException {
     Path folder = target(place);
@@ -64,7 +63,7 @@ public final class WholeFolder {
     }
   }
 
-  /** Looks only once, since another command may move the folder between two looks. */
+  /** Reads the attributes only once, since another command may move the folder at any time. */
   private static boolean isInTheWay(Path folder) {
     try {
       return !Files.readAttributes(folder, BasicFileAttributes.class).isDirectory();
@@ -73,14 +72,14 @@ public final class WholeFolder {
     }
   }
 
-  /** A temporary folder is its owner's alone; a result is as open as the folder it is in. */
+  /** Gives the temporary folder, which is private, the permissions of its parent. */
   private static void openToOthers(Path fresh, Path parent) throws IOException {
     if (fresh.getFileSystem().supportedFileAttributeViews().contains("posix")) {
       Files.setPosixFilePermissions(fresh, Files.getPosixFilePermissions(parent));
     }
   }
 
-  /** Between moving the old folder away and the new one in, another command may move its own in. */
+  /** Swaps in the new folder, and retries if another command moves its own in first. */
   static void replace(Path fresh, Path folder) throws IOException {
     Path old = fresh.resolveSibling(fresh.getFileName() + "-old");
     for (int attempt = 1; ; attempt++) {
@@ -93,7 +92,7 @@ public final class WholeFolder {
         break;
       } catch (IOException e) {
         // An atomic move has no exception type for a target that exists, so all are retried.
-        if (attempt == MOST_ATTEMPTS) {
+        if (attempt == MAX_ATTEMPTS) {
           moveIfPresent(old, folder);
           throw e;
         }
@@ -110,7 +109,7 @@ public final class WholeFolder {
     }
   }
 
-  /** Moves a folder, at once where that is possible. */
+  /** Moves a folder, atomically if possible. */
   public static void move(Path from, Path to) throws IOException {
     try {
       Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);

@@ -1,4 +1,4 @@
-/** What a run leaves on disk: its result, history, trace and charts, and how to read them back. */
+/** Writes and reads the files of a run: its result, history, trace and charts. */
 @API(status = API.Status.INTERNAL)
 @NullMarked
 package dev.faultline.cli.record;

@@ -21,13 +21,13 @@ import java.util.zip.ZipFile;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** The option that adds protocols to our own. */
+/** The option {@code --classpath}, which adds the user's protocols to the built-in ones. */
 public final class ClassPathOption {
 
   @Option(
       names = {"--classpath", "-cp"},
       paramLabel = "PATH",
-      description = "jars and folders with protocols or policies that are not ours")
+      description = "jars and folders with your own protocols or policies")
   private @Nullable String path;
 
   /** The path as it was given. */
@@ -36,10 +36,10 @@ public final class ClassPathOption {
   }
 
   /**
-   * Our own protocols, and those of the path.
+   * Returns the built-in protocols and those on the class path.
    *
-   * @throws ScenarioException when a part of the path is not there or cannot be used, or the whole
-   *     announces neither a protocol nor anything that extends one
+   * @throws ScenarioException when an entry is missing or unusable, or no entry has a service file
+   *     for a protocol or an extension
    */
   public Protocols protocols() {
     if (path == null) {
@@ -49,13 +49,13 @@ public final class ClassPathOption {
       // Never closed: a run loads classes until the program ends.
       WatchingLoader loader =
           new WatchingLoader(urls(path), ClassPathOption.class.getClassLoader());
-      List<String> announcements = announcements();
-      if (announcements.stream().allMatch(file -> loader.findResource(file) == null)) {
+      List<String> serviceFiles = serviceFiles();
+      if (serviceFiles.stream().allMatch(file -> loader.findResource(file) == null)) {
         throw new ScenarioException(
             "--classpath "
                 + path
-                + ": gives no protocol, for it has no file "
-                + String.join(" or ", announcements));
+                + ": provides no protocol, because it has no file "
+                + String.join(" or ", serviceFiles));
       }
       return Protocols.visibleTo(loader);
     } catch (LinkageError e) {
@@ -63,7 +63,7 @@ public final class ClassPathOption {
     }
   }
 
-  private static List<String> announcements() {
+  private static List<String> serviceFiles() {
     return Stream.concat(
             Stream.of(Protocol.class),
             Protocols.installed().all().stream()
@@ -94,7 +94,7 @@ public final class ClassPathOption {
     throw new ScenarioException("--classpath: there is no file '" + part + "'");
   }
 
-  /** A class loader would pass over a jar that it cannot read. */
+  /** Rejects an unreadable jar, which a class loader would silently skip. */
   private static void checkReadable(Path file) {
     if (Files.isDirectory(file)) {
       return;

@@ -21,17 +21,17 @@ import picocli.CommandLine.Help.Ansi;
 /**
  * The environment of the process: its streams, variables and terminal. Tests supply their own.
  *
- * @param in what is typed, or comes from a pipe
+ * @param in standard input
  * @param out for results
  * @param err for errors and warnings
- * @param ink how both look
- * @param interactive does a person watch?
+ * @param ink the text style of both streams
+ * @param interactive whether stderr is a terminal that can show progress bars
  * @param library the folder of the scenario library, if it is installed
- * @param folder where it was started
+ * @param folder the working directory
  * @param command how the program was called, for commands to copy
- * @param version which program it is
- * @param variables the variables of the process
- * @param interruption Ctrl-C
+ * @param version the version of Faultline
+ * @param variables the environment variables
+ * @param interruption reports Ctrl-C
  */
 public record CliEnvironment(
     InputStream in,
@@ -48,13 +48,13 @@ public record CliEnvironment(
     implements ProgressMonitor {
 
   /**
-   * Those of this process.
+   * Returns the environment of this process.
    *
-   * @param verbatim do control characters in results stay as they are?
+   * @param verbatim whether control characters on stdout are left unescaped
    */
   public static CliEnvironment ofProcess(
       String version, Interruption interruption, boolean verbatim) {
-    // Editors and build servers say so when they show control codes as they are.
+    // Editors and CI servers set TERM=dumb when they do not interpret control codes.
     boolean able = !"dumb".equals(System.getenv("TERM"));
     boolean colours = able && Ansi.AUTO.enabled();
     return new CliEnvironment(
@@ -98,9 +98,15 @@ public record CliEnvironment(
     return new CampaignBar(settings, ink, interactive);
   }
 
-  /** Passes on what a loader says about data files. */
+  /** Prints a loader's note about a data file. */
   public void remark(String line) {
     complain("faultline: " + line);
+  }
+
+  /** Prints a result and flushes it. */
+  public void print(String text) {
+    out.print(text);
+    out.flush();
   }
 
   /** Prints a warning. */
@@ -108,7 +114,7 @@ public record CliEnvironment(
     complain("faultline: warning: " + warning);
   }
 
-  /** A message for people, in characters that they see. */
+  /** Prints a message to stderr, in characters that the terminal can show. */
   public void complain(@Nullable String message) {
     out.flush();
     err.println(ink.legible(String.valueOf(message)));

@@ -7,7 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** What the program tells its caller. */
+/** The exit codes of the program. */
 public final class ExitCode {
   public static final int AS_EXPECTED = 0;
   public static final int NOT_AS_EXPECTED = 1;
@@ -17,14 +17,14 @@ public final class ExitCode {
   public static final int BAD_INPUT = 64;
   public static final int INTERNAL_ERROR = 70;
 
-  /** The gravest first. */
-  private static final List<Integer> BY_GRAVITY =
+  /** The failure codes, the most severe first. */
+  private static final List<Integer> BY_SEVERITY =
       List.of(
           INTERNAL_ERROR, BAD_INPUT, NONDETERMINISM, NOT_AS_EXPECTED, UNDECIDED, NOTHING_MATCHED);
 
   private ExitCode() {}
 
-  /** The answer to {@code expect}. */
+  /** Returns the exit code of a run, comparing its verdict with {@code expect}. */
   public static int of(CompletedRun run) {
     if (run.asExpected()) {
       return AS_EXPECTED;
@@ -32,18 +32,18 @@ public final class ExitCode {
     return run.result().verdict() == Verdict.UNDECIDED ? UNDECIDED : NOT_AS_EXPECTED;
   }
 
-  /** The one that counts of several. */
-  public static int gravest(Collection<Integer> codes) {
-    return BY_GRAVITY.stream().filter(codes::contains).findFirst().orElse(AS_EXPECTED);
+  /** Returns the most severe of several exit codes. */
+  public static int mostSevere(Collection<Integer> codes) {
+    return BY_SEVERITY.stream().filter(codes::contains).findFirst().orElse(AS_EXPECTED);
   }
 
-  /** All of them with their meaning, for the help of every command. */
+  /** Returns each code with its meaning, for the help of every command. */
   public static Map<String, String> list() {
     Map<String, String> list = new LinkedHashMap<>();
     list.put("0", "ended as expected");
     list.put("1", "did not end as expected");
-    list.put("2", "undecided: a bound was hit, a check gave up, or nothing happened");
-    list.put("3", "nondeterminism detected: the same seed gave another run");
+    list.put("2", "undecided: a limit was hit, a check gave up, or nothing happened");
+    list.put("3", "nondeterminism detected: the same seed gave a different run");
     list.put("4", "nothing matched");
     list.put("64", "bad usage or bad scenario");
     list.put("70", "internal error, or results that could not be written");

@@ -8,35 +8,35 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
-/** Tells in words why a file cannot be read or written. */
+/** Formats I/O errors for the user. */
 public final class FileErrors {
   private FileErrors() {}
 
-  /** The file, if it is known, and the reason. */
-  public static String explain(IOException trouble) {
-    return trouble instanceof FileSystemException file && file.getFile() != null
-        ? file.getFile() + ": " + reason(trouble)
-        : reason(trouble);
+  /** Returns the file name, if it is known, and the reason. */
+  public static String explain(IOException failure) {
+    return failure instanceof FileSystemException file && file.getFile() != null
+        ? file.getFile() + ": " + reason(failure)
+        : reason(failure);
   }
 
-  /** What cannot be written, and the reason. */
-  public static IOException cannotWrite(Path place, IOException trouble) {
-    return new IOException("cannot write " + place + ": " + reason(trouble), trouble);
+  /** Wraps an error in one that names the path that cannot be written. */
+  public static IOException cannotWrite(Path place, IOException failure) {
+    return new IOException("cannot write " + place + ": " + reason(failure), failure);
   }
 
-  /** The reason alone. */
-  public static String reason(IOException trouble) {
-    if (trouble instanceof NoSuchFileException) {
+  /** Returns the reason without the file name. */
+  public static String reason(IOException failure) {
+    if (failure instanceof NoSuchFileException) {
       return "there is no such file";
     }
-    if (trouble instanceof AccessDeniedException) {
+    if (failure instanceof AccessDeniedException) {
       return "no permission";
     }
-    if (trouble instanceof FileAlreadyExistsException) {
+    if (failure instanceof FileAlreadyExistsException) {
       return "a file is in the way";
     }
     @Nullable String reason =
-        trouble instanceof FileSystemException file ? file.getReason() : trouble.getMessage();
-    return reason == null ? trouble.getClass().getSimpleName() : reason;
+        failure instanceof FileSystemException file ? file.getReason() : failure.getMessage();
+    return reason == null ? failure.getClass().getSimpleName() : reason;
   }
 }

@@ -7,26 +7,25 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** How long a command waits for code that may never return. */
+/** The option {@code --hang-after}: the watchdog's timeout. */
 public final class HangTimeoutOption {
   private static final String NAME = FailureText.HANG_AFTER;
 
   @Option(
       names = NAME,
       paramLabel = "T",
-      description = {
-        "a handler or a check that works or waits this long never returns,",
-        "and is a failure (default: 10s)"
-      })
+      description =
+          "reports a handler or check as hung, which is a failure, when it runs or blocks"
+              + " for this long (default: 10s)")
   private String text = "10s";
 
   @Spec(Spec.Target.MIXEE)
   private CommandSpec command;
 
   /**
-   * Time that the code has for itself, above 0.
+   * Returns the timeout, which is positive.
    *
-   * @throws ParameterException when something else was given
+   * @throws ParameterException when the value is not a positive duration
    */
   public Duration duration() {
     return TimeLimit.of(NAME, text, command);

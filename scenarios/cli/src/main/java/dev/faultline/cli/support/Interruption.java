@@ -1,10 +1,10 @@
 package dev.faultline.cli.support;
 
-/** Somebody wants the program to end, for commands that then want to tell what they have. */
+/** Lets a command handle Ctrl-C, so that it can report partial results. */
 public interface Interruption {
-  /** From now on it only says so here, and the process ends when the command is over. */
+  /** Makes Ctrl-C set {@link #happened} and wait for the command, instead of exiting at once. */
   void listen();
 
-  /** Did it happen? */
+  /** Returns whether the user has interrupted the command. */
   boolean happened();
 }

@@ -8,7 +8,7 @@ import dev.faultline.execution.Progress;
 import dev.faultline.execution.Repetition;
 import java.util.Optional;
 
-/** The step between running and writing: records a completed run, for its page and its trace. */
+/** Reruns a completed run to record the data for its report and its trace. */
 public final class RunRecorder {
   private RunRecorder() {}
 
@@ -17,8 +17,8 @@ public final class RunRecorder {
    *
    * @param execution produced the run, and runs it once more
    * @param traced whether a run without a violation gets a trace too
-   * @param version of this program
-   * @param replay the command that runs it again
+   * @param version the version of Faultline
+   * @param replay the command that replays the run
    */
   public static RunFolder.Contents record(
       CompletedRun run,

@@ -19,17 +19,17 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** Finds the file that a person means by a scenario. */
+/** Resolves a scenario argument to a file. */
 public final class ScenarioFinder {
   private static final String EXTENSION = ".yaml";
 
-  /** Where the library stands in a checkout, and so in every example of the documentation. */
+  /** The library's path in a checkout, which the examples in the documentation use. */
   private static final String IN_CHECKOUT = "scenarios/library/";
 
   private static final Set<String> FILES_OF_A_RUN =
       Set.of(RunFolder.RESULT, RunFolder.CHECKPOINTS, RunFolder.TRACE);
 
-  /** The scenarios of recorded runs and of failures, the most telling first. */
+  /** The scenario files of a run's or a failure's folder, in order of preference. */
   private static final List<String> SCENARIOS =
       List.of(RunFolder.SCENARIO, CampaignFolder.MINIMAL, CampaignFolder.FOUND);
 
@@ -63,17 +63,17 @@ public final class ScenarioFinder {
       return path.resolveSibling(RunFolder.SCENARIO);
     }
     if (name.toString().equals(ReportPage.FILE)) {
-      return first(path::resolveSibling).orElseThrow(() -> pageAlone(argument));
+      return first(path::resolveSibling).orElseThrow(() -> reportWithoutScenario(argument));
     }
     if (name.toString().equals(CampaignFolder.TEXT)) {
       return first(path::resolveSibling).orElse(path);
     }
-    return name.toString().equals(RunFolder.LATEST) ? behind(path) : path;
+    return name.toString().equals(RunFolder.LATEST) ? resolveLatest(path) : path;
   }
 
-  private static ScenarioException pageAlone(String page) {
+  private static ScenarioException reportWithoutScenario(String page) {
     return new ScenarioException(
-        page + ": is a page to read, and no scenario lies beside it; it shows the command to use");
+        page + ": is a report with no scenario file beside it; open it to see the replay command");
   }
 
   private static Path path(String argument) {
@@ -98,7 +98,7 @@ public final class ScenarioFinder {
       return latest.resolve(RunFolder.SCENARIO);
     }
     if (Files.isRegularFile(latest)) {
-      return behind(latest);
+      return resolveLatest(latest);
     }
     throw new ScenarioException(
         argument
@@ -107,7 +107,7 @@ public final class ScenarioFinder {
   }
 
   /** Where links are not possible, {@code latest} is a file that names the newest run. */
-  private static Path behind(Path latest) {
+  private static Path resolveLatest(Path latest) {
     try {
       String name = Files.readString(latest, StandardCharsets.UTF_8).strip();
       return latest.resolveSibling(name).resolve(RunFolder.SCENARIO);

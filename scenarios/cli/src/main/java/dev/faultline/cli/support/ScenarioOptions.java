@@ -7,7 +7,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** How a command names one scenario. */
+/** The options that select one scenario, its seed and its overrides. */
 public final class ScenarioOptions {
   @Parameters(
       index = "0",
@@ -34,7 +34,8 @@ public final class ScenarioOptions {
   @Option(
       names = "--swarm",
       description =
-          "draws the scenario of the seed, as campaigns do; its section fuzz says from what")
+          "generates the random scenario that 'fuzz' runs for this seed, from the"
+              + " scenario's fuzz section")
   private boolean swarm;
 
   @Mixin private ClassPathOption classPath;

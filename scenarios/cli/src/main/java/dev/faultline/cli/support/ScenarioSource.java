@@ -18,7 +18,7 @@ public final class ScenarioSource {
   private final boolean drawn;
 
   /**
-   * Finds and reads it.
+   * Finds and loads the scenario.
    *
    * @throws dev.faultline.scenario.ScenarioException when there is none, or it cannot be used
    */
@@ -47,8 +47,8 @@ public final class ScenarioSource {
   }
 
   /**
-   * Everything that a run needs, with a word about faults beyond what the protocol tolerates; what
-   * is drawn may stop service for a while, but breaks no promise.
+   * Prepares the execution and prints the scenario's warnings. A swarm scenario gets none, because
+   * it may interrupt service but stays within the protocol's guarantees.
    */
   public Execution execution(boolean keepGoing) {
     if (!drawn) {

@@ -4,7 +4,7 @@ import dev.faultline.values.SeedText;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
-/** Reads the seed of an option. */
+/** Parses the value of {@code --seed}. */
 final class SeedConverter implements ITypeConverter<Long> {
   @Override
   public Long convert(String text) {

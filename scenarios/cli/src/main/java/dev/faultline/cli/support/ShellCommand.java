@@ -6,15 +6,15 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Commands for people to copy into a shell. */
+/** Builds quoted command lines that users can copy into a shell. */
 public final class ShellCommand {
   private static final Pattern PLAIN = Pattern.compile("[A-Za-z0-9_@%+=:,./-]+");
 
   private ShellCommand() {}
 
-  /** A command line that runs a scenario exactly so. */
+  /** Returns the {@code run} command that reproduces a run. */
   public static String run(String program, ScenarioOptions options, long seed, boolean keepGoing) {
-    List<String> words = new ArrayList<>(List.of(program, "run", options.scenario()));
+    List<String> words = new ArrayList<>(List.of("run", options.scenario()));
     words.addAll(List.of("--seed", Long.toString(seed)));
     if (options.swarm()) {
       words.add("--swarm");
@@ -24,14 +24,14 @@ public final class ShellCommand {
     if (keepGoing) {
       words.add("--keep-going");
     }
-    return words.stream().map(ShellCommand::quoted).collect(Collectors.joining(" "));
+    return of(program, words);
   }
 
   /**
-   * A command line.
+   * Returns the program and its arguments as one quoted command line.
    *
-   * @param words the command and what it needs
-   * @param classPath is added
+   * @param words the subcommand and its arguments
+   * @param classPath is appended as {@code --classpath}, if it was given
    */
   public static String of(String program, ClassPathOption classPath, List<String> words) {
     List<String> all = new ArrayList<>(words);
@@ -39,14 +39,14 @@ public final class ShellCommand {
     return of(program, all);
   }
 
-  /** A command line. */
+  /** Returns the program and its arguments as one quoted command line. */
   public static String of(String program, List<String> words) {
     return Stream.concat(Stream.of(program), words.stream())
         .map(ShellCommand::quoted)
         .collect(Collectors.joining(" "));
   }
 
-  /** A word as a POSIX shell reads it back. */
+  /** Quotes a word for a POSIX shell, if necessary. */
   public static String quoted(String word) {
     return PLAIN.matcher(word).matches() ? word : "'" + word.replace("'", "'\\''") + "'";
   }

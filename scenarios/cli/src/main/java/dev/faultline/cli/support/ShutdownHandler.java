@@ -7,20 +7,20 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * The end of this process before its command is over: by Ctrl-C, which some commands listen to, or
- * by code of a system under test, which is a finding that the command has still to tell.
+ * Handles a JVM shutdown during a command. The cause is either Ctrl-C, which some commands handle,
+ * or an exit call by the system under test, which the command must still report.
  */
 public final class ShutdownHandler implements Interruption {
-  /** Who is not done by then is ended. */
+  /** How long the command may take to finish before the JVM is halted. */
   private static final int GRACE_SECONDS = 30;
 
   private final CompletableFuture<Integer> status = new CompletableFuture<>();
-  private final Thread hook = new Thread(this::happen, "interruption");
+  private final Thread hook = new Thread(this::onShutdown, "interruption");
   private final Thread command = Thread.currentThread();
   private volatile boolean listening;
   private volatile boolean happened;
 
-  /** From now on the end of the process is noticed. The present thread does the command. */
+  /** Installs the shutdown hook. The calling thread must be the one that runs the command. */
   public ShutdownHandler() {
     Runtime.getRuntime().addShutdownHook(hook);
   }
@@ -35,9 +35,9 @@ public final class ShutdownHandler implements Interruption {
     return happened;
   }
 
-  /** The process is being ended: it waits for the command and takes over its exit code. */
-  private void happen() {
-    ProgramExit.callerOn(command).ifPresent(ShutdownHandler::tell);
+  /** Waits for the command if necessary, and halts with its exit code. */
+  private void onShutdown() {
+    ProgramExit.callerOn(command).ifPresent(ShutdownHandler::reportExit);
     boolean bySystem = ProgramExit.isUnderWay();
     happened = !bySystem;
     if (!bySystem && !listening) {
@@ -52,8 +52,8 @@ public final class ShutdownHandler implements Interruption {
     }
   }
 
-  /** A command that runs the system on its own thread cannot tell any more. */
-  private static void tell(StackTraceElement caller) {
+  /** Reports an exit call on the command's own thread, which cannot report it any more. */
+  private static void reportExit(StackTraceElement caller) {
     System.err.println("faultline: the system called System.exit, at " + caller);
     Runtime.getRuntime().halt(ExitCode.NOT_AS_EXPECTED);
   }

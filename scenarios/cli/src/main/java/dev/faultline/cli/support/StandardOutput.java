@@ -10,11 +10,11 @@ import java.nio.channels.Pipe;
 import java.util.Locale;
 
 /**
- * Standard output, which tells when it cannot be written, as {@link System#out} does not. A reader
- * that has left, as {@code head} does, wants no more, and that is no trouble.
+ * Standard output that reports write errors, unlike {@link System#out}. It ignores a broken pipe,
+ * such as after {@code head} exits.
  */
 public final class StandardOutput extends FilterOutputStream {
-  private boolean left;
+  private boolean readerClosed;
 
   public StandardOutput() {
     this(new FileOutputStream(FileDescriptor.out));
@@ -31,27 +31,27 @@ public final class StandardOutput extends FilterOutputStream {
 
   @Override
   public void write(byte[] bytes, int from, int length) throws IOException {
-    if (left) {
+    if (readerClosed) {
       return;
     }
     try {
       out.write(bytes, from, length);
     } catch (IOException e) {
-      left = isBrokenPipe(e);
-      if (!left) {
+      readerClosed = isBrokenPipe(e);
+      if (!readerClosed) {
         throw e;
       }
     }
   }
 
-  /** Java has only the words of the system for it, in the language of the user. */
-  private static boolean isBrokenPipe(IOException trouble) {
-    String words = String.valueOf(trouble.getMessage());
-    return words.toLowerCase(Locale.ROOT).contains("pipe") || words.equals(wordsForBrokenPipe());
+  /** Detects a broken pipe by its message, which is localized; Java exposes no error code. */
+  private static boolean isBrokenPipe(IOException failure) {
+    String words = String.valueOf(failure.getMessage());
+    return words.toLowerCase(Locale.ROOT).contains("pipe") || words.equals(brokenPipeMessage());
   }
 
-  /** What the system says of a pipe that was broken on purpose. */
-  public static String wordsForBrokenPipe() {
+  /** Returns this system's message for a broken pipe, by breaking one. */
+  public static String brokenPipeMessage() {
     try {
       Pipe pipe = Pipe.open();
       pipe.source().close();

@@ -5,14 +5,14 @@ import java.time.Duration;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 
-/** Reads limits of time as people type them: a time above 0. */
+/** Parses time limits, which are positive durations. */
 public final class TimeLimit {
   private TimeLimit() {}
 
   /**
-   * Reads one.
+   * Parses a time limit.
    *
-   * @throws IllegalArgumentException when something else was given
+   * @throws IllegalArgumentException when the text is not a positive duration
    */
   public static Duration parse(String text) {
     Duration limit = Durations.parse(text);
@@ -23,9 +23,9 @@ public final class TimeLimit {
   }
 
   /**
-   * Reads the one of an option.
+   * Parses the time limit of an option.
    *
-   * @throws ParameterException when something else was given
+   * @throws ParameterException when the text is not a positive duration
    */
   public static Duration of(String option, String text, CommandSpec command) {
     try {

@@ -23,9 +23,9 @@ import java.util.jar.JarFile;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Tells whether the code that runs is still the same. A version stays while sources are edited. */
+/** A hash of the code that affects runs. Unlike the version, it changes with every edit. */
 public final class CodeDigest {
-  /** A class of each module that decides a run but has no protocol. */
+  /** One class from each module that affects runs but contains no protocol. */
   private static final List<Class<?>> OURS =
       List.of(Simulation.class, StateMachine.class, Scenario.class, Sweep.class);
 
@@ -58,7 +58,7 @@ public final class CodeDigest {
     return code.digest.add(version).finish();
   }
 
-  /** The jars or folders of this program whose code decides a run. */
+  /** Returns Faultline's jars or class folders whose code affects runs. */
   static List<Path> modules() {
     Stream<Class<?>> families = Protocols.installed().all().stream().map(Object::getClass);
     return Stream.concat(OURS.stream(), families).map(CodeDigest::home).distinct().toList();

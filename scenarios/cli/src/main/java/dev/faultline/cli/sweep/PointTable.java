@@ -21,9 +21,9 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * A table for people, with a point in each row: its name, its measures over the seeds, its checks.
+ * A sweep table with one row per point: its name, its figures over all seeds, and its checks.
  *
- * @param rows the headings first
+ * @param rows the cells by row, starting with the headings
  */
 record PointTable(List<List<String>> rows) {
   /** Stands for a percentile that lies among the operations that did not succeed. */
@@ -33,7 +33,7 @@ record PointTable(List<List<String>> rows) {
       List.of("p50", "p99", "p99.9", "available", "outages");
   private static final String NONE = "-";
 
-  private static final List<Column> HARM =
+  private static final List<Column> IMPACT =
       List.of(
           new Column("served", harm -> harm.share().map(Figures::percent)),
           new Column("lost", harm -> harm.lost().map(Figures::count)),
@@ -47,7 +47,7 @@ record PointTable(List<List<String>> rows) {
     }
   }
 
-  /** The lines, the best first; or the points of the only line. */
+  /** Returns a row per series, the best first, or a row per point if there is one series. */
   static PointTable overview(SweepResult result) {
     Grid grid = result.sweep().grid();
     if (result.sweep().isOneLine()) {
@@ -75,16 +75,15 @@ record PointTable(List<List<String>> rows) {
   }
 
   /**
-   * What faults did at the points of the overview, under the worst seed; empty where there is
-   * nothing to tell.
+   * Returns the fault impact at the overview's points under the worst seed, if any was measured.
    */
-  static Optional<PointTable> harm(SweepResult result) {
+  static Optional<PointTable> faultImpact(SweepResult result) {
     SequencedMap<String, PointResult> points = ofOverview(result);
     if (points.values().stream().noneMatch(point -> point.harm().share().isPresent())) {
       return Optional.empty();
     }
     List<Column> columns =
-        HARM.stream()
+        IMPACT.stream()
             .filter(column -> !points.values().stream().map(column::of).allMatch(NONE::equals))
             .toList();
     List<List<String>> rows = new ArrayList<>();
@@ -99,10 +98,10 @@ record PointTable(List<List<String>> rows) {
   }
 
   /**
-   * What the gates with {@code window} or {@code during} judged at the points of the overview,
-   * under the worst seed; empty without such gates.
+   * Returns the worst spans of the gates with {@code window} or {@code during} at the overview's
+   * points, under the worst seed; empty without such gates.
    */
-  static Optional<PointTable> judged(SweepResult result) {
+  static Optional<PointTable> worstSpans(SweepResult result) {
     List<String> gates = result.gates().stream().map(SweepView.Gate::key).toList();
     if (gates.isEmpty()) {
       return Optional.empty();
@@ -135,7 +134,7 @@ record PointTable(List<List<String>> rows) {
     return points;
   }
 
-  /** The points of a line along an axis. */
+  /** Returns a row for each point of a series. */
   static PointTable of(Series line, Grid grid) {
     List<List<String>> rows = new ArrayList<>();
     rows.add(row(grid.name(grid.along().orElseThrow()), MEASURES, "checks"));
@@ -168,7 +167,7 @@ record PointTable(List<List<String>> rows) {
     return Double.isFinite(nanos.middle()) ? Figures.duration(Math.round(nanos.middle())) : FAILED;
   }
 
-  /** In columns for a terminal, measures to the right. */
+  /** Formats the rows for a terminal, with the figures right-aligned. */
   List<String> aligned() {
     int[] widths =
         IntStream.range(0, rows.getFirst().size() - 1)

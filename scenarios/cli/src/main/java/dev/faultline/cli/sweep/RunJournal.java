@@ -16,8 +16,8 @@ import java.util.function.BiConsumer;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * The runs that are done, a line each, added as they end: key, checksum, JSON. Lines are never
- * changed, so that nothing is lost whenever the program ends; one that is torn counts as not there.
+ * An append-only journal of finished runs. Each line has a key, a checksum and JSON. A crash loses
+ * no earlier line, and a torn line is ignored.
  */
 final class RunJournal {
   private final Path file;
@@ -26,14 +26,14 @@ final class RunJournal {
     this.file = file;
   }
 
-  /** What is there of these keys. */
+  /** Returns the stored values of these keys. */
   <T> Map<String, T> read(Set<String> keys, Class<T> type) throws IOException {
     Map<String, T> found = new HashMap<>();
     forEach(keys, (key, json) -> found.put(key, JsonMapper.shared().readValue(json, type)));
     return found;
   }
 
-  /** Which of these keys are there. */
+  /** Returns those of the keys that have an entry. */
   Set<String> present(Set<String> keys) throws IOException {
     Set<String> found = new HashSet<>();
     forEach(keys, (key, json) -> found.add(key));
@@ -44,7 +44,7 @@ final class RunJournal {
     if (Files.notExists(file)) {
       return;
     }
-    // Unlike the reader of Files, this one does not fail at half a character.
+    // Unlike the reader of Files, this one tolerates a truncated UTF-8 sequence.
     try (BufferedReader lines =
         new BufferedReader(
             new InputStreamReader(Files.newInputStream(file), StandardCharsets.UTF_8))) {
@@ -59,7 +59,7 @@ final class RunJournal {
     }
   }
 
-  /** The line break comes first: it ends a line that was torn. */
+  /** Appends an entry. The newline comes first, to terminate any torn line. */
   void add(String key, Object value) throws IOException {
     String json = JsonMapper.shared().writeValueAsString(value);
     byte[] line =

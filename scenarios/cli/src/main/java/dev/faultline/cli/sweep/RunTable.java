@@ -26,11 +26,13 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import tools.jackson.core.JsonGenerator;
 
-/** The tidy table: a row for each run, plain numbers, units in the headings. */
+/**
+ * The table of {@code sweep.csv}: one row per run, with plain numbers and units in the headings.
+ */
 final class RunTable {
   private static final int DECIMALS = 6;
 
-  /** Spreadsheets compute what begins so. */
+  /** Matches text that a spreadsheet would evaluate as a formula. */
   private static final Pattern FORMULA = Pattern.compile("(?s)(?!-[0-9]+$)[-+=@\t\r].*");
 
   private final SweepResult result;
@@ -53,7 +55,7 @@ final class RunTable {
     servers("longest_queue", servers -> (double) servers.longestQueue());
     count("messages", RunSummary::messages);
     text("fingerprint", run -> Fingerprints.text(run.fingerprint()));
-    harm();
+    faultImpact();
     result.gates().forEach(this::gate);
   }
 
@@ -61,15 +63,16 @@ final class RunTable {
     String name = gate.key().replace('.', '_');
     if (gate.measure() == WorstSpan.Measure.AVAILABILITY) {
       // Rounded first, or 0.999 would be cut to 99.899999.
-      judged(name + "_percent", gate, span -> Math.rint(1e12 * span.value()) / 1e10);
+      gateColumn(name + "_percent", gate, span -> Math.rint(1e12 * span.value()) / 1e10);
     } else {
-      judged(name + "_ms", gate, span -> span.value() / 1e6);
+      gateColumn(name + "_ms", gate, span -> span.value() / 1e6);
     }
-    judged(name + "_from_ms", gate, span -> span.from() / 1e6);
-    judged(name + "_to_ms", gate, span -> span.to() / 1e6);
+    gateColumn(name + "_from_ms", gate, span -> span.from() / 1e6);
+    gateColumn(name + "_to_ms", gate, span -> span.to() / 1e6);
   }
 
-  private void judged(String heading, SweepView.Gate gate, ToDoubleFunction<WorstSpan> measure) {
+  private void gateColumn(
+      String heading, SweepView.Gate gate, ToDoubleFunction<WorstSpan> measure) {
     number(
         heading,
         run ->
@@ -78,16 +81,16 @@ final class RunTable {
                 .orElse(Double.NaN));
   }
 
-  private void harm() {
+  private void faultImpact() {
     number("fault_served_percent", run -> 100 * run.harm().share().orElse(Double.NaN));
-    harmed("fault_lost", Harm::lost);
+    impactCount("fault_lost", Harm::lost);
     time("detect", Harm::detect);
     time("recover", Harm::recover);
-    harmed("executed_twice", Harm::executedTwice);
-    harmed("writes_lost", Harm::writesLost);
+    impactCount("executed_twice", Harm::executedTwice);
+    impactCount("writes_lost", Harm::writesLost);
   }
 
-  private void harmed(String heading, Function<Harm, Optional<Long>> count) {
+  private void impactCount(String heading, Function<Harm, Optional<Long>> count) {
     columns.put(heading, row -> count.apply(row.run().harm()).map(BigDecimal::valueOf));
   }
 

@@ -22,7 +22,7 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The files of a sweep: the journal that it goes on from, its tables and its charts. */
+/** The files of a sweep: the journal that it resumes from, its tables and its charts. */
 public final class SweepFolder implements SweepStore {
   private static final int LONGEST_NAME = 60;
 
@@ -31,7 +31,7 @@ public final class SweepFolder implements SweepStore {
   private final RunJournal loads;
   private final RunJournal flows;
 
-  /** Named after what is varied, so that more values and seeds find what is there. */
+  /** Names the folder after the varied settings, so that added values or seeds reuse its runs. */
   public SweepFolder(Path out, Sweep sweep) {
     String name =
         sweep.grid().axes().isEmpty()
@@ -64,7 +64,7 @@ public final class SweepFolder implements SweepStore {
   }
 
   /**
-   * Makes the folder, or takes up what is in it.
+   * Creates the folder, or resumes from its journal.
    *
    * @return the runs of the sweep that are done, by their keys
    */
@@ -75,7 +75,7 @@ public final class SweepFolder implements SweepStore {
     return runs.read(keys(sweep.runs().stream()), RunSummary.class);
   }
 
-  /** The runs that are not done, or were done before a chart needed their values over time. */
+  /** Returns the runs that are not done, or that lack the time series that a chart now needs. */
   @Override
   public List<Sweep.Run> left(Sweep sweep, Map<String, RunSummary> done) throws IOException {
     Set<String> mapped = loads.present(keys(sweep.runs().stream()));
@@ -99,19 +99,19 @@ public final class SweepFolder implements SweepStore {
   }
 
   private static boolean isCharted(Sweep sweep, Sweep.Run run) {
-    return run.seed() == sweep.seeds().first() && SweepPictures.isCompared(run.point(), sweep);
+    return run.seed() == sweep.seeds().first() && SweepChartData.isCompared(run.point(), sweep);
   }
 
   private static Set<String> keys(Stream<Sweep.Run> runs) {
     return runs.map(Sweep.Run::key).collect(Collectors.toSet());
   }
 
-  /** Keeps a run that has just ended, on any thread. */
+  /** Stores a finished run. Any thread may call this. */
   @Override
   public void keep(Sweep sweep, Sweep.Run run, RunSummary summary, RunResult result)
       throws IOException {
     if (needsMaps(sweep, run, summary)) {
-      loads.add(run.key(), LoadMaps.of(result));
+      loads.add(run.key(), LoadHeatMaps.of(result));
     }
     if (needsFlow(sweep, run, summary)) {
       flows.add(run.key(), Flow.of(result));
@@ -122,8 +122,8 @@ public final class SweepFolder implements SweepStore {
   /**
    * Writes tables and charts in place of earlier ones.
    *
-   * @param complaints told when charts cannot be drawn on this machine; the tables stand without
-   * @return the picture with the answer, if there is one
+   * @param complaints receives the error if charts cannot be drawn; the tables are still written
+   * @return the main chart, if there is one
    */
   public Optional<Path> write(SweepReport report, Consumer<String> complaints) throws IOException {
     WholeFile.write(path.resolve("sweep.csv"), new RunTable(report.result()).csv());
@@ -133,7 +133,7 @@ public final class SweepFolder implements SweepStore {
     return charts.stream().findFirst().map(name -> path.resolve(name + ".png"));
   }
 
-  /** The picture of goodput over time, which {@link #write} leaves where runs have faults. */
+  /** Returns the goodput chart, which {@link #write} draws if the runs have faults. */
   public Optional<Path> goodput() {
     return Optional.of(path.resolve("goodput.png")).filter(Files::exists);
   }
@@ -144,7 +144,7 @@ public final class SweepFolder implements SweepStore {
       Files.deleteIfExists(path.resolve(earlier + ".svg"));
     }
     try {
-      return SweepCharts.write(new SweepPictures(report).view(loads, flows), path);
+      return SweepCharts.write(new SweepChartData(report).view(loads, flows), path);
     } catch (ReportException e) {
       if (e.getCause() instanceof IOException full) {
         throw full;

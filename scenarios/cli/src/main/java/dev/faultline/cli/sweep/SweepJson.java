@@ -25,7 +25,7 @@ public final class SweepJson {
     this.json = json;
   }
 
-  /** The object, with a newline at the end. */
+  /** Returns the JSON object, followed by a newline. */
   public static String of(SweepReport report) {
     StringWriter text = new StringWriter();
     try (JsonGenerator json = JsonText.pretty(text)) {

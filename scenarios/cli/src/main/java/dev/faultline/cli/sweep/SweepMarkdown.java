@@ -8,11 +8,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** A sweep as a page for a design review. */
+/** Formats a sweep as a Markdown report. */
 final class SweepMarkdown {
   private static final String MEASURES =
       """
-      Percentiles are of all operations that were due, and medians over the seeds; "failed" says that \
+      Percentiles are of all scheduled operations, and medians over the seeds; "failed" says that \
       too few succeeded to reach one. Availability and the outages of a run are means over the seeds. \
       The worst span and the worst fault are those of the worst seed.\
       """;
@@ -20,7 +20,7 @@ final class SweepMarkdown {
   private SweepMarkdown() {}
 
   /**
-   * @param charts the names of those beside the page
+   * @param charts the names of the charts in the same folder
    */
   static String of(SweepReport report, List<String> charts) {
     SweepResult result = report.result();
@@ -32,8 +32,8 @@ final class SweepMarkdown {
       blocks.add(table(PointTable.overview(result)));
     }
     blocks.add(MEASURES);
-    PointTable.judged(result).ifPresent(judged -> blocks.add(table(judged)));
-    PointTable.harm(result).ifPresent(harm -> blocks.add(table(harm)));
+    PointTable.worstSpans(result).ifPresent(judged -> blocks.add(table(judged)));
+    PointTable.faultImpact(result).ifPresent(harm -> blocks.add(table(harm)));
     report.notes().forEach(note -> blocks.add("Note: " + note + "."));
     charts.forEach(chart -> blocks.add("![" + chart + "](" + chart + ".png)"));
     Grid grid = result.sweep().grid();
@@ -71,7 +71,7 @@ final class SweepMarkdown {
     return text.replaceAll("\\p{Cntrl}", " ").replaceAll("[\\\\`*_\\[\\]<>|&~#$]", "\\\\$0");
   }
 
-  /** Indented: there is no fence that a value could close. */
+  /** Formats an indented code block, because a value could close a fenced one. */
   private static String code(String command) {
     return command.indent(4).stripTrailing();
   }

@@ -12,21 +12,21 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * A result with what its readers need to have it again.
+ * A sweep's result, with the version and the commands that reproduce it.
  *
- * @param version of this program
- * @param command makes the same tables
+ * @param version the version of Faultline
+ * @param command the command that repeats the sweep
  * @param replayer gives the command for one run
  */
 public record SweepReport(
     SweepResult result, String version, String command, Function<Sweep.Run, String> replayer) {
-  /** As in the sweep, the run goes on after a broken rule. */
+  /** Returns the command for one run, which continues after a violation as in the sweep. */
   String replay(SweepResult.Row row) {
     return replayer.apply(new Sweep.Run(row.point(), row.run().seed()))
         + (row.run().standing() == Standing.BROKEN ? " --keep-going" : "");
   }
 
-  /** How much was run: {@code 45 points × 3 seeds}. */
+  /** Returns the size of the sweep, such as {@code 45 points × 3 seeds}. */
   String extent() {
     Sweep sweep = result.sweep();
     return Figures.count(sweep.points().size(), "point")
@@ -42,7 +42,7 @@ public record SweepReport(
         + " done";
   }
 
-  /** What would mislead if it were not said, a sentence each. */
+  /** Returns the caveats that readers need to interpret the results. */
   List<String> notes() {
     List<String> notes = new ArrayList<>();
     Sweep sweep = result.sweep();

@@ -7,18 +7,18 @@ import dev.faultline.sweep.Standing;
 import dev.faultline.sweep.SweepResult;
 import java.util.List;
 
-/** Tells a person how a sweep went, on one screen. */
+/** Formats the one-screen terminal summary of a sweep. */
 public final class SweepSummary {
-  private static final int MOST_ROWS = 20;
+  private static final int MAX_ROWS = 20;
 
   private SweepSummary() {}
 
-  /** The summary, to which more can be added. */
+  /** Returns the summary, to which the caller can add rows. */
   public static Rows of(SweepReport report, Ink ink) {
     return of(report, ink, false);
   }
 
-  /** The same, for a sweep that may fail on a missed threshold. */
+  /** Returns the summary; with {@code failsOnMiss}, a missed threshold counts as a failure. */
   public static Rows of(SweepReport report, Ink ink, boolean failsOnMiss) {
     SweepResult result = report.result();
     Rows rows = new Rows(ink);
@@ -32,8 +32,8 @@ public final class SweepSummary {
         .gap();
     PointTable overview = PointTable.overview(result);
     table(overview, rows, ink);
-    PointTable.judged(result).ifPresent(judged -> table(judged, rows, ink));
-    PointTable.harm(result).ifPresent(harm -> table(harm, rows, ink));
+    PointTable.worstSpans(result).ifPresent(judged -> table(judged, rows, ink));
+    PointTable.faultImpact(result).ifPresent(harm -> table(harm, rows, ink));
     if (overview.rows().stream().anyMatch(row -> row.contains(PointTable.FAILED))) {
       rows.row(PointTable.FAILED, "too few operations succeeded to reach this percentile");
     }
@@ -61,9 +61,9 @@ public final class SweepSummary {
   private static void table(PointTable table, Rows rows, Ink ink) {
     List<String> lines = table.aligned();
     rows.line(2, ink.faint(lines.getFirst()));
-    lines.stream().skip(1).limit(MOST_ROWS).forEach(line -> rows.line(2, line));
-    if (lines.size() > MOST_ROWS + 1) {
-      rows.line(2, "and " + Figures.count(lines.size() - 1L - MOST_ROWS) + " more");
+    lines.stream().skip(1).limit(MAX_ROWS).forEach(line -> rows.line(2, line));
+    if (lines.size() > MAX_ROWS + 1) {
+      rows.line(2, "and " + Figures.count(lines.size() - 1L - MAX_ROWS) + " more");
     }
     rows.gap();
   }

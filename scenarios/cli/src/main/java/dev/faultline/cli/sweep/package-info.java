@@ -1,4 +1,4 @@
-/** What {@code sweep} writes and tells: its journal, tables, and what its charts show. */
+/** The output of {@code sweep}: its journal, tables and chart data. */
 @API(status = API.Status.INTERNAL)
 @NullMarked
 package dev.faultline.cli.sweep;

@@ -12,8 +12,8 @@ import me.tongfei.progressbar.ProgressBarBuilder;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How far a campaign is, on one line that goes when it is over. It appears after two seconds, and
- * only when a person watches.
+ * The progress bar of a campaign. It appears after two seconds, only on a terminal, and is cleared
+ * at the end.
  */
 public final class CampaignBar implements AutoCloseable {
   private static final int UPDATE_MILLIS = 150;
@@ -29,16 +29,16 @@ public final class CampaignBar implements AutoCloseable {
   private @Nullable ProgressBar bar;
 
   /**
-   * How far it is.
+   * The progress so far.
    *
-   * @param seeds that count
-   * @param failed of them
-   * @param groups kinds of failure
+   * @param seeds the number of finished seeds
+   * @param failed how many of them failed
+   * @param groups the number of distinct failure signatures
    */
   record State(long seeds, long failed, int groups, long simulatedNanos) {}
 
   /**
-   * @param interactive does a person watch?
+   * @param interactive whether stderr is a terminal
    */
   public CampaignBar(CampaignSettings settings, Ink ink, boolean interactive) {
     this.ink = ink;
@@ -47,10 +47,10 @@ public final class CampaignBar implements AutoCloseable {
     this.time = settings.time();
   }
 
-  /** Another seed counts. */
+  /** Updates the bar after a seed has finished. */
   public void at(SeedCounts counts, int groups, long simulatedNanos) {
     latest = new State(counts.total(), counts.failed(), groups, simulatedNanos);
-    if (shown && bar == null && System.nanoTime() - began > LateBar.PATIENCE_NANOS) {
+    if (shown && bar == null && System.nanoTime() - began > LateBar.DELAY_NANOS) {
       bar =
           new ProgressBarBuilder()
               .setRenderer((progress, width) -> line(latest, System.nanoTime() - began, width))
@@ -62,7 +62,7 @@ public final class CampaignBar implements AutoCloseable {
     }
   }
 
-  /** The line: as much of it as there is room for, the most telling last to go. */
+  /** Renders the bar, dropping the least important parts if the terminal is narrow. */
   String line(State state, long elapsed, int width) {
     OptionalLong left = left(state, elapsed);
     List<String> parts = new ArrayList<>();
@@ -81,7 +81,7 @@ public final class CampaignBar implements AutoCloseable {
     return line.toString();
   }
 
-  /** The share that is done; as a bar too, where there is room. */
+  /** Formats the percentage done, with a bar if there is room. */
   private String done(long elapsed, OptionalLong left, int width) {
     double share = elapsed / (double) Math.max(1, elapsed + left.getAsLong());
     String percent = Math.round(Math.floor(100 * share)) + " %";
@@ -101,7 +101,7 @@ public final class CampaignBar implements AutoCloseable {
         + (state.groups() > 1 ? " of " + state.groups() + " kinds" : "");
   }
 
-  /** Until all seeds were run, or the time is up. */
+  /** Estimates the nanoseconds until all seeds have run or the time limit is reached. */
   private OptionalLong left(State state, long elapsed) {
     long seeds =
         state.seeds() == 0 || goal == Long.MAX_VALUE

@@ -11,7 +11,7 @@ import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.Optional;
 
-/** Says when the offered load was not applied or not served, and what the limit was. */
+/** Warnings for runs whose offered load was not applied or not served, naming the bottleneck. */
 public final class Clients {
   private static final String ADVICE = "Set workload.open to unlimited to apply the whole load";
 
@@ -19,7 +19,7 @@ public final class Clients {
 
   private Clients() {}
 
-  /** Where an open loop kept a server busy all the time; a closed loop does so by design. */
+  /** Warns if open-loop load saturated a server; a closed loop does so by design. */
   static Optional<String> saturation(CompletedRun run) {
     if (run.scenario().workload().filter(WorkloadSettings::isClosedLoop).isPresent()) {
       return Optional.empty();
@@ -34,7 +34,7 @@ public final class Clients {
                 + " % busy: the load is at or above its capacity, so more clients would not help");
   }
 
-  /** Where some clients of a closed loop waited through a fault, which no outage shows. */
+  /** Warns if closed-loop clients were blocked by a fault for longer than the outages show. */
   static Optional<String> closedLoop(RunResult result) {
     int loops = result.readings().ledger().closedLoops();
     Period period = result.readings().period();
@@ -51,10 +51,7 @@ public final class Clients {
         : Optional.empty();
   }
 
-  /**
-   * A sentence or two; empty when the clients kept up, or a server or the session pool was the
-   * limit.
-   */
+  /** Warns if the clients fell behind, unless a server or the session pool was the bottleneck. */
   public static Optional<String> warning(RunResult result) {
     if (result.readings().saturated().isPresent() || SessionPools.warning(result).isPresent()) {
       return Optional.empty();
@@ -65,14 +62,14 @@ public final class Clients {
                 .map(busy -> busy + ". " + ADVICE));
   }
 
-  /** A sentence or two; empty when the clients kept up. */
+  /** Warns if the clients fell behind. */
   public static Optional<String> warning(ClientLoad load) {
     return load.isTooMuch()
         ? Optional.of(sentence(load))
         : inAll(load.neverStarted()).map(busy -> busy + ". " + ADVICE);
   }
 
-  /** The same in a few words, for one of several runs. */
+  /** Returns a shorter warning, for one run of a comparison. */
   static Optional<String> briefly(RunResult result) {
     if (result.readings().saturated().isPresent()) {
       return Optional.empty();
@@ -83,7 +80,7 @@ public final class Clients {
         : inAll(load.neverStarted());
   }
 
-  /** What the clients of a run or a campaign had no time for; empty for nothing. */
+  /** Describes the operations that never started because their clients were busy, if any. */
   public static Optional<String> inAll(long neverStarted) {
     return neverStarted == 0
         ? Optional.empty()
@@ -96,11 +93,11 @@ public final class Clients {
     return Figures.count(load.clients(), "client")
         + " did not keep up with "
         + rate(load.rate())
-        + ": either they or the system are the limit. "
+        + ": either they or the system are the bottleneck. "
         + ADVICE;
   }
 
-  /** In two digits. */
+  /** Formats a rate with two significant digits. */
   private static String rate(double perSecond) {
     return BigDecimal.valueOf(perSecond)
             .round(new MathContext(2))

@@ -9,14 +9,14 @@ import dev.faultline.simulation.RunResult;
 import java.util.List;
 import java.util.Optional;
 
-/** Tells a person how several runs under the same circumstances went. */
+/** Formats the terminal summary of {@code compare}. */
 public final class ComparisonSummary {
   private ComparisonSummary() {}
 
   /**
-   * The summary in text, several lines.
+   * Returns the summary as multi-line text.
    *
-   * @param notes in which sections of the language a run differs from the first, a sentence each
+   * @param notes the scenario sections in which each run differs from the first
    */
   public static String of(List<Side> sides, List<String> notes, Ink ink) {
     RunResult first = sides.getFirst().run().result();
@@ -36,14 +36,17 @@ public final class ComparisonSummary {
     if (!notes.isEmpty()) {
       rows.row("not the same", notes);
     }
-    new Faults(rows, first, Side.commonNames(sides)).write();
+    new FaultRows(rows, first, Side.commonNames(sides)).write();
     rows.row("saturated", sides.stream().flatMap(side -> saturation(side).stream()).toList());
     rows.row("clients", sides.stream().flatMap(side -> clients(side).stream()).toList());
     rows.row("broken", sides.stream().flatMap(side -> broken(side).stream()).toList());
     return ComparisonTable.of(sides, ink) + rows;
   }
 
-  /** With a summary each run draws its own, and in a closed loop a faster system gets more. */
+  /**
+   * Describes the shared load. Without a full history each run generates its own operations, so a
+   * faster closed-loop system runs more.
+   */
   private static String operations(List<Side> sides) {
     CompletedRun first = sides.getFirst().run();
     if (first.scenario().retention() == Retention.FULL) {
@@ -63,12 +66,12 @@ public final class ComparisonSummary {
         .orElse(List.of());
   }
 
-  /** Says so when the clients of a run had no time for their operations. */
+  /** Returns a warning if the clients of a run fell behind. */
   private static Optional<String> clients(Side side) {
     return Clients.briefly(side.run().result()).map(busy -> side.name() + ": " + busy);
   }
 
-  /** The checks that a run broke, if it did. */
+  /** Lists the checks that a run violated, if any. */
   private static Optional<String> broken(Side side) {
     List<String> checks =
         side.run().result().checks().stream()

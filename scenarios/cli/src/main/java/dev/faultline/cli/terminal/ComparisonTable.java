@@ -16,12 +16,12 @@ import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** What runs are compared by: a line for each run. */
+/** The table of {@code compare}, with one row of figures per run. */
 public final class ComparisonTable {
   private static final String NONE = "-";
   private static final int WIDTH = 100;
 
-  /** With columns for levels or means, names keep to their lines for longer. */
+  /** The maximum width when there are extra columns, such as gauges or the mean latency. */
   private static final int WIDTH_WITH_MORE = 120;
 
   private static final int GAP = 2;
@@ -40,7 +40,7 @@ public final class ComparisonTable {
     this.sides = sides;
   }
 
-  /** The table in text. */
+  /** Returns the table as text. */
   public static String of(List<Side> sides, Ink ink) {
     ComparisonTable table = new ComparisonTable(ink, sides);
     List<String> levels =
@@ -68,7 +68,7 @@ public final class ComparisonTable {
     return side.run().result().readings().symptoms().writesLost().map(Symptoms.Counts::total);
   }
 
-  /** Before the verdicts. */
+  /** Inserts the column of lost writes before the verdicts. */
   private void addWritesLost() {
     int column = cells.getFirst().size() - 1;
     cells.get(0).add(column, "writes");
@@ -78,7 +78,7 @@ public final class ComparisonTable {
     }
   }
 
-  /** As the first of the latencies, under their heading. */
+  /** Inserts the mean as the first latency column. */
   private void addMeans() {
     cells.get(0).add(2, "");
     cells.get(1).add(1, "mean");
@@ -107,7 +107,7 @@ public final class ComparisonTable {
         number(measures.syncsPerOperation()));
   }
 
-  /** For how long each operation is counted in a level; a dash when no node reports it. */
+  /** Formats a gauge's time per operation, or a dash if no node reports the gauge. */
   private static String level(Measures measures, String heading) {
     return measures.levels().stream()
         .filter(level -> level.heading().equals(heading))
@@ -121,19 +121,19 @@ public final class ComparisonTable {
     return duration(measures.latency().map(quantile::applyAsLong));
   }
 
-  /** A dash where nothing was measured. */
+  /** Formats a duration, or a dash if nothing was measured. */
   static String duration(Optional<Long> nanos) {
     return nanos.map(Figures::duration).orElse(NONE);
   }
 
-  /** The share that succeeded; a dash when nothing was due. */
+  /** Formats the availability, or a dash if no operation was scheduled. */
   static String availability(Measures measures) {
     return measures.availability().due() == 0
         ? NONE
         : Figures.percent(measures.availability().share());
   }
 
-  /** A number to a tenth. */
+  /** Formats a number with one decimal place. */
   static String number(Optional<Double> number) {
     return number.map(value -> String.format(Locale.ROOT, "%.1f", value)).orElse(NONE);
   }
@@ -158,7 +158,7 @@ public final class ComparisonTable {
     for (int width : widths) {
       all += width + GAP;
     }
-    // A name too long for its line stands on one of its own.
+    // If the table is too wide, each name gets a line of its own.
     boolean hasMore = widths.length > ABOVE.size() + 1;
     boolean inline = all <= (hasMore ? WIDTH_WITH_MORE : WIDTH);
     widths[0] = inline ? widths[0] : GAP;
@@ -191,7 +191,7 @@ public final class ComparisonTable {
     return coloured(run, verdict, ink);
   }
 
-  /** A word about a run in the colour of its end. */
+  /** Colours text according to a run's verdict and whether it was expected. */
   static String coloured(CompletedRun run, String word, Ink ink) {
     if (run.asExpected()) {
       return ink.good(word);

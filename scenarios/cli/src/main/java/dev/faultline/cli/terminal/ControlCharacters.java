@@ -8,9 +8,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Keeps names and values of users from steering a terminal. Control characters and overrides of the
- * writing direction become Unicode escapes, which mean the same in strings of JSON and YAML. Tabs
- * and line ends stay.
+ * Prevents terminal escape injection through user-supplied names and values. Control characters and
+ * overrides of the writing direction become Unicode escapes, which mean the same in strings of JSON
+ * and YAML. Tabs and line ends stay.
  */
 public final class ControlCharacters {
   private static final String CONTROL =
@@ -24,9 +24,9 @@ public final class ControlCharacters {
   private ControlCharacters() {}
 
   /**
-   * The text with escapes.
+   * Escapes the control characters of a text.
    *
-   * @param colours may it already contain the program's colours?
+   * @param colours whether to preserve the program's own colour codes
    */
   static String escaped(String text, boolean colours) {
     return (colours ? STYLED : PLAIN)

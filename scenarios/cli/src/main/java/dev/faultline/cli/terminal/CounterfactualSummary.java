@@ -12,9 +12,9 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.ToLongFunction;
 
-/** Tells a person how a run went, and how it would have gone with a deviation. */
+/** Formats a what-if replay: the recorded run next to the modified one. */
 public final class CounterfactualSummary {
-  /** What the two runs are called. */
+  /** The labels of the recorded and the modified run. */
   public static final String WAS = "as it was";
 
   public static final String WOULD = "as it would have been";
@@ -40,25 +40,25 @@ public final class CounterfactualSummary {
   }
 
   /**
-   * The summary in text, several lines.
+   * Returns the summary as multi-line text.
    *
-   * @param deviation what was set
-   * @param parting where the runs part; empty when they are alike until the faults are over
+   * @param whatIf the changed settings
+   * @param parting the first difference; empty if the runs match throughout the fault phase
    */
   public static String of(
       CompletedRun was,
       CompletedRun would,
-      List<String> deviation,
+      List<String> whatIf,
       Optional<FirstDifference> parting,
       Ink ink) {
     CounterfactualSummary summary = new CounterfactualSummary(was, would, ink);
-    summary.write(deviation, parting);
+    summary.write(whatIf, parting);
     return summary.rows.toString();
   }
 
-  private void write(List<String> deviation, Optional<FirstDifference> parting) {
+  private void write(List<String> whatIf, Optional<FirstDifference> parting) {
     String seed = "  seed " + was.result().seed();
-    rows.line(0, ink.strong(was.scenario().name()) + seed + "  " + String.join(" ", deviation));
+    rows.line(0, ink.strong(was.scenario().name()) + seed + "  " + String.join(" ", whatIf));
     rows.gap();
     rows.line(2, row("", WAS, WOULD, "difference"));
     measures();
@@ -66,7 +66,7 @@ public final class CounterfactualSummary {
     verdicts();
     fingerprints();
     parting.ifPresent(this::parting);
-    new Faults(rows, was.result(), was.names()).write();
+    new FaultRows(rows, was.result(), was.names()).write();
   }
 
   private void measures() {
@@ -168,8 +168,8 @@ public final class CounterfactualSummary {
     rows.row(
         "fingerprint",
         one.equals(other)
-            ? "the same, " + one + ": the deviation changes nothing"
-            : "another one, as expected: " + other + " instead of " + one);
+            ? "the same, " + one + ": the change has no effect"
+            : "different, as expected: " + other + " instead of " + one);
   }
 
   private void parting(FirstDifference found) {

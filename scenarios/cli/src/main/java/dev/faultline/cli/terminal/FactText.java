@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** A fact as evidence: as Java prints it, but what may be empty is shown bare, or left out. */
+/** Formats a fact like its {@code toString}, but unwraps optionals and omits empty ones. */
 final class FactText {
   private FactText() {}
 

@@ -5,7 +5,7 @@ import java.math.MathContext;
 import java.math.RoundingMode;
 import java.util.Locale;
 
-/** Numbers as a person reads them. */
+/** Formats numbers, durations and percentages for display. */
 public final class Figures {
   private static final long MICROSECOND = 1_000;
   private static final long MILLISECOND = 1_000_000;
@@ -25,7 +25,7 @@ public final class Figures {
     return count(number) + " " + (number == 1 ? singular : singular + "s");
   }
 
-  /** A length of time in three digits and its own unit: {@code 4.12 ms}, {@code 60 s}. */
+  /** Formats a duration with three significant digits: {@code 4.12 ms}, {@code 60 s}. */
   public static String duration(long nanos) {
     long magnitude = Math.abs(nanos);
     if (magnitude >= 999_500_000L) {
@@ -46,7 +46,7 @@ public final class Figures {
     return value.round(THREE_DIGITS).stripTrailingZeros().toPlainString();
   }
 
-  /** A length of time that may be long: {@code 95 s}, {@code 12 min}, {@code 3.4 h}. */
+  /** Formats a possibly long duration: {@code 95 s}, {@code 12 min}, {@code 3.4 h}. */
   public static String span(long nanos) {
     if (nanos < 120 * SECOND) {
       return duration(nanos);
@@ -60,14 +60,14 @@ public final class Figures {
         : rounded(nanos, 24 * 3600 * SECOND) + " days";
   }
 
-  /** A moment of a run, to the millisecond: {@code 12.304 s}. */
+  /** Formats a virtual time to the millisecond: {@code 12.304 s}. */
   public static String moment(long nanos) {
     return decimal(nanos, 3) + " s";
   }
 
   /**
-   * A stretch of a run: {@code 10–25 s}; to the hundredth, or finer when it is short. One of less
-   * than a millisecond is a moment.
+   * Formats a time range such as {@code 10–25 s}, with two decimals, or three if it is short. If
+   * both ends print alike, it prints one.
    */
   public static String stretch(long from, long to) {
     int digits = to - from < SHORT ? 3 : 2;
@@ -76,7 +76,7 @@ public final class Figures {
     return start.equals(end) ? start + " s" : start + "–" + end + " s";
   }
 
-  /** The beginning of a stretch without an end: {@code 10 s}. */
+  /** Formats the start of an open-ended time range: {@code 10 s}. */
   public static String since(long from) {
     return brief(from, 3) + " s";
   }
@@ -89,7 +89,7 @@ public final class Figures {
     return BigDecimal.valueOf(nanos, 9).setScale(digits, RoundingMode.DOWN).toPlainString();
   }
 
-  /** A share in percent, never rounded up, so that 99.999 % does not read as all. */
+  /** Formats a percentage, rounding down so that 99.999 % never reads as 100 %. */
   public static String percent(double share) {
     return BigDecimal.valueOf(share)
             .multiply(BigDecimal.valueOf(100))

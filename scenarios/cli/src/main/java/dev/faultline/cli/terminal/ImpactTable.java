@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** What each fault did, a line each; the worst ones where there are many. */
+/** The table of fault impact, with one row per fault, or only the worst if there are many. */
 final class ImpactTable {
   private static final int SHOWN = 10;
   private static final String NONE = "-";
@@ -21,7 +21,7 @@ final class ImpactTable {
 
   private final List<FaultImpact> shown;
 
-  /** Each with its heading first, and cells of equal width. */
+  /** The columns, each starting with its heading and padded to equal width. */
   private final List<List<String>> columns = new ArrayList<>();
 
   private ImpactTable(List<FaultImpact> shown) {
@@ -37,7 +37,7 @@ final class ImpactTable {
     column("writes lost", impact -> impact.writesLost().map(Figures::count).orElse(NONE));
   }
 
-  /** Nothing where no fault met an operation. */
+  /** Adds the table, unless no fault has operations or a recovery time to show. */
   static void write(Rows rows, RunResult result, NodeNames nodes, Ink ink) {
     var report = result.impactReport();
     List<FaultImpact> impacts = report.faults();
@@ -82,7 +82,7 @@ final class ImpactTable {
     return impacts.stream().filter(worst::contains).toList();
   }
 
-  /** One that says nothing of any fault is left out. */
+  /** Adds a column, unless it is empty for every fault. */
   private void column(String heading, Function<FaultImpact, String> cell) {
     if (!shown.stream().map(cell).allMatch(NONE::equals)) {
       List<String> cells = Stream.concat(Stream.of(heading), shown.stream().map(cell)).toList();
@@ -92,7 +92,7 @@ final class ImpactTable {
     }
   }
 
-  /** The names of the faults get the room that the figures leave. */
+  /** Formats the rows, truncating fault names to the width that the figures leave. */
   private List<String> lines(NodeNames nodes, Ink ink) {
     List<String> names =
         Stream.concat(
@@ -112,7 +112,7 @@ final class ImpactTable {
   private static String name(FaultImpact impact) {
     return Rows.pad(
             (impact.overlaps() ? "* " : GAP) + Figures.since(impact.fault().from()), Rows.NAME)
-        + Faults.labelled(impact.fault());
+        + FaultRows.labelled(impact.fault());
   }
 
   private static String fitted(String text, int width, String ellipsis) {

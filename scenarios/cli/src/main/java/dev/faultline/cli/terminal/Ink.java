@@ -1,38 +1,38 @@
 package dev.faultline.cli.terminal;
 
 /**
- * How text looks on a terminal.
+ * A terminal style: applies colours, and falls back to ASCII where necessary.
  *
- * @param colours does it understand colours?
- * @param unicode does it show more than ASCII?
+ * @param colours whether the terminal supports ANSI colours
+ * @param unicode whether the terminal can show non-ASCII characters
  */
 public record Ink(boolean colours, boolean unicode) {
-  /** Neither colours nor anything beyond ASCII: what a file or a pipe in an old locale gets. */
+  /** No colours and only ASCII, as for a file or a pipe in a non-UTF-8 locale. */
   public static final Ink PLAIN = new Ink(false, false);
 
   private static final String RESET = "\u001b[0m";
 
-  /** Something ended as it should. */
+  /** Styles a success in green. */
   public String good(String text) {
     return coloured("\u001b[1;32m", text);
   }
 
-  /** Something is broken. */
+  /** Styles a failure in red. */
   public String bad(String text) {
     return coloured("\u001b[1;31m", text);
   }
 
-  /** Something is neither good nor bad. */
+  /** Styles an undecided result in yellow. */
   public String doubtful(String text) {
     return coloured("\u001b[1;33m", text);
   }
 
-  /** What the eye should find first. */
+  /** Styles text in bold. */
   public String strong(String text) {
     return coloured("\u001b[1m", text);
   }
 
-  /** What the eye may skip. */
+  /** Dims text. */
   public String faint(String text) {
     return coloured("\u001b[2m", text);
   }
@@ -41,7 +41,7 @@ public record Ink(boolean colours, boolean unicode) {
     return colours && !text.isEmpty() ? code + text + RESET : text;
   }
 
-  /** The same text in characters that the terminal shows, and none that steer it. */
+  /** Escapes control characters, and replaces those that the terminal cannot show. */
   public String legible(String raw) {
     String text = ControlCharacters.escaped(raw, colours);
     if (unicode) {

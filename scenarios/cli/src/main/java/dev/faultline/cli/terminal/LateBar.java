@@ -8,9 +8,9 @@ import me.tongfei.progressbar.ProgressBarBuilder;
 import me.tongfei.progressbar.ProgressBarStyle;
 import org.jspecify.annotations.Nullable;
 
-/** A progress bar that appears when something takes over two seconds, and goes when it is done. */
+/** A progress bar that appears when something takes over two seconds, and is then cleared. */
 public final class LateBar implements ProgressMonitor.Task {
-  static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(2);
+  static final long DELAY_NANOS = TimeUnit.SECONDS.toNanos(2);
   private static final int STEPS = 1000;
   private static final int UPDATE_MILLIS = 150;
 
@@ -21,8 +21,8 @@ public final class LateBar implements ProgressMonitor.Task {
   private @Nullable ProgressBar bar;
 
   /**
-   * @param task what takes so long, in a word or two
-   * @param interactive does a person watch? Otherwise the bar never appears
+   * @param task the label of the bar
+   * @param interactive whether stderr is a terminal; otherwise the bar never appears
    */
   public LateBar(String task, Ink ink, boolean interactive) {
     this.task = task;
@@ -33,7 +33,7 @@ public final class LateBar implements ProgressMonitor.Task {
   @Override
   public void at(double share) {
     long elapsed = System.nanoTime() - began;
-    if (!shown || elapsed < PATIENCE_NANOS) {
+    if (!shown || elapsed < DELAY_NANOS) {
       return;
     }
     long step = (long) (share * STEPS);

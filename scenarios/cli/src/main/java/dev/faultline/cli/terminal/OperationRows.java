@@ -8,7 +8,7 @@ import java.util.List;
 
 /** The classes and business outcomes of a run's operations, as items of a row. */
 final class OperationRows {
-  /** Shown even when empty, because their zero is the news. */
+  /** The classes that are shown even with a count of zero, since that is informative. */
   private static final List<OperationClass> ALWAYS =
       List.of(OperationClass.SUCCEEDED, OperationClass.FAILED, OperationClass.TIMED_OUT);
 

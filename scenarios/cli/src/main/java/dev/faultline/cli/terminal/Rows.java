@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SequencedMap;
 
-/** Lines with a name at the left and what is to say about it at the right. */
+/** Builds two-column terminal output, with labels on the left and values on the right. */
 public final class Rows {
   static final int WIDTH = 96;
   static final int NAME = 14;
@@ -19,12 +19,12 @@ public final class Rows {
     this.ink = ink;
   }
 
-  /** A row; text that is too wide goes on below, at the same column. */
+  /** Adds a row, wrapping the value within its column. */
   public Rows row(String name, String value) {
     return row(name, wrap(value, VALUE_WIDTH));
   }
 
-  /** A row of things beside each other; it is broken only between them. */
+  /** Adds a row of items, wrapping only between them. */
   public Rows items(String name, List<String> items) {
     List<String> lines = new ArrayList<>();
     StringBuilder line = new StringBuilder();
@@ -39,7 +39,7 @@ public final class Rows {
     return row(name, lines);
   }
 
-  /** A row of several lines. */
+  /** Adds a row with several lines, or nothing if there are none. */
   public Rows row(String name, List<String> lines) {
     return row(name, NAME, lines);
   }
@@ -58,7 +58,7 @@ public final class Rows {
     return this;
   }
 
-  /** A row for each entry; the names' column is as wide as the longest. */
+  /** Adds a row per entry, widening the label column to fit the longest key. */
   public Rows rows(SequencedMap<String, String> entries) {
     int width = entries.keySet().stream().mapToInt(String::length).max().orElse(0) + 2;
     entries.forEach((name, value) ->
@@ -66,40 +66,39 @@ public final class Rows {
     return this;
   }
 
-  /** A row that is never broken, so that it can be copied. */
+  /** Adds a row without wrapping, so that it can be copied. */
   public Rows whole(String name, String value) {
     return row(name, List.of(value));
   }
 
-  /** A line of its own, indented by so many columns. */
+  /** Adds an indented line without a label. */
   public Rows line(int indent, String line) {
     text.append(" ".repeat(indent)).append(ink.legible(line)).append('\n');
     return this;
   }
 
-  /** An empty line. */
+  /** Adds an empty line. */
   public Rows gap() {
     text.append('\n');
     return this;
   }
 
-  /** Is there no row yet? */
+  /** Returns whether nothing has been added. */
   public boolean isEmpty() {
     return text.isEmpty();
   }
 
-  /** Everything so far. */
   @Override
   public String toString() {
     return text.toString();
   }
 
-  /** Fills a text with spaces. */
+  /** Pads a text to a width, with at least one space. */
   static String pad(String text, int width) {
     return text + " ".repeat(Math.max(1, width - text.length()));
   }
 
-  /** Breaks a text at spaces. */
+  /** Wraps a text at spaces. */
   public static List<String> wrap(String text, int width) {
     List<String> lines = new ArrayList<>();
     String rest = text.replace('\n', ' ');

@@ -6,13 +6,13 @@ import dev.faultline.work.ServerLoad;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What servers had to do, in a few lines: all of them, their groups, and the busiest. */
+/** Formats the server load: the total, each group, and the busiest server. */
 final class ServerLoads {
   private static final int SHOWN_GROUPS = 4;
 
   private ServerLoads() {}
 
-  /** None where no server has workers. */
+  /** Returns no lines if no server has workers. */
   static List<String> of(Readings readings) {
     List<ServerLoad> servers = readings.servers();
     List<ServerLoad> parts = readings.parts();

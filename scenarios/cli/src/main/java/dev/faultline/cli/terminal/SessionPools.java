@@ -16,7 +16,7 @@ public final class SessionPools {
         .or(() -> largest(result).map(most -> "up to " + Figures.count(most) + " per client"));
   }
 
-  /** Empty unless a client reached the limit. */
+  /** Returns a warning if a client reached the session limit. */
   public static Optional<String> warning(RunResult result) {
     return largest(result)
         .filter(most -> most >= SessionPool.LIMIT)

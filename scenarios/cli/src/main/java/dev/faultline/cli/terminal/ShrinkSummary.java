@@ -5,19 +5,19 @@ import dev.faultline.campaign.shrink.Size;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** Tells a person how small a failure became. */
+/** Formats the terminal summary of {@code shrink}. */
 public final class ShrinkSummary {
   private static final int WIDTH = 92;
 
   private ShrinkSummary() {}
 
   /**
-   * The summary in text, several lines.
+   * Returns the summary as multi-line text.
    *
    * @param file where the minimal scenario is
    * @param replay the command that runs it
-   * @param goOn the command that goes on, if the search was cut short
-   * @param interrupted was it somebody who cut it short?
+   * @param goOn the command that resumes shrinking, if the search was cut short
+   * @param interrupted whether the user cut it short
    */
   public static String of(
       Minimal minimal,
@@ -43,19 +43,19 @@ public final class ShrinkSummary {
     return rows.toString();
   }
 
-  /** The same without a command that goes on. */
+  /** Returns the summary without a command to resume. */
   public static String of(Minimal minimal, Path file, String replay, Ink ink) {
     return of(minimal, file, replay, Optional.empty(), false, ink);
   }
 
   private static String steps(Minimal minimal) {
     if (minimal.keepsLoad()) {
-      return "too many to tell; the file keeps the workload";
+      return "too many to list; the file keeps the workload";
     }
     String steps = Figures.count(minimal.steps().size());
     return minimal.isCutShort()
-        ? "no more than " + steps + " have to happen"
-        : steps + " have to happen; the file tells";
+        ? "at most " + steps + " are required"
+        : steps + " are required; see the file";
   }
 
   private static String otherTiers(Size size) {
@@ -82,7 +82,7 @@ public final class ShrinkSummary {
 
   private static String limit(Minimal.End end) {
     return end == Minimal.End.OUT_OF_RUNS
-        ? "all runs were used; --shrink-runs allows more"
-        : "the time was over; --shrink-time allows more";
+        ? "run limit reached; raise it with --shrink-runs"
+        : "time limit reached; raise it with --shrink-time";
   }
 }

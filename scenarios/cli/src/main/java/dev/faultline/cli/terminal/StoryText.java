@@ -5,7 +5,7 @@ import dev.faultline.simulation.RunResult;
 import dev.faultline.values.NodeNames;
 import java.util.List;
 
-/** A story as text on one screen. */
+/** Formats the explanation of a run for the terminal. */
 public final class StoryText {
   private static final int WIDTH = 96;
   private static final int SHOWN_FRAMES = 6;
@@ -20,17 +20,17 @@ public final class StoryText {
     this.rows = new Rows(ink);
   }
 
-  /** The story of a run, several lines; where nothing went wrong, its faults. */
+  /** Returns the explanation, or the list of faults if nothing went wrong. */
   public static String of(Story story, RunResult result, Ink ink) {
     return of(story, result, NodeNames.NONE, ink);
   }
 
-  /** The same, with nodes under their names. */
+  /** Returns the explanation, using the nodes' display names. */
   public static String of(Story story, RunResult result, NodeNames names, Ink ink) {
     StoryText text = new StoryText(story.named(names), ink);
     text.write();
     if (story.opening() == Story.Opening.FAULTS) {
-      new Faults(text.rows, result, names).write();
+      new FaultRows(text.rows, result, names).write();
     }
     return text.rows.toString();
   }

@@ -24,12 +24,12 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** Tells a person how a run went, the most important first. */
+/** Formats the terminal summary of a run, the most important parts first. */
 public final class Summary {
   private static final int SHOWN_OUTAGES = 4;
   private static final int DEVIATIONS = 4;
 
-  /** The columns between the parts of the headline. */
+  /** The number of spaces between the parts of the headline. */
   private static final int GAPS = 5;
 
   private final Ink ink;
@@ -44,7 +44,7 @@ public final class Summary {
     this.rows = new Rows(ink);
   }
 
-  /** The summary in text, several lines. */
+  /** Returns the summary as multi-line text. */
   public static String of(CompletedRun run, Ink ink) {
     Summary summary = new Summary(ink, run);
     summary.write();
@@ -65,7 +65,9 @@ public final class Summary {
     }
     checks();
     if (result.readings().idleBandwidth()) {
-      rows.row("bandwidth", "had no effect: no message with a size took a link that has one");
+      rows.row(
+          "bandwidth",
+          "had no effect: no message with a size crossed a link with a bandwidth limit");
     }
     if (run.scenario().semantics() != Semantics.CURRENT) {
       rows.row(
@@ -75,30 +77,30 @@ public final class Summary {
               + Semantics.CURRENT.number()
               + " has the current behaviour");
     }
-    rows.row("places", Places.of(run));
-    new Faults(rows, result, run.names()).write();
+    rows.row("places", FailureDomainRows.of(run));
+    new FaultRows(rows, result, run.names()).write();
     ImpactTable.write(rows, result, run.names(), ink);
     rows.row("fingerprint", Fingerprints.text(result.fingerprint()));
   }
 
   // The headline.
 
-  /** One line, or two when the name is long. */
+  /** Adds the headline, on two lines if the name is long. */
   private void headline() {
     String name = run.scenario().name();
     String seed = "  seed " + result.seed();
-    String course =
+    String statistics =
         length()
             + " in "
             + Figures.duration(run.wallNanos())
             + " · "
             + Figures.count(result.events(), "event");
-    int width = word().length() + name.length() + seed.length() + course.length() + GAPS;
-    String first = coloured(word()) + "  " + ink.strong(name) + seed;
+    int width = word().length() + name.length() + seed.length() + statistics.length() + GAPS;
+    String first = ComparisonTable.coloured(run, word(), ink) + "  " + ink.strong(name) + seed;
     if (width <= Rows.WIDTH) {
-      rows.line(0, first + "   " + course);
+      rows.line(0, first + "   " + statistics);
     } else {
-      rows.line(0, first).line(2, course);
+      rows.line(0, first).line(2, statistics);
     }
   }
 
@@ -108,13 +110,6 @@ public final class Summary {
       return word;
     }
     return word + (run.asExpected() ? ", as expected" : ", not as expected");
-  }
-
-  private String coloured(String word) {
-    if (run.asExpected()) {
-      return ink.good(word);
-    }
-    return result.verdict() == Verdict.UNDECIDED ? ink.doubtful(word) : ink.bad(word);
   }
 
   private String length() {
@@ -148,7 +143,8 @@ public final class Summary {
     if (counts.hasBusinessOutcomes()) {
       rows.items("outcomes", OperationRows.businessOutcomes(counts));
     }
-    Answers.of(result.traffic().answers()).ifPresent(answers -> rows.row("answers", answers));
+    ResponseCounts.of(result.traffic().answers())
+        .ifPresent(answers -> rows.row("answers", answers));
     Symptoms symptoms = result.readings().symptoms();
     total("duplicates", symptoms.executedTwice(), "request", " executed twice");
     total("data loss", symptoms.writesLost(), "acknowledged write", " lost");
@@ -178,7 +174,7 @@ public final class Summary {
         : "";
   }
 
-  /** Only where one kind fared so differently from the whole that it is no chance. */
+  /** Adds availability by operation kind, if any kind differs significantly from the total. */
   private void kinds(SortedMap<String, Tally.Served> kinds) {
     double share = result.availability().share();
     if (kinds.values().stream()
@@ -220,7 +216,7 @@ public final class Summary {
   private static String availability(Availability availability) {
     List<Availability.Outage> outages = availability.outages();
     if (availability.due() == 0) {
-      return "no operation counts for it";
+      return "no operations were measured";
     }
     String share = Figures.percent(availability.share());
     if (outages.isEmpty()) {
@@ -238,7 +234,7 @@ public final class Summary {
         + (more > 0 ? " and " + Figures.count(more) + " more" : "");
   }
 
-  /** Checks that held are counted by their first word; the others are told one by one. */
+  /** Counts the passed checks by name prefix, and lists the others individually. */
   private void checks() {
     Map<String, Integer> held = new TreeMap<>();
     List<String> lines = new ArrayList<>();

@@ -7,10 +7,7 @@ import me.tongfei.progressbar.ProgressBarConsumer;
 import org.jline.terminal.Terminal;
 import org.jline.terminal.TerminalBuilder;
 
-/**
- * The line of the terminal that a progress bar has, on the stream of errors. Unlike the library's
- * own it leaves Ctrl-C to the program.
- */
+/** Draws a progress bar on stderr. Unlike the library's consumer, it does not intercept Ctrl-C. */
 final class TerminalLine implements ProgressBarConsumer {
   private static final int UNKNOWN_WIDTH = 80;
   private static final String TO_THE_END = "\u001b[K";
@@ -23,7 +20,7 @@ final class TerminalLine implements ProgressBarConsumer {
     this.terminal = terminal;
   }
 
-  /** The line of the terminal of this process. */
+  /** Opens the terminal of this process. */
   static TerminalLine ofProcess() {
     try {
       Terminal terminal =

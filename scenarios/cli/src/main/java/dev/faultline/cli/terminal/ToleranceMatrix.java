@@ -1,5 +1,7 @@
 package dev.faultline.cli.terminal;
 
+import static dev.faultline.cli.terminal.Rows.pad;
+
 import dev.faultline.campaign.tolerance.Cell;
 import dev.faultline.campaign.tolerance.Row;
 import java.util.List;
@@ -7,7 +9,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 
-/** What a protocol bears, as a person reads it: a line for each assumption. */
+/** Formats the table of {@code tolerates}, with one row per assumption. */
 public final class ToleranceMatrix {
   private static final int NAME = 29;
   private static final int WORDS = 15;
@@ -22,7 +24,7 @@ public final class ToleranceMatrix {
     this.ink = ink;
   }
 
-  /** The matrix in text. */
+  /** Returns the table as text. */
   public static String of(List<Row> rows, Ink ink) {
     ToleranceMatrix matrix = new ToleranceMatrix(ink);
     matrix.write(rows);
@@ -64,10 +66,6 @@ public final class ToleranceMatrix {
     return cell.unserved() == 0
         ? pad(share, SERVED)
         : broken.apply("NO") + pad(", " + share, SERVED - 2);
-  }
-
-  private static String pad(String text, int width) {
-    return Rows.pad(text, width);
   }
 
   private void line(String line) {

@@ -5,28 +5,28 @@ import dev.faultline.check.Sighting;
 import dev.faultline.check.Violation;
 import java.util.List;
 
-/** Tells which rules broke, and shows the facts that contradict each other. */
+/** Prints violations with the facts that are their evidence. */
 public final class Violations {
   private static final int SHOWN = 3;
   private static final int SHOWN_FRAMES = 10;
   private static final int SHOWN_LINES = 5;
   private static final int WIDTH = 96;
   private static final int INDENT = 4;
-  private static final int LEAST_FACT_WIDTH = 40;
+  private static final int MIN_FACT_WIDTH = 40;
 
   private final Rows rows;
   private final List<Violation> violations;
 
   /**
-   * @param rows where it is told
-   * @param violations the broken rules of a run, in order of discovery
+   * @param rows receives the text
+   * @param violations the violations of a run, in order of discovery
    */
   public Violations(Rows rows, List<Violation> violations) {
     this.rows = rows;
     this.violations = List.copyOf(violations);
   }
 
-  /** Tells. */
+  /** Prints the first violations and counts the rest. */
   public void write() {
     violations.stream().limit(SHOWN).forEach(this::write);
     int more = violations.size() - SHOWN;
@@ -72,9 +72,9 @@ public final class Violations {
     }
   }
 
-  /** A fact beside its place, on as many lines as it needs. */
+  /** Prints a fact after its time, node and event, wrapped to a few lines. */
   private void fact(String place, String fact) {
-    List<String> lines = Rows.wrap(fact, Math.max(LEAST_FACT_WIDTH, WIDTH - place.length()));
+    List<String> lines = Rows.wrap(fact, Math.max(MIN_FACT_WIDTH, WIDTH - place.length()));
     rows.line(0, place + lines.getFirst());
     lines.stream().skip(1).limit(SHOWN_LINES).forEach(line -> rows.line(place.length(), line));
     if (lines.size() > SHOWN_LINES + 1) {

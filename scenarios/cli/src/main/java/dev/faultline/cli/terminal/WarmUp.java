@@ -3,11 +3,11 @@ package dev.faultline.cli.terminal;
 import dev.faultline.simulation.RunResult;
 import java.util.Optional;
 
-/** Says what the figures of a run leave out. */
+/** Describes the warm-up period, which the figures of a run exclude. */
 final class WarmUp {
   private WarmUp() {}
 
-  /** Empty for a run without a warm-up. */
+  /** Returns empty for a run without a warm-up. */
   static Optional<String> of(RunResult result) {
     long nanos = result.readings().period().from();
     if (nanos == 0) {

@@ -1,6 +1,4 @@
-/**
- * What a person sees: colours, numbers in words, the summary of a run, the progress of a long one.
- */
+/** Terminal output: colours, number formats, summaries, tables and progress bars. */
 @API(status = API.Status.INTERNAL)
 @NullMarked
 package dev.faultline.cli.terminal;

@@ -1,17 +1,17 @@
-# One run: a system, what clients do, what goes wrong, what is judged.
+# One run: a system, a workload, faults and checks.
 #   run it      ${command} run ${file}
 #   every key   ${command} show ${file} --effective
 name: ${name}
 about: What this scenario shows, in one sentence.
 seed: 1                    # same seed, same run
-duration: 30s              # of virtual time; a calm phase follows in which the system must recover
+duration: 30s              # of virtual time; a fault-free recovery phase follows
 
 system:
   protocol: raft           # '${command} list protocols' names them all
   nodes: 5                 # n1 to n5
 
 network:
-  latency: 1ms..5ms        # drawn anew for each message
+  latency: 1ms..5ms        # drawn at random for each message
   loss: 0.1%
 
 workload:
@@ -25,5 +25,5 @@ faults:                    # '${command} list faults' names them all
   - { at: 8s, for: 6s, partition: [[n1, n2], [n3, n4, n5]] }
   - { at: 20s, for: 2s, crash: { target: leader } }
 
-# Without 'checks', everything that can be judged is judged: '${command} list checks'.
+# Without 'checks', every applicable check runs: '${command} list checks'.
 expect: pass

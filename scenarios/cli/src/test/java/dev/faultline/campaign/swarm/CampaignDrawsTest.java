@@ -3,7 +3,7 @@ package dev.faultline.campaign.swarm;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.check.Invariant;
-import dev.faultline.cli.fuzz.OverrideOutlook;
+import dev.faultline.cli.fuzz.OverrideWarnings;
 import dev.faultline.fault.FaultRule;
 import dev.faultline.protocols.balancer.BalancerConfig;
 import dev.faultline.protocols.discovery.DiscoveryConfig;
@@ -101,7 +101,7 @@ class CampaignDrawsTest {
   }
 
   private static Optional<String> warning(String override) {
-    return OverrideOutlook.warning(
+    return OverrideWarnings.warning(
         override, "it", () -> load(PAUSES), load(PAUSES, override), SWARM);
   }
 

@@ -25,12 +25,12 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Finds the commit that brought a failure. */
+/** The {@code bisect} command: finds the commit that introduced a failure. */
 @Command(
     name = "bisect",
     description = {
-      "Finds the commit that brought a failure, with 'git bisect run'.",
-      "It works in a temporary tree beside your checkout, which stays as it is."
+      "Finds the commit that introduced a failure, with 'git bisect run'.",
+      "It works in a temporary worktree and does not touch your checkout."
     },
     footer = {
       "",
@@ -56,16 +56,16 @@ public final class BisectCommand implements Callable<Integer> {
   @Option(
       names = "--good",
       paramLabel = "REV",
-      description = {
-        "a revision that does not (default: found by going 1, 2, 4, ...",
-        "commits back)"
-      })
+      description =
+          "a revision without the failure (default: found by going back 1, 2, 4, ... commits)")
   private @Nullable String good;
 
   @Option(
       names = "--build",
       paramLabel = "CMD",
-      description = "shell command that builds a revision, in this folder of it")
+      description =
+          "shell command that builds a revision; runs in the worktree's copy of the current"
+              + " folder")
   private @Nullable String build;
 
   @Mixin private ClassPathOption classPath;
@@ -83,12 +83,12 @@ public final class BisectCommand implements Callable<Integer> {
     Optional<String> oldest =
         good == null ? Optional.empty() : Optional.of(repository.commit(good));
     if (bad.equals("HEAD") && repository.isChanged()) {
-      environment.complain("faultline: warning: changes that are not committed are left out");
+      environment.complain("faultline: warning: uncommitted changes are ignored");
     }
     environment.interruption().listen();
     try (WorkTree tree = WorkTree.of(repository, newest)) {
       Trial trial = trial(scenario, here, tree);
-      return tell(bisection(tree, trial).find(newest, oldest));
+      return report(bisection(tree, trial).find(newest, oldest));
     }
   }
 
@@ -98,12 +98,12 @@ public final class BisectCommand implements Callable<Integer> {
     if (program.stream().noneMatch(tree::holdsPartOf)
         && path.stream().noneMatch(tree::holdsPartOf)) {
       throw new ScenarioException(
-          "bisect: nothing of this repository would be run; give --classpath, and --build");
+          "bisect: no code from this repository would run; pass --classpath and --build");
     }
     return new Trial(scenario, tree.counterpart(here), program, Optional.ofNullable(build), path);
   }
 
-  /** The revision's own launcher, if that is how we were called; otherwise this program. */
+  /** Returns the revision's launcher if we were started through it, or else a java command. */
   private List<String> program(Path here, WorkTree tree) {
     Path launcher = tree.counterpart(here.resolve(environment.command()).normalize());
     return tree.holdsPartOf(launcher.toString()) && Files.isExecutable(launcher)
@@ -111,7 +111,7 @@ public final class BisectCommand implements Callable<Integer> {
         : java(tree.counterparts(here, System.getProperty("java.class.path")));
   }
 
-  /** Starts this program; most of what it does is to start. */
+  /** Returns a java command that starts Faultline, tuned for fast startup. */
   private static List<String> java(String path) {
     String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
     return List.of(
@@ -140,7 +140,7 @@ public final class BisectCommand implements Callable<Integer> {
         environment::isCancelled);
   }
 
-  private int tell(Answer answer) {
+  private int report(Answer answer) {
     Rows rows = new Rows(environment.ink()).gap();
     int code =
         switch (answer) {

@@ -15,7 +15,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** What {@code git bisect run} runs: tries the commit that is checked out. */
+/** The hidden command that {@code git bisect run} calls to test the checked-out commit. */
 @Command(
     name = BisectStepCommand.NAME,
     hidden = true,
@@ -37,20 +37,20 @@ public final class BisectStepCommand implements Callable<Integer> {
   @Option(names = "--build", description = "a shell command")
   private @Nullable String build;
 
-  @Option(names = "--classpath", description = "with protocols that are not ours")
+  @Option(names = "--classpath", description = "the class path of custom protocols")
   private @Nullable String classPath;
 
   @Parameters(
       paramLabel = "PROGRAM",
       arity = "1..*",
-      description = "the words that start Faultline")
+      description = "the command that starts Faultline")
   private List<String> program;
 
   public BisectStepCommand(CliEnvironment environment) {
     this.environment = environment;
   }
 
-  /** The arguments that make this program try a revision so. */
+  /** Returns the arguments that run this command for the given trial and check. */
   static List<String> arguments(Trial trial, String check) {
     List<String> arguments =
         new ArrayList<>(List.of(NAME, "--failure", trial.failure().toString()));

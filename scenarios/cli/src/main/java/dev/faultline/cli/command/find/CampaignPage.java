@@ -19,42 +19,42 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The page of a campaign: what it found, each failure as small as it is, on a switch. */
+/** Builds a campaign's HTML report, with a selectable run for each shrunk failure. */
 final class CampaignPage {
-  /** A page with more of them is slow to open; the others are in their folders. */
+  /** The most failures in one report, since a larger one is slow to open. */
   private static final int MOST = 12;
 
   private final Protocols protocols;
   private final String version;
-  private final Duration patience;
+  private final Duration hangTimeout;
   private final int share;
   private final List<PackedRun> runs = new ArrayList<>();
   private final List<String> diverged = new ArrayList<>();
 
   /**
-   * @param version of this program
+   * @param version the version of Faultline
    * @param failures how many there are to show
-   * @param patience how long a run may work or wait without an event
+   * @param hangTimeout how long code may run or block before it counts as hung
    */
-  CampaignPage(Protocols protocols, String version, int failures, Duration patience) {
+  CampaignPage(Protocols protocols, String version, int failures, Duration hangTimeout) {
     this.share = Math.min(failures, MOST);
     this.version = version;
     this.protocols = protocols;
-    this.patience = patience;
+    this.hangTimeout = hangTimeout;
   }
 
   /**
-   * Adds a failure, which runs once more.
+   * Reruns a failure to record it, and adds it to the report.
    *
-   * @param name of the finding
-   * @param replay the command that runs it again
+   * @param name the name of the finding
+   * @param replay the command that replays the run
    */
   void add(String name, FuzzFailure failure, String replay) {
     if (runs.size() < MOST) {
 
       Execution execution = new Execution(failure.scenario(), protocols, false);
       RunRecording recorded =
-          WatchedCall.call(patience, vigil -> execution.watchedBy(vigil).record(Progress.NONE));
+          WatchedCall.call(hangTimeout, vigil -> execution.watchedBy(vigil).record(Progress.NONE));
       CompletedRun run = recorded.run();
       if (Reserve.isNeededAfter(run.result())) {
         return;
@@ -68,19 +68,19 @@ final class CampaignPage {
     }
   }
 
-  /** An invariant with static state leaves the fingerprint alone. */
+  /** Compares verdicts too: static state in an invariant does not affect the fingerprint. */
   private static boolean isSame(RunResult judged, RunResult again) {
     return judged.fingerprint() == again.fingerprint()
         && judged.violations().isEmpty() == again.violations().isEmpty();
   }
 
-  /** The findings that are left out because their second run was not the one that was judged. */
+  /** Returns the findings that were omitted because the rerun differed from the original run. */
   List<String> diverged() {
     return List.copyOf(diverged);
   }
 
   /**
-   * Writes the page; there is none when nothing was added.
+   * Writes the report, unless no failure was added.
    *
    * @throws IOException when the disk is full or cannot be written
    */

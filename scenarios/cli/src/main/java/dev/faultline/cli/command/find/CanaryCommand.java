@@ -14,8 +14,11 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/** The other side of a campaign's canary: runs scenarios in a second JVM. */
-@Command(name = CanaryCommand.NAME, hidden = true, description = "Runs for the canary of 'fuzz'.")
+/** The hidden command that reruns scenarios in a second JVM for the determinism canary. */
+@Command(
+    name = CanaryCommand.NAME,
+    hidden = true,
+    description = "Reruns seeds for the determinism check of 'fuzz'.")
 public final class CanaryCommand implements Callable<Integer> {
   static final String NAME = "canary";
 

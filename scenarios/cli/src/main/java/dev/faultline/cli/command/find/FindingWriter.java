@@ -31,7 +31,7 @@ import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.function.LongFunction;
 
-/** Turns what a campaign found into findings for its report, and writes their files. */
+/** Converts a campaign's failures to findings for its report, and writes their files. */
 final class FindingWriter {
   private static final String NONDETERMINISM = "nondeterminism";
   private static final Ink INK = new Ink(false, true);
@@ -43,7 +43,7 @@ final class FindingWriter {
   private final LongFunction<String> again;
 
   /**
-   * @param again the command that runs a seed again
+   * @param again returns the command that reruns a seed
    */
   FindingWriter(
       CliEnvironment environment,
@@ -67,7 +67,7 @@ final class FindingWriter {
             ? finding(group, minimal, command("run", file(name, CampaignFolder.MINIMAL)))
             : finding(group, minimal, found);
     SeedRun run = group.smallest();
-    Scenario recording = run.scenario().recording(run.result(), version());
+    Scenario recording = run.scenario().recording(run.result(), environment.version());
     Map<String, String> files = new TreeMap<>();
     files.put(
         CampaignFolder.FOUND, new ScenarioWriter(protocols).print(recording, Optional.empty()));
@@ -80,7 +80,7 @@ final class FindingWriter {
     return finding;
   }
 
-  /** What is to be said of a group of failures that was written as well as it could be. */
+  /** Returns the finding for a failure group whose files may not have been written. */
   Finding finding(FailureGroup group) {
     Path found = file(group.fileName(), CampaignFolder.FOUND);
     boolean written = Files.exists(found);
@@ -121,7 +121,7 @@ final class FindingWriter {
     rows.row(
         finding.count() == 1 ? "seed" : "seeds",
         FailureText.seeds(finding.seeds(), finding.count()));
-    rows.row("version", version());
+    rows.row("version", environment.version());
     rows.whole("replay", finding.replay());
     if (minimal.isPresent()) {
       rows.row("made small", steps(minimal.get()));
@@ -143,7 +143,7 @@ final class FindingWriter {
     return minimal.isCutShort() ? steps + " so far; the search was cut short" : steps;
   }
 
-  /** Writes what was being run when its code never returned. */
+  /** Writes the scenario of a run that hung. */
   Finding write(Hang hang) throws IOException {
     String name = "hang-seed-" + hang.scenario().seed();
     Finding finding =
@@ -163,7 +163,7 @@ final class FindingWriter {
         CampaignFolder.SCENARIO,
         new ScenarioWriter(protocols).print(hang.scenario(), Optional.empty()));
     Rows rows = new Rows(INK);
-    rows.row("version", version());
+    rows.row("version", environment.version());
     rows.whole("replay", finding.replay());
     files.put(CampaignFolder.TEXT, finding.details() + "\n" + rows);
     folder.write(name, files);
@@ -211,9 +211,9 @@ final class FindingWriter {
               + different.there()
               + "\n";
       case Verification.Finding.Elusive(String where) ->
-          "not when every event was compared: " + where + "\n";
+          "not reproduced in an event-by-event comparison: " + where + "\n";
       case Verification.Finding.Same same ->
-          "not when it was run alone: something stays from one run to the next, or is shared by"
+          "not reproduced in isolation: state survives from one run to the next, or is shared by"
               + " threads\n";
     };
   }
@@ -236,7 +236,7 @@ final class FindingWriter {
 
   private Finding regression(
       Path file, String check, String message, String headline, String details) {
-    // A file in a folder of its own is named after the folder.
+    // A scenario inside a failure's folder takes the folder's name.
     Path parent = file.getParent();
     Path named = parent == null || parent.endsWith(CampaignFolder.GRAVEYARD) ? file : parent;
     return new Finding(
@@ -260,9 +260,5 @@ final class FindingWriter {
 
   private String command(String command, Path file) {
     return ShellCommand.of(environment.command(), classPath, List.of(command, file.toString()));
-  }
-
-  private String version() {
-    return environment.version();
   }
 }

@@ -17,7 +17,7 @@ import dev.faultline.cli.fuzz.CampaignFolder;
 import dev.faultline.cli.fuzz.CampaignFolders;
 import dev.faultline.cli.fuzz.CampaignJson;
 import dev.faultline.cli.fuzz.CampaignSummary;
-import dev.faultline.cli.fuzz.OverrideOutlook;
+import dev.faultline.cli.fuzz.OverrideWarnings;
 import dev.faultline.cli.record.WholeFile;
 import dev.faultline.cli.support.CliEnvironment;
 import dev.faultline.cli.support.ExitCode;
@@ -50,7 +50,7 @@ import picocli.CommandLine.Spec;
 /** Runs scenarios under many seeds. */
 @Command(
     name = "fuzz",
-    description = "Runs scenarios under many seeds; makes small what fails.",
+    description = "Runs scenarios under many seeds and shrinks the failures.",
     footer = {
       "",
       "Examples:",
@@ -83,15 +83,15 @@ public final class FuzzCommand implements Callable<Integer> {
       try {
         fuzz(scenarios, settings, protocols, folders);
       } catch (IOException | RuntimeException | Error e) {
-        publishDespite(e);
+        publishAfterFailure(e);
         throw e;
       }
       publish();
     }
-    return ExitCode.gravest(codes);
+    return ExitCode.mostSevere(codes);
   }
 
-  /** Everything that the options say is looked at before anything is done. */
+  /** Validates all options before any work starts, and returns the settings. */
   private CampaignSettings settings() {
     try {
       options.time();
@@ -103,7 +103,7 @@ public final class FuzzCommand implements Callable<Integer> {
     }
   }
 
-  /** The scenarios by what a person calls them. */
+  /** Loads the scenarios, keyed by their command-line arguments. */
   private Map<String, Scenario> load(Protocols protocols) {
     ScenarioLoader loader = new ScenarioLoader(protocols, environment::remark);
     ScenarioFinder finder = new ScenarioFinder(environment.library());
@@ -122,18 +122,18 @@ public final class FuzzCommand implements Callable<Integer> {
             argument + ": the name '" + scenario.name() + "' is also that of " + other);
       }
       scenarios.put(argument, scenario);
-      warnOfVainOverrides(argument, file, scenario, loader, new Swarm(protocols));
+      warnOfIgnoredOverrides(argument, file, scenario, loader, new Swarm(protocols));
     }
     return scenarios;
   }
 
-  /** What is drawn for each seed replaces what is set, and nobody would notice. */
-  private void warnOfVainOverrides(
+  /** Warns of each {@code --set} that the randomly drawn settings would silently replace. */
+  private void warnOfIgnoredOverrides(
       String argument, Path file, Scenario scenario, ScenarioLoader loader, Swarm swarm) {
     for (int i = 0; i < options.overrides().size(); i++) {
       List<String> others = new ArrayList<>(options.overrides());
       String override = others.remove(i);
-      OverrideOutlook.warning(override, argument, () -> loader.load(file, others), scenario, swarm)
+      OverrideWarnings.warning(override, argument, () -> loader.load(file, others), scenario, swarm)
           .ifPresent(environment::warn);
     }
   }
@@ -144,16 +144,16 @@ public final class FuzzCommand implements Callable<Integer> {
       Protocols protocols,
       CampaignFolders folders)
       throws IOException {
-    CampaignBudget allowance = new CampaignBudget(settings, options.time(), scenarios.size());
+    CampaignBudget budget = new CampaignBudget(settings, options.time(), scenarios.size());
     Optional<FuzzPlan.Shrinking> shrinking = shrinking(settings.jobs(), scenarios.size());
     for (Map.Entry<String, Scenario> entry : scenarios.entrySet()) {
-      if (allowance.isSpent() || environment.isCancelled()) {
-        environment.complain("faultline: " + entry.getKey() + " was not begun");
+      if (budget.isSpent() || environment.isCancelled()) {
+        environment.complain("faultline: " + entry.getKey() + " was not started");
         codes.add(ExitCode.UNDECIDED);
         continue;
       }
       Scenario scenario = entry.getValue();
-      CampaignSettings share = allowance.settings();
+      CampaignSettings share = budget.settings();
       CampaignFolder folder = folders.of(scenario.name());
       folder.buryEarlierFindings();
       FuzzPlan plan =
@@ -175,9 +175,9 @@ public final class FuzzCommand implements Callable<Integer> {
               folder,
               seeds -> options.again(environment.command(), entry.getKey(), seeds));
       CampaignReport report = reporter.report(FuzzCampaign.run(plan, reporter));
-      allowance.spend(report.result().counts().failed());
+      budget.spend(report.result().counts().failed());
       codes.add(reporter.exitCode(report));
-      tell(report);
+      report(report);
     }
   }
 
@@ -217,14 +217,13 @@ public final class FuzzCommand implements Callable<Integer> {
     }
   }
 
-  private void tell(CampaignReport report) throws IOException {
+  private void report(CampaignReport report) throws IOException {
     reports.add(report);
     if (options.junitXml().isPresent()) {
       writeJUnitXml(options.junitXml().get(), JUnitXml.of(reports));
     }
     if (!options.json()) {
-      environment.out().print(CampaignSummary.of(report, environment.ink()));
-      environment.out().flush();
+      environment.print(CampaignSummary.of(report, environment.ink()));
     }
     if (report.result().end() instanceof CampaignEnd.Broke broke
         && report.result().hasInternalError()) {
@@ -240,11 +239,11 @@ public final class FuzzCommand implements Callable<Integer> {
         "seed " + broke.seed() + " could not be run: " + broke.thrown(), broke.thrown());
   }
 
-  // For build servers.
+  // Reports for CI.
 
   /**
-   * Fails now rather than when hours of work are to be reported. No report is left: neither an
-   * empty one nor that of an earlier campaign speaks for one that is killed.
+   * Checks early that the report can be written, and deletes any old one, so that a killed campaign
+   * does not leave a stale or empty report.
    */
   private static void tryOut(Path file) throws IOException {
     try {
@@ -266,12 +265,12 @@ public final class FuzzCommand implements Callable<Integer> {
     }
   }
 
-  /** Why the campaigns ended matters more than what goes wrong here. */
-  private void publishDespite(Throwable trouble) {
+  /** Publishes partial results without letting a write error hide the original failure. */
+  private void publishAfterFailure(Throwable failure) {
     try {
       publish();
     } catch (IOException e) {
-      trouble.addSuppressed(e);
+      failure.addSuppressed(e);
     }
   }
 

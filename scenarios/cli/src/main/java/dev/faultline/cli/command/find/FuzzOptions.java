@@ -23,10 +23,10 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** What a campaign can be told. What cannot be is an {@link IllegalArgumentException}. */
+/** The options of {@code fuzz}. Accessors throw {@link IllegalArgumentException} for bad values. */
 final class FuzzOptions {
-  private static final String USUAL_SEEDS = "1000";
-  private static final String USUAL_MAX_UNDECIDED = FuzzPlan.DEFAULT_MAX_UNDECIDED.toString();
+  private static final String DEFAULT_SEEDS = "1000";
+  private static final String DEFAULT_MAX_UNDECIDED = FuzzPlan.DEFAULT_MAX_UNDECIDED.toString();
 
   @Parameters(
       arity = "1..*",
@@ -37,10 +37,9 @@ final class FuzzOptions {
   @Option(
       names = "--seeds",
       paramLabel = "N|A..B",
-      description = {
-        "how many seeds of each scenario, or which, both ends included",
-        "(default: 1000; with --time as many as there is time for)"
-      })
+      description =
+          "the number of seeds per scenario, or an inclusive range (default: 1000;"
+              + " unlimited with --time)")
   private @Nullable String seeds;
 
   @Option(
@@ -52,13 +51,14 @@ final class FuzzOptions {
   @Option(
       names = "--time",
       paramLabel = "T",
-      description = "begins no seed after this time, shared by all scenarios: 30s, 10m, 8h")
+      description =
+          "total time limit for all scenarios, after which no new seed starts: 30s, 10m, 8h")
   private @Nullable String time;
 
   @Option(
       names = "--jobs",
       paramLabel = "J",
-      description = "how many seeds run at once; changes no result (default: one for each core)")
+      description = "seeds to run in parallel; does not affect results (default: one per core)")
   private int jobs = Runtime.getRuntime().availableProcessors();
 
   @Option(
@@ -70,15 +70,13 @@ final class FuzzOptions {
   @Option(
       names = "--strategy",
       paramLabel = "NAME",
-      description = "how seeds are searched: ${COMPLETION-CANDIDATES} (default: random)")
+      description = "the search strategy: ${COMPLETION-CANDIDATES} (default: random)")
   private Search strategy = Search.RANDOM;
 
   @Option(
       names = "--beyond-budget",
-      description = {
-        "also stops more servers than the protocol tolerates,",
-        "and judges only what then still holds: safety"
-      })
+      description =
+          "also stops more servers than the protocol tolerates, and then checks only safety")
   private boolean beyondBudget;
 
   @Option(
@@ -90,19 +88,20 @@ final class FuzzOptions {
   @Option(
       names = "--max-undecided",
       paramLabel = "SHARE",
-      description = "more undecided seeds make the campaign undecided (default: 1%%)")
-  private String maxUndecided = USUAL_MAX_UNDECIDED;
+      description =
+          "the campaign is undecided if more than this share of seeds is undecided (default: 1%%)")
+  private String maxUndecided = DEFAULT_MAX_UNDECIDED;
 
-  @Mixin private HangTimeoutOption patience;
+  @Mixin private HangTimeoutOption hangTimeout;
 
-  @Option(names = "--no-shrink", description = "does not look for smaller scenarios that fail")
+  @Option(names = "--no-shrink", description = "does not shrink failures")
   private boolean noShrink;
 
-  @Mixin private ShrinkOptions smallness;
+  @Mixin private ShrinkOptions shrinkOptions;
 
   @Option(
       names = "--no-canary",
-      description = "does not run a sample of the seeds again in a second JVM")
+      description = "skips the determinism check, which reruns a sample of seeds in a second JVM")
   private boolean noCanary;
 
   @Option(
@@ -114,7 +113,7 @@ final class FuzzOptions {
   @Option(
       names = "--junit-xml",
       paramLabel = "FILE",
-      description = "also writes a report in the JUnit dialect of Jenkins")
+      description = "also writes a JUnit XML report, in the format that Jenkins reads")
   private @Nullable Path junitXml;
 
   @Option(names = "--json", description = "prints the results as one JSON object")
@@ -134,12 +133,11 @@ final class FuzzOptions {
     return strategy;
   }
 
-  /** How many runs each failure is worth, and how much time all of them. */
+  /** Returns the shrinking limits: runs per failure, and time for all failures. */
   Effort effort() {
-    return smallness.effort();
+    return shrinkOptions.effort();
   }
 
-  /** Are failures to stay as they are? */
   boolean keepsFailuresAsFound() {
     return noShrink;
   }
@@ -177,7 +175,7 @@ final class FuzzOptions {
     return Optional.ofNullable(time).map(text -> read("--time", text, TimeLimit::parse));
   }
 
-  /** How far each campaign goes, when there is no limit of time. */
+  /** Returns the settings of each campaign, without the shared time limit. */
   CampaignSettings settings() {
     if (jobs < 1) {
       throw new IllegalArgumentException("--jobs: expected at least 1, got " + jobs);
@@ -190,13 +188,13 @@ final class FuzzOptions {
         Optional.empty(),
         jobs,
         stopAfter == null ? OptionalLong.empty() : OptionalLong.of(stopAfter),
-        patience.duration());
+        hangTimeout.duration());
   }
 
   /**
-   * The command that runs seeds again.
+   * Returns the command that reruns the given seeds.
    *
-   * @param scenario as it was given
+   * @param scenario the scenario argument as the user typed it
    */
   String again(String program, String scenario, Seeds seeds) {
     List<String> words = new ArrayList<>(List.of("fuzz", scenario));
@@ -210,7 +208,7 @@ final class FuzzOptions {
     if (stopAfter != null) {
       words.addAll(List.of("--stop-after", stopAfter.toString()));
     }
-    if (!maxUndecided.equals(USUAL_MAX_UNDECIDED)) {
+    if (!maxUndecided.equals(DEFAULT_MAX_UNDECIDED)) {
       words.addAll(List.of("--max-undecided", maxUndecided));
     }
     overrides.forEach(each -> words.addAll(List.of("--set", each)));
@@ -221,7 +219,7 @@ final class FuzzOptions {
     Optional<String> first = Optional.ofNullable(base);
     return seeds == null && time != null
         ? SeedsOption.from(first)
-        : SeedsOption.parse(seeds == null ? USUAL_SEEDS : seeds, first);
+        : SeedsOption.parse(seeds == null ? DEFAULT_SEEDS : seeds, first);
   }
 
   private static <T> T read(String option, String text, Function<String, T> reader) {

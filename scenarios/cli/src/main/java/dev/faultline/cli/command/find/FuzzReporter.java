@@ -97,7 +97,7 @@ final class FuzzReporter implements FuzzListener {
               ? ExitCode.UNDECIDED
               : ExitCode.NOT_AS_EXPECTED);
     }
-    return ExitCode.gravest(all);
+    return ExitCode.mostSevere(all);
   }
 
   @Override
@@ -143,7 +143,7 @@ final class FuzzReporter implements FuzzListener {
   @Override
   public void failuresReady(CampaignResult search, List<FuzzFailure> failures, List<Hang> hangs) {
     hangs.forEach(this::write);
-    // After these ends the disk or the memory was full a moment ago.
+    // Do not write if the campaign just ran out of disk space or memory.
     boolean mayWrite =
         !(search.end() instanceof CampaignEnd.CannotWrite
             || search.end() instanceof CampaignEnd.Broke);
@@ -202,7 +202,7 @@ final class FuzzReporter implements FuzzListener {
     environment.complain(
         "faultline: nondeterminism: "
             + finding
-            + " gave another run when it was repeated for "
+            + " ran differently when it was repeated for "
             + ReportPage.FILE
             + ", so it is left out; look for state that outlives a run, such as a static field");
     codes.add(ExitCode.NONDETERMINISM);

@@ -17,9 +17,9 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Where a minimal scenario goes when nobody says so. */
+/** Chooses the default output file of {@code shrink}. */
 final class MinimalScenarioPath {
-  /** A scenario of this name lies in the folder of a run or a failure, where its results belong. */
+  /** File names that indicate a run's or a failure's folder, where the output belongs too. */
   private static final Set<String> IN_FOLDERS =
       Set.of(RunFolder.SCENARIO, CampaignFolder.FOUND, CampaignFolder.MINIMAL);
 
@@ -33,7 +33,7 @@ final class MinimalScenarioPath {
     this.minimal = minimal;
   }
 
-  /** {@code minimal.yaml}, in the folder of the failure if it has one. */
+  /** Returns {@code minimal.yaml}, in the failure's folder if it has one. */
   static Path usual(ScenarioSource source) {
     Path name = Path.of(CampaignFolder.MINIMAL);
     return isInFolder(source) ? source.file().resolveSibling(name) : name;
@@ -44,7 +44,7 @@ final class MinimalScenarioPath {
   }
 
   /**
-   * A file: {@code minimal.yaml}, or if another failure has that, one with the scenario's name.
+   * Returns {@code minimal.yaml}, or a name based on the scenario if another failure uses it.
    *
    * @param here the folder in which the program was started
    */
@@ -64,7 +64,7 @@ final class MinimalScenarioPath {
         .orElseThrow();
   }
 
-  /** There is nothing, or the same failure as it was made small before. */
+  /** Returns whether the file is absent or holds an earlier shrink of the same failure. */
   private boolean isFree(Path file) {
     Path present = here.resolve(file);
     return !Files.exists(present) || isAbout(present);

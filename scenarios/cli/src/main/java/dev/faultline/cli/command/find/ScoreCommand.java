@@ -30,8 +30,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
 import java.util.function.BooleanSupplier;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -40,16 +38,16 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Measures how soon known bugs are found. */
+/** The {@code score} command: measures how quickly fuzzing finds known bugs. */
 @Command(
     name = "score",
     description = {
-      "Measures how soon the known bugs of a protocol are found.",
-      "First by the default campaign: what fuzz finds when it starts from an ordinary scenario.",
-      "Then in circumstances of their own: a bug whose library scenario has a section fuzz is",
-      "looked for in those which that keeps, and half of the correct protocol's seeds are spent in",
-      "those that it tolerates. Exits 1 when a campaign misses a bug in the circumstances that it",
-      "needs, or at a false alarm."
+      "Measures how quickly fuzzing finds the known bugs of a protocol.",
+      "It first runs the default campaign, which is fuzz on an ordinary scenario. It then runs",
+      "targeted campaigns: a bug whose library scenario has a fuzz section is searched for with",
+      "those settings. Half of the correct protocol's seeds use those of the targeted settings",
+      "that it tolerates. Exits 1 on a false alarm, or when a campaign misses a bug under the",
+      "settings that the bug needs."
     },
     footer = {
       "",
@@ -89,49 +87,48 @@ public final class ScoreCommand implements Callable<Integer> {
   @Option(
       names = "--campaigns",
       paramLabel = "N",
-      description = {
-        "campaigns of each strategy against each bug",
-        "(default: 20, and 5 default campaigns; --short: 3, and 1)"
-      })
+      description =
+          "campaigns per strategy and bug (default: 20, and 5 default campaigns; --short:"
+              + " 3, and 1)")
   private @Nullable Integer campaigns;
 
   @Option(
       names = "--seeds",
       paramLabel = "N",
       description =
-          "a campaign gives up after so many (default: 2000; --short: 200 in the default campaign)")
+          "the most seeds per campaign (default: 2000; --short: 200 in the default campaign)")
   private @Nullable Integer seeds;
 
   @Option(
       names = "--clean-seeds",
       paramLabel = "N",
-      description = "seeds of the correct protocol (default: 20000; --short: 1000)")
+      description =
+          "seeds to run without a bug, to count false alarms (default: 20000; --short: 1000)")
   private @Nullable Integer cleanSeeds;
 
   @Option(
       names = "--base-seed",
       paramLabel = "N",
-      description = {
-        "the first seed (default: 1000000; --short: 1); those below",
-        "1000000 are for tuning, and a table that uses them says so"
-      })
+      description =
+          "the first seed (default: 1000000; --short: 1); seeds below 1000000 are for"
+              + " tuning, and a table that uses them says so")
   private @Nullable Long baseSeed;
 
-  @Option(names = "--default-only", description = "only the default campaign")
+  @Option(names = "--default-only", description = "runs only the default campaign")
   private boolean defaultOnly;
 
   @Option(
       names = "--jobs",
       paramLabel = "N",
-      description = "campaigns at once (default: the number of processors)")
+      description = "campaigns to run in parallel (default: one per core)")
   private int jobs = Runtime.getRuntime().availableProcessors();
 
   @Option(
       names = "--short",
-      description = "few campaigns and seeds and no shrinking, for every build")
+      description = "a quick run for CI: few campaigns and seeds, and no shrinking")
   private boolean brief;
 
-  @Option(names = "--no-shrink", description = "makes no failure small to count its steps")
+  @Option(names = "--no-shrink", description = "does not shrink failures to count their steps")
   private boolean noShrink;
 
   @Option(
@@ -171,7 +168,7 @@ public final class ScoreCommand implements Callable<Integer> {
     ScorePlan plan = request.plan(scored, own);
     DefaultPlan ordinary = request.defaultPlan(scored, bases.ordinary(protocol));
     if (out != null) {
-      // Fails now rather than when hours of work are to be written.
+      // Fail now rather than after hours of work.
       Files.createDirectories(out);
     }
     BooleanSupplier interruption = environment::isCancelled;
@@ -203,7 +200,7 @@ public final class ScoreCommand implements Callable<Integer> {
   }
 
   /**
-   * @param whole is everything in it? Otherwise files keep the last score that was
+   * @param whole whether the score is complete; an incomplete one does not overwrite files
    */
   private void publish(DefaultScore first, Score score, boolean whole) throws IOException {
     String version = environment.version();
@@ -212,21 +209,18 @@ public final class ScoreCommand implements Callable<Integer> {
     environment.out().print(json ? data : table);
     if (!whole) {
       environment.complain(
-          "faultline: interrupted: the score has what was done by then"
-              + (out == null ? "" : "; " + out + " stays as it was"));
+          "faultline: interrupted: the score covers only the completed work"
+              + (out == null ? "" : "; " + out + " is unchanged"));
     } else if (out != null) {
       WholeFile.write(out.resolve(protocol + ".md"), table);
       WholeFile.write(out.resolve(protocol + ".json"), data);
     }
   }
 
-  /** As it was typed, so that it makes the same table again. */
+  /** Returns the command line as typed, which reproduces the table. */
   private String command() {
-    return Stream.concat(
-            Stream.of(environment.command()),
-            spec.commandLine().getParent().getParseResult().originalArgs().stream())
-        .map(ShellCommand::quoted)
-        .collect(Collectors.joining(" "));
+    return ShellCommand.of(
+        environment.command(), spec.commandLine().getParent().getParseResult().originalArgs());
   }
 
   private static String machine() {

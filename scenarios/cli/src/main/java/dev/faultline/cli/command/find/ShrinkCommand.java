@@ -27,12 +27,12 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Makes a failure small. */
+/** The {@code shrink} command: minimizes a failing scenario. */
 @Command(
     name = "shrink",
     description = {
-      "Writes the smallest scenario that breaks the same check.",
-      "A minimal scenario that no longer gets as far as it did is looked for anew."
+      "Shrinks a failure to a minimal scenario that violates the same check.",
+      "If a minimal scenario no longer reaches its failure, the failure is searched for again."
     },
     footer = {
       "",
@@ -45,17 +45,16 @@ public final class ShrinkCommand implements Callable<Integer> {
 
   @Mixin private ScenarioOptions options;
 
-  @Mixin private HangTimeoutOption patience;
+  @Mixin private HangTimeoutOption hangTimeout;
 
-  @Mixin private ShrinkOptions smallness;
+  @Mixin private ShrinkOptions shrinkOptions;
 
   @Option(
       names = "--out",
       paramLabel = "FILE",
-      description = {
-        "the file to write (default: minimal.yaml, in the folder of the failure",
-        "if it has one; <scenario>-minimal.yaml where another failure has that)"
-      })
+      description =
+          "the file to write (default: minimal.yaml, in the failure's folder if it has one;"
+              + " <scenario>-minimal.yaml if another failure uses that name)")
   private @Nullable Path out;
 
   public ShrinkCommand(CliEnvironment environment) {
@@ -64,7 +63,7 @@ public final class ShrinkCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException {
-    Effort effort = smallness.effort();
+    Effort effort = shrinkOptions.effort();
     ScenarioSource source = new ScenarioSource(environment, options);
     tryOut(out != null ? out : MinimalScenarioPath.usual(source));
     environment.interruption().listen();
@@ -87,7 +86,7 @@ public final class ShrinkCommand implements Callable<Integer> {
     return interrupted ? ExitCode.UNDECIDED : ExitCode.AS_EXPECTED;
   }
 
-  /** Hours of work are not to be lost for a place that cannot be written. */
+  /** Checks that the output can be written before the long search starts. */
   private void tryOut(Path file) throws IOException {
     try {
       WholeFile.tryOut(environment.folder().resolve(file));
@@ -105,16 +104,16 @@ public final class ShrinkCommand implements Callable<Integer> {
     Shrinker shrinker =
         new Shrinker(source.protocols(), environment.version(), effort)
             .until(environment::isCancelled);
-    CancellableTasks pieces =
+    CancellableTasks tasks =
         new CancellableTasks(
-            environment::isCancelled, 1, patience.duration(), CancellableTasks.LONG_GRACE);
+            environment::isCancelled, 1, hangTimeout.duration(), CancellableTasks.LONG_GRACE);
     try (LateBar bar = environment.startTask("shrinking")) {
-      return pieces
+      return tasks
           .one(vigil -> shrinker.watchedBy(vigil).shrink(source.scenario(), bar))
           .flatMap(minimal -> minimal);
     } catch (HangException hang) {
       environment.complain(
-          "faultline: " + options.scenario() + " stays as it is: a run that was tried never ended");
+          "faultline: " + options.scenario() + " was not shrunk: a candidate run hung");
       throw hang;
     }
   }
@@ -131,7 +130,7 @@ public final class ShrinkCommand implements Callable<Integer> {
 
   private static String nothing(ScenarioSource source) {
     return source.scenario().found().isPresent()
-        ? "breaks no check any more, under no other seed and at no other times that were tried"
-        : "breaks no check, so there is nothing to make small";
+        ? "no longer violates a check, even with the other seeds and timings that were tried"
+        : "violates no check, so there is nothing to shrink";
   }
 }

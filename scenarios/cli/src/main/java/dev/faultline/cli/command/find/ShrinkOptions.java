@@ -7,7 +7,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** How much a command spends on making failures small. */
+/** The options that limit the effort spent on shrinking. */
 final class ShrinkOptions {
   private static final String RUNS = "--shrink-runs";
   private static final String TIME = "--shrink-time";
@@ -15,25 +15,22 @@ final class ShrinkOptions {
   @Option(
       names = RUNS,
       paramLabel = "N",
-      description = "how many smaller scenarios are run at most for a failure (default: 60000)")
+      description = "the most candidate scenarios to run per failure (default: 60000)")
   private long runs = Effort.USUAL.runs();
 
   @Option(
       names = TIME,
       paramLabel = "T",
-      description = {
-        "how long all failures together are made smaller at most, in time",
-        "that the processors spend on it (default: 2m)"
-      })
+      description = "the processor time limit for shrinking all failures together (default: 2m)")
   private String time = "2m";
 
   @Spec(Spec.Target.MIXEE)
   private CommandSpec command;
 
   /**
-   * What one failure may take if there is no other.
+   * Returns the limits for shrinking a single failure.
    *
-   * @throws ParameterException when that is nothing
+   * @throws ParameterException when a limit is not positive
    */
   Effort effort() {
     if (runs < 1) {

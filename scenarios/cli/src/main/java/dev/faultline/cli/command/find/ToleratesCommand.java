@@ -34,17 +34,18 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Tries what a protocol says it tolerates, and a little more. */
+/** The {@code tolerates} command: tests a protocol inside and just beyond its fault budget. */
 @Command(
     name = "tolerates",
     description = {
-      "Tries each assumption of a protocol just inside its bound and beyond.",
-      "Safe means that no rule was broken and every answer fits one copy of the service. Available",
-      "is the share of operations that succeeded, over all seeds; NO means that under some seed",
-      "fewer than half did, where the protocol promises service, or that service never came back.",
-      "? counts seeds of which nobody knows: a bound of the run was hit, or a check gave up.",
-      "What is broken inside the bound is a failure; beyond, it shows what the bound is good for.",
-      "Each broken cell leaves a scenario that shows it, as small as it was found."
+      "Tests a protocol just inside and just beyond its fault budget.",
+      "Each assumption of the protocol gets a row. Safe means that no invariant was violated and",
+      "all responses are consistent with a single copy of the service. Available is the share of",
+      "operations that succeeded over all seeds; NO means that under some seed fewer than half",
+      "succeeded although the protocol promises service, or that service never recovered. ?",
+      "counts undecided seeds: the run hit a limit, or a check gave up. A violation inside the",
+      "budget is a failure; one beyond it shows why the limit exists. For each violation, the",
+      "smallest scenario found is written to a file."
     },
     footer = {
       "",
@@ -54,7 +55,7 @@ import picocli.CommandLine.Spec;
     })
 public final class ToleratesCommand implements Callable<Integer> {
   private static final Effort EFFORT = new Effort(20_000, Duration.ofSeconds(8));
-  private static final int MOST_NODES = 99;
+  private static final int MAX_NODES = 99;
 
   private final CliEnvironment environment;
 
@@ -69,25 +70,23 @@ public final class ToleratesCommand implements Callable<Integer> {
   @Option(
       names = "--set",
       paramLabel = "PATH=VALUE",
-      description = "a setting of the system, the network and so on; can be repeated")
+      description = "overrides a setting of the system, the network and so on; can be repeated")
   private List<String> settings = List.of();
 
-  @Option(
-      names = "--seeds",
-      paramLabel = "N",
-      description = "seeds of each condition (default: 20)")
+  @Option(names = "--seeds", paramLabel = "N", description = "seeds per condition (default: 20)")
   private int seeds = 20;
 
   @Option(
       names = "--jobs",
       paramLabel = "N",
-      description = "conditions at once (default: the number of processors)")
+      description = "conditions to test in parallel (default: one per core)")
   private int jobs = Runtime.getRuntime().availableProcessors();
 
   @Option(
       names = "--shrink-runs",
       paramLabel = "N",
-      description = "smaller scenarios that are run for each broken cell at most (default: 20000)")
+      description =
+          "the most candidate scenarios to run when shrinking each violation (default: 20000)")
   private long shrinkRuns = EFFORT.runs();
 
   @Option(
@@ -96,10 +95,10 @@ public final class ToleratesCommand implements Callable<Integer> {
       description = "writes to DIR/tolerates-<protocol>/ (default: faultline-out)")
   private Path out = Path.of("faultline-out");
 
-  @Option(names = "--no-files", description = "looks for no minimal scenarios, writes nothing")
+  @Option(names = "--no-files", description = "does not shrink violations, and writes no files")
   private boolean noFiles;
 
-  @Mixin private HangTimeoutOption patience;
+  @Mixin private HangTimeoutOption hangTimeout;
 
   @Mixin private ClassPathOption classPath;
 
@@ -109,7 +108,7 @@ public final class ToleratesCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException {
-    require("--nodes", nodes, MOST_NODES);
+    require("--nodes", nodes, MAX_NODES);
     require("--seeds", seeds, 1_000_000);
     require("--jobs", jobs, 1000);
     require("--shrink-runs", shrinkRuns, Integer.MAX_VALUE);
@@ -117,7 +116,7 @@ public final class ToleratesCommand implements Callable<Integer> {
     Protocols protocols = classPath.protocols();
     Trials trials = new Trials(protocol, nodes, settings, protocols, seeds);
     environment.interruption().listen();
-    ToleranceCampaign work = new ToleranceCampaign(environment, jobs, patience.duration());
+    ToleranceCampaign work = new ToleranceCampaign(environment, jobs, hangTimeout.duration());
     List<Row> rows = work.rows(trials);
     List<ToleranceCampaign.Example> examples =
         noFiles
@@ -165,7 +164,7 @@ public final class ToleratesCommand implements Callable<Integer> {
     return rows.stream().flatMap(row -> row.inside().stream()).filter(c -> c.isBroken()).count();
   }
 
-  /** Writes the minimal scenarios and tells of them. */
+  /** Writes the minimal scenarios and returns the text that lists them. */
   private String write(List<ToleranceCampaign.Example> examples, Protocols protocols)
       throws IOException {
     Rows told = new Rows(environment.ink());
@@ -209,7 +208,6 @@ public final class ToleratesCommand implements Callable<Integer> {
   }
 
   private void print(String text) {
-    environment.out().print(environment.ink().legible(text));
-    environment.out().flush();
+    environment.print(environment.ink().legible(text));
   }
 }

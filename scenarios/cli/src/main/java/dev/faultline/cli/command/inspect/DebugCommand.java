@@ -30,13 +30,13 @@ import java.util.function.IntSupplier;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/** Goes through a run event by event. */
+/** The {@code debug} command: steps through a run event by event. */
 @Command(
     name = "debug",
     description = {
-      "Goes through a run event by event, forward and back.",
-      "Messages can be delivered and lost by hand, and nodes crashed; what comes of it can be",
-      "saved as a scenario. 'help' lists the commands, which may come from a pipe too."
+      "Steps through a run event by event, forward and backward.",
+      "You can deliver or drop messages, crash nodes, and save the result as a scenario. 'help'",
+      "lists the commands, which can also be piped in."
     },
     footer = {
       "",
@@ -45,14 +45,14 @@ import picocli.CommandLine.Mixin;
       "  echo 'next violation' | faultline debug raft/flaw-r01-commit-by-counting"
     })
 public final class DebugCommand implements Callable<Integer> {
-  private static final int USUAL_WIDTH = 96;
+  private static final int DEFAULT_WIDTH = 96;
 
   private final CliEnvironment environment;
   private final Set<Path> saved = new HashSet<>();
 
   @Mixin private ScenarioOptions options;
 
-  @Mixin private HangTimeoutOption patience;
+  @Mixin private HangTimeoutOption hangTimeout;
 
   public DebugCommand(CliEnvironment environment) {
     this.environment = environment;
@@ -70,7 +70,7 @@ public final class DebugCommand implements Callable<Integer> {
         talk(source, keyboard, keyboard::width);
       }
     } else {
-      talk(source, lines, () -> USUAL_WIDTH);
+      talk(source, lines, () -> DEFAULT_WIDTH);
     }
     return ExitCode.AS_EXPECTED;
   }
@@ -79,14 +79,14 @@ public final class DebugCommand implements Callable<Integer> {
     Screen screen = new Screen(environment.out(), environment.ink(), width);
     try (Session session =
         new Session(
-            source.scenario(), source.protocols(), patience.duration(), screen, this::save)) {
+            source.scenario(), source.protocols(), hangTimeout.duration(), screen, this::save)) {
       session.talk(prompt);
     } catch (Stuck atTheStart) {
       throw new HangException(atTheStart.hang());
     }
   }
 
-  /** Takes the place of what this session wrote, and of nothing else. */
+  /** Saves a scenario. It overwrites only files that this session wrote. */
   private String save(String name, String text) throws IOException {
     Path file = Path.of(name);
     try {

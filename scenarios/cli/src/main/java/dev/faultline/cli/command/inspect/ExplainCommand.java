@@ -21,12 +21,12 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/** Tells what led to a violation. */
+/** The {@code explain} command: describes what led to a violation. */
 @Command(
     name = "explain",
     description = {
-      "Tells in a few sentences what led to a violation.",
-      "Runs the scenario again; the page report.html of a run has the same story with a picture."
+      "Explains in a few sentences what led to a violation.",
+      "It reruns the scenario. A run's report.html has the same explanation with a diagram."
     },
     footer = {
       "",
@@ -39,7 +39,7 @@ public final class ExplainCommand implements Callable<Integer> {
 
   @Mixin private ScenarioOptions options;
 
-  @Mixin private HangTimeoutOption patience;
+  @Mixin private HangTimeoutOption hangTimeout;
 
   public ExplainCommand(CliEnvironment environment) {
     this.environment = environment;
@@ -55,7 +55,7 @@ public final class ExplainCommand implements Callable<Integer> {
     try (LateBar bar = environment.startTask("running")) {
       Execution execution = new Execution(source.scenario(), source.protocols(), false);
       RunRecording recorded =
-          WatchedCall.call(patience.duration(), vigil -> execution.watchedBy(vigil).record(bar));
+          WatchedCall.call(hangTimeout.duration(), vigil -> execution.watchedBy(vigil).record(bar));
       CompletedRun run = recorded.run();
       told =
           StoryText.of(
@@ -65,9 +65,7 @@ public final class ExplainCommand implements Callable<Integer> {
           HangReplay.record(stuck.hang(), source.protocols()).orElseThrow(() -> stuck).account();
       told = StoryText.of(Storyteller.of(upTo), upTo.result(), environment.ink());
     }
-    environment.out().print(told);
-    environment.out().print(new Rows(environment.ink()).gap().whole("replay", replay));
-    environment.out().flush();
+    environment.print(told + new Rows(environment.ink()).gap().whole("replay", replay));
     return ExitCode.AS_EXPECTED;
   }
 }

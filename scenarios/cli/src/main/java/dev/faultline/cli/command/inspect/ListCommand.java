@@ -22,10 +22,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/** Tells what there is. */
+/** The {@code list} command: lists protocols, services, faults, checks or scenarios. */
 @Command(
     name = "list",
-    description = "Tells which protocols, services, faults, checks or scenarios there are.",
+    description = "Lists protocols, services, faults, checks or library scenarios.",
     footer = {"", "Example:", "  faultline list scenarios"})
 public final class ListCommand implements Callable<Integer> {
   private final CliEnvironment environment;
@@ -37,7 +37,7 @@ public final class ListCommand implements Callable<Integer> {
 
   @Mixin private ClassPathOption classPath;
 
-  /** What can be listed; written in lower case. */
+  /** The categories that can be listed; they print in lower case. */
   enum What {
     PROTOCOLS,
     SERVICES,
@@ -60,17 +60,17 @@ public final class ListCommand implements Callable<Integer> {
     Protocols protocols = classPath.protocols();
     Rows rows = new Rows(environment.ink());
     switch (what) {
-      case PROTOCOLS -> protocols.names().forEach(name -> tell(protocols.guarded(name), rows));
-      case SERVICES -> protocols.services().forEach(service -> tell(service, rows));
+      case PROTOCOLS -> protocols.names().forEach(name -> report(protocols.guarded(name), rows));
+      case SERVICES -> protocols.services().forEach(service -> report(service, rows));
       case FAULTS -> rows.rows(Glossary.faults());
-      case CHECKS -> tellChecks(protocols, rows);
+      case CHECKS -> reportChecks(protocols, rows);
       case SCENARIOS -> rows.rows(scenarios(protocols));
     }
     environment.out().print(rows);
     return rows.isEmpty() ? ExitCode.NOTHING_MATCHED : ExitCode.AS_EXPECTED;
   }
 
-  private static void tell(Protocol<?> protocol, Rows rows) {
+  private static void report(Protocol<?> protocol, Rows rows) {
     rows.row(protocol.name(), protocol.about());
     rows.row("", "services: " + String.join(", ", protocol.services()));
     Glossary.settings(protocol)
@@ -78,7 +78,7 @@ public final class ListCommand implements Callable<Integer> {
     protocol.flaws().forEach(flaw -> rows.row("", "flaw " + flaw.id() + ": " + flaw.about()));
   }
 
-  private static void tell(Service service, Rows rows) {
+  private static void report(Service service, Rows rows) {
     rows.row(service.name(), service.about());
     for (Service.Kind kind : service.kinds()) {
       String fields =
@@ -87,7 +87,7 @@ public final class ListCommand implements Callable<Integer> {
     }
   }
 
-  private static void tellChecks(Protocols protocols, Rows rows) {
+  private static void reportChecks(Protocols protocols, Rows rows) {
     rows.rows(Glossary.checks());
     for (String protocol : protocols.names()) {
       List<String> rules = Glossary.rules(protocols.guarded(protocol));
@@ -96,7 +96,7 @@ public final class ListCommand implements Callable<Integer> {
     }
   }
 
-  /** The library's scenarios by name, each with what it shows. */
+  /** Returns the description of each library scenario, by name. */
   private SequencedMap<String, String> scenarios(Protocols protocols) {
     ScenarioFinder finder = new ScenarioFinder(environment.library());
     ScenarioLoader loader = new ScenarioLoader(protocols);

@@ -6,9 +6,7 @@ import dev.faultline.cli.support.ScenarioOptions;
 import dev.faultline.cli.support.ScenarioSource;
 import dev.faultline.scenario.ScenarioWriter;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -33,7 +31,7 @@ public final class ShowCommand implements Callable<Integer> {
 
   @Option(
       names = "--effective",
-      description = "with every default and override filled in; --seed, --set and --swarm imply it")
+      description = "fills in every default and override; implied by --seed, --set and --swarm")
   private boolean effective;
 
   public ShowCommand(CliEnvironment environment) {
@@ -45,15 +43,13 @@ public final class ShowCommand implements Callable<Integer> {
     boolean changed =
         options.seed().isPresent() || options.swarm() || !options.overrides().isEmpty();
     ScenarioSource source = new ScenarioSource(environment, options);
-    environment.out().print(effective || changed ? effective(source) : written(source.file()));
+    environment
+        .out()
+        .print(effective || changed ? effective(source) : Files.readString(source.file()));
     return ExitCode.AS_EXPECTED;
   }
 
   private static String effective(ScenarioSource source) {
     return new ScenarioWriter(source.protocols()).print(source.scenario(), Optional.empty());
-  }
-
-  private static String written(Path file) throws IOException {
-    return Files.readString(file, StandardCharsets.UTF_8);
   }
 }

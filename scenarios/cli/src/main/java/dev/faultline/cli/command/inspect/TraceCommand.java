@@ -31,14 +31,14 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "trace",
     description = {
-      "Prints the steps of a run, for people or for tools that draw them.",
-      "Runs the scenario again, up to a violation if there is one."
+      "Prints the steps of a run, as text or for a visualization tool.",
+      "It reruns the scenario, up to the first violation if there is one."
     },
     footer = {
       "",
       "Formats:",
-      "  text      a step a line",
-      "  jsonl     a JSON object a line, as in trace.jsonl",
+      "  text      one step per line",
+      "  jsonl     one JSON object per line, as in trace.jsonl",
       "  mermaid   a sequence diagram, for Markdown pages and mermaid.live",
       "  shiviz    a log with vector clocks, for bestchai.bitbucket.io/shiviz",
       "  perfetto  a timeline, for ui.perfetto.dev",
@@ -46,17 +46,17 @@ import picocli.CommandLine.Spec;
       "Examples:",
       "  faultline trace raft/minority-partition --from 10s --to 10.2s --without Heartbeat",
       "  faultline trace raft/minority-partition --to 1s --format perfetto > run.json",
-      "  faultline trace raft/flaw-r04-forgotten-vote --story --format mermaid"
+      "  faultline trace raft/flaw-r04-forgotten-vote --explain --format mermaid"
     })
 public final class TraceCommand implements Callable<Integer> {
-  /** A tool that draws more takes minutes, and people read less. */
+  /** The most steps that are printed; visualization tools take minutes for more. */
   private static final int MOST = 500_000;
 
   private final CliEnvironment environment;
 
   @Mixin private ScenarioOptions options;
 
-  @Mixin private HangTimeoutOption patience;
+  @Mixin private HangTimeoutOption hangTimeout;
 
   @Option(
       names = "--format",
@@ -81,7 +81,7 @@ public final class TraceCommand implements Callable<Integer> {
   @Option(
       names = "--node",
       paramLabel = "NODE",
-      description = "only steps of this node, or with it; can be repeated")
+      description = "only steps that involve this node; can be repeated")
   private List<String> nodes = List.of();
 
   @Option(
@@ -93,12 +93,15 @@ public final class TraceCommand implements Callable<Integer> {
   @Option(
       names = "--without",
       paramLabel = "NAME",
-      description = "no messages, timers and facts of this type; can be repeated")
+      description = "hides messages, timers and facts of this type; can be repeated")
   private List<String> hidden = List.of();
 
   @Option(
-      names = "--story",
-      description = "only what led to the violation, as explain and the page report.html tell it")
+      names = "--explain",
+      description = "only the steps that led to the violation, as in 'explain' and report.html")
+  private boolean explain;
+
+  @Option(names = "--story", hidden = true, description = "the former name of --explain")
   private boolean story;
 
   @Spec private CommandSpec spec;
@@ -111,10 +114,11 @@ public final class TraceCommand implements Callable<Integer> {
   public Integer call() throws IOException {
     ScenarioSource source = new ScenarioSource(environment, options);
     TraceFilter filter = new TraceFilter(from, to, nodes, types, hidden);
+    boolean explainOnly = explain || story;
     List<TraceEntry> entries = new ArrayList<>();
     try (LateBar bar = environment.startTask("running")) {
       WatchedCall.call(
-          patience.duration(),
+          hangTimeout.duration(),
           vigil -> {
             Execution execution =
                 new Execution(source.scenario(), source.protocols(), false).watchedBy(vigil);
@@ -124,8 +128,8 @@ public final class TraceCommand implements Callable<Integer> {
                     entries.add(entry);
                   }
                 };
-            if (story) {
-              StorySteps.of(execution, bar).forEach(sink);
+            if (explainOnly) {
+              ExplanationSteps.of(execution, bar).forEach(sink);
             } else {
               execution.runUntil(() -> entries.size() > MOST || filter.isDone(), sink, bar);
             }
@@ -141,9 +145,9 @@ public final class TraceCommand implements Callable<Integer> {
       environment.complain("faultline: " + filter.unseen().get());
       return ExitCode.NOTHING_MATCHED;
     }
-    if (story && entries.isEmpty()) {
+    if (explainOnly && entries.isEmpty()) {
       environment.complain(
-          "faultline: no step shows the story of this run; explain tells it in words");
+          "faultline: no single step explains this run; 'explain' describes it in words");
     }
     print(entries);
     environment.out().flush();
@@ -168,7 +172,7 @@ public final class TraceCommand implements Callable<Integer> {
               + format.name().toLowerCase(Locale.ROOT)
               + " refuses more than "
               + Figures.count(most.getAsInt())
-              + " by default; choose fewer steps with --story, --from, --to, --node or --without");
+              + " by default; choose fewer steps with --explain, --from, --to, --node or --without");
     }
   }
 }

@@ -13,7 +13,7 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Which steps of a run somebody wants to see. Notes what there was, to answer misspelt names. */
+/** Filters trace entries, and collects the names it sees in order to detect misspelt ones. */
 final class TraceFilter {
   private final long from;
   private final long to;
@@ -25,9 +25,9 @@ final class TraceFilter {
   private long seenUntil;
 
   /**
-   * @param nodes only steps with one of them; empty for all
-   * @param types only steps of one of them; empty for all
-   * @param hidden none of these types
+   * @param nodes the nodes to show; empty for all
+   * @param types the types to show; empty for all
+   * @param hidden the types to hide
    */
   TraceFilter(
       @Nullable Duration from,
@@ -55,12 +55,12 @@ final class TraceFilter {
         && (nodes.isEmpty() || with.stream().anyMatch(nodes::contains));
   }
 
-  /** Can no later step be wanted, or change what is said about a name? */
+  /** Returns whether the time range is over and every requested name has been seen. */
   boolean isDone() {
     return seenUntil >= to && unseen().isEmpty();
   }
 
-  /** A node or type that was asked for and never seen, with the nearest that was. */
+  /** Returns an error, with a suggestion, if a requested node or type was never seen. */
   Optional<String> unseen() {
     return Stream.concat(
             unseen("no node is called", nodes, seenNodes),

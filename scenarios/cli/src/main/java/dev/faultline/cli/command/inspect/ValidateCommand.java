@@ -42,7 +42,7 @@ public final class ValidateCommand implements Callable<Integer> {
     Protocols protocols = classPath.protocols();
     List<Integer> codes = new ArrayList<>();
     scenarios.forEach(scenario -> codes.add(validate(scenario, protocols)));
-    return ExitCode.gravest(codes);
+    return ExitCode.mostSevere(codes);
   }
 
   private int validate(String argument, Protocols protocols) {

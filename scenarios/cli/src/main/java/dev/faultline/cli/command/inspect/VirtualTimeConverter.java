@@ -5,7 +5,7 @@ import java.time.Duration;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
-/** Reads a moment of virtual time as scenarios write it: {@code 12.4s}. */
+/** Parses a virtual time in scenario syntax, such as {@code 12.4s}. */
 final class VirtualTimeConverter implements ITypeConverter<Duration> {
   @Override
   public Duration convert(String text) {

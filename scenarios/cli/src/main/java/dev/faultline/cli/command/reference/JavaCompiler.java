@@ -1,6 +1,7 @@
 package dev.faultline.cli.command.reference;
 
 import dev.faultline.cli.support.ShellCommand;
+import dev.faultline.protocols.kit.DeclaredProtocol;
 import dev.faultline.simulation.Protocol;
 import java.io.File;
 import java.io.IOException;
@@ -11,10 +12,15 @@ import java.net.URL;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Pattern;
+import org.apiguardian.api.API;
+import org.jspecify.annotations.Nullable;
 
-/** The commands that compile protocols of other people. */
+/** Builds the {@code javac} command line for a user's protocol. */
 final class JavaCompiler {
   private static final String NAME = "javac";
 
@@ -23,28 +29,28 @@ final class JavaCompiler {
 
   /**
    * @param home the JDK that runs this program
-   * @param environment variables of the process, {@code PATH} among them
+   * @param environment the environment variables, including {@code PATH}
    */
   JavaCompiler(Path home, Map<String, String> environment) {
     this.ours = home.resolve("bin").resolve(NAME);
     this.environment = environment;
   }
 
-  /** A command that compiles a file; for people to copy. */
+  /** Returns a shell command that compiles a source file. */
   String command(Path source, Path classes) throws IOException {
     return String.join(
         " ",
         ShellCommand.quoted(program()),
         "-cp",
-        ShellCommand.quoted(contracts()),
+        ShellCommand.quoted(classPath()),
         "-d",
         ShellCommand.quoted(classes.toString()),
         ShellCommand.quoted(source.toString()));
   }
 
   /**
-   * The compiler's name where the shell would find the one that belongs to this JVM; its place
-   * otherwise: an older one could not read our classes.
+   * Returns plain {@code javac} if the PATH resolves it to this JVM's compiler, or else the full
+   * path, because an older compiler could not read our classes.
    */
   private String program() {
     String path = environment.getOrDefault("PATH", "");
@@ -61,18 +67,26 @@ final class JavaCompiler {
     return Files.exists(ours) ? ours.toString() : NAME;
   }
 
-  /** The class path of what a protocol is written against: our jars, or the classes of a build. */
-  private static String contracts() throws IOException {
-    String file = Protocol.class.getSimpleName() + ".class";
-    URL place = Protocol.class.getResource(file);
+  /** Returns the class path that the template needs: core, the kit and their annotations. */
+  private static String classPath() throws IOException {
+    Set<String> entries = new LinkedHashSet<>();
+    for (Class<?> type :
+        List.of(Protocol.class, DeclaredProtocol.class, API.class, Nullable.class)) {
+      entries.add(entryOf(type));
+    }
+    return String.join(File.pathSeparator, entries);
+  }
+
+  /** Returns the class folder of a type, or a wildcard for the folder that contains its jar. */
+  private static String entryOf(Class<?> type) throws IOException {
+    String name = type.getName().replace('.', '/') + ".class";
+    URL place = type.getResource("/" + name);
     try {
-      // The class itself may come from a cache that was made when the jars stood elsewhere.
+      // The code source may be stale: a class cache remembers where the jars used to be.
       if (place != null && place.openConnection() instanceof JarURLConnection jar) {
-        return Path.of(jar.getJarFileURL().toURI()).resolveSibling("*").toString();
+        return Path.of(jar.getJarFileURL().toURI()).getParent() + File.separator + "*";
       }
-      String name = Protocol.class.getName().replace('.', '/') + ".class";
-      URI classes = new URI(String.valueOf(place).replace(name, ""));
-      return Path.of(classes).toString();
+      return Path.of(new URI(String.valueOf(place).replace(name, ""))).toString();
     } catch (URISyntaxException e) {
       throw new IllegalStateException(e);
     }

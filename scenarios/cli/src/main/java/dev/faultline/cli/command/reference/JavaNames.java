@@ -5,7 +5,7 @@ import java.util.regex.Pattern;
 import javax.lang.model.SourceVersion;
 
 /**
- * What a new protocol is called in Java.
+ * The Java package and class name of a generated protocol.
  *
  * @param packageName its package
  * @param className its class, in that package
@@ -14,10 +14,10 @@ record JavaNames(String packageName, String className) {
   private static final String SUFFIX = "protocol";
 
   /**
-   * Those of a protocol's name; a word is added where the plain one would not compile.
+   * Derives the names from a protocol name, with a suffix if they would not compile.
    *
    * @param name words in lower case, joined with '-'
-   * @param source the text that the class begins with: what it names must not be hidden
+   * @param source the template, whose type names the new class must not shadow
    */
   static JavaNames of(String name, String source) {
     String packageName = name.replace("-", "");

@@ -23,10 +23,10 @@ import java.util.regex.Pattern;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-/** Writes a small start of a scenario or a protocol. */
+/** The {@code new} command: creates a scenario or a protocol from a template. */
 @Command(
     name = "new",
-    description = "Writes a small commented start of a scenario or a protocol.",
+    description = "Creates a commented scenario or protocol template.",
     footer = {
       "",
       "Examples:",
@@ -47,10 +47,10 @@ public final class NewCommand implements Callable<Integer> {
   @Parameters(
       index = "1",
       paramLabel = "NAME",
-      description = "words in lower case, joined with '-'; with a folder in front if you like")
+      description = "lower-case words joined with '-', optionally preceded by a folder")
   private String target;
 
-  /** What can be begun; written in lower case. */
+  /** The available templates; they print in lower case. */
   enum Kind {
     SCENARIO,
     PROTOCOL;
@@ -88,8 +88,8 @@ public final class NewCommand implements Callable<Integer> {
     Map<String, String> words =
         Map.of("name", name, "file", file.toString(), "command", environment.command());
     write(file, template("scenario.yaml"), words);
-    tell("wrote", file.toString());
-    tell("run it", environment.command() + " run " + ShellCommand.quoted(file.toString()));
+    report("wrote", file.toString());
+    report("run it", environment.command() + " run " + ShellCommand.quoted(file.toString()));
   }
 
   private void protocol(Path folder, String name) throws IOException {
@@ -130,12 +130,12 @@ public final class NewCommand implements Callable<Integer> {
     Files.writeString(
         services.resolve(Protocol.class.getName()),
         names.packageName() + "." + names.className() + "\n");
-    tell("wrote", folder.toString());
-    tell("compile it", compile);
-    tell("run it", run);
+    report("wrote", folder.toString());
+    report("compile it", compile);
+    report("run it", run);
   }
 
-  /** In Java, a backslash before a 'u' begins a character even in a comment: C:\\users. */
+  /** Escapes a command for a Java comment, where a backslash and a 'u' start a Unicode escape. */
   private static String inComment(String command) {
     return command.replace("\\u", "\\\\u").replace("*/", "*&#47;");
   }
@@ -172,7 +172,7 @@ public final class NewCommand implements Callable<Integer> {
         .replaceAll(place -> Matcher.quoteReplacement(words.getOrDefault(place.group(1), "")));
   }
 
-  private void tell(String name, String value) {
+  private void report(String name, String value) {
     environment.out().print(new Rows(environment.ink()).whole(name, value));
   }
 }

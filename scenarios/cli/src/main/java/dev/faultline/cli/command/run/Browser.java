@@ -7,17 +7,17 @@ import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 
-/** Shows a page in the browser that the desktop uses. */
+/** Opens a page in the desktop's default browser. */
 final class Browser {
   private Browser() {}
 
-  /** An opener that finds nothing says so at once; one that shows the page may stay. */
-  private static final long PATIENCE_MILLIS = 2_000;
+  /** How long to wait for the opener: it fails at once, but may keep running on success. */
+  private static final long TIMEOUT_MILLIS = 2_000;
 
   /**
-   * Asks for it.
+   * Opens the page.
    *
-   * @throws IOException when this machine has nothing to open pages with
+   * @throws IOException when no browser can be started
    */
   static void open(Path page) throws IOException {
     List<String> words = new ArrayList<>(opener(System.getProperty("os.name", "")));
@@ -28,7 +28,7 @@ final class Browser {
             .redirectError(ProcessBuilder.Redirect.DISCARD)
             .start();
     try {
-      if (opener.waitFor(PATIENCE_MILLIS, TimeUnit.MILLISECONDS) && opener.exitValue() != 0) {
+      if (opener.waitFor(TIMEOUT_MILLIS, TimeUnit.MILLISECONDS) && opener.exitValue() != 0) {
         throw new IOException(words.getFirst() + " ended with " + opener.exitValue());
       }
     } catch (InterruptedException e) {

@@ -39,19 +39,19 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Runs several systems under the same circumstances. */
+/** The {@code compare} command: runs several systems under the same faults and load. */
 @Command(
     name = "compare",
     description = {
-      "Runs several systems through the same faults; one table, one chart.",
-      "The first scenario runs as it is. What happened to it is written down: each operation with",
-      "the time at which it was due, each fault with its time and its servers. The others run with",
-      "exactly these operations and faults, with the same seed and length, and with the first's",
-      "clients. Their system, network, disk, clocks, checks and expectation are their own. A run",
-      "goes on after a violation, so that all are measured over the same time. Latency is that of",
-      "operations that succeeded: a system that gives up the slow ones has less. A fault hits the",
-      "server that it hit in the first run, whatever part that server plays in the others. One",
-      "seed is one example: look at several before you call a system better."
+      "Compares several systems under the same faults and load.",
+      "The first scenario runs unchanged and is recorded: each operation with its scheduled time,",
+      "and each fault with its time and servers. The others replay exactly these operations and",
+      "faults, with the same seed, duration and clients. They keep their own system, network,",
+      "disk, clocks, checks and expectation. Runs continue after a violation, so all are measured",
+      "over the same period.",
+      "Latency covers only successful operations, so a system that abandons slow ones looks",
+      "faster. A fault hits the same server as in the first run, whatever role that server has in",
+      "the others. One seed is one sample: try several before you call a system better."
     },
     footer = {
       "",
@@ -68,22 +68,19 @@ public final class CompareCommand implements Callable<Integer> {
   @Parameters(
       arity = "1..*",
       paramLabel = "SCENARIO",
-      description = {
-        "scenario files, recorded runs, or names of library scenarios;",
-        "faults and operations are those of the first"
-      })
+      description =
+          "scenario files, recorded runs, or names of library scenarios; the first supplies"
+              + " the faults and operations")
   private List<String> scenarios;
 
   @Option(
       names = "--with",
       paramLabel = "SETTINGS",
-      description = {
-        "one more system: the first scenario with this PATH=VALUE, or with",
-        "several, separated by spaces; can be repeated. With another",
-        "system.protocol, its config, flaw, checks and expect are that protocol's",
-        "defaults, and a warning names what was left out. The steps of a saga",
-        "are kept; a protocol that cannot run them is refused"
-      })
+      description =
+          "adds a variant of the first scenario with one or more PATH=VALUE, separated by"
+              + " spaces; can be repeated. Changing system.protocol resets config, flaw, checks"
+              + " and expect to that protocol's defaults, with a warning. A saga's steps are kept,"
+              + " and a protocol that cannot run them is rejected")
   private List<String> variants = List.of();
 
   @Option(
@@ -110,7 +107,7 @@ public final class CompareCommand implements Callable<Integer> {
   @Option(names = "--json", description = "prints the result as one JSON object")
   private boolean json;
 
-  @Mixin private HangTimeoutOption patience;
+  @Mixin private HangTimeoutOption hangTimeout;
 
   @Mixin private ClassPathOption classPath;
 
@@ -127,7 +124,7 @@ public final class CompareCommand implements Callable<Integer> {
           "expected 2 to " + Charts.MOST_COMPARED + " scenarios and variants, got " + count);
     }
     Protocols protocols = classPath.protocols();
-    SequencedMap<String, Scenario> contestants =
+    SequencedMap<String, Scenario> compared =
         new ComparedScenarios(
                 new ScenarioFinder(environment.library())::find,
                 protocols,
@@ -136,22 +133,22 @@ public final class CompareCommand implements Callable<Integer> {
             .load(scenarios, settings, variants);
     environment.interruption().listen();
     List<String> notes = new ArrayList<>();
-    List<Side> sides = run(contestants, notes, protocols);
+    List<Side> sides = run(compared, notes, protocols);
     if (sides.isEmpty()) {
       environment.complain("faultline: interrupted before anything could be compared");
       return ExitCode.UNDECIDED;
     }
     String command = ShellCommand.of(environment.command(), classPath, words(sides));
     String result = ComparisonJson.of(sides, Optional.empty(), environment.version(), command);
-    print(json ? result : ComparisonSummary.of(sides, notes, environment.ink()));
-    return ExitCode.gravest(codes(sides, result, command, protocols));
+    environment.print(json ? result : ComparisonSummary.of(sides, notes, environment.ink()));
+    return ExitCode.mostSevere(codes(sides, result, command, protocols));
   }
 
   private List<Side> run(
-      SequencedMap<String, Scenario> contestants, List<String> notes, Protocols protocols) {
+      SequencedMap<String, Scenario> compared, List<String> notes, Protocols protocols) {
     List<Side> sides = new ArrayList<>();
-    String first = contestants.firstEntry().getKey();
-    Scenario original = contestants.firstEntry().getValue();
+    String first = compared.firstEntry().getKey();
+    Scenario original = compared.firstEntry().getValue();
     Scenario seeded = seed == null ? original : original.withSeed(seed);
     Optional<CompletedRun> run = run(first, seeded, protocols);
     if (run.isEmpty()) {
@@ -159,7 +156,7 @@ public final class CompareCommand implements Callable<Integer> {
     }
     sides.add(new Side(first, run.get(), Measures.of(run.get(), protocols)));
     Circumstances same = Circumstances.of(first, run.get(), environment.version());
-    for (Map.Entry<String, Scenario> other : contestants.entrySet()) {
+    for (Map.Entry<String, Scenario> other : compared.entrySet()) {
       if (!other.getKey().equals(first)) {
         Scenario scenario = same.around(other.getValue(), other.getKey(), protocols);
         Optional<CompletedRun> next = run(other.getKey(), scenario, protocols);
@@ -177,21 +174,21 @@ public final class CompareCommand implements Callable<Integer> {
     return sides;
   }
 
-  /** Empty when it was interrupted. */
+  /** Runs one scenario; returns empty if the user interrupted it. */
   private Optional<CompletedRun> run(String name, Scenario scenario, Protocols protocols) {
     for (String warning : ScenarioWarnings.of(scenario, protocols)) {
       environment.complain("faultline: warning: " + name + ": " + warning);
     }
     Execution execution = new Execution(scenario, protocols, true);
-    CancellableTasks pieces =
+    CancellableTasks tasks =
         new CancellableTasks(
-            environment::isCancelled, 1, patience.duration(), CancellableTasks.SHORT_GRACE);
+            environment::isCancelled, 1, hangTimeout.duration(), CancellableTasks.SHORT_GRACE);
     try (LateBar bar = environment.startTask("running " + name)) {
-      return pieces.one(vigil -> execution.watchedBy(vigil).run(bar));
+      return tasks.one(vigil -> execution.watchedBy(vigil).run(bar));
     }
   }
 
-  /** Of the runs, and of what was written about them. */
+  /** Writes the files, and returns the exit codes of the runs and of the writing. */
   private List<Integer> codes(
       List<Side> sides, String result, String command, Protocols protocols) {
     List<Integer> codes = new ArrayList<>();
@@ -210,12 +207,12 @@ public final class CompareCommand implements Callable<Integer> {
               .write(folder, title(sides), sides, result));
     }
     if (!json) {
-      print(rows.whole("replay", command).toString());
+      environment.print(rows.whole("replay", command).toString());
     }
     return codes;
   }
 
-  /** A name that only adds to the first is shortened to what it adds. */
+  /** Joins the names of the runs, dropping the first name where it prefixes another. */
   private static String title(List<Side> sides) {
     String stem = sides.getFirst().name() + "-";
     return sides.stream()
@@ -231,10 +228,5 @@ public final class CompareCommand implements Callable<Integer> {
     settings.forEach(each -> words.addAll(List.of("--set", each)));
     variants.forEach(each -> words.addAll(List.of("--with", each)));
     return words;
-  }
-
-  private void print(String text) {
-    environment.out().print(text);
-    environment.out().flush();
   }
 }

@@ -27,7 +27,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.SequencedMap;
 
-/** Writes the files of runs that were compared and says so. It changes no verdict. */
+/** Writes and lists the files of a comparison. Errors here do not change a verdict. */
 final class ComparisonFiles {
   private final CliEnvironment environment;
   private final ClassPathOption classPath;
@@ -35,7 +35,7 @@ final class ComparisonFiles {
   private final Rows rows;
 
   /**
-   * @param rows where the files are told
+   * @param rows receives the list of files
    */
   ComparisonFiles(
       CliEnvironment environment, ClassPathOption classPath, Protocols protocols, Rows rows) {
@@ -48,7 +48,7 @@ final class ComparisonFiles {
   /**
    * Writes the files.
    *
-   * @param title of the chart
+   * @param title the title of the chart
    * @param json the contents of {@code comparison.json}
    * @return an exit code
    */
@@ -95,7 +95,7 @@ final class ComparisonFiles {
     return RunRecorder.record(run, execution, false, version, replay, bar);
   }
 
-  /** Drawing may fail for many reasons of the machine; the runs stand without their chart. */
+  /** Draws the chart. A rendering failure is printed, but is not fatal. */
   private void draw(String title, List<Side> sides, Path fresh) throws IOException {
     try {
       List<Subject> subjects =

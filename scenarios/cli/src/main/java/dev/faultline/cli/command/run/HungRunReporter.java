@@ -37,12 +37,12 @@ final class HungRunReporter {
   }
 
   /**
-   * Does both.
+   * Reports the hang and writes the files.
    *
-   * @param out the folder of all results, if any are written
+   * @param out the root output folder, if any are written
    * @return an exit code
    */
-  int tell(HangException stuck, Optional<Path> out) {
+  int report(HangException stuck, Optional<Path> out) {
     Scenario scenario = stuck.hang().scenario();
     String text = "faultline: " + FailureText.of(stuck.hang()).strip();
     if (out.isEmpty()) {

@@ -40,12 +40,11 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "replay",
     description = {
-      "Runs a recorded run again; says whether and where it differs.",
-      "With --set, it asks what if: the recorded operations and faults happen once more with the",
-      "deviation, beside the run as it was. Chance is keyed by what it decides and when: what",
-      "comes at an unchanged time meets the same chance, what the deviation moves may meet"
-          + " another.",
-      "The exit code is that of the run with the deviation."
+      "Replays a recorded run and reports whether and where it differs.",
+      "With --set, it is a what-if replay: the recorded operations and faults run again with the",
+      "changed setting, and both runs are shown side by side. Random draws are keyed by purpose",
+      "and time, so an event at an unchanged time gets the same draw, and an event that moves may",
+      "get a different one. The exit code is that of the modified run."
     },
     footer = {
       "",
@@ -61,9 +60,9 @@ public final class ReplayCommand implements Callable<Integer> {
       description = "the folder of a recorded run or failure, or a file in it")
   private String run;
 
-  @Mixin private WhatIfOptions deviation;
+  @Mixin private WhatIfOptions whatIf;
 
-  @Mixin private HangTimeoutOption patience;
+  @Mixin private HangTimeoutOption hangTimeout;
 
   @Mixin private ClassPathOption classPath;
 
@@ -73,7 +72,7 @@ public final class ReplayCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    deviation.check();
+    whatIf.check();
     Path file = new ScenarioFinder(environment.library()).find(run);
     Protocols protocols = classPath.protocols();
     Scenario scenario = new ScenarioLoader(protocols).load(file, List.of());
@@ -86,7 +85,7 @@ public final class ReplayCommand implements Callable<Integer> {
     Execution execution = new Execution(scenario, protocols, recorded.keptGoing());
     CompletedRun again = replay(execution);
     boolean same = again.result().fingerprint() == recording.fingerprint();
-    if (deviation.isAsked()) {
+    if (whatIf.isAsked()) {
       return whatIf(file, again, same || !sameVersion, protocols);
     }
     Rows rows = new Rows(environment.ink());
@@ -96,35 +95,33 @@ public final class ReplayCommand implements Callable<Integer> {
     }
     print(again, same, rows);
     int code = same || !sameVersion ? ExitCode.AS_EXPECTED : ExitCode.NONDETERMINISM;
-    return ExitCode.gravest(List.of(code, ExitCode.of(again)));
+    return ExitCode.mostSevere(List.of(code, ExitCode.of(again)));
   }
 
   private CompletedRun replay(Execution execution) {
     try (LateBar bar = environment.startTask("replaying")) {
-      return WatchedCall.call(patience.duration(), vigil -> execution.watchedBy(vigil).run(bar));
+      return WatchedCall.call(hangTimeout.duration(), vigil -> execution.watchedBy(vigil).run(bar));
     }
   }
 
-  /** A run that is not the recorded one is no ground for asking what if, and says so. */
+  /** Runs the what-if replay, with a warning if the baseline differs from the recording. */
   private int whatIf(Path file, CompletedRun was, boolean deterministic, Protocols protocols) {
     if (!deterministic) {
       environment.complain(
-          "faultline: as it was, the run is another one than the recorded; 'replay' without --set"
-              + " says where");
+          "faultline: the unmodified replay differs from the recording; 'replay' without --set"
+              + " shows where");
     }
     int code =
-        new WhatIfReplay(environment, classPath, protocols, deviation, patience.duration())
+        new WhatIfReplay(environment, classPath, protocols, whatIf, hangTimeout.duration())
             .show(run, file, was);
-    return ExitCode.gravest(
+    return ExitCode.mostSevere(
         List.of(code, deterministic ? ExitCode.AS_EXPECTED : ExitCode.NONDETERMINISM));
   }
 
-  /**
-   * What a search made small has no recorded run to be compared with: it breaks its check or not.
-   */
+  /** Replays a shrunk scenario, which has no fingerprint, and reports if it still fails. */
   private int show(Found found, Path file, Scenario scenario, Protocols protocols) {
     CompletedRun run = replay(new Execution(scenario, protocols, false));
-    if (deviation.isAsked()) {
+    if (whatIf.isAsked()) {
       return whatIf(file, run, true, protocols);
     }
     boolean broken = new Expectation.Broken(Optional.of(found.check())).metBy(run.result());
@@ -136,9 +133,9 @@ public final class ReplayCommand implements Callable<Integer> {
     return ExitCode.of(run);
   }
 
-  /** Beside JSON, only a replay that went otherwise is worth a word. */
+  /** Prints the result. With {@code --json}, only a mismatch is also reported on stderr. */
   private void print(CompletedRun again, boolean asRecorded, Rows rows) {
-    if (deviation.json()) {
+    if (whatIf.json()) {
       String command =
           ShellCommand.of(environment.command(), classPath, List.of("replay", this.run));
       environment.out().print(ResultJson.of(again, environment.version(), command));
@@ -187,7 +184,7 @@ public final class ReplayCommand implements Callable<Integer> {
             + Fingerprints.text(again.result().fingerprint());
   }
 
-  /** By the trace to the event, when there is one; by the checkpoints to the stretch. */
+  /** Locates the first difference: between checkpoints, and exactly if there is a trace. */
   private List<String> where(RecordedRun recorded, CompletedRun again, Execution execution) {
     List<String> lines = new ArrayList<>();
     recorded.parting(again).ifPresent(parting -> lines.add(describe(parting)));
@@ -200,7 +197,7 @@ public final class ReplayCommand implements Callable<Integer> {
           comparison.difference().ifPresent(found -> lines.addAll(describe(found)));
         });
     if (lines.isEmpty()) {
-      lines.add("nothing beside the scenario says where");
+      lines.add("there is no trace or checkpoint that locates the difference");
     }
     return lines;
   }

@@ -33,7 +33,7 @@ import picocli.CommandLine.Spec;
 /** Runs a scenario. */
 @Command(
     name = "run",
-    description = "Runs a scenario, judges it, draws its charts.",
+    description = "Runs a scenario, evaluates its checks and writes a report.",
     footer = {
       "",
       "Examples:",
@@ -48,7 +48,7 @@ public final class RunCommand implements Callable<Integer> {
 
   @Mixin private ScenarioOptions options;
 
-  @Mixin private HangTimeoutOption patience;
+  @Mixin private HangTimeoutOption hangTimeout;
 
   @Option(
       names = "--out",
@@ -61,10 +61,10 @@ public final class RunCommand implements Callable<Integer> {
 
   @Option(
       names = "--trace",
-      description = "writes trace.jsonl, the last steps, also after a run without violation")
+      description = "writes the last steps to trace.jsonl even if there is no violation")
   private boolean trace;
 
-  @Option(names = "--open", description = "opens the page report.html in the browser")
+  @Option(names = "--open", description = "opens report.html in the browser")
   private boolean open;
 
   @Option(names = "--json", description = "prints the result as one JSON object")
@@ -72,10 +72,11 @@ public final class RunCommand implements Callable<Integer> {
 
   @Option(
       names = "--verify",
-      description = "runs again in a second JVM with other settings and compares every event")
+      description =
+          "checks determinism: reruns in a differently configured JVM and compares every event")
   private boolean verify;
 
-  @Option(names = "--keep-going", description = "goes on after a violation")
+  @Option(names = "--keep-going", description = "continues after a violation")
   private boolean keepGoing;
 
   @Spec private CommandSpec spec;
@@ -94,7 +95,7 @@ public final class RunCommand implements Callable<Integer> {
       run = run(execution);
     } catch (HangException stuck) {
       return new HungRunReporter(environment, execution.protocols(), options.classPath())
-          .tell(stuck, noFiles ? Optional.empty() : Optional.of(out));
+          .report(stuck, noFiles ? Optional.empty() : Optional.of(out));
     }
     String replay =
         ShellCommand.run(environment.command(), options, run.result().seed(), keepGoing);
@@ -111,9 +112,9 @@ public final class RunCommand implements Callable<Integer> {
     }
     if (!json) {
       StaleReproHint.row(run.result(), environment, options.scenario(), options.classPath(), rows);
-      print(rows.whole("replay", replay).toString());
+      environment.print(rows.whole("replay", replay).toString());
     }
-    return ExitCode.gravest(codes);
+    return ExitCode.mostSevere(codes);
   }
 
   private void checkOptions() {
@@ -129,7 +130,7 @@ public final class RunCommand implements Callable<Integer> {
 
   private CompletedRun run(Execution execution) {
     try (LateBar bar = environment.startTask("running")) {
-      return WatchedCall.call(patience.duration(), vigil -> execution.watchedBy(vigil).run(bar));
+      return WatchedCall.call(hangTimeout.duration(), vigil -> execution.watchedBy(vigil).run(bar));
     }
   }
 
@@ -141,16 +142,11 @@ public final class RunCommand implements Callable<Integer> {
 
   private void printResult(CompletedRun run, String replay) {
     if (json) {
-      print(ResultJson.of(run, environment.version(), replay));
+      environment.print(ResultJson.of(run, environment.version(), replay));
       SessionPools.warning(run.result()).ifPresent(environment::warn);
       Clients.warning(run.result()).ifPresent(environment::warn);
     } else {
-      print(Summary.of(run, environment.ink()));
+      environment.print(Summary.of(run, environment.ink()));
     }
-  }
-
-  private void print(String text) {
-    environment.out().print(text);
-    environment.out().flush();
   }
 }

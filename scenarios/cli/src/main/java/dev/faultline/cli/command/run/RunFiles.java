@@ -16,7 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/** Writes the files of a run and says so. What goes wrong here changes no verdict. */
+/** Writes and lists the files of a run. Errors here do not change the verdict. */
 final class RunFiles {
   private final CliEnvironment environment;
   private final Rows rows;
@@ -36,7 +36,7 @@ final class RunFiles {
   /**
    * Writes the files.
    *
-   * @param out the folder of all results
+   * @param out the root output folder
    * @return an exit code
    */
   int write(RunFolder.Contents contents, Path out) {
@@ -46,7 +46,7 @@ final class RunFiles {
         .nondeterminism()
         .ifPresent(words -> environment.complain("faultline: nondeterminism: " + words));
     boolean diverged = contents.divergence().isPresent();
-    // Noted before the folder is in its place, where another command may be replacing it.
+    // Checked before the folder is moved into place, where another command may replace it.
     AtomicBoolean pageWritten = new AtomicBoolean();
     try {
       folder.write(
@@ -68,7 +68,7 @@ final class RunFiles {
       environment.complain(
           "faultline: no "
               + ReportPage.FILE
-              + ": out of memory; FAULTLINE_JAVA_OPTS=-Xmx4g gives it more");
+              + ": out of memory; raise the limit with FAULTLINE_JAVA_OPTS=-Xmx4g");
     }
     rows.whole("files", folder.path().toString());
     contents.trace().ifPresent(kept -> rows.row("", RunFolder.TRACE + " has " + kept.about()));
@@ -89,12 +89,11 @@ final class RunFiles {
     try {
       Browser.open(page);
     } catch (IOException e) {
-      environment.complain(
-          "faultline: found nothing to open a page with; open it by hand: " + page);
+      environment.complain("faultline: cannot start a browser; open this file yourself: " + page);
     }
   }
 
-  /** Drawing may fail for many reasons of the machine; the run stands without its charts. */
+  /** Draws the charts. A rendering failure is printed, but is not fatal. */
   private void draw(CompletedRun run, Path place) throws IOException {
     if (Reserve.isNeededAfter(run.result())) {
       return;

@@ -16,20 +16,20 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Does what {@code run --verify} asks for, and tells what it found. */
+/** Implements {@code run --verify}: reruns in a second JVM and reports any difference. */
 public final class RunVerifier {
   private final CliEnvironment environment;
   private final Rows rows;
 
   /**
-   * @param rows where it is told
+   * @param rows receives the report
    */
   RunVerifier(CliEnvironment environment, Rows rows) {
     this.environment = environment;
     this.rows = rows;
   }
 
-  /** The result of a run without what differs from one run to the next. */
+  /** Returns a run's result as JSON, without wall-clock time, version and command. */
   public static String comparable(CompletedRun run) {
     CompletedRun timeless =
         new CompletedRun(run.scenario(), run.result(), run.checkpoints(), run.keepGoing(), 0);
@@ -39,21 +39,21 @@ public final class RunVerifier {
   /**
    * Runs the scenario again, here and in a second JVM.
    *
-   * @param scenario its file
+   * @param scenario the scenario file
    * @return an exit code
    */
   int verify(Execution execution, Path scenario, ScenarioOptions options, boolean keepGoing) {
     Verification verification =
         new Verification(execution, twin(scenario, options, keepGoing), RunVerifier::comparable);
     try (LateBar bar = environment.startTask("verifying")) {
-      return tell(verification.verify(bar));
+      return report(verification.verify(bar));
     } catch (IOException e) {
       environment.complain("faultline: cannot verify: " + e.getMessage());
       return ExitCode.INTERNAL_ERROR;
     }
   }
 
-  private int tell(Finding finding) {
+  private int report(Finding finding) {
     return switch (finding) {
       case Finding.Same(long events) -> {
         rows.row(
@@ -80,7 +80,7 @@ public final class RunVerifier {
       }
       case Finding.Elusive(String where) -> {
         environment.complain(
-            "faultline: nondeterminism: a second JVM gave another run, but not when every event was"
+            "faultline: nondeterminism: a second JVM ran differently, but not when every event was"
                 + " compared: "
                 + where);
         yield ExitCode.NONDETERMINISM;

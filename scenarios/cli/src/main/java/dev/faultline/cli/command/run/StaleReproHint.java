@@ -8,11 +8,11 @@ import dev.faultline.scenario.Found;
 import dev.faultline.simulation.RunResult;
 import java.util.List;
 
-/** Says what to do about a minimal scenario that has stopped testing for its bug. */
+/** Suggests shrinking again when a minimal scenario no longer exercises its bug. */
 final class StaleReproHint {
   private StaleReproHint() {}
 
-  /** Adds the command that looks for the bug anew, if a run missed what leads to it. */
+  /** Adds the {@code shrink} command if the run missed the facts that lead to the bug. */
   static void row(
       RunResult result,
       CliEnvironment environment,

@@ -46,12 +46,13 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "sweep",
     description = {
-      "Runs a scenario over a grid of settings; tables, charts, a ranking.",
-      "Every combination of the values runs under the same seeds; without --vary, the scenario as",
-      "it is. For each line, such as a policy, it says where all checks hold: up to which load, or",
-      "from how many servers. A broken rule exits with 1. A missed threshold is an answer and exits",
-      "with 0, unless --fail-on-miss is given. An undecided run exits with 2, and so does Ctrl-C;",
-      "the same command goes on from there, also with more values or seeds."
+      "Runs a scenario over a grid of settings and ranks the results.",
+      "Every combination of values runs with the same seeds; without --vary, the scenario runs",
+      "unchanged. For each series, such as a policy, the summary says where all checks hold: up",
+      "to which load, or from how many servers. A violated invariant exits with 1. A missed",
+      "threshold is a valid result and exits with 0, unless --fail-on-miss is given. An undecided",
+      "run or Ctrl-C exits with 2. Repeat the command to resume, optionally with more values or",
+      "seeds."
     },
     footer = {
       "",
@@ -63,8 +64,8 @@ import picocli.CommandLine.Spec;
       "  faultline sweep raft/leader-crashes --seeds 20 --fail-on-miss"
     })
 public final class SweepCommand implements Callable<Integer> {
-  private static final int MOST_JOBS = 1000;
-  private static final int MOST_WARNINGS = 5;
+  private static final int MAX_JOBS = 1000;
+  private static final int MAX_WARNINGS = 5;
   private static final List<String> SERVICE_PATHS = List.of("workload", "workload.service");
 
   /** Scripts often read both streams as one, so a short sweep prints nothing beside its JSON. */
@@ -78,7 +79,7 @@ public final class SweepCommand implements Callable<Integer> {
   @Option(
       names = "--jobs",
       paramLabel = "J",
-      description = "runs at once; changes no result (default: one for each core)")
+      description = "runs to execute in parallel; does not affect results (default: one per core)")
   private int jobs = Runtime.getRuntime().availableProcessors();
 
   @Option(
@@ -98,7 +99,7 @@ public final class SweepCommand implements Callable<Integer> {
       description = "exits with 1 when any run misses a threshold, as run does; for CI")
   private boolean failOnMiss;
 
-  @Mixin private HangTimeoutOption patience;
+  @Mixin private HangTimeoutOption hangTimeout;
 
   public SweepCommand(CliEnvironment environment) {
     this.environment = environment;
@@ -106,11 +107,11 @@ public final class SweepCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException {
-    if (jobs < 1 || jobs > MOST_JOBS) {
+    if (jobs < 1 || jobs > MAX_JOBS) {
       throw new ParameterException(
-          spec.commandLine(), "--jobs: expected a number from 1 to " + MOST_JOBS + ", got " + jobs);
+          spec.commandLine(), "--jobs: expected a number from 1 to " + MAX_JOBS + ", got " + jobs);
     }
-    Duration hangAfter = patience.duration();
+    Duration hangAfter = hangTimeout.duration();
     Protocols protocols = options.protocols();
     Sweep sweep = options.sweep(environment, protocols, out);
     warn(sweep, protocols);
@@ -127,7 +128,7 @@ public final class SweepCommand implements Callable<Integer> {
     try {
       environment.interruption().listen();
       SweepResult result = work.run(sweep, jobs, hangAfter);
-      tell(result, work, folder);
+      report(result, work, folder);
       work.rethrow();
       return work.unended().isPresent() ? ExitCode.NOT_AS_EXPECTED : code(result);
     } catch (IOException e) {
@@ -147,7 +148,7 @@ public final class SweepCommand implements Callable<Integer> {
     }
   }
 
-  /** Each warning once; unless it is about all points, with the first that it is about. */
+  /** Prints each warning once, naming the first affected point unless all are affected. */
   private void warn(Sweep sweep, Protocols protocols) {
     Map<String, List<Point>> concerned = new LinkedHashMap<>();
     for (Point point : sweep.points()) {
@@ -156,7 +157,7 @@ public final class SweepCommand implements Callable<Integer> {
       }
     }
     concerned.entrySet().stream()
-        .limit(MOST_WARNINGS)
+        .limit(MAX_WARNINGS)
         .map(each -> where(each.getValue(), sweep) + each.getKey())
         .forEach(environment::warn);
   }
@@ -176,7 +177,7 @@ public final class SweepCommand implements Callable<Integer> {
         + ": ";
   }
 
-  /** A scenario that names no service gets the first one of each protocol. */
+  /** Warns if the points use different services, as each protocol defaults to its first. */
   private void warnOfServices(Sweep sweep) {
     List<String> services =
         sweep.points().stream()
@@ -193,18 +194,18 @@ public final class SweepCommand implements Callable<Integer> {
     }
   }
 
-  private void tell(SweepResult result, SweepRunner work, Optional<SweepFolder> folder)
+  private void report(SweepResult result, SweepRunner work, Optional<SweepFolder> folder)
       throws IOException {
     SweepReport report =
         new SweepReport(
             result, environment.version(), options.command(environment.command()), this::replay);
-    print(
+    environment.print(
         json
             ? SweepJson.of(report)
             : SweepSummary.of(report, environment.ink(), failOnMiss).toString());
     if (folder.isPresent()) {
       String files = write(report, work, folder.get());
-      print(json ? "" : files);
+      environment.print(json ? "" : files);
     }
     work.unended()
         .ifPresent(stuck ->
@@ -215,7 +216,7 @@ public final class SweepCommand implements Callable<Integer> {
                     + replay(stuck.run())));
   }
 
-  /** Writes the files, and gives the rows that tell of them. */
+  /** Writes the files and returns the rows that list them. */
   private String write(SweepReport report, SweepRunner work, SweepFolder folder)
       throws IOException {
     Rows rows = new Rows(environment.ink());
@@ -223,7 +224,7 @@ public final class SweepCommand implements Callable<Integer> {
       rows.row("reused", Figures.count(work.reused(), "run") + " from before");
     }
     if (environment.isCancelled()) {
-      rows.row("interrupted", "the same command goes on from here");
+      rows.row("interrupted", "repeat the command to resume");
     }
     folder
         .write(report, environment::complain)
@@ -243,10 +244,5 @@ public final class SweepCommand implements Callable<Integer> {
     return result.isComplete() && !result.hasUnexpected(Standing.UNDECIDED)
         ? ExitCode.AS_EXPECTED
         : ExitCode.UNDECIDED;
-  }
-
-  private void print(String text) {
-    environment.out().print(text);
-    environment.out().flush();
   }
 }

@@ -16,7 +16,7 @@ import java.util.stream.IntStream;
 final class SweepLog implements SweepRunner.Listener {
   private static final String PREFIX = "faultline: progress: ";
 
-  /** A larger sweep has a line for each of so many equal parts, and not for each run. */
+  /** The most progress lines; a larger sweep prints one per equal share of its runs. */
   private static final int MOST_LINES = 100;
 
   private final CliEnvironment environment;
@@ -26,7 +26,7 @@ final class SweepLog implements SweepRunner.Listener {
   private long done;
 
   /**
-   * @param quiet how long nothing is printed at first
+   * @param quiet the delay before the first line is printed
    */
   SweepLog(CliEnvironment environment, Duration quiet) {
     this.environment = environment;

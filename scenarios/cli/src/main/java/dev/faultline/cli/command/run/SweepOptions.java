@@ -34,7 +34,7 @@ import picocli.CommandLine.Spec;
 
 /** The options that say what a sweep runs. */
 final class SweepOptions {
-  private static final int MOST_UNASKED = 10_000;
+  private static final int MAX_WITHOUT_YES = 10_000;
   private static final int MOST_RUNS = 100_000;
 
   @Parameters(
@@ -46,26 +46,24 @@ final class SweepOptions {
   @Option(
       names = "--vary",
       paramLabel = "PATH=VALUES",
-      description = {
-        "a setting and its values: a,b,c, or FROM..TO:N for N evenly",
-        "spaced ones; can be repeated, and every combination runs",
-        "(default: the scenario as it is)"
-      })
+      description =
+          "a setting and its values: a,b,c, or FROM..TO:N for N evenly spaced values; can"
+              + " be repeated, and every combination runs (default: nothing is varied)")
   private List<String> varied = List.of();
 
   @Option(
       names = "--seeds",
       paramLabel = "N",
-      description = "seeds of each point, from the scenario's on; or A..B (default: 1)")
+      description =
+          "seeds per point, starting at the scenario's seed; or a range A..B (default: 1)")
   private String seeds = "1";
 
   @Option(
       names = "--at",
       paramLabel = "VALUE",
-      description = {
-        "the load, or other number, at which lines are ranked",
-        "(default: the highest at which the checks of any line hold)"
-      })
+      description =
+          "the load, or other number, at which the series are ranked (default: the highest"
+              + " at which any series passes its checks)")
   private @Nullable String at;
 
   @Option(
@@ -87,14 +85,14 @@ final class SweepOptions {
   }
 
   /**
-   * What is to be run, with every point checked.
+   * Builds the sweep and validates every point.
    *
    * @param out where results go
    */
   Sweep sweep(CliEnvironment environment, Protocols protocols, Path out) throws IOException {
     try {
       List<Variation> variations = varied.stream().map(Variation::new).toList();
-      requireModerate(Grid.size(variations).multiply(BigInteger.valueOf(seeds(1).count())));
+      requireWithinRunLimit(Grid.size(variations).multiply(BigInteger.valueOf(seeds(1).count())));
       Grid grid = new Grid(variations);
       Optional<Integer> place = Optional.ofNullable(at).map(grid::place);
       Path file = new ScenarioFinder(environment.library()).find(scenario);
@@ -119,22 +117,22 @@ final class SweepOptions {
     }
   }
 
-  private void requireModerate(BigInteger runs) {
-    if (runs.compareTo(BigInteger.valueOf(yes ? MOST_RUNS : MOST_UNASKED)) > 0) {
+  private void requireWithinRunLimit(BigInteger runs) {
+    if (runs.compareTo(BigInteger.valueOf(yes ? MOST_RUNS : MAX_WITHOUT_YES)) > 0) {
       String count = runs.bitLength() < Long.SIZE ? Figures.count(runs.longValue()) : "over 10^18";
       throw new ParameterException(
           spec.commandLine(),
           "this sweep has "
               + count
               + " runs; expected at most "
-              + Figures.count(MOST_UNASKED)
+              + Figures.count(MAX_WITHOUT_YES)
               + ", or "
               + Figures.count(MOST_RUNS)
               + " with --yes");
     }
   }
 
-  /** The command of this sweep, without what changes no result. */
+  /** Returns the command that repeats this sweep, without options that affect no result. */
   String command(String program) {
     List<String> words = new ArrayList<>(List.of("sweep", scenario));
     varied.forEach(each -> words.addAll(List.of("--vary", each)));
@@ -149,7 +147,7 @@ final class SweepOptions {
     return ShellCommand.of(program, classPath, words);
   }
 
-  /** The command of one of its runs. */
+  /** Returns the command that repeats one run of the sweep. */
   String replay(String program, Sweep.Run run) {
     List<String> words =
         new ArrayList<>(List.of("run", scenario, "--seed", Long.toString(run.seed())));

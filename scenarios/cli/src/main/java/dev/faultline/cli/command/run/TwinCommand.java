@@ -15,8 +15,11 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** The other side of {@code run --verify}: runs a scenario in a second JVM and reports. */
-@Command(name = TwinCommand.NAME, hidden = true, description = "Runs for 'run --verify'.")
+/** The hidden command that reruns a scenario in the second JVM of {@code run --verify}. */
+@Command(
+    name = TwinCommand.NAME,
+    hidden = true,
+    description = "Reruns a scenario for 'run --verify'.")
 public final class TwinCommand implements Callable<Integer> {
   public static final String NAME = "twin";
 
@@ -24,10 +27,10 @@ public final class TwinCommand implements Callable<Integer> {
 
   @Mixin private ScenarioOptions options;
 
-  @Option(names = "--keep-going", description = "goes on after a violation")
+  @Option(names = "--keep-going", description = "continues after a violation")
   private boolean keepGoing;
 
-  @Option(names = Verification.STEPS, description = "tells every step")
+  @Option(names = Verification.STEPS, description = "prints every step")
   private boolean steps;
 
   public TwinCommand(CliEnvironment environment) {

@@ -6,15 +6,14 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** What is to be otherwise in a replay, if anything, and how to tell what came of it. */
+/** The options of {@code replay}: the settings to change, if any, and the output. */
 final class WhatIfOptions {
   @Option(
       names = "--set",
       paramLabel = "PATH=VALUE",
-      description = {
-        "what if: replays with this setting, beside the run as it was:",
-        "--set system.config.heartbeat=20ms; can be repeated"
-      })
+      description =
+          "replays with this setting changed and compares the two runs: --set"
+              + " system.config.heartbeat=20ms; can be repeated")
   private List<String> settings = List.of();
 
   @Option(
@@ -26,21 +25,23 @@ final class WhatIfOptions {
       })
   private @Nullable Path out;
 
-  @Option(names = "--no-files", description = "writes nothing, as a replay without --set does")
+  @Option(
+      names = "--no-files",
+      description = "with --set: writes nothing (a plain replay never writes files)")
   private boolean noFiles;
 
   @Option(names = "--json", description = "prints the result as one JSON object")
   private boolean json;
 
-  /** Is anything to be otherwise? */
+  /** Returns whether any setting is changed. */
   boolean isAsked() {
     return !settings.isEmpty();
   }
 
-  /** Refuses a place for files that nobody will write. */
+  /** Rejects {@code --out} without {@code --set}, because no files would be written. */
   void check() {
     if (out != null && !isAsked()) {
-      throw new ScenarioException("--out goes with --set: a replay of what was writes no files");
+      throw new ScenarioException("--out requires --set: a plain replay writes no files");
     }
   }
 

@@ -25,45 +25,47 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Runs a recorded run once more with a deviation: the same operations and faults, and the same
- * chance for all that the deviation leaves alone.
+ * Reruns a recorded run with changed settings. The operations and faults stay the same, as do the
+ * random draws that the change does not affect.
  */
 final class WhatIfReplay {
   private final CliEnvironment environment;
   private final ClassPathOption classPath;
   private final Protocols protocols;
-  private final WhatIfOptions deviation;
-  private final Duration patience;
+  private final WhatIfOptions whatIf;
+  private final Duration hangTimeout;
 
   /**
-   * @param patience how long a run may work or wait without an event
+   * @param hangTimeout how long code may run or block before it counts as hung
    */
   WhatIfReplay(
       CliEnvironment environment,
       ClassPathOption classPath,
       Protocols protocols,
-      WhatIfOptions deviation,
-      Duration patience) {
+      WhatIfOptions whatIf,
+      Duration hangTimeout) {
     this.environment = environment;
     this.classPath = classPath;
     this.protocols = protocols;
-    this.deviation = deviation;
-    this.patience = patience;
+    this.whatIf = whatIf;
+    this.hangTimeout = hangTimeout;
   }
 
   /**
-   * Shows it beside the run as it was.
+   * Runs the modified scenario and prints it next to the recorded run.
    *
    * @param argument the recorded run as it was typed
    * @param file its scenario
-   * @param was the run as it was
-   * @return an exit code: how the run with the deviation answers what its scenario expects
+   * @param was the unmodified replay
+   * @return the exit code of the modified run
    */
   int show(String argument, Path file, CompletedRun was) {
-    Scenario changed = new ScenarioLoader(protocols).load(file, deviation.settings());
+    Scenario changed = new ScenarioLoader(protocols).load(file, whatIf.settings());
     if (changed.equals(was.scenario())) {
       throw new ScenarioException(
-          "--set " + String.join(" --set ", deviation.settings()) + ": this is how it was");
+          "--set "
+              + String.join(" --set ", whatIf.settings())
+              + ": the recorded run already has this value");
     }
     CompletedRun would = run(changed, was.keepGoing());
     Optional<FirstDifference> parting = parting(was, changed);
@@ -72,23 +74,22 @@ final class WhatIfReplay {
             new Side(CounterfactualSummary.WAS, was), new Side(CounterfactualSummary.WOULD, would));
     String command = command(argument);
     String json = ComparisonJson.of(sides, parting, environment.version(), command);
-    print(
-        deviation.json()
+    environment.print(
+        whatIf.json()
             ? json
-            : CounterfactualSummary.of(
-                was, would, deviation.settings(), parting, environment.ink()));
+            : CounterfactualSummary.of(was, would, whatIf.settings(), parting, environment.ink()));
     Rows rows = new Rows(environment.ink());
-    int written = deviation.noFiles() ? ExitCode.AS_EXPECTED : write(sides, json, rows);
-    if (!deviation.json()) {
-      print(rows.whole("replay", command).toString());
+    int written = whatIf.noFiles() ? ExitCode.AS_EXPECTED : write(sides, json, rows);
+    if (!whatIf.json()) {
+      environment.print(rows.whole("replay", command).toString());
     }
-    return ExitCode.gravest(List.of(ExitCode.of(would), written));
+    return ExitCode.mostSevere(List.of(ExitCode.of(would), written));
   }
 
   private CompletedRun run(Scenario scenario, boolean keepGoing) {
-    try (LateBar bar = environment.startTask("replaying with the deviation")) {
+    try (LateBar bar = environment.startTask("replaying with the change")) {
       Execution execution = new Execution(scenario, protocols, keepGoing);
-      return WatchedCall.call(patience, vigil -> execution.watchedBy(vigil).run(bar));
+      return WatchedCall.call(hangTimeout, vigil -> execution.watchedBy(vigil).run(bar));
     }
   }
 
@@ -102,21 +103,16 @@ final class WhatIfReplay {
   private int write(List<Side> sides, String json, Rows rows) {
     CompletedRun was = sides.getFirst().run();
     Path folder =
-        RunFolder.ofScenario(deviation.out(), was.scenario().name())
+        RunFolder.ofScenario(whatIf.out(), was.scenario().name())
             .resolve("what-if-seed-" + was.result().seed());
-    String title = was.scenario().name() + ", " + String.join(", ", deviation.settings());
+    String title = was.scenario().name() + ", " + String.join(", ", whatIf.settings());
     return new ComparisonFiles(environment, classPath, protocols, rows)
         .write(folder, title, sides, json);
   }
 
   private String command(String argument) {
     List<String> words = new ArrayList<>(List.of("replay", argument));
-    deviation.settings().forEach(each -> words.addAll(List.of("--set", each)));
+    whatIf.settings().forEach(each -> words.addAll(List.of("--set", each)));
     return ShellCommand.of(environment.command(), classPath, words);
-  }
-
-  private void print(String text) {
-    environment.out().print(text);
-    environment.out().flush();
   }
 }

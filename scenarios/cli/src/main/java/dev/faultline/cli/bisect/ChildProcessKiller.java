@@ -1,0 +1,38 @@
+package dev.faultline.cli.bisect;
+
+/**
+ * Kills a child process and its descendants when this JVM exits. Ctrl-C reaches them anyway, but
+ * other signals do not.
+ */
+final class ChildProcessKiller {
+  private final Thread hook;
+
+  private ChildProcessKiller(Thread hook) {
+    this.hook = hook;
+  }
+
+  /** Installs the hook. A process started during shutdown is cleanup work, and is not killed. */
+  static ChildProcessKiller on(Process process) {
+    Thread hook = new Thread(() -> end(process));
+    try {
+      Runtime.getRuntime().addShutdownHook(hook);
+    } catch (IllegalStateException ending) {
+      // The JVM is already shutting down.
+    }
+    return new ChildProcessKiller(hook);
+  }
+
+  private static void end(Process process) {
+    process.descendants().forEach(ProcessHandle::destroy);
+    process.destroy();
+  }
+
+  /** Removes the hook once the process has ended. */
+  void cancel() {
+    try {
+      Runtime.getRuntime().removeShutdownHook(hook);
+    } catch (IllegalStateException ending) {
+      // The hook is already running, and has nothing to kill.
+    }
+  }
+}

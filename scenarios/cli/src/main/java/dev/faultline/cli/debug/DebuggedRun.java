@@ -1,0 +1,277 @@
+package dev.faultline.cli.debug;
+
+import dev.faultline.history.Operation;
+import dev.faultline.scenario.Protocols;
+import dev.faultline.scenario.Scenario;
+import dev.faultline.scenario.ScenarioWriter;
+import dev.faultline.simulation.Flight;
+import dev.faultline.simulation.RunResult;
+import dev.faultline.simulation.Simulation;
+import dev.faultline.trace.TraceEntry.Handled;
+import dev.faultline.values.NodeId;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.Predicate;
+
+/**
+ * A run that the user can modify. Each change becomes a fault in the scenario, which is then
+ * replayed to the same position, so no other state needs saving.
+ */
+final class DebuggedRun implements AutoCloseable {
+  /** The assumed upper limit of events at the same instant before a message is sent. */
+  private static final int MAX_SIMULTANEOUS = 1000;
+
+  private final Scenario original;
+  private final Protocols protocols;
+  private final Duration hangTimeout;
+  private Interventions edits = Interventions.NONE;
+  private volatile RunCursor cursor;
+
+  /**
+   * @param hangTimeout how long code may run or block before it counts as hung
+   */
+  DebuggedRun(Scenario original, Protocols protocols, Duration hangTimeout) {
+    this.original = original;
+    this.protocols = protocols;
+    this.hangTimeout = hangTimeout;
+    this.cursor = new RunCursor(original, protocols, hangTimeout);
+  }
+
+  /** Returns the cursor that navigates the run without changing it. */
+  RunCursor cursor() {
+    return cursor;
+  }
+
+  /** Returns the run, paused at the current position. */
+  PausableRun here() {
+    return cursor.here();
+  }
+
+  /** Returns the scenario with the user's changes. */
+  Scenario scenario() {
+    return edits.in(original);
+  }
+
+  /** Returns the result that the run has without further changes. */
+  RunResult end() {
+    return cursor.inspectAt(Long.MAX_VALUE, StopCondition.NEVER, run -> run.result().orElseThrow());
+  }
+
+  /**
+   * Returns the scenario with the user's changes as YAML.
+   *
+   * @param end the result of running it
+   */
+  String text(RunResult end) {
+    Scenario kept =
+        scenario()
+            .edited(draft ->
+                draft.recorded = draft.recorded.map(old -> old.withFingerprint(end.fingerprint())));
+    return new ScenarioWriter(protocols).printBriefly(kept);
+  }
+
+  void crash(NodeId node) {
+    if (!isUp(node)) {
+      throw new CommandException(node + " is down");
+    }
+    long now = faultTime();
+    change(
+        edits.and(new Intervention.Stopped(node, now)),
+        now,
+        run -> !run.isUp(node),
+        node + " is still up");
+  }
+
+  void restart(NodeId node) {
+    if (isUp(node)) {
+      throw new CommandException(node + " is up; 'crash " + node + "' stops it");
+    }
+    long now = faultTime();
+    Interventions held =
+        edits.isDown(node) ? edits : edits.and(new Intervention.Stopped(node, now));
+    long later = edits.isDown(node) ? now : now + 1;
+    change(
+        held.and(new Intervention.Started(node, later)),
+        later,
+        run -> run.isUp(node),
+        "a fault of the scenario keeps " + node + " down");
+  }
+
+  private boolean isUp(NodeId node) {
+    return here().query(run -> run.isUp(node));
+  }
+
+  /** Drops a message in flight. */
+  void drop(Flight flight) {
+    cursor.requireMore();
+    redirect(batch(flight).dropping(flight.sent()), flight, here().time());
+  }
+
+  /** Delivers a message now, ahead of all events scheduled for later. */
+  void deliver(Flight flight) {
+    if (flight.arrives() <= here().time()) {
+      // No fault is needed, nor could one bring it earlier.
+      cursor.resume(StopCondition.atTime(here().time()));
+      return;
+    }
+    long now = Math.min(faultTime(), flight.arrives());
+    redirect(batch(flight).deliveringAt(flight.sent(), now), flight, now);
+  }
+
+  private void redirect(MessageBatch batch, Flight flight, long until) {
+    change(
+        edits.and(new Intervention.Redirected(batch, here().time())),
+        until,
+        run -> run.inFlight().stream().noneMatch(each -> each.sent() == flight.sent()),
+        "no fault can do that to message "
+            + flight.sent()
+            + " alone: its link preserves order, or another fault takes precedence");
+  }
+
+  /** Returns the messages in flight, ordered by arrival time. */
+  List<Flight> inFlight() {
+    return here().query(Simulation::inFlight);
+  }
+
+  /** Parses a message number and returns that message, which must be in flight. */
+  Flight flight(Arguments words) {
+    String what = "the number of a message; 'inflight' lists them";
+    long number = Arguments.count(words.next(what), what);
+    words.end();
+    return inFlight().stream()
+        .filter(flight -> flight.sent() == number)
+        .findFirst()
+        .orElseThrow(() ->
+            new CommandException(
+                "message " + number + " is not in flight; 'inflight' lists those that are"));
+  }
+
+  /** Returns the retained steps up to an event, without moving the cursor. */
+  List<Step> stepsUpTo(long event) {
+    return cursor.inspectAt(
+        event - StepLog.MAX_STEPS,
+        StopCondition.atEvent(event, StepLog.MAX_STEPS),
+        PausableRun::steps);
+  }
+
+  /** Returns the event that completed an operation, if any, without moving the cursor. */
+  OptionalLong ending(Operation operation) {
+    return cursor
+        .inspectAt(0, StopCondition.atTime(operation.completed()), PausableRun::steps)
+        .stream()
+        .filter(step -> step.ended().contains(operation.id()))
+        .mapToLong(step -> step.events().getLast().id())
+        .findFirst();
+  }
+
+  /** Returns the batch in which a message was sent. */
+  private MessageBatch batch(Flight flight) {
+    MessageBatch batch =
+        cursor.inspectAt(
+            flight.event() - MAX_SIMULTANEOUS,
+            StopCondition.atEvent(flight.event(), MAX_SIMULTANEOUS),
+            past -> batch(flight, past));
+    return edits.about(batch).map(batch::expeditedLike).orElse(batch);
+  }
+
+  private static MessageBatch batch(Flight flight, PausableRun past) {
+    long at = past.time();
+    List<Step> steps = new ArrayList<>(past.steps());
+    past.resume(StopCondition.atTime(at));
+    if (past.events() > flight.event()) {
+      steps.addAll(past.steps());
+    }
+    Map<Long, Long> arrivals = new HashMap<>();
+    past.query(Simulation::inFlight)
+        .forEach(each -> arrivals.putIfAbsent(each.sent(), each.arrives()));
+    return MessageBatch.of(flight.from(), flight.to(), at, steps, arrivals);
+  }
+
+  /** Returns the earliest time at which a new fault follows all events so far. */
+  private long faultTime() {
+    cursor.requireMore();
+    long faultTime = here().time() + 1;
+    if (faultTime >= original.duration().toNanos()) {
+      throw new CommandException("the fault phase is over, so no more faults can be injected");
+    }
+    return faultTime;
+  }
+
+  /** Undoes the last intervention. */
+  void undo() {
+    if (edits.all().isEmpty()) {
+      throw new CommandException("there is nothing to undo");
+    }
+    Interventions fewer = edits.withoutLast();
+    long time = here().time();
+    RunCursor other = new RunCursor(fewer.in(original), protocols, hangTimeout);
+    other.goToTime(Math.min(time, edits.all().getLast().when()));
+    replace(other, fewer);
+  }
+
+  /**
+   * Replays the run with other interventions up to the current position, and then to {@code until}.
+   *
+   * @param until virtual nanoseconds
+   * @param worked tests whether the change had the intended effect
+   * @param refusal the error message if it did not, or if it changed earlier events
+   */
+  private void change(
+      Interventions others, long until, Predicate<Simulation> worked, String refusal) {
+    long time = here().time();
+    long event = here().events() + others.eventsUpTo(time) - edits.eventsUpTo(time);
+    RunCursor other = new RunCursor(others.in(original), protocols, hangTimeout);
+    boolean good = false;
+    try {
+      other.goTo(event);
+      good = latest(other).equals(latest(cursor));
+      if (good && until > time) {
+        other.resume(StopCondition.atTime(until));
+      }
+      good = good && other.here().query(worked::test);
+    } finally {
+      if (!good) {
+        other.close();
+      }
+    }
+    if (!good) {
+      throw new CommandException(refusal);
+    }
+    replace(other, others);
+  }
+
+  private void replace(RunCursor other, Interventions others) {
+    cursor.close();
+    cursor = other;
+    edits = others;
+  }
+
+  /** Returns the last event without its number and cause, which added faults may shift. */
+  private static Optional<Handled> latest(RunCursor cursor) {
+    List<Step> steps = cursor.here().steps();
+    return steps.isEmpty()
+        ? Optional.empty()
+        : Optional.of(steps.getLast().events().getLast())
+            .map(event ->
+                new Handled(
+                    0,
+                    event.time(),
+                    event.kind(),
+                    event.node(),
+                    event.peer(),
+                    event.type(),
+                    event.content(),
+                    0,
+                    event.message()));
+  }
+
+  @Override
+  public void close() {
+    cursor.close();
+  }
+}

@@ -1,0 +1,22 @@
+package dev.faultline.cli.debug;
+
+import dev.faultline.trace.Fact;
+import dev.faultline.values.NodeId;
+import java.util.Optional;
+
+/**
+ * A breakpoint on a fact.
+ *
+ * @param name the simple name of its class
+ * @param node the node that must report it; empty for any node
+ */
+record FactBreakpoint(String name, Optional<NodeId> node) {
+  boolean isMetBy(Fact fact, NodeId reporter) {
+    return fact.getClass().getSimpleName().equals(name) && node.map(reporter::equals).orElse(true);
+  }
+
+  @Override
+  public String toString() {
+    return node.map(who -> who + " ").orElse("") + name;
+  }
+}

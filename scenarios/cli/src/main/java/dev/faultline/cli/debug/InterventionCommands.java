@@ -1,0 +1,138 @@
+package dev.faultline.cli.debug;
+
+import dev.faultline.cli.terminal.Figures;
+import dev.faultline.simulation.Flight;
+import dev.faultline.simulation.RunResult;
+import dev.faultline.trace.TraceEntry.Lost;
+import dev.faultline.values.NodeId;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** The debugger commands that change a run, and {@code inflight} and {@code save}. */
+final class InterventionCommands {
+  private final DebuggedRun debugged;
+  private final EventPrinter printer;
+  private final RunNames runNames;
+  private final Archive archive;
+
+  InterventionCommands(
+      DebuggedRun debugged, EventPrinter printer, RunNames runNames, Archive archive) {
+    this.debugged = debugged;
+    this.printer = printer;
+    this.runNames = runNames;
+    this.archive = archive;
+  }
+
+  List<Command> commands() {
+    return List.of(
+        new Command("inflight", "lists the messages in flight, with their numbers", this::inFlight),
+        new Command(
+            "deliver MESSAGE", "delivers a message now", words -> deliver(debugged.flight(words))),
+        new Command("drop MESSAGE", "drops a message", words -> drop(debugged.flight(words))),
+        new Command(
+            "crash NODE", "crashes a node now", words -> applyToNode(words, debugged::crash)),
+        new Command(
+            "restart NODE",
+            "starts a node that is down",
+            words -> applyToNode(words, debugged::restart)),
+        new Command("undo", "undoes the last deliver, drop, crash or restart", this::undo),
+        new Command("save FILE", "saves the scenario with your changes as faults", this::save));
+  }
+
+  private void inFlight(Arguments words) {
+    words.end();
+    List<Flight> flights = debugged.inFlight();
+    if (flights.isEmpty()) {
+      printer.println("no message is in flight");
+    }
+    flights.forEach(flight ->
+        printer.println(
+            flight.sent()
+                + "  "
+                + EventPrinter.text(flight)
+                + ", arrives at "
+                + Figures.moment(flight.arrives())));
+  }
+
+  private void drop(Flight flight) {
+    debugged.drop(flight);
+    printer.println("message " + flight.sent() + " is lost: " + EventPrinter.text(flight));
+  }
+
+  private void deliver(Flight flight) {
+    debugged.deliver(flight);
+    List<Step> newSteps = debugged.here().newSteps();
+    Optional<Lost> loss =
+        newSteps.stream()
+            .flatMap(step -> step.all(Lost.class).stream())
+            .filter(lost -> lost.message() == flight.sent())
+            .findFirst();
+    boolean handled =
+        newSteps.stream()
+            .flatMap(step -> step.events().stream())
+            .anyMatch(event -> event.message() == flight.sent());
+    if (loss.isPresent()) {
+      printer.println(
+          "message "
+              + flight.sent()
+              + " is lost, because "
+              + reason(loss.get())
+              + ": "
+              + EventPrinter.text(flight));
+    } else if (!handled) {
+      printer.println(
+          "message " + flight.sent() + " waits until " + flight.to() + " can handle it");
+    }
+    print();
+  }
+
+  /** Describes why a message in flight was lost. */
+  private static String reason(Lost lost) {
+    return switch (lost.why()) {
+      case "down" -> lost.to() + " is down";
+      case "unsent" -> lost.from() + " went down before it had left";
+      case "cut" -> "the link is cut";
+      case "corrupt" -> "it was corrupted in transit";
+      case "disconnected" -> "a crash ended its connection";
+      default -> "the network lost it";
+    };
+  }
+
+  private void applyToNode(Arguments words, Consumer<NodeId> edit) {
+    NodeId node = runNames.node(words.next("a node such as " + runNames.servers().getFirst()));
+    words.end();
+    edit.accept(node);
+    print();
+  }
+
+  private void undo(Arguments words) {
+    words.end();
+    debugged.undo();
+    printer.println("undone");
+    printer.print(debugged.here().steps().getLast());
+  }
+
+  private void save(Arguments words) {
+    String file = words.next("the name of a file");
+    words.end();
+    RunResult end = debugged.end();
+    try {
+      String command = archive.keep(file, debugged.text(end));
+      printer.printUnwrapped(command);
+    } catch (IOException e) {
+      throw new CommandException(String.valueOf(e.getMessage()));
+    }
+    printer.printDetail("ends with " + end.verdict() + broken(end));
+  }
+
+  private static String broken(RunResult end) {
+    return end.violations().isEmpty() ? "" : " of " + end.violations().getFirst().check();
+  }
+
+  private void print() {
+    debugged.here().newSteps().forEach(printer::print);
+    debugged.here().result().ifPresent(printer::print);
+  }
+}

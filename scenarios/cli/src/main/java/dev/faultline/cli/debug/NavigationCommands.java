@@ -1,0 +1,151 @@
+package dev.faultline.cli.debug;
+
+import dev.faultline.check.Violation;
+import dev.faultline.cli.terminal.Figures;
+import dev.faultline.simulation.RunResult;
+import dev.faultline.values.NodeId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** The debugger commands that move through a run. */
+final class NavigationCommands {
+  private final DebuggedRun debugged;
+  private final EventPrinter printer;
+  private final RunNames runNames;
+  private final List<FactBreakpoint> breakpoints = new ArrayList<>();
+
+  NavigationCommands(DebuggedRun debugged, EventPrinter printer, RunNames runNames) {
+    this.debugged = debugged;
+    this.printer = printer;
+    this.runNames = runNames;
+  }
+
+  List<Command> commands() {
+    return List.of(
+        new Command("step [N]", "advances one event, or N", this::step),
+        new Command(
+            "next [NODE] FACT|violation",
+            "runs until that fact is reported, or to a violation",
+            this::next),
+        new Command("back [N]", "goes back one event, or N", this::back),
+        new Command("goto T|#EVENT", "goes to a time such as 12.4s, or to an event", this::goTo),
+        new Command(
+            "break when [NODE] FACT",
+            "sets a breakpoint; 'break' alone clears them all",
+            this::breakAt),
+        new Command("run", "runs to the next breakpoint, or to the end", this::run));
+  }
+
+  private void step(Arguments words) {
+    long count = count(words);
+    debugged.cursor().resume(StopCondition.atEvent(debugged.here().events() + count));
+    List<Step> steps = debugged.here().steps();
+    long shown = steps.stream().mapToLong(step -> step.events().size()).sum();
+    if (shown < count && debugged.here().result().isEmpty()) {
+      printer.printFaint(Figures.count(count - shown, "event") + " before these");
+    }
+    steps.forEach(step -> {
+      printer.printLost(step);
+      printer.print(step);
+    });
+    end();
+  }
+
+  private void back(Arguments words) {
+    debugged.cursor().back(count(words));
+    print();
+  }
+
+  private static long count(Arguments words) {
+    long count = words.next().map(word -> Arguments.count(word, "a number of events")).orElse(1L);
+    words.end();
+    return count;
+  }
+
+  private void next(Arguments words) {
+    String first = words.next("a fact such as BecameLeader, or 'violation'");
+    boolean toTheEnd =
+        words.isEmpty() && runNames.factOrViolation(first).equals(RunNames.VIOLATION);
+    if (toTheEnd) {
+      nextViolation();
+    } else {
+      debugged.cursor().resume(StopCondition.atFact(List.of(wanted(first, words))));
+      print();
+    }
+  }
+
+  /** Runs to the end, where the history is checked, then goes back to the offending operation. */
+  private void nextViolation() {
+    long from = debugged.here().events();
+    debugged.cursor().resume(StopCondition.NEVER);
+    for (Violation violation :
+        debugged.here().result().map(RunResult::violations).orElse(List.of())) {
+      long event =
+          violation
+              .anomaly()
+              .map(anomaly -> debugged.ending(anomaly.offender()).orElse(0))
+              .orElse(0L);
+      if (event > from) {
+        debugged.cursor().goTo(event);
+        printer.print(debugged.here().steps().getLast());
+        printer.printOffender(violation);
+        return;
+      }
+    }
+    print();
+  }
+
+  /** Parses {@code [NODE] FACT}. */
+  private FactBreakpoint wanted(String first, Arguments words) {
+    Optional<NodeId> node = words.isEmpty() ? Optional.empty() : Optional.of(runNames.node(first));
+    FactBreakpoint wanted = new FactBreakpoint(runNames.fact(words.next().orElse(first)), node);
+    words.end();
+    return wanted;
+  }
+
+  private void goTo(Arguments words) {
+    String place = words.next("a time such as 12.4s or an event such as #905");
+    words.end();
+    if (place.startsWith("#")) {
+      debugged.cursor().goTo(Arguments.event(place));
+    } else {
+      debugged.cursor().goToTime(Arguments.moment(place));
+    }
+    print();
+  }
+
+  private void breakAt(Arguments words) {
+    if (words.isEmpty()) {
+      printer.println(
+          breakpoints.isEmpty() ? "no breakpoints" : "cleared the breakpoints " + breakpoints);
+      breakpoints.clear();
+      return;
+    }
+    String first = words.next("'when'");
+    String word = first.equals("when") ? words.next("a fact such as BecameLeader") : first;
+    FactBreakpoint wanted = wanted(word, words);
+    breakpoints.add(wanted);
+    printer.println("'run' stops when " + wanted);
+  }
+
+  private void run(Arguments words) {
+    words.end();
+    debugged
+        .cursor()
+        .resume(breakpoints.isEmpty() ? StopCondition.NEVER : StopCondition.atFact(breakpoints));
+    print();
+  }
+
+  private void print() {
+    List<Step> steps = debugged.here().steps();
+    if (!steps.isEmpty()) {
+      printer.print(steps.getLast());
+    }
+    end();
+  }
+
+  private void end() {
+    debugged.here().result().ifPresent(printer::print);
+  }
+}

@@ -1,0 +1,93 @@
+package dev.faultline.cli.debug;
+
+import dev.faultline.recording.Views;
+import dev.faultline.simulation.Simulation;
+import dev.faultline.values.NodeId;
+import dev.faultline.values.RecordShape;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A snapshot of the view that a node exposes of its state.
+ *
+ * @param parts the field names and values, in order; empty while the node is down
+ */
+record NodeState(Map<String, String> parts) {
+  static NodeState of(NodeId node, Simulation run) {
+    Map<String, String> parts = new LinkedHashMap<>();
+    run.view(node).ifPresent(view -> add(view, parts));
+    return new NodeState(parts);
+  }
+
+  /** Adds the fields of a view, flattening nested views. */
+  private static void add(Record view, Map<String, String> parts) {
+    RecordShape shape = RecordShape.of(view.getClass());
+    for (int i = 0; i < shape.size(); i++) {
+      Object part = shape.read(view, i);
+      if (part instanceof Record inner && Views.isView(inner)) {
+        add(inner, parts);
+      } else {
+        parts.put(shape.name(i), value(part));
+      }
+    }
+  }
+
+  private static String value(@Nullable Object value) {
+    return value instanceof Optional<?> optional
+        ? optional.map(NodeState::value).orElse("none")
+        : String.valueOf(value);
+  }
+
+  /** Returns the fields that are equal on all running nodes, if at least two are running. */
+  static Map<String, String> common(Collection<NodeState> states) {
+    List<NodeState> full = states.stream().filter(state -> !state.isEmpty()).toList();
+    Map<String, String> common = new LinkedHashMap<>();
+    if (full.size() > 1) {
+      common.putAll(full.getFirst().parts);
+      full.forEach(state -> common.entrySet().retainAll(state.parts.entrySet()));
+    }
+    return common;
+  }
+
+  /** Formats the fields on one line, omitting those that are shown elsewhere. */
+  String without(Map<String, String> shown) {
+    Map<String, String> own = new LinkedHashMap<>(parts);
+    own.entrySet().removeAll(shown.entrySet());
+    if (isEmpty()) {
+      return "down";
+    }
+    return own.isEmpty() ? "like the others" : inLine(own);
+  }
+
+  /** Formats fields on one line. */
+  static String inLine(Map<String, String> parts) {
+    return parts.entrySet().stream()
+        .map(part -> part.getKey() + " " + part.getValue())
+        .collect(Collectors.joining(" · "));
+  }
+
+  /** Returns a line for each field that changed. */
+  List<String> changesSince(NodeState before) {
+    if (isEmpty() != before.isEmpty()) {
+      return List.of(isEmpty() ? "is down" : "is up");
+    }
+    List<String> changes = new ArrayList<>();
+    parts.forEach((part, value) -> {
+      String old = before.parts.getOrDefault(part, "");
+      if (!old.equals(value)) {
+        changes.add(part + " " + old + " → " + value);
+      }
+    });
+    return changes;
+  }
+
+  boolean isEmpty() {
+    return parts.isEmpty();
+  }
+}

@@ -1,0 +1,227 @@
+package dev.faultline.cli.debug;
+
+import dev.faultline.campaign.Crew;
+import dev.faultline.campaign.Hang;
+import dev.faultline.campaign.Shift;
+import dev.faultline.campaign.WatchedCall;
+import dev.faultline.execution.RunSetup;
+import dev.faultline.execution.Vigil;
+import dev.faultline.scenario.Protocols;
+import dev.faultline.scenario.Scenario;
+import dev.faultline.simulation.Options;
+import dev.faultline.simulation.RunResult;
+import dev.faultline.simulation.Simulation;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A run that pauses between events until it is resumed.
+ *
+ * <p>The run blocks on its own thread. This allows stepping through every phase, including
+ * recovery, and abandoning code that hangs.
+ */
+final class PausableRun implements AutoCloseable {
+  /** How long to wait before starting the watchdog; nearly every move finishes sooner. */
+  private static final int FAST_PATH_MILLIS = 500;
+
+  private final Scenario scenario;
+  private final Protocols protocols;
+  private final Duration hangTimeout;
+  private final Crew pool = new Crew(1);
+  private final Shift<RunResult> task;
+  private final BlockingQueue<Runnable> requests = new LinkedBlockingQueue<>();
+  private final StepLog log = new StepLog();
+  private volatile CompletableFuture<Boolean> paused = new CompletableFuture<>();
+  private volatile boolean interrupted;
+
+  // Written by the run's thread, and read by other threads only while it is paused.
+  private @Nullable Simulation simulation;
+  private @Nullable RunResult result;
+  private StopCondition stop = StopCondition.NEVER;
+  private boolean running;
+  private boolean tracing = true;
+  private long events;
+  private long time;
+
+  /**
+   * Starts the run and pauses it once its nodes have started.
+   *
+   * @param hangTimeout how long code may run or block before it counts as hung
+   */
+  PausableRun(Scenario scenario, Protocols protocols, Duration hangTimeout) {
+    this.scenario = scenario;
+    this.protocols = protocols;
+    this.hangTimeout = hangTimeout;
+    this.task = pool.submit(this::runLoop);
+    awaitPause();
+  }
+
+  // These methods execute on the run's thread.
+
+  private RunResult runLoop(Vigil vigil) {
+    Simulation run =
+        new RunSetup(scenario, protocols, vigil)
+            .start(
+                Options.DEFAULT.taping(log),
+                List.of((fact, node, at, event) -> stop.on(fact, node)));
+    simulation = run;
+    run.beforeEach(next -> beforeEvent(run, next));
+    updatePosition(run);
+    pause();
+    result = run.run();
+    updatePosition(run);
+    while (true) {
+      pause();
+    }
+  }
+
+  private void beforeEvent(Simulation run, long next) {
+    if (run.events() != events) {
+      updatePosition(run);
+    }
+    while (interrupted ? log.hasNewSteps() : stop.isReached(events, next)) {
+      pause();
+    }
+    if (!tracing && (interrupted || stop.isNear(events, next))) {
+      tracing = true;
+      run.trace(true);
+    }
+  }
+
+  private void updatePosition(Simulation run) {
+    events = run.events();
+    time = run.now().toNanos();
+    log.endStep();
+  }
+
+  /** Executes requests until one of them resumes the run. */
+  private void pause() {
+    running = false;
+    paused.complete(true);
+    while (!running) {
+      try {
+        requests.take().run();
+      } catch (InterruptedException e) {
+        throw new CancellationException();
+      }
+    }
+  }
+
+  // These methods execute on the caller's thread.
+
+  /** Resumes the run and waits until it meets the condition or ends. */
+  void resume(StopCondition to) {
+    send(to);
+    awaitPause();
+  }
+
+  /** Resumes the run without waiting. Call {@link #awaitPause} before using it again. */
+  void send(StopCondition to) {
+    interrupted = false;
+    paused = new CompletableFuture<>();
+    requests.add(() -> {
+      stop = to;
+      log.beginMove();
+      tracing = false;
+      simulation().trace(false);
+      running = true;
+    });
+  }
+
+  void awaitPause() {
+    await(paused);
+  }
+
+  /** Pauses the run after its next event. Any thread may call this. */
+  void interrupt() {
+    interrupted = true;
+  }
+
+  /** Evaluates a query on the run's thread while the run is paused. */
+  <T> T query(Function<Simulation, T> question) {
+    CompletableFuture<T> answer = new CompletableFuture<>();
+    requests.add(() -> {
+      try {
+        answer.complete(question.apply(simulation()));
+      } catch (RuntimeException | Error e) {
+        answer.completeExceptionally(e);
+      }
+    });
+    return await(answer);
+  }
+
+  private Simulation simulation() {
+    return Objects.requireNonNull(simulation, "set up before it first stands");
+  }
+
+  private <T> T await(CompletableFuture<T> answer) {
+    try {
+      return answer.get(FAST_PATH_MILLIS, TimeUnit.MILLISECONDS);
+    } catch (TimeoutException | ExecutionException e) {
+      return watch(answer);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new CancellationException();
+    }
+  }
+
+  private <T> T watch(CompletableFuture<T> answer) {
+    return switch (task.await(hangTimeout, answer::isDone)) {
+      case Shift.End.Stuck<RunResult>(Hang hang) -> {
+        close();
+        throw new Stuck(hang);
+      }
+      case Shift.End.Threw<RunResult>(Throwable thrown) -> {
+        close();
+        throw WatchedCall.unchecked(thrown);
+      }
+      case Shift.End.Done<RunResult> done -> answer.join();
+      case Shift.End.Skipped<RunResult> skipped -> answer.join();
+    };
+  }
+
+  /** Returns the number of events so far. */
+  long events() {
+    return events;
+  }
+
+  /** Returns the time of the last event, in virtual nanoseconds. */
+  long time() {
+    return time;
+  }
+
+  /** Returns the result, if the run has ended. */
+  Optional<RunResult> result() {
+    return Optional.ofNullable(result);
+  }
+
+  /** Returns the latest steps of the last move, and the messages lost after its last event. */
+  List<Step> newSteps() {
+    return log.newSteps();
+  }
+
+  /** Returns the latest steps of the last move; empty if its last event was not traced. */
+  List<Step> steps() {
+    return log.steps();
+  }
+
+  @Override
+  public void close() {
+    interrupt();
+    requests.add(() -> {
+      throw new CancellationException();
+    });
+    pool.close();
+  }
+}

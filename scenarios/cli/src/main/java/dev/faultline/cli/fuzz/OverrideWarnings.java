@@ -1,0 +1,87 @@
+package dev.faultline.cli.fuzz;
+
+import dev.faultline.campaign.swarm.AsWritten;
+import dev.faultline.campaign.swarm.Swarm;
+import dev.faultline.scenario.Scenario;
+import dev.faultline.scenario.ScenarioException;
+import dev.faultline.scenario.form.RenamedKeys;
+import dev.faultline.values.RecordShape;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.LongStream;
+
+/** Finds a {@code --set} whose value a campaign replaces, for all seeds or for some. */
+public final class OverrideWarnings {
+  private static final String CONFIG = "system.config.";
+  private static final int SAMPLE = 24;
+
+  private OverrideWarnings() {}
+
+  /**
+   * Returns the warning about one override, or empty if every seed keeps its value.
+   *
+   * @param name the scenario argument as the user typed it
+   * @param without loads the scenario without this override
+   */
+  public static Optional<String> warning(
+      String override, String name, Supplier<Scenario> without, Scenario with, Swarm swarm) {
+    List<Scenario> drawn =
+        LongStream.rangeClosed(1, SAMPLE).mapToObj(seed -> swarm.draw(with, seed)).toList();
+    String start = "--set " + override;
+    Optional<Scenario> other = load(without);
+    if (other.filter(it -> drawsAlike(it, with, drawn, swarm)).isPresent()) {
+      long own = AsWritten.next(1);
+      boolean used = !swarm.scenario(other.orElseThrow(), own).equals(swarm.scenario(with, own));
+      return Optional.of(
+          start
+              + (used
+                  ? " changes only the seeds that run " + name + " as written"
+                  : " changes nothing in " + name)
+              + (override.startsWith("checks")
+                  ? ": fuzz.keep: [checks] applies the scenario's checks to every seed"
+                  : ": it is drawn at random for each seed; set its range in the fuzz section"));
+    }
+    return variedSetting(override, with, drawn)
+        .map(key -> start + " is varied for some seeds; fuzz.config." + key + " sets it for all")
+        .or(() -> variedSize(override, with, drawn).map(why -> start + why));
+  }
+
+  private static Optional<Scenario> load(Supplier<Scenario> scenario) {
+    try {
+      return Optional.of(scenario.get());
+    } catch (ScenarioException unfit) {
+      return Optional.empty();
+    }
+  }
+
+  private static boolean drawsAlike(
+      Scenario other, Scenario with, List<Scenario> drawn, Swarm swarm) {
+    return other.expect().equals(with.expect())
+        && drawn.stream().allMatch(each -> swarm.draw(other, each.seed()).equals(each));
+  }
+
+  private static Optional<String> variedSetting(
+      String override, Scenario with, List<Scenario> drawn) {
+    if (!override.startsWith(CONFIG)) {
+      return Optional.empty();
+    }
+    String key = override.substring(CONFIG.length()).split("[.=\\[]", 2)[0];
+    Record config = with.system().config();
+    RecordShape shape = RecordShape.of(config.getClass());
+    boolean varied =
+        drawn.stream()
+            .flatMap(each -> shape.differing(config, each.system().config()).stream())
+            .anyMatch(setting ->
+                shape.key(setting).equals(RenamedKeys.of(config.getClass()).former(key)));
+    return varied ? Optional.of(RenamedKeys.of(config.getClass()).current(key)) : Optional.empty();
+  }
+
+  private static Optional<String> variedSize(String override, Scenario with, List<Scenario> drawn) {
+    int size = with.system().firstTier().size();
+    return override.startsWith("system.nodes=")
+            && drawn.stream().anyMatch(each -> each.system().firstTier().size() != size)
+        ? Optional.of(" is varied for some seeds; fuzz.nodes sets it for all")
+        : Optional.empty();
+  }
+}

@@ -1,0 +1,294 @@
+package dev.faultline.cli.sweep;
+
+import dev.faultline.cli.terminal.Figures;
+import dev.faultline.metrics.LatencyThreshold;
+import dev.faultline.reports.Flow;
+import dev.faultline.reports.HeatGrid;
+import dev.faultline.reports.SeedSpread;
+import dev.faultline.reports.SweepCharts;
+import dev.faultline.reports.SweepView;
+import dev.faultline.reports.SweepView.Along;
+import dev.faultline.reports.SweepView.Entry;
+import dev.faultline.reports.SweepView.Line;
+import dev.faultline.reports.SweepView.Measured;
+import dev.faultline.reports.SweepView.Stop;
+import dev.faultline.reports.Thresholds;
+import dev.faultline.scenario.Check;
+import dev.faultline.scenario.Scenario;
+import dev.faultline.sweep.Axis;
+import dev.faultline.sweep.Point;
+import dev.faultline.sweep.PointResult;
+import dev.faultline.sweep.RunSummary;
+import dev.faultline.sweep.Series;
+import dev.faultline.sweep.Standing;
+import dev.faultline.sweep.Sweep;
+import dev.faultline.sweep.SweepResult;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.ToDoubleFunction;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Chooses and names what the charts of a sweep show. */
+final class SweepChartData {
+  /** The utilisation from which servers count as saturated, so it no longer indicates load. */
+  private static final double SATURATED = 0.98;
+
+  private final SweepReport report;
+  private final SweepResult result;
+  private final Sweep sweep;
+
+  /** The series that are drawn, the best first. */
+  private final List<Series> shown;
+
+  private final List<SweepView.Gate> gates;
+
+  SweepChartData(SweepReport report) {
+    this.report = report;
+    this.result = report.result();
+    this.sweep = result.sweep();
+    this.shown =
+        result.ranking().stream()
+            .filter(line -> !compared(line).isEmpty())
+            .limit(SweepCharts.MOST_LINES)
+            .toList();
+    this.gates = commonGates();
+  }
+
+  /**
+   * Returns whether a point gets detailed charts: each series' point at the ranking value, or
+   * evenly spaced points if there is only one series.
+   */
+  static boolean isCompared(Point point, Sweep sweep) {
+    return sweep.isOneLine()
+        ? (sweep.focus() - point.place())
+                % Math.ceilDiv(sweep.points().size(), SweepCharts.MOST_LINES)
+            == 0
+        : point.place() == sweep.focus();
+  }
+
+  private List<PointResult> compared(Series line) {
+    return line.points().stream()
+        .filter(point -> point.hasTraffic() && isCompared(point.point(), sweep))
+        .toList();
+  }
+
+  private Stream<PointResult> compared() {
+    return shown.stream().flatMap(line -> compared(line).stream());
+  }
+
+  /**
+   * @param journal has the load of servers in the first run of each compared point
+   * @param flows has the flow of that run, if it had faults
+   */
+  SweepView view(RunJournal journal, RunJournal flows) throws IOException {
+    Set<String> firstRuns = compared().map(this::firstRun).collect(Collectors.toSet());
+    Optional<Axis> along = sweep.grid().along();
+    return new SweepView(
+        sweep.name(),
+        facts(),
+        sweep.seeds().count(),
+        along.map(this::along),
+        along.stream().flatMap(axis -> shown.stream().map(line -> line(line, axis))).toList(),
+        entries(journal.read(firstRuns, LoadHeatMaps.class), flows.read(firstRuns, Flow.class)),
+        at(),
+        limits(),
+        common(scenarios().map(SweepChartData::availabilityLimit)).flatMap(limit -> limit),
+        gates);
+  }
+
+  /** Returns the gates that every point has and that evaluated something at each. */
+  private List<SweepView.Gate> commonGates() {
+    List<PointResult> points =
+        shown.stream()
+            .flatMap(line -> line.points().stream())
+            .filter(PointResult::hasTraffic)
+            .toList();
+    return result.gates().stream()
+        .filter(gate ->
+            scenarios().allMatch(each -> Thresholds.scoped(each.thresholds()).contains(gate)))
+        .filter(gate -> points.stream().allMatch(point -> point.worst(gate.key()).isPresent()))
+        .toList();
+  }
+
+  private Optional<String> at() {
+    Optional<String> load = utilisation(compared()).map(share -> share + " load");
+    return result
+        .focusName()
+        .map(value -> value + load.map(it -> " (" + it + ")").orElse(""))
+        .or(() -> load)
+        .filter(it -> !sweep.isOneLine());
+  }
+
+  private String firstRun(PointResult point) {
+    return point.point().key(sweep.seeds().first());
+  }
+
+  private List<Entry> entries(Map<String, LoadHeatMaps> loads, Map<String, Flow> flows) {
+    Function<LoadHeatMaps, HeatGrid> measure =
+        loads.values().stream().anyMatch(LoadHeatMaps::hasQueues)
+            ? LoadHeatMaps::queues
+            : LoadHeatMaps::utilisation;
+    List<Entry> entries = new ArrayList<>();
+    for (Series line : shown) {
+      for (PointResult point : compared(line)) {
+        entries.add(
+            new Entry(
+                sweep.isOneLine() ? point.point().values().getLast() : line.name(),
+                sweep.isOneLine() ? entries.size() : number(line),
+                measured(point),
+                sweep.grid().along().map(line::holding).orElseGet(point::checks),
+                Optional.ofNullable(loads.get(firstRun(point))).map(measure),
+                Optional.ofNullable(flows.get(firstRun(point)))));
+      }
+    }
+    return entries;
+  }
+
+  private Line line(Series line, Axis along) {
+    List<Measured> points =
+        line.points().stream().filter(PointResult::hasTraffic).map(this::measured).toList();
+    return new Line(line.name(), number(line), points, line.holding(along));
+  }
+
+  /** Numbers a series in command-line order, so that its colour does not depend on its rank. */
+  private int number(Series line) {
+    return result.lines().stream().filter(shown::contains).toList().indexOf(line);
+  }
+
+  private Measured measured(PointResult point) {
+    Map<String, SeedSpread> judged = new TreeMap<>();
+    gates.forEach(gate -> judged.put(gate.key(), point.aroundWorst(gate.key()).orElseThrow()));
+    SortedMap<Double, SeedSpread> latency = new TreeMap<>();
+    RunSummary.PERCENTILES.forEach(percent -> latency.put(percent, point.latency(percent)));
+    return new Measured(
+        point.point().place(),
+        latency,
+        point.runs().stream().mapToLong(RunSummary::due).min().orElse(0),
+        point.availability(),
+        point.outage(),
+        point.standing() == Standing.HOLD,
+        point.standing() == Standing.BROKEN,
+        judged);
+  }
+
+  private Along along(Axis axis) {
+    return new Along(
+        sweep.grid().name(axis),
+        IntStream.range(0, axis.values().size()).mapToObj(place -> stop(axis, place)).toList());
+  }
+
+  /** Returns an axis tick. A range takes two lines; a load has the utilisation below it. */
+  private Stop stop(Axis axis, int place) {
+    String value = axis.values().get(place);
+    int dots = value.indexOf("..");
+    if (dots > 0) {
+      return new Stop(Axis.position(value), value.substring(0, dots), value.substring(dots));
+    }
+    Optional<String> share = utilisation(shown.stream().map(line -> line.points().get(place)));
+    return new Stop(
+        Axis.position(value),
+        value,
+        share.filter(it -> axis.isLoad()).map(it -> it + " load").orElse(""));
+  }
+
+  /**
+   * Returns the server utilisation if these points agree on it within a few percent. It reflects
+   * the offered load only where nearly all operations succeed.
+   */
+  private static Optional<String> utilisation(Stream<PointResult> points) {
+    List<PointResult> all =
+        points.filter(point -> point.hasTraffic() && servers(point).findAny().isPresent()).toList();
+    ToDoubleFunction<PointResult> mean =
+        point ->
+            SeedSpread.aroundMean(servers(point).mapToDouble(RunSummary.Servers::utilisation))
+                .middle();
+    double highest = all.stream().mapToDouble(mean).max().orElse(0);
+    List<PointResult> carried =
+        all.stream().filter(point -> point.availability().middle() >= 0.99).toList();
+    if (carried.isEmpty() || highest >= SATURATED) {
+      return Optional.empty();
+    }
+    return Optional.of(SeedSpread.aroundMedian(carried.stream().mapToDouble(mean)))
+        .filter(spread -> highest - spread.low() < 0.05)
+        .map(spread -> Math.round(100 * spread.middle()) + " %");
+  }
+
+  private static Stream<RunSummary.Servers> servers(PointResult point) {
+    return point.runs().stream().flatMap(run -> run.servers().stream());
+  }
+
+  private List<String> facts() {
+    List<String> facts = new ArrayList<>();
+    if (!result.isComplete()) {
+      facts.add("unfinished: " + report.progress());
+    }
+    if (shown.size() < result.lines().size()) {
+      facts.add("the best " + shown.size() + " of " + Figures.count(result.lines().size()));
+    }
+    common(result.points().flatMap(SweepChartData::servers).map(RunSummary.Servers::count))
+        .or(() -> common(scenarios().map(scenario -> scenario.system().nodes().size())))
+        .ifPresent(count -> facts.add(Figures.count(count, "server")));
+
+    common(scenarios().map(Scenario::duration))
+        .ifPresent(length -> facts.add("runs of " + Figures.duration(length.toNanos())));
+    facts.add(
+        Figures.count(result.rows().mapToLong(row -> row.run().due()).sum(), "operation")
+            + " measured in "
+            + Figures.count(result.rows().count(), "run"));
+    long neverStarted = result.rows().mapToLong(row -> row.run().neverStarted()).sum();
+    if (neverStarted > 0) {
+      facts.add(Figures.count(neverStarted) + " of them never started");
+    }
+    sweep.points().getFirst().overrides().stream()
+        .filter(override -> sweep.points().getLast().overrides().contains(override))
+        .filter(override -> !override.startsWith("duration="))
+        .forEach(facts::add);
+    return facts;
+  }
+
+  /** Returns the latency limits by percentile, if all points have the same ones. */
+  private Map<Double, Double> limits() {
+    return common(scenarios().map(SweepChartData::limits)).orElse(Map.of());
+  }
+
+  private static Map<Double, Double> limits(Scenario scenario) {
+    Map<Double, Double> limits = new TreeMap<>();
+    for (Check check : scenario.checks()) {
+      if (check instanceof Check.Limit(LatencyThreshold(var quantile, var threshold))) {
+        switch (quantile) {
+          case P50 -> limits.put(50.0, threshold.limit());
+          case P99 -> limits.put(99.0, threshold.limit());
+          case P90, P95, MAX, MEAN -> {}
+        }
+      }
+    }
+    return limits;
+  }
+
+  /** Returns the availability limit over the whole run, which is what the charts show. */
+  private static Optional<Double> availabilityLimit(Scenario scenario) {
+    return scenario.thresholds().stream()
+        .filter(check -> check.name().equals("availability"))
+        .flatMap(check -> Thresholds.of(List.of(check)).availability().stream())
+        .map(Thresholds.Line::value)
+        .max(Double::compare);
+  }
+
+  private Stream<Scenario> scenarios() {
+    return sweep.points().stream().map(Point::scenario);
+  }
+
+  private static <T> Optional<T> common(Stream<T> values) {
+    List<T> distinct = values.distinct().limit(2).toList();
+    return distinct.size() == 1 ? Optional.of(distinct.getFirst()) : Optional.empty();
+  }
+}

@@ -1,0 +1,59 @@
+package dev.faultline.cli.terminal;
+
+import dev.faultline.execution.CompletedRun;
+import dev.faultline.network.Placement;
+import dev.faultline.scenario.Scenario;
+import dev.faultline.scenario.form.Roster;
+import dev.faultline.values.NodeId;
+import dev.faultline.workload.WorkloadSettings;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Lists the nodes of each region, zone or rack that the faults of a run name. */
+final class FailureDomainRows {
+  private static final int SHOWN = 6;
+
+  private FailureDomainRows() {}
+
+  /** Returns one line per failure domain that a fault names. */
+  static List<String> of(CompletedRun run) {
+    Set<String> words =
+        run.result().faults().stream()
+            .flatMap(fault -> Stream.of(fault.label().split("[ ,:()]")))
+            .collect(Collectors.toSet());
+    List<Placement.Site> named =
+        sites(run.scenario()).stream().filter(site -> words.contains(site.name())).toList();
+    List<String> lines = new ArrayList<>();
+    named.stream().limit(SHOWN).map(FailureDomainRows::line).forEach(lines::add);
+    if (named.size() > SHOWN) {
+      lines.add("and " + Figures.count(named.size() - SHOWN) + " more");
+    }
+    return lines;
+  }
+
+  private static List<Placement.Site> sites(Scenario scenario) {
+    int clients = scenario.workload().map(WorkloadSettings::clients).orElse(0);
+    return new Placement(
+            scenario.network().geography().domains(),
+            scenario.system().servers(),
+            Roster.numbered("c", clients))
+        .sites();
+  }
+
+  private static String line(Placement.Site site) {
+    return site.name()
+        + ": "
+        + Roster.tiers(site.nodes()).stream()
+            .map(FailureDomainRows::names)
+            .collect(Collectors.joining(" · "));
+  }
+
+  private static String names(List<NodeId> tier) {
+    return tier.size() <= SHOWN
+        ? tier.stream().map(NodeId::name).collect(Collectors.joining(" "))
+        : tier.get(0) + " " + tier.get(1) + " and " + Figures.count(tier.size() - 2) + " more";
+  }
+}

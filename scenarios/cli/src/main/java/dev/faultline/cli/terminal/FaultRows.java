@@ -1,0 +1,82 @@
+package dev.faultline.cli.terminal;
+
+import dev.faultline.fault.FaultSpan;
+import dev.faultline.fault.IdleFault;
+import dev.faultline.simulation.RunResult;
+import dev.faultline.values.NodeNames;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Prints the faults that were injected, and those that had no effect. */
+final class FaultRows {
+  private static final int SHOWN = 10;
+
+  private final Rows rows;
+  private final RunResult result;
+  private final NodeNames names;
+
+  FaultRows(Rows rows, RunResult result, NodeNames names) {
+    this.names = names;
+    this.rows = rows;
+    this.result = result;
+  }
+
+  /** Adds the rows, with only the last faults if there are many. */
+  void write() {
+    List<FaultSpan> faults = result.faults().stream().filter(fault -> !isIdle(fault)).toList();
+    if (faults.isEmpty()) {
+      rows.row("faults", "none");
+    } else {
+      happened(faults);
+    }
+    if (!result.idleFaults().isEmpty()) {
+      idle(result.idleFaults());
+    }
+  }
+
+  private boolean isIdle(FaultSpan fault) {
+    return result.idleFaults().stream().anyMatch(idle -> idle.covers(fault));
+  }
+
+  private void idle(List<IdleFault> faults) {
+    List<String> lines = new ArrayList<>();
+    faults.stream()
+        .limit(SHOWN)
+        .forEach(fault -> lines.add(names.in(fault.label() + ": " + fault.why())));
+    if (faults.size() > SHOWN) {
+      lines.add("and " + Figures.count(faults.size() - SHOWN) + " more");
+    }
+    rows.row("never acted", lines);
+  }
+
+  private void happened(List<FaultSpan> faults) {
+    int left = Math.max(0, faults.size() - SHOWN);
+    List<String> lines = new ArrayList<>();
+    if (left > 0) {
+      lines.add(Figures.count(left, "earlier one") + ", then");
+    }
+    List<FaultSpan> shown = faults.subList(left, faults.size());
+    int width = shown.stream().mapToInt(fault -> when(fault).length()).max().orElse(0) + 2;
+    shown.forEach(fault -> lines.add(Rows.pad(when(fault), width) + names.in(what(fault))));
+    rows.row("faults", lines);
+  }
+
+  /** Formats a fault's time range, which has no end if the run stopped first. */
+  private String when(FaultSpan fault) {
+    if (!fault.skipped().isEmpty()) {
+      return "at " + Figures.since(fault.from());
+    }
+    return fault.to() > result.end()
+        ? "from " + Figures.since(fault.from())
+        : Figures.stretch(fault.from(), fault.to());
+  }
+
+  private static String what(FaultSpan fault) {
+    return fault.skipped().isEmpty() ? labelled(fault) : fault.label() + ": " + fault.skipped();
+  }
+
+  /** Returns a fault's label, prefixed for a partition, whose label names only its sides. */
+  static String labelled(FaultSpan fault) {
+    return fault.kind().equals("partition") ? "partition " + fault.label() : fault.label();
+  }
+}
