@@ -152,8 +152,7 @@ class StoryTest {
     Stage stage = new Stage();
     Simulation run = stage.play(new Runs());
     run.runUntil(millis(10));
-    run.apply(
-        fault("cut", 0, 20, partition(new Cut.Groups(List.of(ids("n1"), ids("n2", "n3"))))));
+    run.apply(fault("cut", 0, 20, partition(new Cut.Groups(List.of(ids("n1"), ids("n2", "n3"))))));
     for (long at : new long[] {10, 15, 35}) {
       run.runUntil(millis(at));
       stage.say("n1", "n2", "at " + at);

@@ -53,8 +53,8 @@ class FoundFailuresTest extends Fuzzing {
     Answer answer = fuzz(shell.scenario(SCATTERING, CALM), "--seeds", "20", "--shrink-time", "1ms");
 
     assertThat(answer.out())
-        .containsPattern("note +not made small: 1[0-9] of (1[1-9]|20) groups of failures; a longer")
-        .contains("so far; the search was cut short", "make smaller  ./faultline shrink ");
+        .containsPattern("note +not shrunk: 1[0-9] of (1[1-9]|20) groups of failures; use a longer")
+        .contains("so far; the search was cut short", "shrink more   ./faultline shrink ");
   }
 
   @Test
@@ -66,10 +66,10 @@ class FoundFailuresTest extends Fuzzing {
     assertThat(Shell.read(group.resolve("failure.txt")))
         .containsPattern("\n  runs +(1[1-9]|[23][0-9]|40)\n")
         .contains("so far; the search was cut short\n")
-        .contains("make smaller  ./faultline shrink " + group.resolve("minimal.yaml") + " ");
+        .contains("shrink more   ./faultline shrink " + group.resolve("minimal.yaml") + " ");
     assertThat(answer.out())
         .contains("so far; the search was cut short\n")
-        .contains("make smaller  ./faultline shrink " + group.resolve("minimal.yaml") + " ");
+        .contains("shrink more   ./faultline shrink " + group.resolve("minimal.yaml") + " ");
   }
 
   @Test
@@ -81,7 +81,7 @@ class FoundFailuresTest extends Fuzzing {
     assertThat(answer.out())
         .contains("replay        ./faultline replay " + group.resolve("found.yaml") + " ");
     assertThat(Shell.read(group.resolve("failure.txt")))
-        .contains("make small    ./faultline shrink " + group.resolve("found.yaml") + " ");
+        .contains("shrink        ./faultline shrink " + group.resolve("found.yaml") + " ");
   }
 
   @Test
@@ -119,8 +119,7 @@ class FoundFailuresTest extends Fuzzing {
     assertThat(group.resolve("minimal.yaml")).doesNotExist();
     assertThat(answer.out().replaceAll("\\s+", " "))
         .contains(
-            group.getFileName()
-                + " stays as it was found: in a smaller scenario, a handler of seed ");
+            group.getFileName() + " was not shrunk: in a smaller scenario, a handler of seed ");
     assertThat(only("demanding", "hang-seed-").resolve("scenario.yaml")).exists();
   }
 }

@@ -41,8 +41,8 @@ class FuzzOptionsTest extends Fuzzing {
     Path kept = shell.scenario(SOUND, forGood, "fuzz: { keep: [faults] }");
     assertThat(fuzz(kept, "--seeds", "1", "--no-shrink").err())
         .startsWith(
-            "faultline: warning: what sound keeps is more than probe tolerates; a violation may be"
-                + " no bug\n");
+            "faultline: warning: the sections that sound keeps exceed what probe tolerates; a violation may not be"
+                + " a bug\n");
 
     Path drawn = shell.scenario(SOUND, forGood, "fuzz: { faults: [] }");
     assertThat(fuzz(drawn, "--seeds", "1", "--no-shrink").err())
@@ -50,7 +50,7 @@ class FuzzOptionsTest extends Fuzzing {
         .isEqualTo(
             "faultline: warning: the faults can stop 1 of 1 nodes at 1 s; probe tolerates 0\n");
     assertThat(fuzz(kept, "--seeds=1", "--no-shrink", "--beyond-budget").err())
-        .doesNotContain("keeps is more");
+        .doesNotContain("keeps exceed");
   }
 
   @Test

@@ -75,6 +75,18 @@ class ProcessFaultScenariosTest {
   }
 
   @Test
+  void fuzzWarnsOfAKeptNetworkWithoutFaultsToo() {
+    Shell shell = Shell.in(folder);
+    String kept =
+        ROLLOUT.replaceAll("faults: .*", "network: { tcp: true, fifo: true }")
+            + "fuzz: { keep: [network, workload] }";
+    String file = shell.write("kept.yaml", kept).toString();
+
+    assertThat(shell.run("fuzz", file, "--seeds", "1", "--no-canary").err())
+        .containsOnlyOnce("network.fifo has no effect");
+  }
+
+  @Test
   void aSweepNamesThePointsOfAWarningUnlessItIsAboutAll() {
     Shell shell = Shell.in(folder);
     String slow = ROLLOUT.replace("every: 1s", "every: 3500ms");

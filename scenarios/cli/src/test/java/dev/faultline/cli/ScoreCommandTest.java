@@ -103,7 +103,7 @@ class ScoreCommandTest {
     assertThat(answer.code()).isEqualTo(ExitCode.AS_EXPECTED);
     assertThat(answer.out())
         .contains("**1 of 1 flaws are found in each of 1 campaigns within 10 seeds")
-        .doesNotContain("In circumstances of their own", "false alarms |");
+        .doesNotContain("Under special conditions", "false alarms |");
   }
 
   @Test

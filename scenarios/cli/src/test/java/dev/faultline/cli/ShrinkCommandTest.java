@@ -98,7 +98,7 @@ class ShrinkCommandTest {
     assertThat(answer.code()).isZero();
     assertThat(answer.out())
         .contains("run limit reached; raise it with --shrink-runs")
-        .contains("make smaller  ./faultline shrink " + file);
+        .contains("shrink more   ./faultline shrink " + file);
     assertThat(Shell.read(file))
         .doesNotContain("Nothing simpler")
         .contains("the search was cut short");
@@ -113,8 +113,8 @@ class ShrinkCommandTest {
     assertThat(answer.code()).isEqualTo(2);
     assertThat(answer.out())
         .contains("cut short     interrupted\n")
-        .contains("make smaller  ./faultline shrink " + file);
-    assertThat(Shell.read(file)).contains("# Make it smaller: ./faultline shrink " + file);
+        .contains("shrink more   ./faultline shrink " + file);
+    assertThat(Shell.read(file)).contains("# Shrink further: ./faultline shrink " + file);
     assertThat(shell.run("replay", file.toString()).out()).contains("is broken, as it was found");
   }
 

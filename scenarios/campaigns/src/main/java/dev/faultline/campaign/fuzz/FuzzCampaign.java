@@ -112,11 +112,11 @@ public final class FuzzCampaign {
     return within;
   }
 
-  /** Gives the warnings of a single run if some or all seeds have the scenario's own faults. */
+  /** Gives the warnings of a single run if some seeds keep the scenario's faults or workload. */
   private void warnOfOwnFaults(Swarm swarm) {
     if (AsWritten.applies(scenario)) {
       warnAsRun(swarm.scenario(scenario, AsWritten.next(plan.settings().seeds().first())));
-    } else if (!scenario.faults().isEmpty()) {
+    } else if (!scenario.faults().isEmpty() || scenario.workload().isPresent()) {
       warnAsRun(scenario);
     }
   }

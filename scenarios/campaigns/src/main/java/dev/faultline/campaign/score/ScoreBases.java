@@ -7,6 +7,7 @@ import dev.faultline.scenario.ScenarioLoader;
 import dev.faultline.scenario.budget.Tolerance;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -20,14 +21,14 @@ public final class ScoreBases {
   /** The scenarios that users try first, by their names in a protocol's folder. */
   private static final List<String> ORDINARY = List.of("minority-partition", "calm");
 
-  private final SortedMap<String, Path> library;
+  private final Map<String, Path> library;
   private final ScenarioLoader loader;
   private final Protocols protocols;
 
   /**
    * @param library the files of the scenario library by their names
    */
-  public ScoreBases(SortedMap<String, Path> library, Protocols protocols) {
+  public ScoreBases(Map<String, Path> library, Protocols protocols) {
     this.library = library;
     this.loader = new ScenarioLoader(protocols);
     this.protocols = protocols;

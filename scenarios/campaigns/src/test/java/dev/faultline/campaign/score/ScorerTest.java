@@ -69,7 +69,7 @@ class ScorerTest {
   }
 
   @Test
-  @DisplayName("what each campaign finds is made small")
+  @DisplayName("what each campaign finds is shrunk")
   void shrinksAll() {
     Score score = score(new Swarm(PROTOCOLS), 60, 0);
     assertThat(score.shrunk().get("R13")).hasSize(3).allMatch(failure -> failure.steps() == 7);

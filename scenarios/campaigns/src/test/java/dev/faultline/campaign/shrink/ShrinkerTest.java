@@ -89,7 +89,7 @@ class ShrinkerTest {
   }
 
   @Test
-  @DisplayName("what is wrong only when the system has come to rest stays so when it is made small")
+  @DisplayName("what is wrong only when the system has come to rest stays so when it is shrunk")
   void whatIsLeftAtRest() {
     Protocols locks = Protocols.of(List.of(new LocksProtocol()));
     Scenario failing =

@@ -134,7 +134,7 @@ public final class CampaignSummary {
       rows.whole("files", finding.folder().toString());
     }
     rows.whole("replay", finding.replay());
-    finding.goOn().ifPresent(command -> rows.whole("make smaller", command));
+    finding.goOn().ifPresent(command -> rows.whole("shrink more", command));
   }
 
   private static String cut(Finding finding) {

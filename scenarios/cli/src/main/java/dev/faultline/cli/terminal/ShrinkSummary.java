@@ -39,7 +39,7 @@ public final class ShrinkSummary {
     }
     rows.whole("file", file.toString());
     rows.whole("replay", replay);
-    goOn.ifPresent(command -> rows.whole("make smaller", command));
+    goOn.ifPresent(command -> rows.whole("shrink more", command));
     return rows.toString();
   }
 

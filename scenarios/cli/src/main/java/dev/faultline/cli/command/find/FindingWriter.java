@@ -124,12 +124,12 @@ final class FindingWriter {
     rows.row("version", environment.version());
     rows.whole("replay", finding.replay());
     if (minimal.isPresent()) {
-      rows.row("made small", steps(minimal.get()));
+      rows.row("shrunk", steps(minimal.get()));
       rows.row("runs", Figures.count(minimal.get().runs()));
-      finding.goOn().ifPresent(command -> rows.whole("make smaller", command));
+      finding.goOn().ifPresent(command -> rows.whole("shrink more", command));
       rows.whole("as found", found);
     } else {
-      rows.whole("make small", shrink(finding.name(), CampaignFolder.FOUND));
+      rows.whole("shrink", shrink(finding.name(), CampaignFolder.FOUND));
     }
     return finding.details() + "\n" + rows;
   }
