@@ -35,7 +35,7 @@ public final class RealityBenchmark {
       | story | method | failed | p50, ms | p99, ms | target |
       |---|---|--:|--:|--:|---|
       %s
-      The order of the methods, the best first; by the failed share where nginx's differ by more than a point, otherwise by p99.
+      The methods are ranked best first: by failed share if nginx's shares differ by more than a point, and otherwise by p99.
       Methods whose p99 are a millisecond or two apart can come in either order.
 
       | story | nginx | simulator |
