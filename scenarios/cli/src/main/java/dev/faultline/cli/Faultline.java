@@ -61,7 +61,10 @@ public final class Faultline {
     return lost ? ExitCode.INTERNAL_ERROR : code;
   }
 
-  /** Catches JVM errors too, which bypass picocli's exception handlers. */
+  /**
+   * Executes a command and returns its exit code. It also catches JVM errors such as a stack
+   * overflow, which bypass picocli's exception handlers.
+   */
   private int execute(String... arguments) {
     try {
       return command().execute(arguments);

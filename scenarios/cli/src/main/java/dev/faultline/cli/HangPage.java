@@ -16,7 +16,7 @@ import java.util.Optional;
 public final class HangPage {
   private HangPage() {}
 
-  /** Returns the page, or empty if the run had not begun. */
+  /** Returns the report page of a hung run, or empty if the run had not begun. */
   public static Optional<PageRun> of(
       Hang hang, Protocols protocols, String version, String replay) {
     return HangReplay.record(hang, protocols).map(run -> PageRuns.of(run, version, replay));

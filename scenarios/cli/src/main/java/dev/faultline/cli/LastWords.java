@@ -44,7 +44,9 @@ public final class LastWords {
     }
   }
 
-  /** Waits for the running hook, so that the caller does not report the same failure again. */
+  /**
+   * Waits for the running shutdown hook, so that the caller does not report the same failure again.
+   */
   private static void await(Future<?> hookTask) {
     try {
       hookTask.get();

@@ -20,7 +20,10 @@ import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
 
-/** Generates single faults of finite duration, so a protocol tolerates any number of them. */
+/**
+ * The jqwik generators of single faults. Each fault has a finite duration, so a protocol tolerates
+ * any number of them.
+ */
 final class FaultArbitraries {
   private static final Duration MAX_DELAY = Duration.ofSeconds(2);
   private static final int MAX_MESSAGES = 20;
@@ -36,7 +39,9 @@ final class FaultArbitraries {
   private record Kind(String word, Effect effect) {}
 
   /**
-   * @param length of the fault phase
+   * Creates a generator of faults for these servers.
+   *
+   * @param length the duration of the fault phase
    */
   FaultArbitraries(List<NodeId> servers, Budgets budgets, Duration length) {
     this.servers = servers;

@@ -88,7 +88,10 @@ public final class FaultlineArbitraries {
             }));
   }
 
-  /** Keeps the scenario's clients if explicit operations refer to them. */
+  /**
+   * Generates random workloads. The scenario's own workload is kept instead if it lists explicit
+   * operations, which refer to its clients, or if it has no workload.
+   */
   private Arbitrary<Optional<WorkloadSettings>> clients() {
     return base.workload().isPresent() && base.operations().isEmpty()
         ? workloads().map(Optional::of)

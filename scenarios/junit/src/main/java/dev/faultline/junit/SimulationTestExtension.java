@@ -67,7 +67,10 @@ final class SimulationTestExtension implements TestTemplateInvocationContextProv
     }
   }
 
-  /** Fails before the test method if there is a problem, and otherwise injects the report. */
+  /**
+   * The JUnit callback for one test invocation. It fails the invocation before the test method runs
+   * if the result has a problem, and otherwise injects the {@link SimulationReport}.
+   */
   private record ResultCallback(TestResult finding)
       implements BeforeEachCallback, ParameterResolver {
     @Override

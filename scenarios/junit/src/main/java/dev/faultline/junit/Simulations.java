@@ -158,7 +158,10 @@ public final class Simulations {
     return swarm || scenario.fuzz().isPresent();
   }
 
-  /** Requires the witness only under the original seed, because other seeds run differently. */
+  /**
+   * Returns the scenario for each seed. Only the shrunk scenario's own seed must report its witness
+   * facts, because other seeds run differently.
+   */
   private static LongFunction<Scenario> witnessOnlyOnOwnSeed(Scenario minimal) {
     Scenario plain = minimal.edited(draft -> draft.found = Optional.empty());
     return seed -> seed == minimal.seed() ? minimal : plain.withSeed(seed);

@@ -145,14 +145,17 @@ final class TestResults extends AbstractSpliterator<TestResult> {
   }
 
   /**
-   * Runs a scenario on a thread that can be abandoned. Each seed has its own pool, because the
-   * stream of results may not be read to its end.
+   * Runs a scenario on a thread that can be abandoned if the run hangs. Each seed has its own
+   * thread pool, because the stream of results may not be read to its end.
    */
   private Shift.End<SeedRun> end(Scenario scenario) {
     return WatchedCall.end(timeout, vigil -> run(scenario, vigil));
   }
 
-  /** Returns whether a run failed. If its scenario expects no pass, any other outcome fails. */
+  /**
+   * Returns whether a run counts as a test failure. If its scenario expects a violation or an
+   * undecided verdict, any other outcome is a failure.
+   */
   static boolean failed(SeedRun run) {
     return run.scenario().expect() instanceof Expectation.Pass
         ? run.failed()
@@ -171,7 +174,10 @@ final class TestResults extends AbstractSpliterator<TestResult> {
     return failed.isEmpty() ? all : all + ", " + failed.size() + " failed";
   }
 
-  /** Reports a regression test that does not run the check which originally failed. */
+  /**
+   * Returns a message if the scenario reproduces an earlier failure, but the run did not include
+   * the check that failed then.
+   */
   private static Optional<String> unchecked(SeedRun run) {
     return run.scenario()
         .found()

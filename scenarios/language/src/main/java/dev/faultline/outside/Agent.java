@@ -89,7 +89,11 @@ public final class Agent implements ClassFileTransformer {
     return rewritten;
   }
 
-  /** Excludes loaders that cannot see Faultline, such as the JDK's, and those that rewrite. */
+  /**
+   * Returns whether the agent should instrument this loader's classes. It skips loaders that cannot
+   * see Faultline, such as the JDK's, and a {@link WatchingLoader}, which instruments classes
+   * itself.
+   */
   private static boolean canSeeFaultline(@Nullable ClassLoader loader) {
     ClassLoader each = loader;
     while (each != null && each != OURS) {

@@ -47,7 +47,10 @@ final class BridgeMethods {
                 isInterface));
   }
 
-  /** The receiver becomes the first parameter, and a constructor returns the new object. */
+  /**
+   * Returns the JVM method descriptor of the bridge method for a call. The receiver becomes the
+   * first parameter, and the bridge for a constructor returns the new object.
+   */
   private static String descriptor(Handle call) {
     String type = Type.getObjectType(call.getOwner()).getDescriptor();
     return switch (call.getTag()) {

@@ -40,7 +40,12 @@ final class CallRewriter extends MethodVisitor {
     super.visitTypeInsn(opcode, opcode == Opcodes.NEW ? replacement(type) : type);
   }
 
-  /** Keeps the superclass, because {@code super(…)} looks like any other constructor call. */
+  /**
+   * Returns the instrumented subclass to instantiate in place of a JDK class, or the class itself.
+   * The superclass of the class being rewritten is not replaced, because {@code super(…)} looks
+   * like any other constructor call. {@code Random} is the exception, since {@link Rewriter}
+   * replaces it as a superclass too.
+   */
   private String replacement(String made) {
     return made.equals(parent) && !made.equals(RANDOM)
         ? made
@@ -134,7 +139,10 @@ final class CallRewriter extends MethodVisitor {
     super.visitInvokeDynamicInsn(name, descriptor, bootstrap, changed);
   }
 
-  /** A serializable reference must keep its target, because it is deserialized by method name. */
+  /**
+   * Returns whether a method reference is serializable. Such a reference must keep its target,
+   * because it is deserialized by method name.
+   */
   private static boolean isSerializable(Handle bootstrap, Object... arguments) {
     return bootstrap.getName().equals("altMetafactory")
         && ((int) arguments[3] & LambdaMetafactory.FLAG_SERIALIZABLE) != 0;

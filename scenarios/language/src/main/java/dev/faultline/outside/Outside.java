@@ -54,7 +54,10 @@ public final class Outside {
     }
   }
 
-  /** Matches only JDK pools, because custom executors may run tasks inside handlers. */
+  /**
+   * Returns whether an executor is one of the JDK's thread pools. Custom executors do not count,
+   * because they may run tasks inside handlers.
+   */
   private static boolean isPool(Object executor) {
     return executor instanceof ThreadPoolExecutor
         || executor instanceof ForkJoinPool
@@ -63,17 +66,17 @@ public final class Outside {
             && executor.getClass().getName().endsWith(".CompletableFuture$ThreadPerTaskExecutor"));
   }
 
-  /** Returns a clock that reports each read. */
+  /** Returns a clock that reports each read as nondeterminism. */
   public static Clock watched(Clock real) {
     return new WatchedClock(real);
   }
 
-  /** Returns a clock that reports each read. */
+  /** Returns a clock that reports each read as nondeterminism. */
   public static InstantSource watched(InstantSource real) {
     return new WatchedClock(Clock.systemUTC());
   }
 
-  /** Returns a generator that reports each draw. */
+  /** Returns a {@code SecureRandom} that reports each use as nondeterminism. */
   public static SecureRandom watched(SecureRandom real) {
     return new WatchedSecureRandom(real);
   }

@@ -91,8 +91,9 @@ public final class RunThread implements OwnThread {
   }
 
   /**
-   * Handles the creation of a thread. Rewritten classes report its start instead, but creation is
-   * all that is visible for threads that the JDK or an uninstrumented class creates.
+   * Reports the creation of a thread as nondeterminism, if the system under test caused it.
+   * Instrumented classes report when they start a thread, but for threads from the JDK or an
+   * uninstrumented class, only the creation is visible.
    */
   private void onThreadCreated() {
     CallStack stack = CallStack.capture();
@@ -124,7 +125,10 @@ public final class RunThread implements OwnThread {
     }
   }
 
-  /** Suggests the allowlist for clocks and randomness, which are often used only for statistics. */
+  /**
+   * Returns the advice for a nondeterministic call. For clocks and randomness it also suggests the
+   * allowlist, because they are often used only for statistics.
+   */
   private static String remedy(Nondeterminism source, CallStack stack) {
     return source.isForbidden()
         ? source.remedy()

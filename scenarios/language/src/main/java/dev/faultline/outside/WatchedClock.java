@@ -5,7 +5,10 @@ import java.time.Instant;
 import java.time.ZoneId;
 import org.jspecify.annotations.Nullable;
 
-/** Wraps a JDK clock and reports each read, because merely holding a clock is deterministic. */
+/**
+ * Wraps a JDK clock and reports each read as nondeterminism. Merely holding a clock is
+ * deterministic, so creating one is not reported.
+ */
 final class WatchedClock extends Clock {
   private final Clock real;
 

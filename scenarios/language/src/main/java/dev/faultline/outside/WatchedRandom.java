@@ -2,7 +2,10 @@ package dev.faultline.outside;
 
 import java.util.Random;
 
-/** Replaces {@link Random}, and reports each draw unless it was seeded explicitly. */
+/**
+ * Replaces {@link Random} in instrumented code, and reports each use as nondeterminism unless it
+ * was seeded explicitly.
+ */
 public class WatchedRandom extends Random {
   private static final long serialVersionUID = 1;
 

@@ -3,7 +3,7 @@ package dev.faultline.outside;
 import java.security.SecureRandom;
 import java.security.SecureRandomSpi;
 
-/** Replaces {@link SecureRandom}, and reports each draw. */
+/** Replaces {@link SecureRandom} in instrumented code, and reports each use as nondeterminism. */
 public class WatchedSecureRandom extends SecureRandom {
   private static final long serialVersionUID = 1;
 

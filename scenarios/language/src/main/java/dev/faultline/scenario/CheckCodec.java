@@ -15,7 +15,10 @@ import java.util.List;
 import java.util.stream.Stream;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Codec for a check: {@code linearizable}, all invariants of a protocol, one, or a threshold. */
+/**
+ * Codec for a check: {@code linearizable}, all invariants of a protocol, a single invariant, or a
+ * threshold.
+ */
 final class CheckCodec implements Form<Check> {
   private static final RenamedKeys RENAMED = RenamedKeys.of(Check.class);
 
@@ -77,7 +80,10 @@ final class CheckCodec implements Form<Check> {
     };
   }
 
-  /** Accepts any invariant name, because the names are known only once a system is deployed. */
+  /**
+   * Returns the JSON Schema of a check. It accepts any invariant name, because the names are known
+   * only once a system is deployed.
+   */
   @Override
   public ObjectNode schema(Schemas schemas) {
     return schemas.anyOf(

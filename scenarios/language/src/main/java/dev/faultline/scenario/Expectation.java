@@ -13,7 +13,10 @@ public sealed interface Expectation {
   /** Returns whether the run ended as expected. */
   boolean metBy(RunResult result);
 
-  /** Returns whether this root-cause invariant would end the run before the expected violation. */
+  /**
+   * Returns whether the invariant would end the run before the expected violation occurs, because
+   * it detects a root cause and is not the expected check.
+   */
   default boolean isForestalledBy(Invariant invariant) {
     return false;
   }

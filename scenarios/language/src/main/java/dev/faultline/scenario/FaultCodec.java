@@ -36,7 +36,10 @@ import tools.jackson.databind.node.ObjectNode;
 final class FaultCodec implements Form<Fault> {
   private static final List<String> STARTS = List.of("at", "on", "each", "every", "random");
 
-  /** The start keys whose trigger has a node, which the target {@code reporter} refers to. */
+  /**
+   * The keys of the triggers that a node sets off. Only faults with such a trigger can use the
+   * target {@code reporter}, which means that node.
+   */
   private static final List<String> WITH_REPORTER = List.of("on", "each");
 
   /** The duration of a one-time fault, which cannot be a range. */

@@ -20,7 +20,7 @@ public record Found(
             "The facts that lead to the contradiction, in order and in words; a run that misses any"
                 + " but the last is undecided.")
         List<String> witness) {
-  /** The name of the check that a run still reports the witness facts. */
+  /** The name of the check that verifies that a run still reports the witness facts. */
   public static final String WITNESS = "witness";
 
   public Found {

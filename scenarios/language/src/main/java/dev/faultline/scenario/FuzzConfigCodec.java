@@ -59,7 +59,10 @@ record FuzzConfigCodec(Optional<RecordForm<?>> settings)
     return ValueRangeCodec.of(known.valueClass(name), known.form(name));
   }
 
-  /** Accepts any mapping, because the schema does not know the protocol here. */
+  /**
+   * Returns a JSON Schema that accepts any mapping, because the protocol is not known at this point
+   * of the schema.
+   */
   @Override
   public ObjectNode schema(Schemas schemas) {
     return schemas.object().put("type", "object");

@@ -15,7 +15,10 @@ import java.util.stream.Stream;
 
 /** Rejects gates that could never be evaluated in their scenario. */
 final class GateValidator {
-  /** Each window costs a histogram, and smaller windows would hold single operations. */
+  /**
+   * The maximum number of time windows into which a gate may divide a run. Each window costs a
+   * histogram, and smaller windows would hold single operations.
+   */
   private static final int MAX_WINDOWS = 10_000;
 
   private GateValidator() {}
@@ -60,7 +63,10 @@ final class GateValidator {
     }
   }
 
-  /** A stored run may be shorter than its window, because shrinking can truncate it. */
+  /**
+   * Rejects a gate's {@code window} if it is too short, or longer than the measured part of the
+   * run. A stored run may have a longer window, because shrinking can truncate the run.
+   */
   private static void refuseWindow(Duration window, Value value, Scenario scenario) {
     Duration measured =
         scenario

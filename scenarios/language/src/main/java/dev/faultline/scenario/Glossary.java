@@ -69,7 +69,10 @@ public final class Glossary {
     return configuration("", protocol.defaults());
   }
 
-  /** Lists each section followed by its keys, with the defaults that apply when it is enabled. */
+  /**
+   * Lists the settings of a configuration record. Each nested section is followed by its own keys,
+   * with the defaults that apply when the section is enabled.
+   */
   private static List<Setting> configuration(String prefix, Record defaults) {
     Tree.Mapping written = (Tree.Mapping) forms().record(defaults).write(defaults);
     RecordShape shape = RecordShape.of(defaults.getClass());
@@ -96,7 +99,10 @@ public final class Glossary {
     return new Forms(Path.of(""), new Roster(List.of(), List.of()));
   }
 
-  /** Returns the invariants of the default configuration, then those that one setting enables. */
+  /**
+   * Returns the names of a protocol's invariants: those of its default configuration, then those
+   * that changing any one setting enables.
+   */
   public static <C extends Record> List<String> rules(Protocol<C> protocol) {
     List<NodeId> servers = new TiersCodec(protocol.tiers()).sized(DEFAULT_SERVERS);
     C usual = protocol.defaults();
@@ -113,7 +119,10 @@ public final class Glossary {
     return List.copyOf(rules);
   }
 
-  /** Returns the values of a setting that may enable invariants: modes, flags and sections. */
+  /**
+   * Returns the values to try for one setting in order to discover more invariants: enum constants,
+   * the opposite boolean, or the variants of a section.
+   */
   private static List<?> alternatives(
       RecordShape shape, Record config, int setting, List<NodeId> servers) {
     Object value = shape.read(config, setting);

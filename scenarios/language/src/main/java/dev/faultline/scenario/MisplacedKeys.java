@@ -20,7 +20,10 @@ import java.util.stream.Stream;
 final class MisplacedKeys {
   private static final String CONFIG = "system.config.";
 
-  /** Limits the recursion, because a section can contain a section of its own type. */
+  /**
+   * The maximum nesting depth of the sections that are searched. A limit is needed because a
+   * section can contain a section of its own type.
+   */
   private static final int MAX_DEPTH = 4;
 
   /** The keys of each section, by path prefix. */
@@ -104,7 +107,10 @@ final class MisplacedKeys {
         .map(near -> "; did you mean " + Words.either(near) + "?");
   }
 
-  /** A nested configuration section is only confused with its ancestors and descendants. */
+  /**
+   * Returns whether a key that the user wrote in {@code section} could have been meant for {@code
+   * other}. For a nested configuration section, only its ancestors and descendants qualify.
+   */
   private static boolean mayBeConfused(String other, String section) {
     return other.startsWith(section)
         || (isNested(section)

@@ -15,8 +15,9 @@ final class NetworkDefaults {
   private NetworkDefaults() {}
 
   /**
-   * Returns the time until a majority of servers has responded to the worst-placed node. Returns
-   * empty for a stored run, which keeps the defaults that it ran with.
+   * Returns the round-trip time to scale defaults to: how long the worst-placed node waits for
+   * responses from a majority of servers. Returns empty for a stored run, which keeps the defaults
+   * that it ran with.
    */
   static Optional<Duration> of(Scenario scenario) {
     if (scenario.isStored()) {

@@ -204,7 +204,10 @@ public record NetworkSection(
         tcp);
   }
 
-  /** Returns a copy in whose failure domains nodes are renamed, or removed if mapped to empty. */
+  /**
+   * Returns a copy with the nodes in its regions, zones and racks renamed. A node that is mapped to
+   * empty is removed.
+   */
   public NetworkSection placing(Function<NodeId, Optional<NodeId>> names) {
     Geography geography = geography();
     Domains renamed = geography.domains().renamed(names);
@@ -247,7 +250,7 @@ public record NetworkSection(
       to = List.copyOf(to);
     }
 
-    /** Creates links that inherit the network's bandwidth. */
+    /** Creates a link override that inherits the network's bandwidth. */
     public Link(
         List<NodeId> from,
         List<NodeId> to,

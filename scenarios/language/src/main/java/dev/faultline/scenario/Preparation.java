@@ -89,9 +89,9 @@ final class Preparation {
   }
 
   /**
-   * Selects the invariants to check. "All" excludes those that need quiescence if the run has no
-   * recovery phase or no clients. An invariant that is listed by name is always included, and the
-   * run reports if it could not be evaluated.
+   * Selects the invariants to check. A check that asks for all of a protocol's invariants omits
+   * those that need quiescence, if the run has no recovery phase or no clients. An invariant that
+   * is listed by name is always included, and the run reports if it could not be evaluated.
    */
   private static List<Invariant> invariants(Scenario scenario, List<Invariant> applicable) {
     List<Check> checks = scenario.checks();

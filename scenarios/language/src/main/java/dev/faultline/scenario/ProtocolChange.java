@@ -19,9 +19,11 @@ import java.util.stream.Stream;
 
 /**
  * Adapts a scenario's settings when an override selects another protocol. A {@link Shared} setting
- * describes the application, such as the steps of a saga: it is kept, or the change is refused.
+ * describes the application, such as the steps of a saga, so either it is kept or the switch of
+ * protocol is refused.
  *
- * @param overrides they remove the first protocol's settings, and keep the clients' service
+ * @param overrides the extra overrides that remove the old protocol's settings and keep the
+ *     clients' service
  * @param dropped the paths or names of the user's settings that are removed
  */
 public record ProtocolChange(List<String> overrides, List<String> dropped) {

@@ -166,7 +166,8 @@ public record Scenario(
   }
 
   /**
-   * Returns the default semantics version. Only the first release stored runs without a version.
+   * Returns the semantics version for a scenario that states none: version 1 for a stored run,
+   * since only the first release stored runs without a version, and otherwise the current one.
    *
    * @param stored whether the scenario is a recording or a stored failure
    */
@@ -186,7 +187,10 @@ public record Scenario(
         network.geography().domains(), system.servers(), Roster.numbered("c", clients));
   }
 
-  /** Returns how much history is kept; by default a summary if clients pipeline generated load. */
+  /**
+   * Returns whether a run keeps its full operation history or only a summary. The default is a
+   * summary if the operations are generated and a client may have several in flight.
+   */
   public Retention retention() {
     boolean many =
         drawsOperations() && workload.filter(WorkloadSettings::allowsSeveralOpen).isPresent();
@@ -256,7 +260,10 @@ public record Scenario(
     return Preparation.of(this, protocols);
   }
 
-  /** Returns whether the loader would reject a setting as incompatible with this scenario. */
+  /**
+   * Returns whether a protocol setting conflicts with the rest of this scenario, so that the loader
+   * would reject it.
+   */
   public boolean isMisfit(Protocols protocols) {
     return Preparation.refusal(this, protocols).isPresent();
   }

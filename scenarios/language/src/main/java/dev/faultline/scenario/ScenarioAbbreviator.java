@@ -156,7 +156,10 @@ final class ScenarioAbbreviator {
     return Tree.mapping(entries);
   }
 
-  /** Returns whether {@link #defaults} copied this workload key from the scenario. */
+  /**
+   * Returns whether a workload key must be written even though it equals the value in {@link
+   * #defaults}, because that method copied it from the scenario.
+   */
   private boolean isNamed(String key) {
     return key.equals("clients") || (key.equals("service") && !isDefaultService());
   }

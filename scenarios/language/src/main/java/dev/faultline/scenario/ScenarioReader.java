@@ -99,8 +99,9 @@ final class ScenarioReader {
   }
 
   /**
-   * Returns whether Faultline wrote the file. A run that never ended has no metadata, and is
-   * recognized by the file name {@code scenario.yaml} and by listing every default.
+   * Returns whether Faultline wrote the file, as a recording or a stored failure. The file of a run
+   * that never ended has neither section {@code recorded} nor {@code found}; it is recognized by
+   * the name {@code scenario.yaml} and by listing every default.
    */
   private static boolean isStored(Keys keys, String fileName) {
     Predicate<String> has = key -> keys.get(key).isPresent();
@@ -120,7 +121,10 @@ final class ScenarioReader {
                 .allMatch(has));
   }
 
-  /** Stored runs are exempt, because they did run on the network that was drawn for them. */
+  /**
+   * Rejects a protocol setting that conflicts with the rest of the scenario. Stored runs are
+   * exempt, because they already ran on the network that was generated for them.
+   */
   private void rejectIncompatibleSetting(Scenario scenario, Value root) {
     if (scenario.isStored()) {
       return;
@@ -135,8 +139,9 @@ final class ScenarioReader {
   }
 
   /**
-   * Scales the omitted settings to the network. If the result conflicts with the explicit settings,
-   * the plain defaults stay, and a precheck warns of what cannot work.
+   * Scales the defaults of omitted protocol settings to the network's round-trip time. If the
+   * result conflicts with the explicit settings, the unscaled defaults stay, and a precheck warns
+   * of what cannot work.
    */
   private Scenario scaledToNetwork(Scenario read, Keys keys, Forms forms) {
     SystemCodec form = new SystemCodec(protocols, forms, NetworkDefaults.of(read));
@@ -148,7 +153,10 @@ final class ScenarioReader {
     }
   }
 
-  /** Validates the keys first, so that a misspelled key is reported rather than its effects. */
+  /**
+   * Reads the regions, zones and racks of the {@code network} section. It validates the section's
+   * keys first, so that a misspelled key is reported rather than the errors that follow from it.
+   */
   private static Domains domains(Keys keys, Roster roster, Forms forms) {
     return keys.get("network")
         .map(forms.record(NetworkSection.class)::keys)
@@ -166,7 +174,10 @@ final class ScenarioReader {
     }
   }
 
-  /** Rejects a warm-up or first arrival after the end, except in stored runs, which may be cut. */
+  /**
+   * Rejects a warm-up that ends, or a first arrival that comes, after the end of the run. Stored
+   * runs are exempt, because they may have been shortened.
+   */
   private static void rejectLateStarts(Scenario scenario, Keys keys) {
     if (scenario.isStored()) {
       return;
@@ -191,7 +202,10 @@ final class ScenarioReader {
     }
   }
 
-  /** Stored runs are exempt, because they also record admin commands that were refused. */
+  /**
+   * Rejects an admin command that would remove the last voter. Stored runs are exempt, because they
+   * also record admin commands that were refused.
+   */
   private static void rejectRemovingLastVoter(Scenario scenario, Keys keys, FaultsCodec form) {
     if (scenario.isStored()) {
       return;

@@ -10,7 +10,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Finds the settings that a scenario states explicitly, by the names of their components. */
+/**
+ * Finds the protocol settings that a scenario states explicitly. It names them as the fields of the
+ * configuration record do, which can differ from the YAML keys.
+ */
 record StatedSettings(RenamedKeys renamed) {
 
   /** Returns the path of each value in a configuration, such as {@code steps[1].undo}. */

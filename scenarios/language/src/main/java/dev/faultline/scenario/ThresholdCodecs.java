@@ -28,7 +28,10 @@ final class ThresholdCodecs {
 
   private ThresholdCodecs() {}
 
-  /** Rejects 0.99 and 1.0: they are shares elsewhere, and as counts they would always pass. */
+  /**
+   * Parses a threshold on a count or a percentage of operations. It rejects decimals such as 0.99
+   * and 1.0: elsewhere they mean shares, and as counts they would always pass.
+   */
   private static Threshold numberOrShare(String text) {
     boolean isShare = text.strip().endsWith("%");
     if (!isShare && text.contains(".")) {

@@ -12,7 +12,10 @@ import java.util.List;
 import java.util.function.Function;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Codec for the first tier's size, or for all sizes: {@code { servers: 100, balancers: 2 }}. */
+/**
+ * Codec for {@code system.nodes}: the number of servers in the first tier, or in each tier, as in
+ * {@code { servers: 100, balancers: 2 }}.
+ */
 record TiersCodec(List<Tier> tiers) implements Form<List<NodeId>> {
   /** Returns the servers when every tier has its default size. */
   List<NodeId> usual() {

@@ -39,7 +39,10 @@ final class WitnessCheck implements FactObserver, Validation {
     }
   }
 
-  /** Compares the node name first, because formatting a fact is more expensive. */
+  /**
+   * Returns whether this is the next witness fact that the run must report. It compares the node
+   * name first, because formatting a fact is more expensive.
+   */
   private boolean isNext(Fact fact, NodeId node) {
     String next = requiredFacts.get(reached);
     String start = node + " ";

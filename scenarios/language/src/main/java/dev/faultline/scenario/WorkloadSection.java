@@ -38,7 +38,10 @@ record WorkloadSection(
       @About("How often each is used: equally often, or the k-th in proportion to 1/k.")
           Popularity distribution) {}
 
-  /** Omits {@code open} if clients do not multiplex and have one operation in flight. */
+  /**
+   * Converts workload settings to their YAML keys. It omits {@code open} if clients do not
+   * multiplex and have only one operation in flight.
+   */
   static WorkloadSection of(WorkloadSettings settings, boolean multiplexes) {
     return new WorkloadSection(
         settings.service(),

@@ -41,8 +41,10 @@ public final class Bisection {
   }
 
   /**
-   * @param step maps a check name to the command that tests the checked-out commit and prints
-   *     {@link #told}
+   * Creates a bisection.
+   *
+   * @param step maps a check name to the command that tests the checked-out commit and prints the
+   *     line from {@link #told}
    * @param progress receives a line for each tested commit
    * @param interruption returns true when the user wants to stop with a partial result
    */
@@ -65,7 +67,10 @@ public final class Bisection {
     this(tree, trial, step, progress, () -> false);
   }
 
-  /** Returns the line that a step prints for the commit checked out in the current folder. */
+  /**
+   * Returns the progress line that one bisection step prints: the commit that is checked out in the
+   * current folder, and its test outcome.
+   */
   public static String told(Outcome outcome) throws IOException {
     return PREFIX + line(new Git(Path.of("").toAbsolutePath()), "HEAD", outcome);
   }
@@ -129,7 +134,10 @@ public final class Bisection {
     };
   }
 
-  /** Goes 1, 2, 4, … commits back until the failure is gone. */
+  /**
+   * Searches for a good commit by going 1, 2, 4, … commits back, then bisects between it and the
+   * bad commit.
+   */
   private Answer goBack(String bad, String check) throws IOException {
     List<String> history = tree.git().firstParents(bad);
     int last = history.size() - 1;
@@ -161,7 +169,7 @@ public final class Bisection {
         : new Answer.OneOf(candidates);
   }
 
-  /** Forwards the lines printed by steps, and drops git's own output. */
+  /** Passes on the progress lines that the bisection steps print, and drops git's own output. */
   private void forwardProgress(String line) {
     if (line.startsWith(PREFIX)) {
       progress.accept(line.substring(PREFIX.length()));

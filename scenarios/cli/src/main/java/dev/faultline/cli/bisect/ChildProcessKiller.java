@@ -11,7 +11,10 @@ final class ChildProcessKiller {
     this.hook = hook;
   }
 
-  /** Installs the hook. A process started during shutdown is cleanup work, and is not killed. */
+  /**
+   * Installs a shutdown hook that kills the process. A process started during shutdown is cleanup
+   * work, and is not killed.
+   */
   static ChildProcessKiller on(Process process) {
     Thread hook = new Thread(() -> end(process));
     try {
@@ -27,7 +30,7 @@ final class ChildProcessKiller {
     process.destroy();
   }
 
-  /** Removes the hook once the process has ended. */
+  /** Removes the shutdown hook once the process has ended. */
   void cancel() {
     try {
       Runtime.getRuntime().removeShutdownHook(hook);

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Builds the checked-out revision and runs the failing scenario on it.
+ * One test of a bisection: it builds the checked-out revision and runs the failing scenario on it.
  *
  * @param failure the scenario file
  * @param folder the working directory of the build and the run

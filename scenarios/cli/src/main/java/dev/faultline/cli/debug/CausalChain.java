@@ -55,7 +55,7 @@ final class CausalChain {
 
   /**
    * Returns the restarts of these nodes between an event and its cause, since a restart may lose
-   * state. Timers are excluded: restarts of other nodes do not affect them.
+   * state. Returns none for a timer event, which restarts of other nodes do not affect.
    */
   private List<Handled> restarts(Handled event, Set<NodeId> nodes) {
     if (event.cause() == 0 || event.kind() == EventKind.TIMER) {
@@ -69,7 +69,10 @@ final class CausalChain {
         .toList();
   }
 
-  /** Returns the event's cause, skipping earlier firings of a periodic timer without facts. */
+  /**
+   * Returns the number of the event that caused this one. For a periodic timer, it skips earlier
+   * firings that reported no facts.
+   */
   private long beforeRepeats(Handled event) {
     long cause = event.cause();
     while (event.kind() == EventKind.TIMER && cause > 0) {

@@ -23,7 +23,10 @@ import java.util.function.Predicate;
  * replayed to the same position, so no other state needs saving.
  */
 final class DebuggedRun implements AutoCloseable {
-  /** The assumed upper limit of events at the same instant before a message is sent. */
+  /**
+   * How many events the debugger looks back from a message's send, to find the other messages sent
+   * at the same virtual time.
+   */
   private static final int MAX_SIMULTANEOUS = 1000;
 
   private final Scenario original;
@@ -192,7 +195,10 @@ final class DebuggedRun implements AutoCloseable {
     return MessageBatch.of(flight.from(), flight.to(), at, steps, arrivals);
   }
 
-  /** Returns the earliest time at which a new fault follows all events so far. */
+  /**
+   * Returns the virtual time at which to inject a new fault: one nanosecond after the last event so
+   * far.
+   */
   private long faultTime() {
     cursor.requireMore();
     long faultTime = here().time() + 1;
@@ -215,11 +221,12 @@ final class DebuggedRun implements AutoCloseable {
   }
 
   /**
-   * Replays the run with other interventions up to the current position, and then to {@code until}.
+   * Replaces the user's interventions: replays the run with the new ones up to the current
+   * position, and then on to {@code until}.
    *
    * @param until virtual nanoseconds
    * @param worked tests whether the change had the intended effect
-   * @param refusal the error message if it did not, or if it changed earlier events
+   * @param refusal the error message if the change had no such effect, or altered earlier events
    */
   private void change(
       Interventions others, long until, Predicate<Simulation> worked, String refusal) {

@@ -37,7 +37,10 @@ final class InspectCommands {
             "why [#EVENT]", "shows the causes of the last event, or of another", this::why));
   }
 
-  /** Takes new snapshots for {@code diff} if the last command moved the run. */
+  /**
+   * Takes new snapshots of the nodes' states for {@code diff}, if the last command changed the
+   * position in the run.
+   */
   void noteMove() {
     if (!place().equals(place)) {
       place = place();

@@ -93,7 +93,10 @@ record Interventions(List<Intervention> all) {
     return scenario.edited(draft -> draft.faults = faults);
   }
 
-  /** Counts the events that these faults add to the run up to the given time. */
+  /**
+   * Counts the events that the interventions add to the run up to the given time: one for each
+   * fault's start and one for its end.
+   */
   long eventsUpTo(long nanos) {
     return actions().stream()
         .mapToLong(action -> {

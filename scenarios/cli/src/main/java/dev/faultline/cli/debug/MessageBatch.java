@@ -80,7 +80,7 @@ record MessageBatch(NodeId from, NodeId to, long at, List<Message> messages, boo
     return with(number, OptionalLong.of(arrival), true);
   }
 
-  /** Returns a copy that is expedited if the earlier version of the batch was. */
+  /** Returns a copy whose {@code expedited} flag is taken from an earlier version of this batch. */
   MessageBatch expeditedLike(MessageBatch earlier) {
     return new MessageBatch(from, to, at, messages, earlier.expedited);
   }
@@ -93,7 +93,10 @@ record MessageBatch(NodeId from, NodeId to, long at, List<Message> messages, boo
     return new MessageBatch(from, to, at, others, faster);
   }
 
-  /** Returns the fault effects that produce these arrivals when applied at the send time. */
+  /**
+   * Returns the faults to inject at the send time, so that each message arrives or is lost as this
+   * batch specifies.
+   */
   List<Effect> effects() {
     List<Effect> effects = new ArrayList<>();
     if (expedited) {

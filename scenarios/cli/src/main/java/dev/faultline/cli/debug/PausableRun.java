@@ -206,12 +206,18 @@ final class PausableRun implements AutoCloseable {
     return Optional.ofNullable(result);
   }
 
-  /** Returns the latest steps of the last move, and the messages lost after its last event. */
+  /**
+   * Returns the most recent steps since the run was last resumed, and the messages lost after its
+   * last event.
+   */
   List<Step> newSteps() {
     return log.newSteps();
   }
 
-  /** Returns the latest steps of the last move; empty if its last event was not traced. */
+  /**
+   * Returns the most recent steps that led to the current pause; empty if the last event was not
+   * traced.
+   */
   List<Step> steps() {
     return log.steps();
   }

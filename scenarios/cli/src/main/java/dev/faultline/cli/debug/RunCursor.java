@@ -145,7 +145,7 @@ final class RunCursor implements AutoCloseable {
   /**
    * Inspects another position of the run without moving the cursor.
    *
-   * @param from the event after which steps may be needed
+   * @param from the number of the event after which {@code look} may need the trace
    * @param to the position to inspect
    */
   <T> T inspectAt(long from, StopCondition to, Function<PausableRun, T> look) {

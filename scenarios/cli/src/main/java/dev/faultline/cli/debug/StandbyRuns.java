@@ -22,15 +22,15 @@ import org.jspecify.annotations.Nullable;
  */
 final class StandbyRuns implements AutoCloseable {
   /**
-   * The events between standby runs: few enough to replay quickly, and three runs cover a million
-   * events. There are never more, as a paused run holds about 40 bytes per past event, or 60 MB for
-   * all three.
+   * The number of events between two standby runs. It is small enough to replay quickly, and three
+   * standby runs cover a million events. There are never more than three, because a paused run
+   * holds about 40 bytes per past event, or 60 MB for all three.
    */
   static final long SPACING = 250_000;
 
   private static final int POSITIONS = 3;
 
-  /** One more run waits this many events behind the cursor, to make stepping back fast. */
+  /** How many events behind the cursor an extra standby run waits, to make stepping back fast. */
   private static final long BEHIND = 1_000;
 
   private final Supplier<PausableRun> start;
@@ -111,8 +111,8 @@ final class StandbyRuns implements AutoCloseable {
   }
 
   /**
-   * Advances the nearest earlier run to each position. Any gap thus moves towards the start, where
-   * a new run fills it cheaply.
+   * Places a standby run at each wanted position by advancing the nearest earlier run. A position
+   * that lacks a run thus ends up near the start, where a new run reaches it quickly.
    */
   void fillPositions(long here) {
     known = Math.max(known, here);
@@ -134,7 +134,7 @@ final class StandbyRuns implements AutoCloseable {
     free.forEach(PausableRun::close);
   }
 
-  /** Returns the events at which runs should wait, the most useful first. */
+  /** Returns the event numbers at which standby runs should wait, the most useful first. */
   private List<Long> positions(long here) {
     List<Long> positions = new ArrayList<>();
     if (here > spacing / 2) {

@@ -26,12 +26,12 @@ record Step(List<Happening> happenings, List<Long> ended) {
     return happenings.stream().map(Happening::entry).toList();
   }
 
-  /** The numbered events. */
+  /** Returns the events of this step, which are the trace entries that have an event number. */
   List<Handled> events() {
     return all(Handled.class);
   }
 
-  /** The entries of a kind, in order. */
+  /** Returns this step's trace entries of one class, in order. */
   <E extends TraceEntry> List<E> all(Class<E> kind) {
     return entries().stream().filter(kind::isInstance).map(kind::cast).toList();
   }

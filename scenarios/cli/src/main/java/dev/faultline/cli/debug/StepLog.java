@@ -59,8 +59,8 @@ final class StepLog implements Tape {
   }
 
   /**
-   * Closes the current step at a pause point. Entries without an event of their own are carried
-   * over to the next step.
+   * Ends the current step when the run reaches a point where it can pause. If the step has no event
+   * yet, its trace entries are carried over to the next step.
    */
   void endStep() {
     boolean shown = present.stream().anyMatch(Happening.Step.class::isInstance);
@@ -88,13 +88,19 @@ final class StepLog implements Tape {
     return !isOld && !steps.isEmpty();
   }
 
-  /** Returns the latest steps of the last move, and the messages lost after its last event. */
+  /**
+   * Returns the most recent steps since the run was last resumed, and the messages lost after its
+   * last event.
+   */
   List<Step> newSteps() {
     Stream<Step> shown = isOld ? Stream.empty() : steps.stream();
     return Stream.concat(shown, Stream.of(new Step(present))).toList();
   }
 
-  /** Returns the latest steps of the last move; empty if the last event was not traced. */
+  /**
+   * Returns the most recent steps that led to the current pause; empty if the last event was not
+   * traced.
+   */
   List<Step> steps() {
     return List.copyOf(steps);
   }

@@ -18,7 +18,10 @@ interface StopCondition {
    */
   boolean isReached(long events, long next);
 
-  /** Returns whether the stop is close. Tracing is off until then, to save time. */
+  /**
+   * Returns whether the run is about to reach this condition. Tracing is off until then, to save
+   * time.
+   */
   default boolean isNear(long events, long next) {
     return true;
   }

@@ -96,7 +96,10 @@ public final class CampaignFolder implements AutoCloseable {
     }
   }
 
-  /** Excludes hidden folders, which are left over from interrupted writes. */
+  /**
+   * Returns whether a path is the folder of a finding. Hidden folders are not: they are left over
+   * from interrupted writes.
+   */
   private static boolean isFinding(Path entry) {
     return !entry.getFileName().toString().startsWith(".")
         && Files.isRegularFile(entry.resolve(TEXT));

@@ -80,7 +80,10 @@ public final class ComparisonJson {
     json.writeEndObject();
   }
 
-  /** Writes the gauges that systems are compared by, if the nodes report any. */
+  /**
+   * Writes the array {@code levels}: the gauges that the comparison shows, each as time per
+   * operation. Writes nothing if the nodes report none.
+   */
   private void levels(List<LevelMeasure> levels) {
     if (!levels.isEmpty()) {
       json.writeArrayPropertyStart("levels");

@@ -12,7 +12,10 @@ import tools.jackson.core.JsonGenerator;
 final class ImpactsJson {
   private ImpactsJson() {}
 
-  /** Writes duplicates and lost writes only if the system reports them. */
+  /**
+   * Writes the impact of each fault. The run's totals of duplicate executions and lost writes are
+   * included only if the system reports them.
+   */
   static void write(JsonGenerator json, RunResult result) {
     Symptoms symptoms = result.readings().symptoms();
     counts(

@@ -7,8 +7,9 @@ import dev.faultline.metrics.Traffic;
 import java.util.List;
 
 /**
- * The outcome counts of the fault phase, without the writes of the recovery phase. It remains for
- * compatibility; prefer {@link Traffic#outcomes}, which needs no history.
+ * The number of client operations with each outcome in the fault phase, without the writes of the
+ * recovery phase. This class remains for compatibility; prefer {@link Traffic#outcomes}, which
+ * needs no history.
  *
  * @param clientBusy operations that never started because their client was busy with successful
  *     ones
@@ -20,7 +21,7 @@ public record OperationCounts(long ok, long failed, long unknown, long clientBus
   }
 
   /**
-   * Counts a history.
+   * Counts the operations of a history by outcome.
    *
    * @param until operations scheduled after this time, in virtual nanoseconds, are ignored
    */

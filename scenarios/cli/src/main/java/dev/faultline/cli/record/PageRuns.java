@@ -59,7 +59,10 @@ public final class PageRuns {
     return of(new RunRecording(run, recording, prepared, protocols), version, replay);
   }
 
-  /** Maps each server to its first group; empty if there is only one group. */
+  /**
+   * Maps each server to the name of the first server group that contains it; empty if there is only
+   * one group.
+   */
   private static Map<NodeId, String> tiers(Map<String, List<NodeId>> groups) {
     Map<NodeId, String> tiers = new HashMap<>();
     if (groups.size() > 1) {

@@ -24,7 +24,10 @@ import tools.jackson.core.JsonGenerator;
  * for each gauge, and a bar for each fault.
  */
 final class PerfettoTrace implements TraceFormat {
-  /** The drawn length of a handler, which takes no virtual time, unless the next starts sooner. */
+  /**
+   * The length with which a handler is drawn, since handlers take no virtual time. The slice is
+   * shorter if the next handler starts sooner.
+   */
   private static final long SLICE_NANOS = 50_000;
 
   /**
@@ -69,7 +72,10 @@ final class PerfettoTrace implements TraceFormat {
     private final List<TraceEntry> entries;
     private final Map<NodeId, Integer> processes = new TreeMap<>();
 
-    /** The slices by event number; never iterated. */
+    /**
+     * The drawn slice of each handler, by event number. The map is never iterated, so its order
+     * cannot affect the output.
+     */
     private final Map<Long, Slice> slices = new HashMap<>();
 
     Timeline(JsonGenerator json, List<TraceEntry> entries) {
@@ -102,7 +108,10 @@ final class PerfettoTrace implements TraceFormat {
       }
     }
 
-    /** What a handler does is drawn at the start of its slice. */
+    /**
+     * Returns the time at which to draw something that a handler did: no earlier than the start of
+     * the handler's slice.
+     */
     private long drawnAt(long event, NodeId node, long time) {
       Slice slice = slices.get(event);
       return slice != null && slice.handled.node().equals(node)

@@ -10,7 +10,10 @@ import tools.jackson.core.JsonGenerator;
 final class ReadingsJson {
   private ReadingsJson() {}
 
-  /** Omits the members that do not apply to the run. */
+  /**
+   * Writes the history mode, the warm-up time and the server loads, omitting those that do not
+   * apply to the run.
+   */
   static void write(JsonGenerator json, Readings readings) {
     if (readings.tally().isPresent()) {
       json.writeStringProperty("history", "summary");

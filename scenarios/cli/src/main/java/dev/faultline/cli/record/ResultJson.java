@@ -148,7 +148,10 @@ public final class ResultJson {
     json.writeEndObject();
   }
 
-  /** Writes the client load only if the clients, and no server, were overloaded. */
+  /**
+   * Writes {@code overloadedClients} if the clients could not keep up with the requested rate
+   * although no server was saturated.
+   */
   private void clients(ClientLoad load) {
     if (load.isTooMuch() && result.readings().saturated().isEmpty()) {
       json.writeObjectPropertyStart("overloadedClients");

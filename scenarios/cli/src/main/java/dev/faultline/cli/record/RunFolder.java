@@ -79,7 +79,8 @@ public final class RunFolder {
     }
 
     /**
-     * Returns the files that need no recording.
+     * Returns the contents of a run's folder without the report page and the trace, which require a
+     * rerun.
      *
      * @param version the version of Faultline
      * @param replay the command that replays the run
@@ -94,9 +95,10 @@ public final class RunFolder {
     }
 
     /**
-     * Returns a copy with the page and the trace that a repetition of the run yields.
+     * Returns a copy with the report page and the trace from a rerun.
      *
-     * @param wanted the fallback trace that the repetition was given
+     * @param wanted the trace that the rerun was given to fill as a fallback; empty if no trace is
+     *     wanted
      */
     public Contents with(Repetition again, Optional<Trace> wanted, String version, String replay) {
       Optional<RunRecording> recorded = again.recording();

@@ -72,7 +72,8 @@ public final class Trace implements Consumer<TraceEntry> {
   }
 
   /**
-   * Returns an empty trace if the files of a run are to include one.
+   * Returns a new trace to fill if this run's folder should contain one, or else an empty optional.
+   * A run with a violation always gets a trace.
    *
    * @param always whether a run without a violation gets a trace too
    */
@@ -83,7 +84,7 @@ public final class Trace implements Consumer<TraceEntry> {
     return always ? Optional.of(new Trace("end")) : Optional.empty();
   }
 
-  /** Returns a trace of the same kind with the steps of a recording. */
+  /** Returns a trace of the recording's steps, whose end has the same name as this trace's end. */
   Trace withStepsOf(Recording recording) {
     return of(recording, end);
   }

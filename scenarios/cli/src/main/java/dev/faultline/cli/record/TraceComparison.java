@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 public final class TraceComparison implements Consumer<TraceEntry> {
   private static final Pattern EVENT = Pattern.compile("\"event\":([0-9]{1,18})");
 
-  /** Traces of early builds do not number their messages. */
+  /** Matches the message number in a trace line. Traces from early builds of Faultline lack it. */
   private static final Pattern NUMBER = Pattern.compile(",\"message\":[0-9]+");
 
   private final List<String> recorded;

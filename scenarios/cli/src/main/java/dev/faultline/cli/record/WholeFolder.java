@@ -17,7 +17,10 @@ import java.util.stream.Stream;
  * into place. Concurrent writers all succeed, and the last one wins.
  */
 public final class WholeFolder {
-  /** An attempt fails only if another command has just succeeded, so few are ever needed. */
+  /**
+   * The maximum number of attempts to move the new folder into place. An attempt fails only if
+   * another command has just succeeded, so few are ever needed.
+   */
   private static final int MAX_ATTEMPTS = 1000;
 
   private WholeFolder() {}
@@ -63,7 +66,10 @@ public final class WholeFolder {
     }
   }
 
-  /** Reads the attributes only once, since another command may move the folder at any time. */
+  /**
+   * Returns whether something other than a directory exists at the path. It reads the attributes
+   * only once, since another command may move the folder at any time.
+   */
   private static boolean isInTheWay(Path folder) {
     try {
       return !Files.readAttributes(folder, BasicFileAttributes.class).isDirectory();

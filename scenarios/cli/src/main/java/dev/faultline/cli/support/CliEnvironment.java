@@ -98,7 +98,7 @@ public record CliEnvironment(
     return new CampaignBar(settings, ink, interactive);
   }
 
-  /** Prints a loader's note about a data file. */
+  /** Prints to stderr a note or warning from the scenario loader about a data file. */
   public void remark(String line) {
     complain("faultline: " + line);
   }

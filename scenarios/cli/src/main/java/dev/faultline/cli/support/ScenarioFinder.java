@@ -106,7 +106,10 @@ public final class ScenarioFinder {
             + String.join(", ", SCENARIOS));
   }
 
-  /** Where links are not possible, {@code latest} is a file that names the newest run. */
+  /**
+   * Returns the scenario file of the newest run when {@code latest} is a text file with that run's
+   * name, as on systems without symbolic links.
+   */
   private static Path resolveLatest(Path latest) {
     try {
       String name = Files.readString(latest, StandardCharsets.UTF_8).strip();

@@ -47,8 +47,8 @@ public final class ScenarioSource {
   }
 
   /**
-   * Prepares the execution and prints the scenario's warnings. A swarm scenario gets none, because
-   * it may interrupt service but stays within the protocol's guarantees.
+   * Prepares the execution and prints the scenario's warnings. A randomly drawn (swarm) scenario
+   * gets no warnings: its faults may interrupt service, but stay within the protocol's guarantees.
    */
   public Execution execution(boolean keepGoing) {
     if (!drawn) {

@@ -52,7 +52,10 @@ public final class ShutdownHandler implements Interruption {
     }
   }
 
-  /** Reports an exit call on the command's own thread, which cannot report it any more. */
+  /**
+   * Reports that the system under test called {@code System.exit} on the command's own thread, and
+   * halts the JVM. That thread can no longer report it.
+   */
   private static void reportExit(StackTraceElement caller) {
     System.err.println("faultline: the system called System.exit, at " + caller);
     Runtime.getRuntime().halt(ExitCode.NOT_AS_EXPECTED);

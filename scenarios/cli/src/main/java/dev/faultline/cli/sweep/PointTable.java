@@ -47,7 +47,10 @@ record PointTable(List<List<String>> rows) {
     }
   }
 
-  /** Returns a row per series, the best first, or a row per point if there is one series. */
+  /**
+   * Returns the overview table: a row for each series (a line of the chart), the best first. With
+   * only one series, it has a row for each point.
+   */
   static PointTable overview(SweepResult result) {
     Grid grid = result.sweep().grid();
     if (result.sweep().isOneLine()) {
@@ -75,7 +78,8 @@ record PointTable(List<List<String>> rows) {
   }
 
   /**
-   * Returns the fault impact at the overview's points under the worst seed, if any was measured.
+   * Returns a table of fault impact for the points in the {@link #overview}, using each point's
+   * worst seed; empty if no impact was measured.
    */
   static Optional<PointTable> faultImpact(SweepResult result) {
     SequencedMap<String, PointResult> points = ofOverview(result);
@@ -98,8 +102,9 @@ record PointTable(List<List<String>> rows) {
   }
 
   /**
-   * Returns the worst spans of the gates with {@code window} or {@code during} at the overview's
-   * points, under the worst seed; empty without such gates.
+   * Returns a table with the worst figure of each gate that has {@code window} or {@code during}.
+   * It covers the points in the {@link #overview} and uses each point's worst seed. Empty without
+   * such gates.
    */
   static Optional<PointTable> worstSpans(SweepResult result) {
     List<String> gates = result.gates().stream().map(SweepView.Gate::key).toList();

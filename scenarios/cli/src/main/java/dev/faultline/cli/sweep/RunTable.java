@@ -37,7 +37,10 @@ final class RunTable {
 
   private final SweepResult result;
 
-  /** A cell is a text or a {@link BigDecimal}; empty where there was nothing to measure. */
+  /**
+   * The function that computes each column's cell, by heading. A cell is a text or a {@link
+   * BigDecimal}, or empty where there was nothing to measure.
+   */
   private final SequencedMap<String, Function<Row, Optional<?>>> columns = new LinkedHashMap<>();
 
   RunTable(SweepResult result) {

@@ -39,7 +39,10 @@ import java.util.stream.Stream;
 
 /** Chooses and names what the charts of a sweep show. */
 final class SweepChartData {
-  /** The utilisation from which servers count as saturated, so it no longer indicates load. */
+  /**
+   * The utilisation at which servers count as saturated. From there on, utilisation no longer shows
+   * how much load is offered.
+   */
   private static final double SATURATED = 0.98;
 
   private final SweepReport report;
@@ -64,8 +67,9 @@ final class SweepChartData {
   }
 
   /**
-   * Returns whether a point gets detailed charts: each series' point at the ranking value, or
-   * evenly spaced points if there is only one series.
+   * Returns whether a grid point gets detailed charts. With several series, those are the points at
+   * the x value where the series are ranked ({@code --at}). With one series, they are evenly spaced
+   * points.
    */
   static boolean isCompared(Point point, Sweep sweep) {
     return sweep.isOneLine()
@@ -86,8 +90,10 @@ final class SweepChartData {
   }
 
   /**
-   * @param journal has the load of servers in the first run of each compared point
-   * @param flows has the flow of that run, if it had faults
+   * Returns the data for the sweep's charts.
+   *
+   * @param journal holds the server load in the first run of each point that gets detailed charts
+   * @param flows holds the {@link Flow} of the same runs, if they had faults
    */
   SweepView view(RunJournal journal, RunJournal flows) throws IOException {
     Set<String> firstRuns = compared().map(this::firstRun).collect(Collectors.toSet());
@@ -105,7 +111,10 @@ final class SweepChartData {
         gates);
   }
 
-  /** Returns the gates that every point has and that evaluated something at each. */
+  /**
+   * Returns the windowed or fault-scoped gates that all points' scenarios share, and that have a
+   * measured figure at every drawn point with traffic.
+   */
   private List<SweepView.Gate> commonGates() {
     List<PointResult> points =
         shown.stream()
@@ -186,7 +195,10 @@ final class SweepChartData {
         IntStream.range(0, axis.values().size()).mapToObj(place -> stop(axis, place)).toList());
   }
 
-  /** Returns an axis tick. A range takes two lines; a load has the utilisation below it. */
+  /**
+   * Returns the tick for one value on the x axis. A range such as {@code 1ms..5ms} is split over
+   * two lines; on a load axis, the second line is the server utilisation.
+   */
   private Stop stop(Axis axis, int place) {
     String value = axis.values().get(place);
     int dots = value.indexOf("..");
@@ -201,8 +213,9 @@ final class SweepChartData {
   }
 
   /**
-   * Returns the server utilisation if these points agree on it within a few percent. It reflects
-   * the offered load only where nearly all operations succeed.
+   * Returns the server utilisation as a percentage, if these points agree on it within five
+   * percentage points. It is taken from points where nearly all operations succeed, because only
+   * there does it reflect the offered load.
    */
   private static Optional<String> utilisation(Stream<PointResult> points) {
     List<PointResult> all =

@@ -11,7 +11,10 @@ import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.Optional;
 
-/** Warnings for runs whose offered load was not applied or not served, naming the bottleneck. */
+/**
+ * Warnings for runs in which the clients did not send the requested load, or the servers could not
+ * serve it. Each names the bottleneck.
+ */
 public final class Clients {
   private static final String ADVICE = "Set workload.open to unlimited to apply the whole load";
 
@@ -34,7 +37,10 @@ public final class Clients {
                 + " % busy: the load is at or above its capacity, so more clients would not help");
   }
 
-  /** Warns if closed-loop clients were blocked by a fault for longer than the outages show. */
+  /**
+   * Returns a warning if closed-loop clients spent notably more time waiting for hung or failed
+   * operations than the reported outages lasted.
+   */
   static Optional<String> closedLoop(RunResult result) {
     int loops = result.readings().ledger().closedLoops();
     Period period = result.readings().period();

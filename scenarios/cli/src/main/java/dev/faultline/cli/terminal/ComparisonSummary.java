@@ -44,8 +44,9 @@ public final class ComparisonSummary {
   }
 
   /**
-   * Describes the shared load. Without a full history each run generates its own operations, so a
-   * faster closed-loop system runs more.
+   * Describes the load that the compared runs share: the number of operations, or "the workload" if
+   * the numbers differ. They can differ without a full history: each run then generates its own
+   * operations, and a faster closed-loop system runs more.
    */
   private static String operations(List<Side> sides) {
     CompletedRun first = sides.getFirst().run();

@@ -107,7 +107,9 @@ public final class ComparisonTable {
         number(measures.syncsPerOperation()));
   }
 
-  /** Formats a gauge's time per operation, or a dash if no node reports the gauge. */
+  /**
+   * Formats the figure of a gauge as time per operation, or a dash if no node reports the gauge.
+   */
   private static String level(Measures measures, String heading) {
     return measures.levels().stream()
         .filter(level -> level.heading().equals(heading))

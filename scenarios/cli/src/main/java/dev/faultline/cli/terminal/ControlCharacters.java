@@ -17,7 +17,10 @@ public final class ControlCharacters {
       "([\\p{Cc}\\x{202A}-\\x{202E}\\x{2066}-\\x{2069}&&[^\\t\\n]])";
   private static final Pattern PLAIN = Pattern.compile("\\r\\n|" + CONTROL);
 
-  /** Also passes the few styles that {@link Ink} and picocli's help use; none hides text. */
+  /**
+   * Matches control characters and, as whole sequences, the few ANSI styles that {@link Ink} and
+   * picocli's help use. These styles may stay unescaped, because none hides text.
+   */
   private static final Pattern STYLED =
       Pattern.compile("\\r\\n|\\e\\[(?:[0-4]|2[1-4]|3[139]|1;3[1-3])m|" + CONTROL);
 

@@ -6,9 +6,12 @@ import dev.faultline.history.OperationClass;
 import java.util.Arrays;
 import java.util.List;
 
-/** The classes and business outcomes of a run's operations, as items of a row. */
+/**
+ * Formats a run's operation counts for the summary: by class, such as succeeded or timed out, and
+ * by business outcome.
+ */
 final class OperationRows {
-  /** The classes that are shown even with a count of zero, since that is informative. */
+  /** The operation classes that are shown even with a count of zero, since that is informative. */
   private static final List<OperationClass> ALWAYS =
       List.of(OperationClass.SUCCEEDED, OperationClass.FAILED, OperationClass.TIMED_OUT);
 

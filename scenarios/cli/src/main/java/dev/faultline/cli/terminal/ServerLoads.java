@@ -12,7 +12,7 @@ final class ServerLoads {
 
   private ServerLoads() {}
 
-  /** Returns no lines if no server has workers. */
+  /** Returns the lines about server load; none if no server has workers. */
   static List<String> of(Readings readings) {
     List<ServerLoad> servers = readings.servers();
     List<ServerLoad> parts = readings.parts();

@@ -10,7 +10,10 @@ import java.util.Optional;
 public final class SessionPools {
   private SessionPools() {}
 
-  /** A row of the summary; empty when no client opened a second session. */
+  /**
+   * Returns the summary text about the most sessions that a client opened, or the warning about the
+   * session limit; empty if no client opened a second session.
+   */
   static Optional<String> of(RunResult result) {
     return warning(result)
         .or(() -> largest(result).map(most -> "up to " + Figures.count(most) + " per client"));

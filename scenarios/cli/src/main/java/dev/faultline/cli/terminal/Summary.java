@@ -164,7 +164,11 @@ public final class Summary {
     }
   }
 
-  /** A latency gate counts the unanswered too, so its figure can be far above these. */
+  /**
+   * Returns the suffix "successes only" for the latency row if the run has a latency gate and
+   * unanswered operations. The gate counts those operations too, so its figure can be far above the
+   * row's.
+   */
   private String ofSuccesses() {
     boolean hasGate =
         run.scenario().thresholds().stream()
@@ -234,7 +238,10 @@ public final class Summary {
         + (more > 0 ? " and " + Figures.count(more) + " more" : "");
   }
 
-  /** Counts the passed checks by name prefix, and lists the others individually. */
+  /**
+   * Adds the rows about checks: each violated or undecided check by name, and the passed checks
+   * counted by name prefix.
+   */
   private void checks() {
     Map<String, Integer> held = new TreeMap<>();
     List<String> lines = new ArrayList<>();

@@ -7,7 +7,10 @@ import me.tongfei.progressbar.ProgressBarConsumer;
 import org.jline.terminal.Terminal;
 import org.jline.terminal.TerminalBuilder;
 
-/** Draws a progress bar on stderr. Unlike the library's consumer, it does not intercept Ctrl-C. */
+/**
+ * Draws a progress bar on stderr. Unlike the progress-bar library's own consumer, it does not
+ * intercept Ctrl-C.
+ */
 final class TerminalLine implements ProgressBarConsumer {
   private static final int UNKNOWN_WIDTH = 80;
   private static final String TO_THE_END = "\u001b[K";

@@ -7,7 +7,10 @@ import java.util.Optional;
 final class WarmUp {
   private WarmUp() {}
 
-  /** Returns empty for a run without a warm-up. */
+  /**
+   * Returns the length of the warm-up and the number of operations measured after it; empty for a
+   * run without a warm-up.
+   */
   static Optional<String> of(RunResult result) {
     long nanos = result.readings().period().from();
     if (nanos == 0) {

@@ -7,9 +7,15 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** Precheck that listed arrival times cover about the whole run. With a rate, they repeat. */
+/**
+ * Precheck that a workload's listed arrival times roughly span the whole run. If the workload also
+ * has a rate, the list repeats.
+ */
 public final class ArrivalsOutlook {
-  /** A shorter list was probably written by hand, so its round times are intended. */
+  /**
+   * The minimum number of arrival times for the warning about rounded times. A shorter list was
+   * probably written by hand, so its round times are intended.
+   */
   private static final int MIN_MEASURED = 10;
 
   private ArrivalsOutlook() {}

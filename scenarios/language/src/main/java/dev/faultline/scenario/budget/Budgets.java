@@ -70,7 +70,10 @@ public record Budgets(FaultBudget whole, SequencedMap<String, Group> groups) {
     return timing(overlap -> overlap.with(effect));
   }
 
-  /** Returns whether the timing assumptions hold at any strength and duration of the effect. */
+  /**
+   * Returns whether the system's timing assumptions hold under this fault, however severe or long
+   * it is.
+   */
   public boolean bears(Effect effect) {
     return Traits.of(effect).isBorne(effect, timing(effect));
   }
@@ -95,7 +98,10 @@ public record Budgets(FaultBudget whole, SequencedMap<String, Group> groups) {
     return all;
   }
 
-  /** Resolves an effect's group target to the servers of that group. */
+  /**
+   * Returns the fault effect with a target that names a server group replaced by that group's
+   * servers.
+   */
   Effect resolveTarget(Effect effect) {
     return effect.aim().orElse(null) instanceof Target.Group(String group)
             && groups.containsKey(group)

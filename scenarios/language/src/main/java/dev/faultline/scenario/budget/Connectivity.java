@@ -108,7 +108,10 @@ final class Connectivity {
     }
   }
 
-  /** Ignores clients, which do not affect connectivity between servers. */
+  /**
+   * Returns the indexes of the servers among these nodes. It ignores clients, which do not affect
+   * connectivity between servers.
+   */
   private BitSet indexes(Collection<NodeId> nodes) {
     BitSet indexes = new BitSet();
     nodes.stream().mapToInt(servers::indexOf).filter(i -> i >= 0).forEach(indexes::set);

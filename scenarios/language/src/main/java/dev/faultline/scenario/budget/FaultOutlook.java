@@ -110,7 +110,10 @@ public final class FaultOutlook {
     warnings.add("the faults can " + what);
   }
 
-  /** Omits time zero, which only means that the fault can be injected at any time. */
+  /**
+   * Returns the middle of a warning: when the fault begins, then the protocol's name. A start at
+   * time zero is omitted, since it only means that the fault can be injected at any time.
+   */
   private String at(FaultWindow window) {
     String when = window.from() == 0 ? "" : startText.of(window);
     return when + "; " + protocol;

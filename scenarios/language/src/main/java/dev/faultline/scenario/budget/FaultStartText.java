@@ -23,7 +23,10 @@ final class FaultStartText {
 
   private record Start(long time, Effect effect) {}
 
-  /** Never iterated. */
+  /**
+   * The description of each triggered fault's trigger. The map is never iterated, so its order
+   * cannot affect the output.
+   */
   private final Map<Start, String> triggers = new HashMap<>();
 
   FaultStartText(RunSettings settings, Budgets budgets) {

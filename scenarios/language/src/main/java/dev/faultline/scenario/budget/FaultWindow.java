@@ -56,7 +56,10 @@ record FaultWindow(long from, long to, long lasts, Effect effect, boolean repeat
     return new FaultWindow(from, to, lasts, budgets.resolveTarget(effect), repeats);
   }
 
-  /** Extends a rolling restart, which stops one batch at a time, to the end of its last batch. */
+  /**
+   * Returns this window extended to the end of the last batch, if the fault is a rolling restart,
+   * which stops one batch of servers at a time.
+   */
   private FaultWindow spanningAllBatches(List<NodeId> servers, long end, boolean isAtTime) {
     if (!(effect instanceof Effect.RollingRestart rolling)) {
       return this;
@@ -79,7 +82,10 @@ record FaultWindow(long from, long to, long lasts, Effect effect, boolean repeat
     return rolling.batches(target instanceof Target.Named(List<NodeId> nodes) ? nodes : servers);
   }
 
-  /** A fault that is triggered by a fact or a disk sync can be injected at any time. */
+  /**
+   * Returns the window of a one-time fault. If a fact or a disk sync triggers the fault, the window
+   * lasts to the end of the run, because the trigger can fire at any time.
+   */
   private static FaultWindow of(FaultAction action, long end) {
     long lasts = length(action.lasts(), end);
     return switch (action.anchor()) {
@@ -138,7 +144,10 @@ record FaultWindow(long from, long to, long lasts, Effect effect, boolean repeat
     return lasts.map(duration -> Math.min(end, from + duration.toNanos())).orElse(end);
   }
 
-  /** An injection without a duration lasts for the rest of the run. */
+  /**
+   * Returns the duration of one injection in nanoseconds. A fault without a duration lasts for the
+   * rest of the run.
+   */
   private static long length(Optional<Duration> lasts, long end) {
     return lasts.map(Duration::toNanos).orElse(end);
   }
@@ -162,7 +171,10 @@ record FaultWindow(long from, long to, long lasts, Effect effect, boolean repeat
     return effect instanceof Effect.Order order && order.ask() instanceof Ask.Remove;
   }
 
-  /** Extends a wipe until an admin command covers the wiped server, or to the end of the run. */
+  /**
+   * Extends the window of a disk wipe until an admin command adds, replaces or removes the wiped
+   * server, or else to the end of the run.
+   */
   private FaultWindow untilAdminCommand(List<FaultWindow> orders, long end) {
     if (!isWipe()) {
       return this;

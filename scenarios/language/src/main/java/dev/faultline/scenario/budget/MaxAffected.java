@@ -6,7 +6,10 @@ import dev.faultline.values.NodeId;
 import java.util.List;
 import java.util.TreeSet;
 
-/** Counts the most servers of a scope that faults can affect, if random targets never coincide. */
+/**
+ * Computes the maximum number of servers in a {@link BudgetScope} that faults can affect. It
+ * assumes the worst case, in which random targets always select different servers.
+ */
 final class MaxAffected {
   private final BudgetScope scope;
   private final TreeSet<NodeId> named = new TreeSet<>();
@@ -17,7 +20,8 @@ final class MaxAffected {
   }
 
   /**
-   * Returns the most disks that are wiped at once; each counts until an admin command covers it.
+   * Returns the maximum number of servers whose disks are wiped at the same time. A wiped server
+   * counts until an admin command adds, replaces or removes it.
    *
    * @param windows the fault windows, sorted by start time
    */
@@ -41,15 +45,15 @@ final class MaxAffected {
     return affected.total();
   }
 
-  /** Adds a fault, which must have a target. */
+  /** Counts the servers that a fault can affect. The fault must have a target. */
   void add(FaultWindow window) {
     add(window.effect(), window.repeats());
   }
 
   /**
-   * Adds a fault, which must have a target.
+   * Counts the servers that a fault can affect. The fault must have a target.
    *
-   * @param repeats whether it can be injected repeatedly
+   * @param repeats whether the fault can be injected repeatedly
    */
   void add(Effect effect, boolean repeats) {
     add(effect.aim().orElseThrow(), repeats, 1);

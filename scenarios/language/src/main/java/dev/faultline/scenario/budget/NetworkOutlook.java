@@ -83,7 +83,10 @@ public final class NetworkOutlook {
                 || (effect instanceof Effect.Noise noise && noise.duplicate().isPresent()));
   }
 
-  /** A tiny round-trip time is usually a placeholder, or seconds that were read as milliseconds. */
+  /**
+   * Returns a warning if the round-trip time between two regions is implausibly short. Such a value
+   * is usually a placeholder, or seconds that were read as milliseconds.
+   */
   private Optional<String> implausibleDistance() {
     return settings.network().geography().matrix().stream()
         .filter(cell -> !cell.from().equals(cell.to()))

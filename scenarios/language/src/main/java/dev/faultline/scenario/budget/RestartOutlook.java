@@ -43,7 +43,11 @@ public final class RestartOutlook {
         : lasts.flatMap(down -> shortenedGrace(effect, "for", down));
   }
 
-  /** Ignores the default grace period, which usually outlasts the fault and may not be explicit. */
+  /**
+   * Returns a warning if the grace period of a {@code stop} is longer than the node's downtime. It
+   * ignores the default grace period, which usually outlasts the fault and which the user may not
+   * have written.
+   */
   private static Optional<String> shortenedGrace(Effect effect, String key, Duration down) {
     return effect instanceof Effect.Stop stop
             && !stop.grace().equals(Effect.Stop.USUAL_GRACE)

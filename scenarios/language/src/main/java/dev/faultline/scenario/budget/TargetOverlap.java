@@ -36,7 +36,10 @@ record TargetOverlap(List<NodeId> servers, Function<String, List<NodeId>> groups
     return from.isEmpty() || to.isEmpty() || hasAny(from) || hasAny(to);
   }
 
-  /** A partition that names at most one side affects every server. */
+  /**
+   * Returns whether a partition can affect the servers. A partition that names at most one of its
+   * sides affects every server.
+   */
   private boolean with(Effect.Partition partition) {
     return switch (partition.cut()) {
       case Cut.Groups groups -> hasAny(partition.named());

@@ -125,7 +125,10 @@ final class TimingCheck {
                         "make messages take ")));
   }
 
-  /** Data sent on a broken connection is lost even after the restart, or delayed by backoff. */
+  /**
+   * Returns the timing assumption, if any, that a fault violates by breaking TCP connections. Data
+   * sent on a broken connection is lost even after the node restarts, or is delayed by backoff.
+   */
   private Optional<BrokenAssumption> brokenConnection() {
     return first((window, reliedOn) ->
         settings.network().tcp().isPresent() && window.effect().keepsDown()
@@ -158,7 +161,10 @@ final class TimingCheck {
                 "messages that arrive within " + Durations.words(most)));
   }
 
-  /** A corrupted message is detected and dropped, so it counts as lost. */
+  /**
+   * Returns whether these rates of loss and corruption can lose a message. A corrupted message is
+   * detected and dropped, so it counts as lost.
+   */
   private static boolean loses(Share loss, Share corrupt) {
     return !(loss.isNone() && corrupt.isNone());
   }

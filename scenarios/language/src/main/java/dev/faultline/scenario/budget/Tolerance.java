@@ -13,11 +13,15 @@ import java.util.function.Predicate;
 
 /**
  * Decides whether a scenario stays within the protocol's fault budget, so that a safety violation
- * is a bug. Temporary unavailability is allowed: any number of servers may be down, paused or
- * partitioned, as long as no more than the budget stay down permanently, or stay wiped without an
- * admin command that covers them. Disks may lose unsynced writes. The budget decides on wiped
- * disks, damage to synced data, undetected corruption and clock errors, and also on late or lost
- * messages, partitions and pauses, which most systems tolerate.
+ * is a bug.
+ *
+ * <p>Temporary unavailability is always allowed: any number of servers may be down, paused or
+ * partitioned. The budget limits how many stay down permanently, or stay wiped without an admin
+ * command that adds, replaces or removes them. Disks may always lose unsynced writes.
+ *
+ * <p>The budget decides whether wiped disks, damage to synced data, undetected corruption and clock
+ * errors are allowed. It also decides on late or lost messages, partitions and pauses, which most
+ * systems tolerate.
  */
 public final class Tolerance {
   private final RunSettings settings;
@@ -55,8 +59,9 @@ public final class Tolerance {
   }
 
   /**
-   * Counts wipes over the whole run, because an admin command may be slow. Removed members count
-   * too, because each leaves one replica fewer to survive a wipe.
+   * Returns how many servers of the scope can lose their data. Wipes are summed over the whole run,
+   * because an admin command may be slow to repair one. Removed members count too, because each
+   * leaves one replica fewer to survive a wipe.
    */
   private int wiped(BudgetScope scope) {
     MaxAffected affected = new MaxAffected(scope);

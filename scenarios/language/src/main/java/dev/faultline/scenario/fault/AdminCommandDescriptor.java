@@ -75,7 +75,9 @@ record AdminCommandDescriptor(
     return forms -> forms.hit(forms.servers(), whom -> new Order(ask, whom), Order::target);
   }
 
-  /** Draws as many servers as there are initial members. */
+  /**
+   * Picks a random new membership from the members and spares, of the same size as the initial one.
+   */
   private static Target randomMembers(Scene scene, Luck luck) {
     return new Target.Named(
         scene.servers().stream()

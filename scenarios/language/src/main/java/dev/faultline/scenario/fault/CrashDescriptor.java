@@ -44,7 +44,10 @@ record CrashDescriptor(boolean wipe) implements Traits<Crash> {
     return !wipe;
   }
 
-  /** Short crashes are favored, because an unnoticed restart exposes lost state. */
+  /**
+   * Returns the probability that a generated crash is too short to be detected. It is high, because
+   * an unnoticed restart exposes lost state.
+   */
   @Override
   public double brief() {
     return 0.7;

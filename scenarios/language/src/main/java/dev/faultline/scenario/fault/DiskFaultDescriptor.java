@@ -47,7 +47,10 @@ record DiskFaultDescriptor() implements Traits<Effect> {
     return effect instanceof SlowDisk || effect instanceof FailSyncs ? 15 : 20;
   }
 
-  /** A failed sync stops its node. */
+  /**
+   * Returns whether the disk fault stops its node: failing syncs and a full disk do, because a
+   * failed sync stops the node.
+   */
   @Override
   public boolean stops(Effect effect) {
     return effect instanceof FailSyncs || effect instanceof FullDisk;

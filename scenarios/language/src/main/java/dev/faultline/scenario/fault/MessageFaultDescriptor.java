@@ -83,7 +83,7 @@ record MessageFaultDescriptor(
     return effect.count() == 1 ? 4 : 14;
   }
 
-  /** Weakens the fault by affecting fewer messages. */
+  /** Returns weaker versions of the fault for shrinking, which affect fewer messages. */
   @Override
   public Stream<MessageFault> milder(MessageFault fault) {
     return Stream.of(1, 2, fault.count() / 2, fault.count() - 1)

@@ -53,7 +53,10 @@ record NetworkFaultDescriptor() implements Traits<Noise> {
     return 30 * ways(noise).count();
   }
 
-  /** Weakens the fault by removing one kind of degradation. */
+  /**
+   * Returns weaker versions of the fault for shrinking, each without one kind of degradation, such
+   * as loss.
+   */
   @Override
   public Stream<Noise> milder(Noise noise) {
     RecordShape shape = RecordShape.of(Noise.class);
@@ -63,7 +66,9 @@ record NetworkFaultDescriptor() implements Traits<Noise> {
         .map(Noise.class::cast);
   }
 
-  /** Returns the indexes of the components that specify a degradation. */
+  /**
+   * Returns the indexes of the fields that are set in a network fault, such as its loss or latency.
+   */
   private static IntStream ways(Noise noise) {
     RecordShape shape = RecordShape.of(Noise.class);
     return IntStream.range(0, shape.size())

@@ -34,7 +34,10 @@ record NodeSetsCodec(Forms forms) implements Form<List<List<NodeId>>> {
     return sets;
   }
 
-  /** Wraps only group names in a list; {@code [n1, n2]} could mean one set or two. */
+  /**
+   * Wraps a group or site name in a list, so that it forms a set of its own. Node names are not
+   * wrapped, because {@code [n1, n2]} could mean one set or two.
+   */
   private Value bracketed(Value item) {
     if (item.tree() instanceof Tree.Scalar word
         && (forms.roster().groupsAndClients().containsKey(word.text())

@@ -82,7 +82,10 @@ final class PartitionCodec implements Form<Cut> {
     };
   }
 
-  /** A region, zone or rack is isolated as a whole, so its servers stay connected to each other. */
+  /**
+   * Reads a partition that is given by its shape, such as {@code isolate}. A region, zone or rack
+   * is isolated as a whole, so its servers stay connected to each other.
+   */
   private Cut shape(Value value) {
     Cut cut = shapes.read(value);
     if (!(cut instanceof Isolate(Target whom))) {

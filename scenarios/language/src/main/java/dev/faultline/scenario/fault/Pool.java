@@ -14,13 +14,15 @@ public interface Pool {
   /** Returns the nodes and names that faults can refer to. */
   Scene scene();
 
-  /** Draws servers, or clients in systems where client failures matter too. */
+  /**
+   * Draws a random fault target: servers, or also clients in systems where client failures matter.
+   */
   Target anybody(Luck luck);
 
-  /** Draws any number of servers. */
+  /** Draws a random fault target of any number of servers. */
   Target target(Luck luck);
 
-  /** Draws one server. */
+  /** Draws a random fault target of one server. */
   Target one(Luck luck);
 
   /** Draws the names of one or two servers. */

@@ -88,7 +88,10 @@ record RollingRestartDescriptor() implements Traits<RollingRestart> {
     return 20;
   }
 
-  /** It is never brief, because it would then end after its first batch. */
+  /**
+   * Returns zero: a generated rolling restart is never brief, because it would then end after its
+   * first batch.
+   */
   @Override
   public double brief() {
     return 0;

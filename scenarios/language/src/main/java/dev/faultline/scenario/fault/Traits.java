@@ -30,7 +30,7 @@ public interface Traits<E extends Effect> {
   /** Returns the complexity score that shrinking minimizes; a plain crash scores 0. */
   long strangeness(E effect);
 
-  /** Returns all weakened variants of an effect, for shrinking. */
+  /** Returns all weaker versions of a fault's effect, which shrinking tries in its place. */
   default Stream<E> milder(E effect) {
     return Stream.of();
   }
@@ -71,7 +71,10 @@ public interface Traits<E extends Effect> {
     return false;
   }
 
-  /** Returns whether the timing assumptions hold at any strength and duration of the effect. */
+  /**
+   * Returns whether the system's timing assumptions hold under this fault, however severe or long
+   * it is.
+   */
   default boolean isBorne(E effect, TimingAssumption reliedOn) {
     return true;
   }

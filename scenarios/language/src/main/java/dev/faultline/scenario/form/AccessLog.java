@@ -99,7 +99,10 @@ record AccessLog(TableText text, List<String> headings, int timeField) implement
     }
   }
 
-  /** Fields are aligned at the time, because a user's name before it may contain spaces. */
+  /**
+   * Parses one log line into a row. Fields are matched to columns relative to the timestamp,
+   * because a user name before it may contain spaces.
+   */
   private Row row(long number, String line) {
     List<String> fields = fields(line);
     int time = timeField(fields);

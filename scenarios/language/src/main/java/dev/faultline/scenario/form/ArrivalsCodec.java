@@ -66,7 +66,10 @@ final class ArrivalsCodec implements Form<Arrivals> {
     return variants.what();
   }
 
-  /** {@code file} is the only variant that can have sibling keys. */
+  /**
+   * Reads the arrivals from a file or from one of the other variants. Only {@code file} can have
+   * sibling keys, such as {@code column}.
+   */
   @Override
   public Arrivals read(Value value) {
     if (value.get("file").isEmpty()) {

@@ -49,7 +49,10 @@ record ByNodeCodec<T>(List<NodeId> servers, Form<T> item) implements Form<Sorted
     return values;
   }
 
-  /** Offers no spelling suggestion, because a similar name is just another server. */
+  /**
+   * Returns the error message for an unknown server name. It offers no spelling suggestion, because
+   * a similar name is just another server.
+   */
   private String unknown(String name) {
     List<NodeId> alike =
         Roster.tiers(servers).stream()

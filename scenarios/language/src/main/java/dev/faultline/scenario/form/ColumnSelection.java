@@ -57,7 +57,10 @@ record ColumnSelection(
         candidates.stream().skip(1).filter(other -> other != date.orElse(-1)).toList());
   }
 
-  /** In spite of its name, nginx's {@code $msec} is in seconds. */
+  /**
+   * Returns the time unit that a column heading names. The heading {@code msec} of an access log
+   * names none, because nginx's {@code $msec} is in seconds.
+   */
   private static Optional<Unit> unitOf(String heading, Table table) {
     return table instanceof AccessLog && heading.equals("msec")
         ? Optional.empty()

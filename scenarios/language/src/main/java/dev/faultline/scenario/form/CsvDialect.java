@@ -30,8 +30,9 @@ record CsvDialect(char separator, boolean padded) {
   /**
    * Streams the rows that are not empty, until the visitor returns false.
    *
-   * @param endsWithQuote if not, a last cell with a line break has a quote that is never closed
-   * @throws IllegalArgumentException with the line, when quotes do not match
+   * @param endsWithQuote whether the text ends with a quote; if it does not, a line break in the
+   *     last cell means that a quote was never closed
+   * @throws IllegalArgumentException with the line number, when quotes do not match
    */
   void read(Reader text, boolean endsWithQuote, Predicate<Row> visitor) throws IOException {
     CsvRecord last = null;
@@ -59,7 +60,10 @@ record CsvDialect(char separator, boolean padded) {
     }
   }
 
-  /** A line that begins with # is split on its own, so that its quotes cannot affect others. */
+  /**
+   * Returns the cells of a CSV record. A line that begins with # is parsed separately, so that its
+   * quotes cannot affect other lines.
+   */
   private List<String> fields(CsvRecord record) {
     if (!record.isComment()) {
       return record.getFields();

@@ -10,13 +10,17 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /**
- * A table of separated values. Its first rows decide the separator and which row has the headings.
+ * A table read from CSV or a similar delimited format. The separator and the header row are
+ * detected from the first rows.
  *
- * @param heading without cells and in line 0 if there is none
+ * @param heading the header row; if there is none, a row without cells at line 0
  */
 record CsvTable(TableText text, CsvDialect dialect, List<Row> titles, Row heading, List<Row> sample)
     implements Table {
-  /** The comma is last, because it also occurs in numbers and text. */
+  /**
+   * The cell separators to try, in order. The comma is last, because it also occurs in numbers and
+   * text.
+   */
   private static final String SEPARATORS = "\t;|,";
 
   private static final int SAMPLE_ROWS = 200;
@@ -41,7 +45,10 @@ record CsvTable(TableText text, CsvDialect dialect, List<Row> titles, Row headin
     return best;
   }
 
-  /** Scores a separator by the rows of equal width; a multi-column heading outranks any count. */
+  /**
+   * Scores how well this table's separator fits: the number of sample rows with the expected number
+   * of columns. A header row with several columns outweighs any such number.
+   */
   private long fit() {
     int width = sample.isEmpty() || heading.width() > 1 ? heading.width() : widthOfData();
     long even = sample.stream().filter(row -> width > 1 && row.width() == width).count();
@@ -77,8 +84,8 @@ record CsvTable(TableText text, CsvDialect dialect, List<Row> titles, Row headin
   }
 
   /**
-   * Returns the widest row of names above the data, the first one on a tie. In a single column it
-   * returns the last one, because a title looks the same there.
+   * Finds the header row: the widest row of names above the data, the first one on a tie. In a
+   * one-column table it takes the last such row, because a title looks like a header there.
    */
   private static Optional<Row> heading(List<Row> rows) {
     Row best = NO_HEADING;
@@ -102,7 +109,10 @@ record CsvTable(TableText text, CsvDialect dialect, List<Row> titles, Row headin
     return Optional.of(best).filter(row -> row.line() > 0);
   }
 
-  /** Below a heading that names a quantity, a word like "timeout" is bad data, not a heading. */
+  /**
+   * Returns whether the header names a quantity such as "latency" and the next row does not. A word
+   * like "timeout" in that next row is then bad data, not the header.
+   */
   private static boolean namesQuantity(Row heading, Row next) {
     return isQuantity(heading.cell(0)) && !isQuantity(next.cell(0));
   }
@@ -112,12 +122,17 @@ record CsvTable(TableText text, CsvDialect dialect, List<Row> titles, Row headin
         || Unit.words(cell).stream().anyMatch(QUANTITIES::contains);
   }
 
-  /** A column may be called {@code #}; Excel takes a first line {@code sep=;} as a directive. */
+  /**
+   * Returns whether a row is a comment, or Excel's separator directive such as {@code sep=;}. A
+   * first cell of just {@code #} is a column name, not a comment.
+   */
   private static boolean isRemark(Row row) {
     return (row.beginsWithHash() && !row.cell(0).equals("#")) || row.cell(0).startsWith("sep=");
   }
 
-  /** NumPy and gnuplot put the headings into the last comment above the data. */
+  /**
+   * Returns the header row from the last comment above the data, where NumPy and gnuplot put it.
+   */
   private static Optional<Row> commentedHeading(List<Row> rows) {
     int data = (int) rows.stream().takeWhile(row -> isRemark(row) && !row.hasValue()).count();
     if (data == 0 || data == rows.size()) {
@@ -155,7 +170,10 @@ record CsvTable(TableText text, CsvDialect dialect, List<Row> titles, Row headin
     }
   }
 
-  /** A spreadsheet does not quote a decimal comma in a table of one column. */
+  /**
+   * Rejoins a row of a one-column table that was split at a decimal comma. Spreadsheets do not
+   * quote the comma in such a table.
+   */
   private Row rejoined(Row row) {
     return headings().size() == 1 && separator() == ',' && row.cells().size() > 1
         ? new Row(row.line(), List.of(String.join(",", row.cells())), 1)

@@ -77,7 +77,10 @@ record FailureDomainsCodec(Extent extent, Roster roster, List<String> parts)
     return new Domain(name, List.copyOf(nodes), List.copyOf(inside));
   }
 
-  /** Accepts nodes, groups and the names of subdomains; a subdomain adds no nodes here. */
+  /**
+   * Returns the codec for one member of a failure domain: a node, a group, or a smaller domain such
+   * as a zone in a region. The name of a smaller domain resolves to no nodes here.
+   */
   private NodeRangeCodec member() {
     SequencedMap<String, List<NodeId>> groups = roster.groupsAndClients();
     parts.forEach(part -> groups.put(part, List.of()));

@@ -9,7 +9,10 @@ import java.util.Optional;
 
 /** A YAML mapping that has been checked for unknown keys. */
 public final class Keys {
-  /** With more valid keys than this, an error lists them only if it has no spelling suggestion. */
+  /**
+   * The number of valid keys up to which an unknown-key error always lists them. With more, it
+   * lists them only if it has no spelling suggestion.
+   */
   private static final int FEW = 8;
 
   private final Value mapping;

@@ -4,10 +4,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The column in which a load-testing tool's CSV export has a quantity.
+ * Describes where the CSV export of a load-testing tool has the arrival times or durations.
  *
- * @param unit the unit of plain numbers; empty for timestamps, whose magnitude reveals it
- * @param metric selects the rows to use, if there is a row for each metric of a request
+ * @param unit the unit of plain numbers; empty for timestamps, whose magnitude reveals the unit
+ * @param metric the metric whose rows are used, if each request has one row per metric
  */
 record LoadToolExport(String tool, String column, Optional<Unit> unit, Optional<String> metric) {
   /** The column of k6 that names the metric. */

@@ -36,7 +36,10 @@ record MatrixCodec(Path folder, List<String> regions) implements Form<List<Round
     return cells;
   }
 
-  /** A region may be called {@code file} too; its value is then a mapping. */
+  /**
+   * Returns whether the value refers to a matrix file rather than listing round-trip times. A
+   * region may also be called {@code file}, but its value is then a mapping.
+   */
   private boolean namesFile(Value value) {
     if (value.get("file").filter(file -> file.tree() instanceof Tree.Scalar).isPresent()) {
       Keys.of(value, FileOptions.OF_MATRIX, this);

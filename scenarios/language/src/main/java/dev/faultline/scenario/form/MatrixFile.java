@@ -153,7 +153,10 @@ final class MatrixFile {
     return cells;
   }
 
-  /** Warns if a region lacks its row or column and that may be due to a different spelling. */
+  /**
+   * Warns if the matrix has no row or no column for a region, and a misspelled name may be the
+   * reason.
+   */
   private void warnOfMisspelling(
       List<String> regions, String side, Set<String> here, Set<String> opposite) {
     List<String> used = regions.stream().map(MatrixFile::key).toList();
@@ -169,7 +172,10 @@ final class MatrixFile {
     }
   }
 
-  /** Published tables have a zero or N/A where nothing was measured. */
+  /**
+   * Warns that an unmeasured round-trip time is taken from the opposite direction, or throws if
+   * that is missing too. Published tables have a zero or N/A where nothing was measured.
+   */
   private void useReverse(String from, String to) {
     String pair = "between " + from + " and " + to;
     if (time(to, from).isEmpty()) {

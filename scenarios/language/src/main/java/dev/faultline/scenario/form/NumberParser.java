@@ -84,7 +84,10 @@ final class NumberParser {
         .map(digits -> new Amount(new BigDecimal(digits + exponent), unit));
   }
 
-  /** A fast path that avoids a regular expression for the most common kind of cell. */
+  /**
+   * Returns whether a cell has only digits. This fast path avoids a regular expression for the most
+   * common kind of cell.
+   */
   private static boolean isInteger(String cell) {
     for (int i = 0; i < cell.length(); i++) {
       if (cell.charAt(i) < '0' || cell.charAt(i) > '9') {

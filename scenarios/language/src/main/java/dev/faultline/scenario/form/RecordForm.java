@@ -155,7 +155,10 @@ public final class RecordForm<R extends Record> implements Form<R> {
     return !isOptional(component(key)) && !defaults.containsKey(key) && !leftOut.contains(key);
   }
 
-  /** Returns a key's codec; for an {@link Optional} that is not a section, that of its content. */
+  /**
+   * Returns the codec for a key's value. For an {@link Optional} that is not a section, it returns
+   * the codec of the wrapped type.
+   */
   public Form<Object> form(String key) {
     return form(component(key));
   }
@@ -168,7 +171,7 @@ public final class RecordForm<R extends Record> implements Form<R> {
         : Optional.empty();
   }
 
-  /** Returns the class of a key's values; for an {@link Optional}, that of its content. */
+  /** Returns the class of a key's values; for an {@link Optional}, the wrapped class. */
   public Class<?> valueClass(String key) {
     Type type = valueType(component(key));
     Type raw = type instanceof ParameterizedType generic ? generic.getRawType() : type;

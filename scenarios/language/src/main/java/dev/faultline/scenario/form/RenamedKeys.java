@@ -26,7 +26,10 @@ public record RenamedKeys(SortedMap<String, String> currentByFormer) {
   private static final Map<String, String> ORDERS =
       Map.of("patience", "timeout", "opening", "initialBalance", "sticks", "undoFails");
 
-  /** By class or package below {@code dev.faultline}, so that no user's record is affected. */
+  /**
+   * The renamed keys, from former to current name, for each class or package. These are relative to
+   * {@code dev.faultline}, so that no user's record is affected.
+   */
   private static final Map<String, Map<String, String>> TABLE =
       Map.ofEntries(
           Map.entry("scenario.Scenario", Map.of("chance", "randomness")),

@@ -16,7 +16,10 @@ record Row(long line, List<String> cells, int width) {
   private static final Pattern ERROR =
       Pattern.compile("#(N/[ADB]|NV|[¡¿]?\\p{Lu}[\\p{Lu}/0_]*+[!?])");
 
-  /** An ordinal such as {@code 2nd-site} is a name. */
+  /**
+   * Matches the start of a number or a date. An ordinal such as {@code 2nd-site} is a name, and
+   * does not match.
+   */
   private static final Pattern VALUE =
       Pattern.compile("(?![0-9]+(st|nd|rd|th)(\\P{L}|$))[+-]?[.,]?[0-9]");
 
@@ -51,7 +54,10 @@ record Row(long line, List<String> cells, int width) {
     return cell(0).startsWith("#") && !ERROR.matcher(cell(0)).matches();
   }
 
-  /** A first cell such as {@code #17} is an id if the column in use holds data. */
+  /**
+   * Returns whether this row is a comment, which begins with {@code #}. A first cell such as {@code
+   * #17} is an id instead, if the given column holds data.
+   */
   boolean isComment(int column) {
     return beginsWithHash()
         && (!ID.matcher(cell(0)).matches()

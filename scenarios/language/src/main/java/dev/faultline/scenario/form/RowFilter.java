@@ -7,15 +7,20 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Selects the rows that have one of some values in each of some columns. */
+/**
+ * Filters the rows of a data file, as the option {@code where} does: each named column must have
+ * one of its listed values.
+ */
 final class RowFilter {
   private static final int MAX_SEEN = 30;
 
   private final List<Condition> conditions = new ArrayList<>();
 
   /**
-   * @param seen the first other values of the column, for the message when no row is left
-   * @param matched those of the wanted values that a row had
+   * The condition that a column has one of the wanted values.
+   *
+   * @param seen the first few rejected values of the column, for the message when no row is left
+   * @param matched the wanted values that occurred in some row
    */
   private record Condition(
       int column, String name, List<String> wanted, Set<String> seen, Set<String> matched) {

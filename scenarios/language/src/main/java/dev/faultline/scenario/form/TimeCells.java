@@ -10,7 +10,10 @@ import java.util.regex.Pattern;
 
 /** Turns the cells of one column into nanoseconds, and remembers how it read them. */
 final class TimeCells {
-  /** The years 2001 to 2100 in epoch seconds; this range is disjoint for any two units. */
+  /**
+   * The smallest plausible Unix timestamp in seconds, in the year 2001. The range from it to about
+   * 2100 is narrow enough that a timestamp's magnitude reveals its unit.
+   */
   private static final BigDecimal EPOCH_FROM = new BigDecimal("1e9");
 
   private static final BigDecimal EPOCH_TO = new BigDecimal("4.1e9");

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 final class TimesFile {
   private static final int MEBIBYTES = 128;
 
-  /** The number of times that fit into a recording. */
+  /** The maximum number of arrival times or durations that fit into a recording. */
   private static final int MAX_TIMES = 1_000_000;
 
   /** The number of durations that fit into a scenario file, such as a stored failure. */
@@ -27,7 +27,10 @@ final class TimesFile {
   /** A file above this size is parsed only once, and its durations are reduced to quantiles. */
   private static final int LARGE = 1 << 20;
 
-  /** No run lasts this long, so a later time is an epoch timestamp. */
+  /**
+   * The threshold, in nanoseconds, above which arrival times are taken as Unix timestamps. No run
+   * lasts this long.
+   */
   private static final long TIMESTAMPS_FROM = Duration.ofDays(3650).toNanos();
 
   private static final long HALF_A_DAY = Duration.ofHours(12).toNanos();

@@ -57,8 +57,8 @@ enum Unit {
   }
 
   /**
-   * The unit in a title of round trips: in brackets, or after "in". "(US)", "(min)" and "over 60
-   * seconds" mean something else there.
+   * Returns the time unit that the title of a round-trip matrix states in brackets or after "in".
+   * It ignores "(US)", "(min)" and "over 60 seconds", which mean something else in such a title.
    */
   static Optional<Unit> ofMatrixTitle(String title) {
     return STATED

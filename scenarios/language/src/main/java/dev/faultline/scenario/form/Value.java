@@ -97,7 +97,10 @@ public record Value(Tree tree, String path, Optional<DataFiles> files) {
         : get(step);
   }
 
-  /** Returns the text of a scalar of one of these kinds, or throws what the codec expected. */
+  /**
+   * Returns the text of this value if it is a scalar of one of these kinds. Otherwise throws an
+   * error that says what the codec expected.
+   */
   public String scalar(Form<?> form, Kind... kinds) {
     if (tree instanceof Scalar scalar && List.of(kinds).contains(scalar.kind())) {
       return scalar.text();
@@ -139,7 +142,10 @@ public record Value(Tree tree, String path, Optional<DataFiles> files) {
         : Optional.empty();
   }
 
-  /** Returns the keys of a mapping with their positions, or throws what the codec expected. */
+  /**
+   * Returns the keys of this mapping with their positions. If it is not a mapping, throws an error
+   * that says what the codec expected.
+   */
   List<Value> keys(Form<?> form) {
     if (!(tree instanceof Mapping mapping)) {
       throw expected(form.what());
@@ -149,7 +155,10 @@ public record Value(Tree tree, String path, Optional<DataFiles> files) {
         .toList();
   }
 
-  /** Returns the entries of a list, or throws what the codec expected. */
+  /**
+   * Returns the entries of this list. If it is not a list, throws an error that says what the codec
+   * expected.
+   */
   public List<Value> items(Form<?> form) {
     if (!(tree instanceof Sequence)) {
       throw expected(form.what());

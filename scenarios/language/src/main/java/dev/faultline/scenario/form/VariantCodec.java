@@ -68,7 +68,10 @@ final class VariantCodec<T> implements Form<T> {
     return values.as(type::cast, value -> record.type().cast(value));
   }
 
-  /** A record of one component is written as that component. */
+  /**
+   * Returns the codec for a record with a single field, which is written as just that field's
+   * value.
+   */
   private static <R extends Record> Form<R> only(RecordForm<R> record) {
     RecordComponent component = record.type().getRecordComponents()[0];
     return record
@@ -102,7 +105,10 @@ final class VariantCodec<T> implements Form<T> {
     return value;
   }
 
-  /** Suggests no spelling for a valid tag that only lacks its value. */
+  /**
+   * Returns a spelling suggestion for an unknown tag. A valid tag that only lacks its value gets
+   * none.
+   */
   private String hint(String word) {
     List<String> all = new ArrayList<>(words.words().keySet());
     all.addAll(mappings.keys());

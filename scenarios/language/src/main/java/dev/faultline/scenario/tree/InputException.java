@@ -29,7 +29,10 @@ public final class InputException extends RuntimeException {
     return text.replaceAll("[\\s\\p{Cc}]+", " ").strip();
   }
 
-  /** Omits the middle of a long text, because the end has the input and the suggestion. */
+  /**
+   * Shortens a long error message by omitting its middle. The end is kept, because it has the
+   * user's input and the spelling suggestion.
+   */
   private static String shortened(String text) {
     return text.length() <= LONGEST
         ? text

@@ -82,7 +82,10 @@ public final class Overrides {
     };
   }
 
-  /** A section that an earlier override disabled stays so, or a sweep would mislabel the run. */
+  /**
+   * Returns whether setting a key inside this section may enable the section. A section that an
+   * earlier override disabled stays disabled, or a sweep would mislabel the run.
+   */
   private static boolean canBeEnabled(Scalar section) {
     return section.kind() == Kind.BOOLEAN
         && (Boolean.parseBoolean(section.text()) || !section.place().origin().startsWith(OPTION));
@@ -104,8 +107,9 @@ public final class Overrides {
   }
 
   /**
-   * Renames an entry that has the other name of a step's key. An entry that an earlier override set
-   * is left for the reader to refuse: a sweep would otherwise vary one setting along two axes.
+   * Renames a mapping's entry to the key in the override's path, if the entry uses that key's
+   * alias. An entry that an earlier override set is not renamed, so that the scenario reader
+   * rejects it; a sweep would otherwise vary one setting along two axes.
    */
   private Mapping respelled(Mapping mapping, int step) {
     String key = steps.get(step);

@@ -103,7 +103,10 @@ public final class TreePrinter {
     };
   }
 
-  /** Keys that are words need no quotes, because YAML 1.2 reads even {@code on} as a string. */
+  /**
+   * Formats a mapping key, with quotes unless it is a plain word. Words need none, because YAML 1.2
+   * reads even {@code on} as a string.
+   */
   private static String key(Entry entry) {
     return WORD.matcher(entry.key()).matches() ? entry.key() : quoted(entry.key());
   }

@@ -142,7 +142,10 @@ public final class TreeReader {
     return new Tree.Mapping(merges ? merged(entries) : List.copyOf(entries.values()), place);
   }
 
-  /** A mapping's own keys win over merged ones, and an earlier source wins over a later one. */
+  /**
+   * Returns a mapping's entries with its YAML merge keys ({@code <<}) expanded. The mapping's own
+   * keys win over merged ones, and an earlier merged mapping wins over a later one.
+   */
   private static List<Entry> merged(SequencedMap<String, Entry> own) {
     SequencedMap<String, Entry> all = new LinkedHashMap<>();
     for (Entry entry : own.values()) {

@@ -103,7 +103,10 @@ public final class BisectCommand implements Callable<Integer> {
     return new Trial(scenario, tree.counterpart(here), program, Optional.ofNullable(build), path);
   }
 
-  /** Returns the revision's launcher if we were started through it, or else a java command. */
+  /**
+   * Returns the command that starts Faultline in the worktree: the worktree's copy of the launcher
+   * that started this process, or else a {@code java} command.
+   */
   private List<String> program(Path here, WorkTree tree) {
     Path launcher = tree.counterpart(here.resolve(environment.command()).normalize());
     return tree.holdsPartOf(launcher.toString()) && Files.isExecutable(launcher)

@@ -32,8 +32,10 @@ final class CampaignPage {
   private final List<String> diverged = new ArrayList<>();
 
   /**
+   * Creates an empty report page.
+   *
    * @param version the version of Faultline
-   * @param failures how many there are to show
+   * @param failures the number of failures to show
    * @param hangTimeout how long code may run or block before it counts as hung
    */
   CampaignPage(Protocols protocols, String version, int failures, Duration hangTimeout) {
@@ -68,7 +70,10 @@ final class CampaignPage {
     }
   }
 
-  /** Compares verdicts too: static state in an invariant does not affect the fingerprint. */
+  /**
+   * Returns whether a rerun has the same fingerprint as the original run, and both or neither have
+   * violations. The fingerprint alone would miss static state in an invariant.
+   */
   private static boolean isSame(RunResult judged, RunResult again) {
     return judged.fingerprint() == again.fingerprint()
         && judged.violations().isEmpty() == again.violations().isEmpty();

@@ -43,6 +43,8 @@ final class FindingWriter {
   private final LongFunction<String> again;
 
   /**
+   * Creates a writer for one campaign's folder.
+   *
    * @param again returns the command that reruns a seed
    */
   FindingWriter(
@@ -58,7 +60,10 @@ final class FindingWriter {
     this.again = again;
   }
 
-  /** Writes a group of failures, with the smallest scenario when there is one. */
+  /**
+   * Writes the files for a group of failures with the same signature, including the shrunk scenario
+   * if there is one, and returns the group's finding.
+   */
   Finding write(FailureGroup group, Optional<Minimal> minimal) throws IOException {
     String name = group.fileName();
     String found = command("replay", file(name, CampaignFolder.FOUND));
@@ -218,7 +223,10 @@ final class FindingWriter {
     };
   }
 
-  /** Describes a regression, whose files exist already. */
+  /**
+   * Returns the finding for a scenario of the regression corpus that still fails. Its files exist
+   * already, so nothing is written.
+   */
   Finding describe(Regression regression) {
     return switch (regression) {
       case Regression.Violated(Path file, Violation violation) ->

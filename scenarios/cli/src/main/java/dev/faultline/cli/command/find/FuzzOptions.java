@@ -170,7 +170,7 @@ final class FuzzOptions {
     return read("--max-undecided", maxUndecided, Share::parse);
   }
 
-  /** The wall clock time that all scenarios share. */
+  /** Returns the value of {@code --time}: the wall-clock limit for all scenarios together. */
   Optional<Duration> time() {
     return Optional.ofNullable(time).map(text -> read("--time", text, TimeLimit::parse));
   }

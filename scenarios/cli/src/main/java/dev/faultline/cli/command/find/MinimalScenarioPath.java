@@ -19,7 +19,10 @@ import java.util.stream.Stream;
 
 /** Chooses the default output file of {@code shrink}. */
 final class MinimalScenarioPath {
-  /** File names that indicate a run's or a failure's folder, where the output belongs too. */
+  /**
+   * The names of the scenario files in a run's or a failure's folder. If the input has such a name,
+   * the shrunk scenario is written to the same folder.
+   */
   private static final Set<String> IN_FOLDERS =
       Set.of(RunFolder.SCENARIO, CampaignFolder.FOUND, CampaignFolder.MINIMAL);
 
@@ -44,7 +47,8 @@ final class MinimalScenarioPath {
   }
 
   /**
-   * Returns {@code minimal.yaml}, or a name based on the scenario if another failure uses it.
+   * Returns the path for a shrunk scenario: {@code minimal.yaml}, or a name based on the input file
+   * if {@code minimal.yaml} already holds another failure.
    *
    * @param here the folder in which the program was started
    */

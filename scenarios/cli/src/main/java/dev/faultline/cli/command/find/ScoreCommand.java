@@ -200,6 +200,8 @@ public final class ScoreCommand implements Callable<Integer> {
   }
 
   /**
+   * Prints the score, and writes it to the output folder if one was given.
+   *
    * @param whole whether the score is complete; an incomplete one does not overwrite files
    */
   private void publish(DefaultScore first, Score score, boolean whole) throws IOException {

@@ -21,7 +21,10 @@ import java.util.Set;
 final class ExplanationSteps {
   private ExplanationSteps() {}
 
-  /** Runs the scenario and returns those entries, including the sends of relevant messages. */
+  /**
+   * Runs the scenario and returns the trace entries that explain its violation, including the sends
+   * of the messages involved.
+   */
   static List<TraceEntry> of(Execution execution, Progress progress) {
     RunRecording recorded = execution.record(progress);
     Recording recording = recorded.recording();
@@ -40,7 +43,7 @@ final class ExplanationSteps {
         .toList();
   }
 
-  /** Returns the numbers of the relevant messages that were lost. */
+  /** Returns the ids of the lost messages that belong to the explanation. */
   private static Set<Long> lostMessages(
       Recording recording, Set<Long> events, Collection<NodeId> nodes) {
     Set<Long> lost = new HashSet<>();

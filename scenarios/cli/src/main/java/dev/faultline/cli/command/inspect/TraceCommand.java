@@ -49,7 +49,9 @@ import picocli.CommandLine.Spec;
       "  faultline trace raft/flaw-r04-forgotten-vote --explain --format mermaid"
     })
 public final class TraceCommand implements Callable<Integer> {
-  /** The most steps that are printed; visualization tools take minutes for more. */
+  /**
+   * The maximum number of trace entries to print; visualization tools take minutes to load more.
+   */
   private static final int MOST = 500_000;
 
   private final CliEnvironment environment;

@@ -55,7 +55,10 @@ final class TraceFilter {
         && (nodes.isEmpty() || with.stream().anyMatch(nodes::contains));
   }
 
-  /** Returns whether the time range is over and every requested name has been seen. */
+  /**
+   * Returns whether the run has reached the end of the requested time range, and every requested
+   * node and type has been seen.
+   */
   boolean isDone() {
     return seenUntil >= to && unseen().isEmpty();
   }

@@ -188,7 +188,10 @@ public final class CompareCommand implements Callable<Integer> {
     }
   }
 
-  /** Writes the files, and returns the exit codes of the runs and of the writing. */
+  /**
+   * Writes the comparison's files, and returns one exit code for each run and one for writing the
+   * files. It adds the code for undecided if some runs are missing.
+   */
   private List<Integer> codes(
       List<Side> sides, String result, String command, Protocols protocols) {
     List<Integer> codes = new ArrayList<>();
@@ -212,7 +215,10 @@ public final class CompareCommand implements Callable<Integer> {
     return codes;
   }
 
-  /** Joins the names of the runs, dropping the first name where it prefixes another. */
+  /**
+   * Returns the title of the comparison: the names of the runs, joined. If a name starts with the
+   * first run's name and a hyphen, that prefix is removed.
+   */
   private static String title(List<Side> sides) {
     String stem = sides.getFirst().name() + "-";
     return sides.stream()

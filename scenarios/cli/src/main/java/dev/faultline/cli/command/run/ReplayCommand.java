@@ -104,7 +104,10 @@ public final class ReplayCommand implements Callable<Integer> {
     }
   }
 
-  /** Runs the what-if replay, with a warning if the baseline differs from the recording. */
+  /**
+   * Replays the recorded run with the settings from {@code --set}. It warns first if even the
+   * unmodified replay differs from the recording.
+   */
   private int whatIf(Path file, CompletedRun was, boolean deterministic, Protocols protocols) {
     if (!deterministic) {
       environment.complain(
@@ -184,7 +187,10 @@ public final class ReplayCommand implements Callable<Integer> {
             + Fingerprints.text(again.result().fingerprint());
   }
 
-  /** Locates the first difference: between checkpoints, and exactly if there is a trace. */
+  /**
+   * Describes where a replay first differs from the recording: between which checkpoints, and at
+   * which step if the recording has a trace.
+   */
   private List<String> where(RecordedRun recorded, CompletedRun again, Execution execution) {
     List<String> lines = new ArrayList<>();
     recorded.parting(again).ifPresent(parting -> lines.add(describe(parting)));

@@ -12,7 +12,10 @@ import java.util.List;
 final class StaleReproHint {
   private StaleReproHint() {}
 
-  /** Adds the {@code shrink} command if the run missed the facts that lead to the bug. */
+  /**
+   * Adds a row that suggests running {@code shrink} again, if the run did not report the witness
+   * facts that lead to the bug.
+   */
   static void row(
       RunResult result,
       CliEnvironment environment,

@@ -68,7 +68,10 @@ public final class SweepCommand implements Callable<Integer> {
   private static final int MAX_WARNINGS = 5;
   private static final List<String> SERVICE_PATHS = List.of("workload", "workload.service");
 
-  /** Scripts often read both streams as one, so a short sweep prints nothing beside its JSON. */
+  /**
+   * How long a sweep with {@code --json} waits before it prints progress. Scripts often merge
+   * stdout and stderr, so a short sweep should print only its JSON.
+   */
   private static final Duration QUIET_FOR_JSON = Duration.ofSeconds(10);
 
   private final CliEnvironment environment;
@@ -148,7 +151,10 @@ public final class SweepCommand implements Callable<Integer> {
     }
   }
 
-  /** Prints each warning once, naming the first affected point unless all are affected. */
+  /**
+   * Prints each scenario warning once. Unless it applies to all grid points, it names the first
+   * point that it applies to.
+   */
   private void warn(Sweep sweep, Protocols protocols) {
     Map<String, List<Point>> concerned = new LinkedHashMap<>();
     for (Point point : sweep.points()) {
@@ -177,7 +183,10 @@ public final class SweepCommand implements Callable<Integer> {
         + ": ";
   }
 
-  /** Warns if the points use different services, as each protocol defaults to its first. */
+  /**
+   * Warns if the clients use different services at different grid points. This can happen
+   * unintentionally, because each protocol defaults to the first service that it offers.
+   */
   private void warnOfServices(Sweep sweep) {
     List<String> services =
         sweep.points().stream()

@@ -16,7 +16,10 @@ import java.util.stream.IntStream;
 final class SweepLog implements SweepRunner.Listener {
   private static final String PREFIX = "faultline: progress: ";
 
-  /** The most progress lines; a larger sweep prints one per equal share of its runs. */
+  /**
+   * The maximum number of progress lines. A sweep with more runs prints its lines at equal
+   * intervals.
+   */
   private static final int MOST_LINES = 100;
 
   private final CliEnvironment environment;
@@ -26,6 +29,8 @@ final class SweepLog implements SweepRunner.Listener {
   private long done;
 
   /**
+   * Creates the progress display.
+   *
    * @param quiet the delay before the first line is printed
    */
   SweepLog(CliEnvironment environment, Duration quiet) {
