@@ -25,12 +25,15 @@ public enum Answer {
     this.status = status;
   }
 
-  /** Returns the status that policies see. */
+  /** Returns the request status that is passed to load balancing policies for this result code. */
   Status status() {
     return status;
   }
 
-  /** Returns the kind of failure as settings name it; throws for {@link #SERVED}. */
+  /**
+   * Returns this result as the kind of failure that retry settings list; throws for {@link
+   * #SERVED}.
+   */
   Failure failure() {
     return switch (this) {
       case SERVED -> throw new IllegalStateException("a served call has not failed");

@@ -8,7 +8,9 @@ import dev.faultline.values.NodeId;
 
 /** The facts of load balancing. They are few and small, since runs have millions of requests. */
 public sealed interface BalancerFact extends Fact {
-  /** A round-robin policy picked a server in the given session of the node. */
+  /**
+   * A round-robin policy picked a server. The session identifies the picking node's incarnation.
+   */
   record Picked(NodeId server, int session) implements BalancerFact {
     @Override
     public String inWords() {
@@ -49,11 +51,12 @@ public sealed interface BalancerFact extends Fact {
   }
 
   /**
-   * Counts the requests that this incarnation sent to one host, or received as a server.
+   * The counts of the requests that this incarnation of a node sent to one host, or received as a
+   * server.
    *
    * @param at the receiver of the requests
-   * @param failed includes timeouts
-   * @param inFlight the count that policies see, or that a server's workers hold
+   * @param failed the number of failed requests, including timeouts
+   * @param inFlight the number of open requests, as counted for the policy or by a server's workers
    */
   record CountedRequests(NodeId at, long sent, long succeeded, long failed, int inFlight)
       implements BalancerFact {

@@ -4,7 +4,10 @@ import dev.faultline.protocols.balancer.policy.Status;
 
 /** The rules of request accounting, one per method. Each flaw overrides one of them. */
 public class BalancerRules {
-  /** Returns whether a request with this status stops counting as active; it always should. */
+  /**
+   * Returns whether a request that ended with this status is removed from its host's count of
+   * active requests. The correct rule always removes it.
+   */
   protected boolean releases(Status status) {
     return true;
   }
@@ -14,7 +17,10 @@ public class BalancerRules {
     return waitedNanos;
   }
 
-  /** Accepts only the first copy of a call: a duplicate could execute after the first failed. */
+  /**
+   * Returns whether a received call is accepted. Only the first copy is, because a network
+   * duplicate could be executed after the first copy has failed.
+   */
   protected boolean takes(boolean firstCopy) {
     return firstCopy;
   }

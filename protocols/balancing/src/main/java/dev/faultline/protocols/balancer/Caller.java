@@ -51,7 +51,10 @@ final class Caller {
     return new Exchange(demand, firstNumber, context.nanoTime() + timeoutNanos, done);
   }
 
-  /** Checks the throttle before the budget, because only the budget check spends a token. */
+  /**
+   * Returns whether the retry throttle and the retry budget both allow a retry. The throttle is
+   * checked first, because checking the budget spends a token.
+   */
   private boolean acquireRetryPermit() {
     return (throttle == null || throttle.allowsRetry())
         && (budget == null || budget.withdraw(context.nanoTime()));

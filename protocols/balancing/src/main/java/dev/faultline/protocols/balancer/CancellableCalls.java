@@ -16,7 +16,7 @@ import java.util.Optional;
 final class CancellableCalls<T> {
   private final boolean isNeeded;
 
-  /** Never iterated, so its order cannot affect a run. */
+  /** The state of each open call. The map is never iterated, so its order cannot affect a run. */
   private final Map<CallId, T> calls = new HashMap<>();
 
   CancellableCalls(BalancerConfig config) {

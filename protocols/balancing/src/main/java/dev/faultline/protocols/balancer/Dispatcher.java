@@ -30,7 +30,10 @@ import org.jspecify.annotations.Nullable;
  * balancer has one, and so does each client, whose hosts are the balancers or the servers.
  */
 final class Dispatcher {
-  /** Limits the view: a recording stores one per event, and there may be thousands of hosts. */
+  /**
+   * The maximum number of hosts listed in a {@link View}. A recording stores a view for every
+   * event, and there may be thousands of hosts.
+   */
   private static final int HOSTS_IN_VIEW = 16;
 
   private final Context<BalancerMessage> context;
@@ -46,7 +49,10 @@ final class Dispatcher {
   private final HostSet hostSet;
   private final Picker picker;
 
-  /** The number of active requests, and the first few hosts that have any. */
+  /**
+   * The dispatcher's state for display: its number of active requests, and the first few hosts that
+   * have active requests.
+   */
   record View(int requests, List<Active> active) {}
 
   record Active(NodeId at, int requests) {}

@@ -38,7 +38,10 @@ final class DuplicateFilter {
     return window.add(call.sequence());
   }
 
-  /** The sequence numbers received in a session: all below a base, and a bit set from there. */
+  /**
+   * The sequence numbers received in one session of a sender. All numbers below {@code base} count
+   * as received; a bit set tracks the higher ones.
+   */
   private static final class Window {
     private final int session;
     private final @Nullable Window earlier;

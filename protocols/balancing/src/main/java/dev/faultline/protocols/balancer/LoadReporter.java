@@ -25,7 +25,7 @@ final class LoadReporter {
   private final Timer delay;
   private final List<NodeId> subscribers = new ArrayList<>();
 
-  /** The subscribers as a set; never iterated. */
+  /** The subscribers as a set, for membership tests; never iterated. */
   private final Set<NodeId> known = new HashSet<>();
 
   private final Deque<Delayed> delayed = new ArrayDeque<>();

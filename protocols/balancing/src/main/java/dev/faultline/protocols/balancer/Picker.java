@@ -65,7 +65,10 @@ final class Picker implements Pick {
     }
   }
 
-  /** Bypasses a policy that repeats its pick, as least-requests does for a host that fails fast. */
+  /**
+   * Picks a host that the request has not tried, without asking the policy. A policy may keep
+   * picking the same host, as least-requests does if that host fails fast.
+   */
   private Upstream pickUntried(Attempt earlier, Upstream otherwise) {
     int first = random().nextInt(offered.size());
     for (int i = 0; i < offered.size(); i++) {

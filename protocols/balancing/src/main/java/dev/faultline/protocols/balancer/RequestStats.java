@@ -7,8 +7,8 @@ import dev.faultline.protocols.balancer.policy.Status;
 import dev.faultline.values.NodeId;
 
 /**
- * Counts and times the requests to one node, and reports the totals periodically. An error stays in
- * a total, so a later report reveals it as well as a report per request would.
+ * Counts and times the requests to one node, and reports the totals periodically. A counting bug
+ * stays in the totals, so invariants detect it without a report for every request.
  */
 final class RequestStats {
   /** Each of the first 64 successes and failures is reported, and then every 64th. */
@@ -22,7 +22,10 @@ final class RequestStats {
   private long latencyNanos;
   private boolean reportPending;
 
-  /** The sum of the start times of open requests. An overflow cancels out in their ages. */
+  /**
+   * The sum of the start times of open requests. It may overflow: the overflow cancels out when
+   * their total age is computed.
+   */
   private long startTimeSum;
 
   private int inFlight;
@@ -46,14 +49,17 @@ final class RequestStats {
     latencyNanos += latency;
   }
 
-  /** Records the number in flight, as read from a gauge that is independent of these counters. */
+  /**
+   * Records the current number of requests in flight. The caller counts them independently of this
+   * class's counters.
+   */
   void gauge(int reading, long now) {
     inFlightNanos += inFlight * (now - inFlightSince);
     inFlightSince = now;
     inFlight = reading;
   }
 
-  /** Reports the totals as of the last gauge reading, if a report is pending. */
+  /** Reports the totals as of the last call of {@link #gauge}, if a report is pending. */
   void reportIfDue() {
     if (reportPending) {
       reportPending = false;

@@ -38,7 +38,10 @@ public record Route(
     this(hosts, policy, config, rules, List.of());
   }
 
-  /** Returns the clients' route. They pick balancers at random, which keeps arrivals Poisson. */
+  /**
+   * Returns the route that clients use: this one if there are no balancers, otherwise a route to
+   * the balancers. Clients pick a balancer at random, which keeps Poisson arrivals Poisson.
+   */
   public Route ofClients() {
     return balancers.isEmpty()
         ? this
@@ -61,7 +64,10 @@ public record Route(
     return leadsToBalancers() ? configured.ofBalancers() : configured;
   }
 
-  /** A single balancer is not health-checked, because there is no other to fail over to. */
+  /**
+   * Returns whether all hosts are always eligible: either health and routing are not configured, or
+   * the only host is a single balancer, which has no other to fail over to.
+   */
   private boolean offersAllHosts() {
     return (config.health().isEmpty() && config.routing().isEmpty())
         || (leadsToBalancers() && hosts.size() == 1);

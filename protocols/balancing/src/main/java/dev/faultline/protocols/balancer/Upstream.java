@@ -18,7 +18,10 @@ final class Upstream implements Host {
   private final BalancerRules rules;
   private final RequestStats stats;
 
-  /** Indexed by the low bits of the sequence number. The table doubles on a collision. */
+  /**
+   * The open attempts, indexed by the low bits of their sequence numbers. The table doubles on a
+   * collision.
+   */
   private @Nullable Attempt[] open = new Attempt[4];
 
   private long sequence;

@@ -37,7 +37,10 @@ final class ControllerTerm {
 
   private @Nullable Found desired;
 
-  /** The latest version that was published as applied, or is being published. */
+  /**
+   * The latest version of the desired release that was written to {@link FleetPaths#APPLIED}, or is
+   * being written.
+   */
   private long published = -1;
 
   /** The number of workers that have acknowledged a version above {@link #published}. */
@@ -104,7 +107,10 @@ final class ControllerTerm {
     }
   }
 
-  /** The write is conditional on the election entry, which fences a deposed controller. */
+  /**
+   * Publishes the latest version that a majority of workers has acknowledged. The write succeeds
+   * only if this controller's election entry exists, which fences a deposed controller.
+   */
   private void publishAppliedVersion() {
     if (!publishing && !ended && 2 * ahead > fleet.size()) {
       published =

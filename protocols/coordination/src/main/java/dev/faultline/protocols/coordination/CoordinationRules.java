@@ -5,23 +5,27 @@ package dev.faultline.protocols.coordination;
  * programmer's guide and its "Recipes and Solutions". A flaw overrides the one rule that it breaks.
  */
 public class CoordinationRules {
-  /** Servers retain a notification until it is delivered, to survive message loss and failover. */
+  /**
+   * Returns whether servers retain a watch notification until the client has delivered it. They
+   * must, so that it survives message loss and failover.
+   */
   public boolean keepsNotices() {
     return true;
   }
 
   /**
-   * A client delivers notifications in the order of the changes (guide).
+   * Returns whether the notification with this number is the next to deliver. A client delivers
+   * notifications in the order of the changes (ZooKeeper's guide).
    *
-   * @param delivered the number of the last notification that it delivered
+   * @param delivered the number of the last notification that the client delivered
    */
   public boolean isNext(long number, long delivered) {
     return number == delivered + 1;
   }
 
   /**
-   * A contender whose entry was deleted with its session is no longer queued, even if it has no
-   * predecessor (etcd issue 9921).
+   * Returns whether a contender is still queued. It is not if its entry was deleted with its
+   * session, even if it has no predecessor (etcd issue 9921).
    */
   public boolean isInLine(boolean entryIsThere) {
     return entryIsThere;

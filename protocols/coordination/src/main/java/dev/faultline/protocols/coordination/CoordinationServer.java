@@ -77,7 +77,10 @@ public final class CoordinationServer implements Node<CoordinationMessage> {
     }
   }
 
-  /** Reports changes on the leader only: a leader is always the first to execute a command. */
+  /**
+   * Reports state changes as facts and sends watch notifications, on the leader only. A leader is
+   * always the first to execute a command.
+   */
   private final class ChangeNotifier implements TreeMutator.Listener {
     @Override
     public void changed(Step step) {
@@ -122,7 +125,10 @@ public final class CoordinationServer implements Node<CoordinationMessage> {
       return machine.snapshot();
     }
 
-    /** The snapshot may cover another leader's takeover, so this server stops tracking leases. */
+    /**
+     * Restores a snapshot and stops tracking leases, because the snapshot may include another
+     * leader's takeover.
+     */
     @Override
     public void restore(List<Item> snapshot) {
       stopTrackingLeases();
@@ -130,7 +136,11 @@ public final class CoordinationServer implements Node<CoordinationMessage> {
     }
   }
 
-  /** If an old leader's delayed takeover displaces this one, it retries, or no session expires. */
+  /**
+   * Applies a takeover: this server tracks leases only if the takeover is its own. If an old
+   * leader's delayed takeover displaces it, it proposes another; otherwise no server would expire
+   * sessions.
+   */
   private void applyTakeover(TakeOffice takeover) {
     boolean displaced = tracksLeases;
     stopTrackingLeases();

@@ -22,7 +22,10 @@ public record EnsembleConfig(
     @About(HEARTBEAT) Duration heartbeat,
     @About(LogSettings.CLIENT_RETRY) Duration clientRetry,
     @About(SharedSettings.COMPACT_EVERY) Optional<Integer> compactEvery) {
-  /** The description of {@code lease}; like the next two, other configurations share it. */
+  /**
+   * The help text of the setting {@code lease}. Other configurations reuse it and the next two
+   * texts.
+   */
   public static final String LEASE =
       "The session timeout: how long a session lasts after the last heartbeat that a leader received; at least two heartbeats. On a slow network the default is eight round trips; if that is too short, four heartbeats.";
 
@@ -56,7 +59,10 @@ public record EnsembleConfig(
         Waits.fitting(Duration.ofMillis(50), 3, roundTrip));
   }
 
-  /** Returns {@code config} with its default lease extended, if this heartbeat requires that. */
+  /**
+   * Returns {@code config} with a longer lease if its lease is the default and is too short for
+   * this heartbeat interval.
+   */
   public <C extends Record> C withFittingLease(C config, Set<String> stated) {
     return Waits.lengthened(
         config, "lease", stated, heartbeat.multipliedBy(2), heartbeat.multipliedBy(4));
@@ -83,9 +89,10 @@ public record EnsembleConfig(
   }
 
   /**
-   * Limits the clock error, so that a two-heartbeat lease still outlasts one heartbeat interval.
+   * Validates the maximum clock drift. It is limited so that a lease of two heartbeat intervals
+   * still outlasts one interval.
    *
-   * @throws IllegalArgumentException if the error is out of range
+   * @throws IllegalArgumentException if the drift is out of range
    */
   public static void checkClocks(Drift clockError) {
     if (clockError.partsPerBillion() < 0

@@ -114,7 +114,10 @@ final class RequestProcessor {
         : new Found(entry.data(), entry.version());
   }
 
-  /** Each waiter watches only its predecessor, to avoid the herd effect (recipes, "Locks"). */
+  /**
+   * Finds the sibling that precedes a path, and sets a watch on it. Each waiter watches only its
+   * predecessor, to avoid the herd effect (ZooKeeper's recipes, "Locks").
+   */
   private Response findAhead(State session, EntryPath path) {
     Optional<EntryPath> ahead = tree.before(path);
     ahead.ifPresent(sibling -> mutator.watch(session, Watch.entry(sibling)));

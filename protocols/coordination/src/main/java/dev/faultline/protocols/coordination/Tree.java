@@ -27,8 +27,9 @@ final class Tree {
   private final Map<String, Entry> entries = new LinkedHashMap<>();
 
   /**
-   * The numbers of the initial entries that still exist. There may be a million on each server, so
-   * their objects are created lazily. They precede all other entries.
+   * For the initial entries ({@code /k1} onwards) that still exist, the numbers in their names.
+   * There may be a million on each server, so their objects are created lazily. They precede all
+   * other entries.
    */
   private final BitSet initial = new BitSet();
 

@@ -9,7 +9,10 @@ public sealed interface TreeAnswer {
   /** The response to a call. */
   record Served(News news, Response response) implements TreeAnswer {}
 
-  /** The response to a heartbeat: the session lasts for one lease from when that was sent. */
+  /**
+   * The response to a heartbeat that renewed the session. The session lasts for one lease from when
+   * the heartbeat was sent.
+   */
   record Renewed(News news) implements TreeAnswer {}
 
   /** The response to a heartbeat that the leader could not use to renew the lease. */

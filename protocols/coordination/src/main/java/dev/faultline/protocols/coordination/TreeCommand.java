@@ -30,7 +30,8 @@ public sealed interface TreeCommand {
   /**
    * Expires a session that was not renewed within its lease.
    *
-   * @param office the takeover count of the proposing leader; the command is ignored if it is stale
+   * @param office the number of leader takeovers when the expiry was proposed; the command is
+   *     ignored if there has been another since
    */
   record Expire(long office, long session) implements TreeCommand {}
 }

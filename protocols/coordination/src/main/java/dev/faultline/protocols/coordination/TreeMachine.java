@@ -32,7 +32,7 @@ final class TreeMachine implements StateMachine<TreeCommand, TreeAnswer> {
   private final RequestProcessor requests;
   private long office;
 
-  /** The first item of a snapshot. */
+  /** The first item of a snapshot: the current revision and the number of leader takeovers. */
   private record Counts(long revision, long office) {}
 
   /**

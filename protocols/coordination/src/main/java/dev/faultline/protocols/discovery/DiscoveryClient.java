@@ -24,7 +24,10 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** A client of {@code endpoints}. It never retries, so that each dead endpoint is visible. */
+/**
+ * A client of the service {@code endpoints}. It never retries a call, so that every call to a dead
+ * instance shows in the results.
+ */
 final class DiscoveryClient extends ErrandClient<DiscoveryMessage, Operation, Endpoints> {
   private final Context<DiscoveryMessage> context;
   private final Connection connection;

@@ -76,7 +76,10 @@ record DiscoveryDeployment(
                 /* refused= */ true));
   }
 
-  /** Adds time for an instance to pass its health check, caches to expire and calls to end. */
+  /**
+   * Returns the recovery phase, extended by the time for an instance to pass its health check, for
+   * caches to expire and for calls to end.
+   */
   @Override
   public Recovery recovery() {
     return DeclaredDeployment.super

@@ -24,7 +24,10 @@ import java.util.Optional;
 final class EndpointsExpire extends TreeRule {
   private final Duration ttl;
 
-  /** For each instance, its number of entries and its latest removal; never iterated. */
+  /**
+   * For each instance, its number of registry entries. The next map holds its latest removal.
+   * Neither is iterated.
+   */
   private final Map<String, Integer> entries = new HashMap<>();
 
   private final Map<String, Sighting> removals = new HashMap<>();

@@ -41,7 +41,10 @@ final class Instance implements Node<DiscoveryMessage> {
 
   private boolean timedOut;
 
-  /** Whether this is the first interval, which is shorter and so must not time out a check. */
+  /**
+   * Whether this is the first health check interval. It is shorter than the others, so a check that
+   * is still running at its end has not timed out.
+   */
   private boolean firstInterval;
 
   Instance(Context<DiscoveryMessage> context, Ensemble ensemble, Duration interval) {

@@ -11,7 +11,10 @@ import java.util.Map;
 
 /** Checks that the write of a holder that reports a failure is never stored, even later. */
 public final class FailedMeansNoWrite extends CauseInvariant {
-  /** The write or the failure, whichever came first; never iterated. */
+  /**
+   * For each lock acquisition, the report of its write or of its failure, whichever came first;
+   * never iterated.
+   */
   private final Map<Tenure, Sighting> first = new RecentTenures<>();
 
   /** Creates the invariant, named after the given system. */

@@ -56,7 +56,10 @@ public final class LocksService implements Service {
     return KINDS;
   }
 
-  /** Returns no model: the history lacks crashed holders' writes, so resources are checked. */
+  /**
+   * Returns no sequential model, because the history lacks the writes of crashed holders.
+   * Invariants check the resources instead.
+   */
   @Override
   public Optional<Model<?, ?, ?>> model() {
     return Optional.empty();

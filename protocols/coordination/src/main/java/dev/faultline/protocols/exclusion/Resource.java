@@ -61,7 +61,10 @@ public final class Resource extends DurableNode<ResourceMessage> {
     private final Map<String, Long> values = new LinkedHashMap<>();
     private final Map<String, Long> tokens = new LinkedHashMap<>();
 
-    /** Deduplicates writes. All replies are the same, so only the request numbers matter. */
+    /**
+     * The last write of each client session, to detect duplicates. All replies are the same, so
+     * only the request numbers matter.
+     */
     private final ReplyCache<Boolean> written = new ReplyCache<>();
 
     Store(Context<ResourceMessage> context, Fence fence, int compactEvery) {
@@ -114,7 +117,10 @@ public final class Resource extends DurableNode<ResourceMessage> {
       return tenure.number() <= written.lastNumber(tenure.session());
     }
 
-    /** Records or rejects the token. A rejection is final, so it waits for a durable log. */
+    /**
+     * Returns whether a fencing token is accepted, and logs it if it is the highest so far. A
+     * rejection is final, so it is sent only once the log is durable.
+     */
     private boolean checkToken(NodeId from, Tenure tenure, String lock, long token) {
       long greatest = tokens.getOrDefault(lock, 0L);
       if (fence.refuses(token, greatest)) {

@@ -97,7 +97,10 @@ final class MajorityLocker implements Locker<TimedLockMessage> {
     }
   }
 
-  /** The backoff is random, so that clients that split the vote do not collide again. */
+  /**
+   * Unlocks all servers and schedules another attempt. The backoff is random, so that clients that
+   * each locked a minority of the servers do not collide again.
+   */
   private void retryAfterBackOff() {
     unlockAll();
     backOff.restart(config.backOff().draw(context.random().nextLong()));

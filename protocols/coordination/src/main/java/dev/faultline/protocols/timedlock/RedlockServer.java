@@ -27,7 +27,10 @@ final class RedlockServer implements Node<TimedLockMessage> {
     this.table = new LockTable(context, rules, lease);
   }
 
-  /** The disk records only whether the server has run before, to delay its restart. */
+  /**
+   * Starts the server, which after a restart grants no locks until the restart delay has passed. To
+   * detect a restart, the disk records whether the server has run before, and nothing else.
+   */
   @Override
   public void start() {
     Cell<Boolean> started = context.disk().cell("started");

@@ -69,8 +69,9 @@ public record TimedLockConfig(
   }
 
   /**
-   * Returns the longest tolerated pause of a holder, and the longest delay of its write. Both
-   * together fit in the safety margin, even if clocks drift apart by {@link #clockError} each.
+   * Returns the longest tolerated pause of a holder, which is also the longest tolerated delay of
+   * its write. The two together fit in the lease's safety margin, even if each clock drifts by
+   * {@link #clockError}.
    */
   Duration maxDelay() {
     return lease.dividedBy(10);

@@ -30,7 +30,10 @@ import java.util.Optional;
 final class TimedLockDeployment implements DeclaredDeployment<TimedLockMessage> {
   private static final Duration LATENCY = Duration.ofNanos(100_000);
 
-  /** The recovery bound in leases: one for a restart, and one for each delayed lock request. */
+  /**
+   * The time allowed for recovery, in leases. A server restart takes one lease, and so does each
+   * delayed lock request.
+   */
   private static final int RECOVERY_LEASES = 50;
 
   /** The number of attempts that each client may need under contention. */
@@ -122,7 +125,10 @@ final class TimedLockDeployment implements DeclaredDeployment<TimedLockMessage> 
     };
   }
 
-  /** File locks also assume no clock jumps, because their timestamps use the wall clock. */
+  /**
+   * Returns the tolerated faults, which include only short pauses. File locks also tolerate no
+   * clock jumps, because their timestamps use the wall clock.
+   */
   @Override
   public FaultBudget budget() {
     TimingAssumption shortPauses = TimingAssumption.NONE.pausesWithin(config.maxDelay());
@@ -132,7 +138,10 @@ final class TimedLockDeployment implements DeclaredDeployment<TimedLockMessage> 
     };
   }
 
-  /** Bounds message delay for resources only: a late lock request just shortens the validity. */
+  /**
+   * Returns the tolerated faults for a group of servers. Message delay is bounded only for
+   * resources, because a late lock request just shortens the time for which the lock is valid.
+   */
   @Override
   public FaultBudget budget(String group) {
     return group.equals(Resource.TIER.name())

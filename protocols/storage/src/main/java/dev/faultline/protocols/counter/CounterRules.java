@@ -14,20 +14,26 @@ public class CounterRules {
     void ask(CounterCommand command, Consumer<Outcome<CounterValue>> done);
   }
 
-  /** A client lets the server add, which makes the read-modify-write atomic. */
+  /**
+   * Adds to a counter on behalf of a client. The server does the addition, which makes the
+   * read-modify-write atomic.
+   */
   protected void add(Add add, Servers servers, Consumer<Outcome<CounterValue>> done) {
     servers.ask(add, done);
   }
 
-  /** A single server holds a counter's lock from the read until the new value is durable. */
+  /**
+   * Returns whether a request to the unreplicated server must wait for the counter's lock. The lock
+   * is held from the read until the new value is durable.
+   */
   protected boolean mustWait(boolean locked) {
     return locked;
   }
 
   /**
-   * Each gossiping server counts in its own slot. A slot has one writer and only grows, so the
-   * greater of two values is the newer (Shapiro, Preguiça, Baquero and Zawirski, "Conflict-free
-   * Replicated Data Types", 2011).
+   * Returns the G-counter slot in which a gossiping server counts: its own. A slot has one writer
+   * and only grows, so the greater of two values is the newer (Shapiro, Preguiça, Baquero and
+   * Zawirski, "Conflict-free Replicated Data Types", 2011).
    */
   protected NodeId slotOf(NodeId server, List<NodeId> all) {
     return server;

@@ -22,7 +22,10 @@ abstract class DurableCounterServer
     extends DurableServer<CounterMessage, DurableCounterServer.Change> {
   private final ReplyCache<Long> replies = new ReplyCache<>();
 
-  /** A record of the log. Only snapshots have one without a command or without a request. */
+  /**
+   * A record of the write-ahead log: a request, its command and the resulting value. Only the
+   * records of a snapshot can lack the command or the request.
+   */
   record Change(Optional<RequestId> request, Optional<CounterCommand> command, long value) {}
 
   DurableCounterServer(Context<CounterMessage> context, int compactEvery) {
@@ -38,7 +41,10 @@ abstract class DurableCounterServer
   /** Handles a new request, by calling {@link #change} now or later. */
   abstract void onNewRequest(CounterRequest request);
 
-  /** Applies a durable command, which computed this value. */
+  /**
+   * Applies a command that is now durable; {@code value} is the counter value that the command
+   * computed.
+   */
   abstract void update(CounterCommand command, long value);
 
   /** Returns commands that rebuild this server's own changes of a counter. */

@@ -40,7 +40,10 @@ final class Backup {
   private long sentRound;
   private long confirmedRound;
 
-  /** The index at which it has caught up; empty until it follows, and after a suspicion. */
+  /**
+   * The log index that the backup must reach to count as caught up. It is empty until the backup
+   * follows this epoch, and again once the backup is suspected.
+   */
   private OptionalLong catchUpIndex = OptionalLong.empty();
 
   /**
@@ -85,7 +88,10 @@ final class Backup {
     }
   }
 
-  /** Sends the missing entries, or an empty batch if the backup has yet to confirm that round. */
+  /**
+   * Sends the backup the entries that it lacks. If it lacks none but has not confirmed {@code
+   * wantedRound}, sends an empty batch.
+   */
   void ship(long wantedRound) {
     ReplicaLog log = node.log();
     if (end == null || sentRound > confirmedRound || has(log.end().index(), wantedRound)) {
@@ -123,12 +129,18 @@ final class Backup {
     }
   }
 
-  /** Returns whether it has the log up to an index, and has confirmed that round or a later one. */
+  /**
+   * Returns whether the backup has the log up to {@code index}, and has confirmed {@code round} or
+   * a later round.
+   */
   boolean has(long index, long round) {
     return matched >= index && confirmedRound >= round;
   }
 
-  /** Returns whether it follows this epoch. If so it is waited for, or it might never catch up. */
+  /**
+   * Returns whether the backup follows this epoch's primary. If so, the primary waits for it;
+   * otherwise it might never catch up.
+   */
   boolean follows() {
     return catchUpIndex.isPresent();
   }

@@ -14,7 +14,10 @@ final class Confirmations {
   private final Count inSync = new Count();
   private final Count proposed = new Count();
 
-  /** The backups on the current or the proposed roster, and those that are catching up. */
+  /**
+   * The count of the backups that the primary waits for: those on the current or the proposed
+   * roster, and those that are catching up.
+   */
   private final Count awaited = new Count();
 
   private static final class Count {
@@ -54,8 +57,9 @@ final class Confirmations {
   }
 
   /**
-   * Returns whether the primary may respond. The condition must hold for both rosters that a
-   * successor could find, and for the backups that are catching up.
+   * Returns whether enough backups meet the condition for the primary to respond. There must be
+   * enough on the current roster and on the proposed one, since a successor could find either, and
+   * also when the backups that are catching up are included.
    */
   boolean areSufficient() {
     return switch (node.config().mode()) {

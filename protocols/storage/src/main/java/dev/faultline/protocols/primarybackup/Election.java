@@ -24,7 +24,10 @@ final class Election {
   private final ServerContext node;
   private final BiConsumer<Roster, SortedMap<NodeId, Position>> won;
 
-  /** When each monitor last announced a vacancy that this server could fill. */
+  /**
+   * For each monitor, when it last announced that the group needs a new primary and this server was
+   * eligible.
+   */
   private final SortedMap<NodeId, Long> vacancies = new TreeMap<>();
 
   /** The highest epoch that this server has seen. */
@@ -33,7 +36,10 @@ final class Election {
   private long backOffUntil;
   private @Nullable Candidacy candidacy;
 
-  /** On success, {@code won} receives the epoch's first roster and the compared log ends. */
+  /**
+   * Creates an election. If this server wins, {@code won} receives the epoch's first roster and the
+   * log end of each server that was compared.
+   */
   Election(ServerContext node, BiConsumer<Roster, SortedMap<NodeId, Position>> won) {
     this.node = node;
     this.won = won;
@@ -44,7 +50,10 @@ final class Election {
     return candidacy != null;
   }
 
-  /** Runs only once a majority reports a vacancy, so one badly connected monitor is harmless. */
+  /**
+   * Handles a monitor's report that the group needs a new primary. This server becomes a candidate
+   * only once a majority of monitors reports that, so one badly connected monitor is harmless.
+   */
   void onVacancy(NodeId monitor, Vacant vacancy) {
     highestEpoch = Math.max(highestEpoch, vacancy.granted());
     long now = node.now();
@@ -80,7 +89,10 @@ final class Election {
     candidacy.tick();
   }
 
-  /** Withdraws from a lower epoch, which gives the later candidate time to finish. */
+  /**
+   * Records that an epoch exists. If this server is a candidate for a lower epoch, it withdraws,
+   * which gives the later candidate time to finish.
+   */
   void observeEpoch(long epoch) {
     highestEpoch = Math.max(highestEpoch, epoch);
     if (candidacy != null && epoch > candidacy.bid.epoch()) {
@@ -118,7 +130,10 @@ final class Election {
     private final SortedMap<NodeId, Position> logEnds = new TreeMap<>();
     private long deadline = node.now() + node.config().promotionTimeout().toNanos();
 
-    /** The latest roster of a majority; null until the epoch is granted and durable. */
+    /**
+     * The latest roster among those that a majority of monitors returned; null until the epoch is
+     * granted and durable.
+     */
     private @Nullable Roster roster;
 
     Candidacy(Bid bid, Optional<NodeId> handedOverBy) {
@@ -160,7 +175,10 @@ final class Election {
       node.log().whenDurable(() -> onEpochDurable(latest));
     }
 
-    /** Runs once the epoch is durable, even to hand it over, or a restart could reuse it. */
+    /**
+     * Fences the in-sync servers, or hands the epoch to one of them if this server may not take
+     * over. In both cases the epoch must be durable first, or a restart could reuse it.
+     */
     private void onEpochDurable(Roster latest) {
       if (!equals(candidacy)) {
         return;
@@ -187,7 +205,10 @@ final class Election {
       }
     }
 
-    /** Concludes once all in-sync servers have responded, except for a suspected primary. */
+    /**
+     * Ends the election once all in-sync servers have responded; a suspected primary is not waited
+     * for.
+     */
     private void concludeIfComplete(Roster latest) {
       if (missing(latest)
           .allMatch(server ->

@@ -131,7 +131,10 @@ final class HintedHandoff {
     }
   }
 
-  /** Stores a matched compare-and-set as a put, because the primary must not compare again. */
+  /**
+   * Converts a write to a hint. A successful compare-and-set becomes a put, because the primary
+   * must not compare again.
+   */
   private static Change.Hint asHint(Command write) {
     return write.operation() instanceof KvOperation.CompareAndSet swap
         ? new Change.Hint(

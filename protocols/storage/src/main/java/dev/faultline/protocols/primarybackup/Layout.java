@@ -18,7 +18,10 @@ public final class Layout {
   private final List<List<NodeId>> groups;
   private final List<NodeId> monitors;
 
-  /** Uses rendezvous hashing, so that the keys of a failed group spread over all others. */
+  /**
+   * The mapping from keys to groups. It uses rendezvous hashing, so that the keys of a failed group
+   * spread over all other groups.
+   */
   private final Placement placement;
 
   /** The group of each server; never iterated. */

@@ -78,7 +78,10 @@ final class Monitor implements Role<PrimaryBackupMessage> {
     private Kept kept;
     private boolean vacant;
 
-    /** Whether the next interval is an epoch's short first one, which would skew phi accrual. */
+    /**
+     * Whether the next heartbeat interval is the first of an epoch. That interval is short, and
+     * would skew the phi accrual failure detector.
+     */
     private boolean firstInterval;
 
     GroupMonitor(int group) {

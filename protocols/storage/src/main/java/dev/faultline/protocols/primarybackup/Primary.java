@@ -87,7 +87,10 @@ final class Primary {
     advance();
   }
 
-  /** Appends a no-op, which makes this log more recent than any that it may have to replace. */
+  /**
+   * Starts to serve as the primary. It appends a no-op, which makes this log more recent than any
+   * log that it may have to replace.
+   */
   private void startServing() {
     phase = Phase.SERVING;
     node.report(new Promoted(node.group(), epoch, node.log().end(), consulted));

@@ -166,7 +166,10 @@ public record PrimaryBackupConfig(
     }
   }
 
-  /** Only asynchronous mode needs leases; in the others, backups fence a deposed primary. */
+  /**
+   * Returns whether primaries hold leases. Only asynchronous mode needs them; in the other modes,
+   * backups fence a deposed primary.
+   */
   public boolean hasLeases() {
     return mode == Mode.ASYNCHRONOUS;
   }
@@ -176,7 +179,10 @@ public record PrimaryBackupConfig(
     return hasLeases() ? new ClockAssumption.Rates(Drift.parse("10%")) : new ClockAssumption.None();
   }
 
-  /** Returns how long monitors wait for a lease to expire: 5/4 exceeds the drift ratio 1.1/0.9. */
+  /**
+   * Returns how long monitors wait for a primary's lease to expire: 5/4 of the lease. That factor
+   * exceeds 1.1/0.9, the speed ratio of a clock that is 10% fast to one that is 10% slow.
+   */
   public Duration leaseAtMonitors() {
     return hasLeases() ? lease.multipliedBy(5).dividedBy(4) : Duration.ZERO;
   }

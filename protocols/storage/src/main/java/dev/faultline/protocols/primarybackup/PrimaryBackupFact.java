@@ -40,7 +40,10 @@ public sealed interface PrimaryBackupFact extends Fact {
     }
   }
 
-  /** The primary of the first group is the one that faults and charts call the leader. */
+  /**
+   * The server became the primary of the first group. Faults and charts treat that server as the
+   * leader.
+   */
   record Leads(long term) implements PrimaryBackupFact, Leadership {
     @Override
     public String inWords() {

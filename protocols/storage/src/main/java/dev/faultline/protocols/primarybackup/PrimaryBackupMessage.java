@@ -54,7 +54,10 @@ public sealed interface PrimaryBackupMessage {
   /** A snapshot of the primary, for a backup that is far behind or whose log has diverged. */
   record Copy(long epoch, long round, Snapshot snapshot, long bytes) implements ToReplica, Sized {}
 
-  /** The backup knew of no later epoch in this round, and its log is durable to {@code end}. */
+  /**
+   * A backup's acknowledgement: it knew of no later epoch when it received this round's message,
+   * and its log is durable up to {@code end}.
+   */
   record Confirm(long epoch, long round, Position end) implements ToReplica {}
 
   /** The primary's heartbeat, with the roster to store; {@code sent} is by its own clock. */

@@ -5,7 +5,10 @@ import java.util.List;
 
 /** The decisions of replication and failover, one method each. A flaw overrides one. */
 public class PrimaryBackupRules {
-  /** Only in-sync servers have every write that a synchronous primary acknowledged (PacificA). */
+  /**
+   * Returns whether a server may be promoted. It must be in sync, because only in-sync servers have
+   * every write that a synchronous primary acknowledged (PacificA).
+   */
   protected boolean mayTakeOver(NodeId server, Roster roster) {
     return roster.inSync().contains(server);
   }
@@ -16,8 +19,9 @@ public class PrimaryBackupRules {
   }
 
   /**
-   * Backups cannot fence an asynchronous primary, so it stops when its lease expires, before the
-   * monitors grant another epoch.
+   * Returns whether an asynchronous primary may respond, which it may only while it holds its
+   * lease. Backups cannot fence it, so it must stop by itself before the monitors grant another
+   * epoch.
    */
   protected boolean mayAnswerAlone(boolean holdsLease) {
     return holdsLease;
@@ -44,8 +48,9 @@ public class PrimaryBackupRules {
   }
 
   /**
-   * A semi-synchronous primary and any one backup can acknowledge writes that no other server has.
-   * A candidate must therefore fence that primary, or all of its backups.
+   * Returns whether a candidate may take over although the {@code silent} servers have not
+   * responded. A semi-synchronous primary and any one backup can acknowledge writes that no other
+   * server has, so the candidate must fence that primary or all of its backups.
    */
   protected boolean hasHeardEnough(Mode mode, Roster roster, List<NodeId> silent) {
     return mode != Mode.SEMI_SYNCHRONOUS
@@ -54,8 +59,9 @@ public class PrimaryBackupRules {
   }
 
   /**
-   * If a write needs k backups, the primary and k - 1 backups may be unresponsive: they cannot
-   * acknowledge a write by themselves, and each acknowledged write is on one of the others.
+   * Returns whether a candidate may take over although the {@code silent} servers have not
+   * responded. If a write needs k backups, the primary and k - 1 backups may be silent: they cannot
+   * acknowledge a write by themselves, and each acknowledged write is on one of the other servers.
    */
   protected boolean hasHeardEnough(
       Mode mode, Roster roster, List<NodeId> silent, int awaitedBackups) {

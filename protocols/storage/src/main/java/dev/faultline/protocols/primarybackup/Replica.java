@@ -157,8 +157,10 @@ final class Replica implements Role<PrimaryBackupMessage> {
   }
 
   /**
-   * A deposed primary campaigns again, since the later epoch may have no primary; if it has,
-   * monitors ignore the bid. One that never served waits for a vacancy, or two would duel forever.
+   * Handles the news that a later epoch exists. A deposed primary becomes a candidate again, since
+   * that epoch may have no primary; if it has one, monitors ignore the bid. A primary that never
+   * served waits for the monitors to announce a vacancy, or two servers could depose each other
+   * forever.
    */
   private void superseded(long epoch) {
     Primary before = primary != null && primary.hasStartedServing() ? primary : null;

@@ -19,7 +19,10 @@ final class Replication {
   private long round;
   private long wantedRound;
 
-  /** The commit index: responses, also of earlier primaries, may depend on the log up to here. */
+  /**
+   * The commit index. Responses to clients, including those of earlier primaries, may depend on the
+   * log up to this index.
+   */
   private long committed;
 
   // Every backup responds to every batch, so handling a response must not scan all backups. The
@@ -32,7 +35,10 @@ final class Replication {
 
   private @Nullable Progress awaited;
 
-  /** The progress last sent to all backups, and the backups that have responded since. */
+  /**
+   * The log index and round that were last sent to all backups. The next field holds the backups
+   * that have responded since.
+   */
   private @Nullable Progress shipped;
 
   private final List<Backup> responded = new ArrayList<>();
@@ -60,7 +66,10 @@ final class Replication {
     return Objects.requireNonNull(backups.get(server));
   }
 
-  /** Sends heartbeats, and proposes a roster with caught-up backups and without suspects. */
+  /**
+   * Sends heartbeats to the backups, and proposes a roster that adds the backups that have caught
+   * up and drops the suspected ones.
+   */
   void heartbeat() {
     backups.values().forEach(Backup::heartbeat);
     List<NodeId> eligible =
@@ -115,7 +124,11 @@ final class Replication {
     committed = index;
   }
 
-  /** Returns the round that will prove that the primary is still current, for reads and writes. */
+  /**
+   * Returns the confirmation round that a response to a read or write must wait for. Backups that
+   * confirm it prove that this server is still the primary. With leases, no round is needed and the
+   * result is 0.
+   */
   long nextRound() {
     wantedRound = node.config().hasLeases() ? 0 : round + 1;
     return wantedRound;

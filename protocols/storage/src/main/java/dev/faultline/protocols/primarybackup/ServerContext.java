@@ -10,7 +10,10 @@ import java.util.function.Predicate;
 /** The context, configuration and log that the components of one server share. */
 record ServerContext(
     Context<PrimaryBackupMessage> context, Setup setup, int group, ReplicaLog log) {
-  /** Must be positive, or on a slow link a heartbeat would overtake a batch and cause a resend. */
+  /**
+   * The size of a message header. It must be positive, or on a slow link a heartbeat would overtake
+   * a batch and cause a resend.
+   */
   private static final int HEADER_BYTES = 32;
 
   NodeId self() {

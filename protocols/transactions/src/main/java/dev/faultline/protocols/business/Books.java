@@ -23,13 +23,15 @@ public final class Books {
 
   private final long opening;
 
-  /** The balances that have been used; never iterated. */
+  /** The current value of each balance that has been used; never iterated. */
   private final Map<String, Long> left = new HashMap<>();
 
   /** The amount of each resource that compensations may still return; never iterated. */
   private final Map<String, Long> unsettled = new HashMap<>();
 
-  /** The entries of each step; the last one is current. */
+  /**
+   * The ledger entries by order id and step name. The last entry of a step is its current state.
+   */
   private final SortedMap<Txid, SequencedMap<String, List<Entry>>> orders = new TreeMap<>();
 
   private Txid oldest = new Txid(0, 0);
@@ -163,7 +165,9 @@ public final class Books {
     return id.compareTo(oldest) < 0;
   }
 
-  /** Returns the earlier orders that still have a step to compensate or settle. */
+  /**
+   * Returns the orders with ids below {@code first} that still have a step to compensate or settle.
+   */
   List<Txid> unsettledBefore(Txid first) {
     return orders.headMap(first).keySet().stream()
         .filter(id -> entries(id).stream().anyMatch(entry -> entry.state().isReversible()))
@@ -205,7 +209,10 @@ public final class Books {
     return left.getOrDefault(shelf, opening);
   }
 
-  /** Returns the amount of a resource that other orders may still return. */
+  /**
+   * Returns the amount that orders other than {@code own} have taken from a balance and may still
+   * return to it.
+   */
   public long unsettled(String shelf, Txid own) {
     long mine =
         entries(own).stream()

@@ -140,7 +140,10 @@ public sealed interface BusinessFact extends Fact {
       return gauge.level();
     }
 
-    /** Orders stay in their state while the server that counts them is down. */
+    /**
+     * Returns true: the gauge keeps its value during a crash, because orders stay in their state
+     * while the server that counts them is down.
+     */
     @Override
     public boolean outlivesCrashes() {
       return true;
@@ -183,7 +186,10 @@ public sealed interface BusinessFact extends Fact {
     }
   }
 
-  /** Returns the fact for a ledger entry; empty for an entry that only settles a step. */
+  /**
+   * Returns the fact that reports a ledger entry; empty for an entry that only marks a step as
+   * final.
+   */
   static Optional<BusinessFact> of(Entry entry) {
     return switch (entry.state()) {
       case DONE ->

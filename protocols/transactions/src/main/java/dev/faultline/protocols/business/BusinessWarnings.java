@@ -151,7 +151,9 @@ public final class BusinessWarnings {
     return sum + (end - time) * rate;
   }
 
-  /** A generous estimate of the time from one order of a closed loop to its next. */
+  /**
+   * Returns a generous estimate of the time between two consecutive orders of a closed-loop client.
+   */
   private static Duration cycle(WorkloadSettings load, Business business, RunSettings run) {
     // In a choreographed saga, a step takes two hops through the broker, each with a sync.
     Duration hop =

@@ -22,8 +22,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Executes and compensates the steps of one server's services. Each decision becomes a ledger
- * entry, which the server logs before it replies.
+ * The step executor of one server: it executes and compensates the steps of that server's services.
+ * Each decision becomes a ledger entry, which the server logs before it replies.
  */
 public final class Desk {
   private final Context<?> context;
@@ -32,7 +32,10 @@ public final class Desk {
   private final Collection<Countermeasure> measures;
   private final Consumer<Entry> write;
 
-  /** The steps that wait on a semantic lock, because unfinished orders may return enough. */
+  /**
+   * The steps that wait on a semantic lock: their balance is too low now, but unfinished orders may
+   * return enough to it.
+   */
   private final SequencedSet<Request> waiting = new LinkedHashSet<>();
 
   private final Runnable onStepFinished;

@@ -15,7 +15,7 @@ public final class OrderGauges {
   private final Context<?> context;
   private final Map<Gauge, Long> counts = new EnumMap<>(Gauge.class);
 
-  /** Never iterated. */
+  /** The gauges that currently count each order; never iterated. */
   private final Map<Txid, Set<Gauge>> orders = new HashMap<>();
 
   public OrderGauges(Context<?> context) {

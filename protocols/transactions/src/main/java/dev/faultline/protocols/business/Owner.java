@@ -10,7 +10,8 @@ public enum Owner {
   CUSTOMER;
 
   /**
-   * Returns the owner for an order, such as {@code "customer k1"}; an item may have the same key.
+   * Returns the name of the balance's owner in an order, such as {@code "customer k1"}. The name
+   * includes the kind of owner, because an item may have the same key as a customer.
    */
   String in(Order order) {
     return switch (this) {

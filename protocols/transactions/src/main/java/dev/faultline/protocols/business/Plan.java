@@ -22,7 +22,7 @@ public final class Plan {
 
   private final List<Step> steps;
 
-  /** Never iterated. */
+  /** The steps by name; never iterated. */
   private final Map<String, Step> byName = new HashMap<>();
 
   /** The direct predecessors of each step; never iterated. */
@@ -229,7 +229,8 @@ public final class Plan {
   }
 
   /**
-   * Returns the steps that can be compensated next: the last one of each branch.
+   * Returns the steps that can be compensated next: the last remaining step of each branch of the
+   * workflow.
    *
    * @param left the steps that remain to be compensated
    */
@@ -264,8 +265,9 @@ public final class Plan {
   }
 
   /**
-   * Returns the timeout of a step. The pivot ignores its own {@code within} but still has the
-   * default timeout, because orders can wait there for each other's resources.
+   * Returns the timeout of a step: its {@code within} setting, or else the default. The pivot
+   * ignores {@code within} but still has the default timeout, because orders can wait at the pivot
+   * for each other's resources.
    *
    * @param patience the default timeout
    */
@@ -273,7 +275,10 @@ public final class Plan {
     return step.within().filter(within -> !isPivot(step)).orElse(patience);
   }
 
-  /** Returns whether the order can only complete now. */
+  /**
+   * Returns whether an order with these executed steps can no longer be compensated, because they
+   * include the pivot or all steps.
+   */
   public boolean isDecided(Collection<String> done) {
     return pivot.filter(step -> done.contains(step.name())).isPresent()
         || done.size() == steps.size();

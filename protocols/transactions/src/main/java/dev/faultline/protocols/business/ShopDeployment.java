@@ -75,7 +75,10 @@ public abstract class ShopDeployment<M> implements Deployment<M> {
     return groups;
   }
 
-  /** A server that runs several services has all their names: {@code stock+payment}. */
+  /**
+   * Names each server after its service. A server that runs several services gets all their names,
+   * such as {@code stock+payment}.
+   */
   @Override
   public NodeNames names() {
     Map<NodeId, String> names = new LinkedHashMap<>();
@@ -92,7 +95,8 @@ public abstract class ShopDeployment<M> implements Deployment<M> {
   }
 
   /**
-   * While a service is down, its orders wait or are compensated. Safety does not depend on time.
+   * Returns the tolerated faults. Availability needs all servers: while a service is down, its
+   * orders wait or are compensated. Safety does not depend on time.
    */
   @Override
   public FaultBudget budget() {
@@ -105,9 +109,10 @@ public abstract class ShopDeployment<M> implements Deployment<M> {
   }
 
   /**
-   * Returns the other timeouts, followed by those of the steps before the pivot.
+   * Returns {@code others}, followed by the timeouts of the steps before the pivot.
    *
-   * @param orchestrator the server that waits for steps; its own steps need no round trip
+   * @param orchestrator the server that waits for steps; its own steps are left out, because they
+   *     need no round trip
    */
   protected final List<Timeout> withStepLimits(
       List<Timeout> others, Plan plan, Duration patience, NodeId orchestrator) {
@@ -136,9 +141,9 @@ public abstract class ShopDeployment<M> implements Deployment<M> {
   }
 
   /**
-   * Returns how long one order with failing compensations can delay the others. It is set aside
-   * only after all attempts, and while nothing succeeds, a server makes one retry per maximum
-   * backoff for all its orders together.
+   * Returns how long one order with failing compensations can delay the other orders. Such an order
+   * is set aside only after all its attempts, and while no retry succeeds, a server makes only one
+   * retry per maximum backoff, shared among all its orders.
    */
   protected final Duration failingToUndo(Plan plan, int attempts, Semantics semantics) {
     long failing = plan.steps().stream().filter(step -> step.sticks().isPresent()).count();
@@ -154,8 +159,9 @@ public abstract class ShopDeployment<M> implements Deployment<M> {
   }
 
   /**
-   * Extends a recovery phase by the step durations of an order in flight and the next one. Requests
-   * for steps in progress use up retries, so each step may also wait for the maximum backoff.
+   * Extends a recovery phase by the step durations of two orders: one in flight and the next.
+   * Requests for steps in progress use up retries, so each step may also wait for the maximum
+   * backoff.
    */
   protected final Recovery withDurations(Recovery usual, Plan plan) {
     List<Duration> longest =
@@ -212,8 +218,9 @@ public abstract class ShopDeployment<M> implements Deployment<M> {
   }
 
   /**
-   * Returns such a phase in which each order, from the fault phase or a probe, may delay all
-   * others.
+   * Returns a recovery phase that needs all servers, and in which each order may delay all others
+   * by {@code perOrder}. This applies to orders left from the fault phase and to those that probe
+   * for recovery.
    */
   protected final Recovery recovery(Duration bound, Duration rest, Duration perOrder) {
     Recovery recovery =

@@ -3,13 +3,13 @@ package dev.faultline.protocols.business;
 import dev.faultline.node.Context;
 import dev.faultline.values.Semantics;
 
-/** Whether a run distinguishes orders that timed out from those that a step refused. */
+/** Decides whether a run reports a timed-out order as timed out, or as refused by a step. */
 public final class Timeouts {
   private Timeouts() {}
 
   /**
-   * Results enter the fingerprint, so runs of {@link Semantics#V1} still report a timeout as a
-   * refusal.
+   * Returns whether timeouts are reported as such. Runs of {@link Semantics#V1} still report a
+   * timeout as a refusal, because results are part of a run's fingerprint.
    */
   public static boolean areReported(Context<?> context) {
     return context.semantics().isAtLeast(Semantics.V2);

@@ -126,7 +126,10 @@ final class Broker implements Role<ChoreographyMessage> {
     context.report(new Backlog(sender.unacknowledged()));
   }
 
-  /** The number of undelivered events, counted once for each subscriber. */
+  /**
+   * The broker's state for display: the number of undelivered events, counted once for each
+   * subscriber.
+   */
   private record View(long backlog) {}
 
   @Override

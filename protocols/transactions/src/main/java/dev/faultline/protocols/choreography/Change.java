@@ -20,7 +20,9 @@ sealed interface Change {
   /** A client request was accepted as an order. */
   record Accepted(Txid id, ClientRequest clientRequest) implements Change {}
 
-  /** A response, which retries of the request get too. */
+  /**
+   * The response to a client request was recorded. Retries of the request get the same response.
+   */
   record Answered(ClientRequest clientRequest) implements Change {}
 
   /** An event was added to the outbox. */

@@ -152,8 +152,9 @@ final class OrderFrontend {
   }
 
   /**
-   * A step times out only while no refusal is known. A later refusal either abandons the order at
-   * the pivot or came after the timeout, so the timeout takes precedence.
+   * Returns the result of a failed order: timed out or refused. A timeout takes precedence, because
+   * a step times out only while no refusal is known. A later refusal either abandons the order at
+   * the pivot or came after the timeout.
    */
   private OrdersResult failure(OrderState state, String step) {
     return state.late().isPresent() && Timeouts.areReported(context)

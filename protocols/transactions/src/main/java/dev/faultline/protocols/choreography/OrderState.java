@@ -18,14 +18,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The state of an order at one server: the set of its known events, so their order and duplicates
- * do not matter.
+ * The state of a customer order at one server. It is the set of the order's known events, so
+ * duplicates and the sequence of arrival do not matter.
  */
 final class OrderState {
   private final Txid id;
   private final Plan plan;
 
-  /** A list, which is faster than a set for so few elements. */
+  /** The known events of the order. A list is faster than a set for so few elements. */
   private final List<Event> events = new ArrayList<>();
 
   private boolean over;

@@ -56,7 +56,10 @@ final class Participant implements Role<ChoreographyMessage> {
   /** The failed attempts at each compensation; never iterated. */
   private final Map<Compensation, Integer> failures = new HashMap<>();
 
-  /** Present on the server of the first step, which serves clients. */
+  /**
+   * The frontend that serves clients; present only on the server that runs the workflow's first
+   * step.
+   */
   private final Optional<OrderFrontend> frontend;
 
   private boolean ready;
@@ -247,8 +250,8 @@ final class Participant implements Role<ChoreographyMessage> {
   }
 
   /**
-   * The amount that compensations may return, the number of steps that wait for other orders, and
-   * the size of the outbox.
+   * The participant's state for display: the amount that compensations may return, the number of
+   * steps that wait for other orders, and the size of the outbox.
    */
   private record View(long held, long waiting, long outbox) {}
 

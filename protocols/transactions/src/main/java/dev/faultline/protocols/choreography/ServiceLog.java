@@ -60,7 +60,10 @@ final class ServiceLog {
     recovered = true;
   }
 
-  /** After recovery, changes are applied one by one before their batch is appended. */
+  /**
+   * Applies a batch from the log, during recovery only. Later changes are applied one by one,
+   * before their batch is appended.
+   */
   private void replay(List<Change> batch) {
     if (!recovered) {
       batch.forEach(service::apply);

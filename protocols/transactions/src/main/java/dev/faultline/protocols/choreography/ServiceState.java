@@ -114,8 +114,8 @@ final class ServiceState {
   }
 
   /**
-   * Returns the next order id. It is reused if a crash loses the order, which no other node knows
-   * then.
+   * Returns the next order id. If a crash loses the order, its id is reused; that is safe because
+   * no other node knows of the order yet.
    */
   Txid next() {
     return new Txid(oldest.life(), count + 1);

@@ -18,7 +18,10 @@ import java.util.TreeMap;
 public final class OrdersService implements Service {
   public static final String NAME = "orders";
 
-  /** Resuming is an operator's action, so a workload has it only where its mix asks for it. */
+  /**
+   * The kinds of operation that workloads generate. Resuming is an operator's action, so it is
+   * generated only if the workload's mix asks for it.
+   */
   private static final List<Kind> KINDS =
       List.of(
           Kind.writing(

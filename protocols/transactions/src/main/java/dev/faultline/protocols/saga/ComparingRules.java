@@ -34,7 +34,10 @@ public final class ComparingRules extends SagaRules {
         "takes", super.takes(measure, chosen), rules -> rules.takes(measure, chosen));
   }
 
-  /** Always differs: some crashes lose a completed step that is not yet durable. */
+  /**
+   * Applies the correct rule, and always records that its flawed variant would behave differently:
+   * some crashes lose a completed step that is not yet durable.
+   */
   @Override
   protected void whenWritten(StableLog<?> log, Runnable next) {
     variants.differAt("whenWritten");

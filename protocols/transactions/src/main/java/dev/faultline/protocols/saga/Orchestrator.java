@@ -44,7 +44,8 @@ import java.util.Optional;
 import java.util.SequencedSet;
 
 /**
- * The saga orchestrator: it has the steps of each order executed, or compensated after a failure.
+ * The saga orchestrator: it asks services to execute the steps of each order, and to compensate
+ * them after a failure.
  */
 final class Orchestrator implements Role<SagaMessage> {
   private final Context<SagaMessage> context;
@@ -106,7 +107,8 @@ final class Orchestrator implements Role<SagaMessage> {
   }
 
   /**
-   * Continues a recovered saga. The response is logged last, so a crash may have lost only that.
+   * Continues a saga that was recovered from the log. The response to the client is logged last, so
+   * a crash may have lost the response of a saga that has ended.
    */
   private void recover(Saga saga) {
     context.report(new Recorded(saga.id()));

@@ -160,7 +160,8 @@ final class Participant implements Role<SagaMessage> {
   }
 
   /**
-   * The amount that compensations may return, and the number of steps that wait for other orders.
+   * The participant's state for display: the amount that compensations may return, and the number
+   * of steps that wait for other orders.
    */
   private record View(long held, long waiting) {}
 

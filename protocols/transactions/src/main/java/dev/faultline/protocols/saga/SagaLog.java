@@ -102,7 +102,10 @@ final class SagaLog {
     return saga;
   }
 
-  /** The replies and counters come last, because replaying a history overwrites them. */
+  /**
+   * Returns log records that rebuild this state. The cached replies and the id counters come last,
+   * because replaying the records of a saga overwrites them.
+   */
   private List<Change> snapshot() {
     List<Change> changes = new ArrayList<>();
     open.values().forEach(saga -> changes.addAll(saga.history()));
@@ -167,7 +170,7 @@ final class SagaLog {
     wal.append(new Change.Ended(saga.id(), result));
   }
 
-  /** Records a response, which retries of the request get too. */
+  /** Records the response to a client request. Retries of the request get the same response. */
   void answer(RequestId request, OrdersResult result) {
     wal.append(new Change.Answered(request, Optional.of(result)));
   }

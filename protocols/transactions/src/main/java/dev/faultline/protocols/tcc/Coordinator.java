@@ -41,8 +41,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The coordinator: it asks all services to reserve, decides, and then has all confirm or all
- * cancel.
+ * The try-confirm-cancel coordinator: it asks all services to reserve, decides the outcome, and
+ * then tells them all to confirm or all to cancel.
  */
 final class Coordinator implements Role<TccMessage> {
   private final Context<TccMessage> context;
@@ -102,7 +102,10 @@ final class Coordinator implements Role<TccMessage> {
         new Alarms<>(context, "time limit", call -> cancel(call.id(), timedOut(call.step())));
   }
 
-  /** Resends the confirms of recovered decisions, which no other server knows. */
+  /**
+   * Recovers the log, and resends the confirm requests for the recovered decisions, since no other
+   * server knows those decisions.
+   */
   @Override
   public void start() throws LostWriteException {
     log.recover();
@@ -201,7 +204,10 @@ final class Coordinator implements Role<TccMessage> {
     plan.steps().forEach(step -> calls.ask(new Call(Phase.CONFIRM, id, step.name())));
   }
 
-  /** Between the first confirm and the last, the order is partially visible. */
+  /**
+   * Handles a service's confirmation of a step, and ends the order after the last one. Between the
+   * first confirmation and the last, the order is partially visible.
+   */
   private void confirmed(Txid id, String step) {
     if (stop(Phase.CONFIRM, id, step)) {
       if (isPending(Phase.CONFIRM, id)) {
@@ -256,7 +262,10 @@ final class Coordinator implements Role<TccMessage> {
     send(attempt.session(), attempt.answer());
   }
 
-  /** Tells a service that it may release its reservation if the order is unknown. */
+  /**
+   * If this coordinator has no record of an order, tells the service that it may release its
+   * reservation.
+   */
   private void replyIfUnknown(NodeId server, Txid id) {
     if (!open.containsKey(id) && !log.confirmed().contains(id)) {
       context.send(server, new Unknown(id, oldest()));

@@ -197,7 +197,10 @@ final class Participant implements Role<TccMessage> {
     gauges.tell(Gauge.HELD, books.held());
   }
 
-  /** The reserved amount, and the number of steps that wait for other orders' reservations. */
+  /**
+   * The participant's state for display: the reserved amount, and the number of steps that wait for
+   * other orders' reservations.
+   */
   private record View(long held, long waiting) {}
 
   @Override

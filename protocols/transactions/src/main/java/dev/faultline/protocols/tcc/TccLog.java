@@ -25,10 +25,16 @@ final class TccLog {
   private sealed interface Change {
     record Started(long incarnation) implements Change {}
 
-    /** Decision and reply are one record, or a retry after a crash could run the order twice. */
+    /**
+     * The decision to confirm an order, with the reply to the client. They are one log record, or a
+     * retry after a crash could run the order twice.
+     */
     record Decided(Txid id, RequestId request, OrdersResult result) implements Change {}
 
-    /** A decision in a snapshot, which has the replies separately. */
+    /**
+     * A decision to confirm an order, as stored in a snapshot. Snapshots store the replies
+     * separately.
+     */
     record Confirming(Txid id) implements Change {}
 
     record Answered(RequestId request, OrdersResult result) implements Change {}

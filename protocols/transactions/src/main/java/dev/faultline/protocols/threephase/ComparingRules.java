@@ -12,7 +12,10 @@ public final class ComparingRules extends ThreePhaseRules {
     this.variants = variants.comparedBy(ComparingRules.class);
   }
 
-  /** Always differs: some crashes lose a pre-commit that is acknowledged before it is durable. */
+  /**
+   * Applies the correct rule, and always records that its flawed variant would behave differently:
+   * some crashes lose a pre-commit that is acknowledged before it is durable.
+   */
   @Override
   protected void whenPreCommitted(WriteAheadLog<?> log, Runnable acknowledge) {
     variants.differAt("whenPreCommitted");

@@ -161,7 +161,10 @@ final class Coordinator {
     }
   }
 
-  /** Aborts after a lock conflict or a timeout. The client may retry, and keeps its age. */
+  /**
+   * Aborts an attempt after a lock conflict or a timeout. The client may retry, and the retry keeps
+   * the transaction's age (its wait-die priority).
+   */
   private void abortForRetry(Attempt attempt) {
     Request request = attempt.request;
     end(attempt, false, new Busy(request.life(), request.number(), attempt.age));

@@ -52,7 +52,7 @@ final class Participant {
     this.gauges = new LevelsTold(context);
   }
 
-  /** Transactions that are in doubt after a crash reacquire their locks. */
+  /** Reacquires the locks of the transactions that are in doubt after a crash. */
   void recover() {
     for (Vote vote : log.inDoubt()) {
       context.report(new InDoubt(vote.branch().id()));
@@ -103,8 +103,8 @@ final class Participant {
   }
 
   /**
-   * Runs once the locks are held. The client may have sent the same request through another
-   * coordinator.
+   * Votes on a prepare request that has acquired its locks. If the same client request has already
+   * finished under another coordinator, responds with the cached result instead.
    */
   private void execute(Request request) {
     Prepare prepare = request.prepare();
@@ -124,8 +124,9 @@ final class Participant {
   }
 
   /**
-   * Servers may have failed while the transaction waited for locks; it must then abort. This check
-   * also ensures that any server suspected later was up when this one voted.
+   * Returns whether the coordinator and all participants are believed to be up. If one failed while
+   * the transaction waited for locks, the transaction must abort. This check also ensures that any
+   * server suspected later was up when this one voted.
    */
   private boolean areAllUp(Request request) {
     return detector.isUp(request.coordinator())

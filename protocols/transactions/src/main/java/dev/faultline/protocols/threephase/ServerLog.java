@@ -65,7 +65,10 @@ final class ServerLog {
   /** A prepared branch, with the client request that it belongs to. */
   record Vote(Branch branch, NodeId coordinator, RequestId request) {}
 
-  /** Compacts the log itself, because {@link ThreePhaseRules} takes a {@link WriteAheadLog}. */
+  /**
+   * Creates the log. This class does its own compaction, because {@link ThreePhaseRules} needs a
+   * plain {@link WriteAheadLog}.
+   */
   ServerLog(Disk disk, int compactEvery) {
     this.compactEvery = compactEvery;
     wal = new WriteAheadLog<>(disk);

@@ -69,7 +69,10 @@ public final class ThreePhaseNode implements Node<ThreePhaseMessage> {
     participant.rejoin();
   }
 
-  /** Interleaves the incarnation numbers of all servers, so that transaction ids are unique. */
+  /**
+   * Returns a number for this incarnation that no other server uses, so that transaction ids are
+   * unique. The numbers of all servers are interleaved.
+   */
   private long uniqueIncarnation() {
     return (log.life() - 1) * servers.size() + servers.indexOf(context.self()) + 1;
   }

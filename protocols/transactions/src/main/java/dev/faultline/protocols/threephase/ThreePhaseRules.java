@@ -71,9 +71,10 @@ public class ThreePhaseRules {
   }
 
   /**
-   * The termination rules TR1 to TR4 (BHG).
+   * Returns how a new coordinator ends a transaction, by the termination rules TR1 to TR4 (BHG).
    *
-   * @param states of all participants that have been up since they voted, or of all there are
+   * @param states the states of the participants that have been up since they voted, or of all
+   *     participants
    */
   protected End terminate(Collection<Progress> states) {
     if (states.contains(Progress.ABORTED)) {
@@ -87,11 +88,19 @@ public class ThreePhaseRules {
 
   /** How a new coordinator ends a transaction. */
   public enum End {
-    /** TR1, and TR3: all are uncertain, so nobody has committed. */
+    /**
+     * Abort, because a participant has aborted (TR1), or because all are uncertain and so none has
+     * committed (TR3).
+     */
     ABORT,
-    /** TR2; and TR4 when nobody is uncertain. */
+    /**
+     * Commit, because a participant has committed (TR2), or because all have pre-committed (TR4).
+     */
     COMMIT,
-    /** TR4: some are uncertain still, and have to pre-commit before anybody commits. */
+    /**
+     * Run the pre-commit phase first, because some participants have pre-committed and others are
+     * still uncertain (TR4).
+     */
     PRE_COMMIT
   }
 }

@@ -12,7 +12,7 @@ import java.util.Optional;
  * @param <V> the values, with {@code equals} and {@code hashCode}
  */
 final class Contents<V> {
-  /** Sorted. */
+  /** The keys, in sorted order. */
   private final String[] keys;
 
   private final Object[] values;

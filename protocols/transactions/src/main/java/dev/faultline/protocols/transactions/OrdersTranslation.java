@@ -32,7 +32,10 @@ public final class OrdersTranslation implements Translation<OrdersOperation, Ord
     return customer + "/money/2";
   }
 
-  /** No order is ever set aside, because an aborted transaction has no effect. */
+  /**
+   * Returns the result of an operation. Resuming always finds no orders: an aborted transaction has
+   * no effect, so no order is ever set aside.
+   */
   @Override
   public OrdersResult result(OrdersOperation operation, Optional<List<Seen>> seen) {
     return switch (operation) {

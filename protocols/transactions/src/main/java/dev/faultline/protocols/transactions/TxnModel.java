@@ -14,7 +14,7 @@ import java.util.function.Predicate;
  * form one state, and a history that is linearizable for it is strictly serializable.
  */
 final class TxnModel implements Model<Contents<String>, TxnOperation, Found> {
-  /** The memory words for a key and its value. */
+  /** The estimated memory, in words, for one key and its value. */
   static final long WORDS_PER_KEY = 2;
 
   private static final String ALL = "all keys";
@@ -75,7 +75,8 @@ final class TxnModel implements Model<Contents<String>, TxnOperation, Found> {
   }
 
   /**
-   * Updates are unconditional, so one whose value was never read can be treated as not executed.
+   * Returns a predicate for the updates whose value was never read. Updates are unconditional, so
+   * such an update can be treated as not executed.
    */
   @Override
   public Predicate<TxnOperation> unnoticed(List<Seen<TxnOperation, Found>> history) {

@@ -22,14 +22,20 @@ public final class ComparingRules extends TwoPhaseRules {
         rules -> rules.mayCommit(participants, votes));
   }
 
-  /** Always differs: some crashes lose a decision that is announced before it is durable. */
+  /**
+   * Applies the correct rule, and always records that its flawed variant would behave differently:
+   * some crashes lose a decision that is announced before it is durable.
+   */
   @Override
   protected void whenDecided(StableLog<?> log, Runnable announce) {
     variants.differAt("whenDecided");
     super.whenDecided(log, announce);
   }
 
-  /** Always differs: some crashes lose a vote that is sent before it is durable. */
+  /**
+   * Applies the correct rule, and always records that its flawed variant would behave differently:
+   * some crashes lose a vote that is sent before it is durable.
+   */
   @Override
   protected void whenPrepared(StableLog<?> log, Runnable vote) {
     variants.differAt("whenPrepared");

@@ -201,7 +201,10 @@ final class Coordinator {
     undecided(id).ifPresent(this::abortForRetry);
   }
 
-  /** Aborts after a lock conflict or a timeout. The client may retry, and keeps its age. */
+  /**
+   * Aborts an attempt after a lock conflict or a timeout. The client may retry, and the retry keeps
+   * the transaction's age (its wait-die priority).
+   */
   private void abortForRetry(Attempt attempt) {
     abort(attempt);
     context.send(

@@ -30,7 +30,8 @@ final class Decisions {
     /**
      * A new coordinator term, which fences off earlier ones.
      *
-     * @param claim distinguishes it from earlier proposals of the same server
+     * @param claim a random id that distinguishes this proposal from earlier ones of the same
+     *     server
      */
     record NewLife(NodeId coordinator, long claim) implements Change {}
 

@@ -56,7 +56,10 @@ final class Participant implements Role<TwoPhaseMessage> {
     this.gauges = new LevelsTold(context);
   }
 
-  /** Transactions that are in doubt after a crash reacquire their locks. */
+  /**
+   * Recovers the log, reacquires the locks of the transactions that are in doubt, and starts to
+   * resolve them.
+   */
   @Override
   public void start() throws LostWriteException {
     log.wal().recover();

@@ -112,7 +112,10 @@ final class ReplicatedCoordinator<M> implements Role<TwoPhaseMessage> {
       return decisions.changes().stream().<Item>map(Item.Piece::new).toList();
     }
 
-    /** Ends the term, because another server may have become coordinator within the snapshot. */
+    /**
+     * Restores a snapshot and ends this server's term as coordinator, because the snapshot may
+     * include another server's takeover.
+     */
     @Override
     public void restore(List<Item> snapshot) {
       endTerm();
@@ -133,8 +136,8 @@ final class ReplicatedCoordinator<M> implements Role<TwoPhaseMessage> {
   }
 
   /**
-   * Starts to coordinate. All decisions are known, and later entries of predecessors have no
-   * effect.
+   * Starts this server's term as coordinator. It now knows all decisions, and log entries that
+   * earlier coordinators add later have no effect.
    */
   private void beginTerm() {
     Decisions known = new Decisions();

@@ -87,14 +87,18 @@ public record CallSettings(
         : DEFAULT_TIMEOUT_NANOS;
   }
 
-  /** Returns how long after the faults an open circuit breaker may still reject requests. */
+  /**
+   * Returns how long an open circuit breaker may keep rejecting requests after the faults have
+   * ended.
+   */
   public Duration memory() {
     return breaker.map(CircuitBreaker.Settings::openFor).orElse(Duration.ZERO);
   }
 
   /**
-   * Returns variants that all have a budget and a throttle, or a campaign would cause its own retry
-   * storm. The throttle refills fast, since on a lossy network a slow one may stay empty forever.
+   * Returns the call settings that a campaign may try. All have a retry budget and a throttle, or
+   * the campaign would cause its own retry storm. The throttle refills fast, since on a lossy
+   * network a slow one may stay empty forever.
    */
   @Override
   public List<CallSettings> variants(List<NodeId> servers) {

@@ -107,7 +107,10 @@ public final class CircuitBreaker {
     return true;
   }
 
-  /** Grants trial permits. This repeats while half open, since a trial may be lost or cancelled. */
+  /**
+   * Makes the breaker half open, and grants permits for trial requests. Permits are granted again
+   * while it stays half open, since a trial request may be lost or cancelled.
+   */
   private void allowTrials() {
     if (state == State.OPEN) {
       transitionTo(State.HALF_OPEN);
@@ -116,7 +119,10 @@ public final class CircuitBreaker {
     permits = settings.trials();
   }
 
-  /** Returns the number of state changes. Results from an earlier period are ignored. */
+  /**
+   * Returns the current period: the number of times that the breaker has changed state. The results
+   * of requests that were admitted in an earlier period are ignored.
+   */
   public int period() {
     return period;
   }

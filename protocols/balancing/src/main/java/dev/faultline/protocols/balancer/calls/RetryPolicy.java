@@ -43,7 +43,10 @@ public record RetryPolicy(
   /** The ways in which an attempt can fail. */
   public enum Failure {
     ERROR,
-    /** Rejected by a full queue or a breaker, for lack of a healthy host, or {@link #REFUSED}. */
+    /**
+     * The attempt was rejected by a full queue or a circuit breaker, or for lack of a healthy host.
+     * In a list of failures, this also covers {@link #REFUSED}.
+     */
     REJECTED,
     TIMEOUT,
     /** The host's process is down or shutting down, so the request was not executed. */

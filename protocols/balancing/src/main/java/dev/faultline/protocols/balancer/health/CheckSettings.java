@@ -50,7 +50,10 @@ public record CheckSettings(
     this(interval, timeout, unhealthyThreshold, healthyThreshold, /* fixedRate= */ false);
   }
 
-  /** Returns whether probes are sent at a fixed rate, as they always were before semantics 4. */
+  /**
+   * Returns whether probes are sent at a fixed rate. Runs with a semantics version below 4 always
+   * use a fixed rate.
+   */
   boolean hasFixedRate(Semantics semantics) {
     return fixedRate || !semantics.isAtLeast(Semantics.V4);
   }

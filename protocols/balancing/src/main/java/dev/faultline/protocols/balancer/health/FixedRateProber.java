@@ -24,7 +24,10 @@ final class FixedRateProber implements Prober {
 
   private long round;
 
-  /** True in the first round, whose open probes do not fail if the second round starts early. */
+  /**
+   * Whether this is the first round of probes. If the second round starts early, the unanswered
+   * probes of the first do not count as failed.
+   */
   private boolean isFirstRound;
 
   FixedRateProber(

@@ -17,7 +17,10 @@ import org.jspecify.annotations.Nullable;
 
 /** A host set that routes requests according to active or passive health checks. */
 final class HealthAwareHostSet implements HostSet {
-  /** Salts the choice of level, so that the keys of one level still cover its whole ring. */
+  /**
+   * The salt for hashing a key to a priority level. With it, the keys that go to one level still
+   * spread over that level's whole hash ring.
+   */
   private static final long SALT = Hash.of("level");
 
   private final Context<HealthMessage> context;
@@ -29,7 +32,10 @@ final class HealthAwareHostSet implements HostSet {
   private final Optional<OutlierDetector> outliers;
   private final Optional<PassiveChecker> passive;
 
-  /** Hosts often change together, so the router is refreshed lazily on the next request. */
+  /**
+   * Whether host health has changed since the router was refreshed. Hosts often change together, so
+   * the refresh waits for the next request.
+   */
   private boolean changed = true;
 
   HealthAwareHostSet(Context<HealthMessage> context, Cluster cluster, List<Host> hosts) {

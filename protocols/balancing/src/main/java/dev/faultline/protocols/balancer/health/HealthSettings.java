@@ -31,7 +31,10 @@ public record HealthSettings(
       new HealthSettings(
           Optional.empty(), Optional.empty(), new Share(0.5), Optional.empty(), Optional.empty());
 
-  /** With fewer servers, ejecting one overloads the rest at loads that they otherwise tolerate. */
+  /**
+   * The minimum number of servers for which campaigns try outlier ejection. With fewer, ejecting
+   * one server overloads the rest at loads that they otherwise tolerate.
+   */
   private static final int MIN_SERVERS_TO_EJECT = 5;
 
   public HealthSettings {
@@ -64,12 +67,18 @@ public record HealthSettings(
     return check.isPresent() || outliers.isPresent() || passive.isPresent();
   }
 
-  /** Returns whether a host can be excluded for a reason that panic mode overrides. */
+  /**
+   * Returns whether panic mode is possible, which requires active health checks or outlier
+   * detection.
+   */
   public boolean mayPanic() {
     return check.isPresent() || outliers.isPresent();
   }
 
-  /** Returns the settings for balancers, which need no warm-up and only relay servers' errors. */
+  /**
+   * Returns the settings for hosts that are balancers. They omit slow start and outlier detection,
+   * because a balancer needs no warm-up and only relays the errors of servers.
+   */
   public HealthSettings ofBalancers() {
     return new HealthSettings(check, Optional.empty(), panicThreshold, Optional.empty(), drain);
   }

@@ -11,7 +11,7 @@ final class HostHealth {
   private final Runnable changed;
   private final SlowStart slowStart;
 
-  /** A bit mask of reasons for each host index. */
+  /** For each host index, a bit mask of the reasons why the host is out of rotation. */
   private final byte[] reasons;
 
   private int excludedCount;

@@ -37,7 +37,10 @@ public interface HostSet {
    */
   @Nullable Host pick(long key, Function<List<Host>, Host> policy);
 
-  /** Returns an untried host of any zone or level, for use once all offered hosts were tried. */
+  /**
+   * Returns a host from any zone or priority level that the request has not tried. It is used once
+   * the request has tried all hosts that the policy was offered.
+   */
   default Optional<Host> elsewhere(Predicate<Host> tried) {
     return Optional.empty();
   }

@@ -71,7 +71,11 @@ public record OutlierSettings(
     }
   }
 
-  /** Returns whether this many hosts may be ejected, with Envoy's {@code always_eject_one_host}. */
+  /**
+   * Returns whether {@code ejected} of the hosts may be ejected at once. As with Envoy's {@code
+   * always_eject_one_host}, one of several hosts may be ejected even if that exceeds a nonzero
+   * maximum share.
+   */
   public boolean allows(int ejected, int hosts) {
     return (double) ejected / hosts <= maxShare.value()
         || (ejected == 1 && hosts > 1 && !maxShare.isNone());

@@ -10,8 +10,9 @@ import dev.faultline.protocols.client.Alarms;
 import java.util.List;
 
 /**
- * Marks any number of hosts unavailable when their requests fail, and tests each with one request
- * per fail timeout. Source: nginx, {@code ngx_http_upstream_round_robin.c}.
+ * Passive health checking: marks a host unavailable when its requests fail, and then tests it with
+ * one request per fail timeout. Any number of hosts may be unavailable. Source: nginx, {@code
+ * ngx_http_upstream_round_robin.c}.
  */
 final class PassiveChecker {
   private final Context<?> context;
@@ -58,7 +59,10 @@ final class PassiveChecker {
     }
   }
 
-  /** Resets the failure count only after a failure-free timeout, however many requests succeed. */
+  /**
+   * Records a successful request. The host's failure count is reset only if a full fail timeout has
+   * passed without a failure, however many requests succeed before that.
+   */
   void succeeded(Host host) {
     Peer peer = peers.get(host.index());
     if (peer.isTested) {

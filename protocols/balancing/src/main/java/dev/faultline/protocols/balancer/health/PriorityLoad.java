@@ -18,7 +18,10 @@ record PriorityLoad(int percent, boolean panics) {
       return hosts - draining;
     }
 
-    /** Returns the health in whole percent, which is at least 1 if any host is healthy. */
+    /**
+     * Returns the percentage of healthy hosts times the overprovisioning factor, at most 100. It is
+     * at least 1 if any host is healthy.
+     */
     int health(double overprovisioning) {
       return healthy == 0
           ? 0
@@ -49,7 +52,10 @@ record PriorityLoad(int percent, boolean panics) {
     return distribute(sizes, Arrays.stream(sizes).sum());
   }
 
-  /** Assigns percentages in order, up to 100 in total. The first gets the rounding remainder. */
+  /**
+   * Converts each part to a percentage of {@code whole}, in order, until 100% is used up. The first
+   * nonzero part gets the rounding remainder.
+   */
   private static int[] distribute(int[] parts, int whole) {
     int[] percents = new int[parts.length];
     if (whole > 0) {

@@ -47,7 +47,10 @@ final class Router {
   private Map<List<Host>, List<Host>> lists = new HashMap<>();
   private Map<List<Host>, List<Host>> earlierLists = new HashMap<>();
 
-  /** A level or one of its zones. A host is offered with its slow start factor as probability. */
+  /**
+   * The hosts of a priority level, or of one zone in it. Each host is offered to the policy with a
+   * probability equal to its slow start factor.
+   */
   private record Pool(
       int level,
       List<Host> hosts,

@@ -5,7 +5,10 @@ import dev.faultline.node.Timer;
 import dev.faultline.protocols.balancer.policy.Host;
 import java.util.Optional;
 
-/** Ramps up traffic to recovered hosts. All share the same steps, to keep distinct factors few. */
+/**
+ * Ramps up the traffic to recovered hosts in steps. All hosts use the same steps, so that there are
+ * few distinct slow start factors.
+ */
 final class SlowStart {
   private static final int STEPS = 20;
 

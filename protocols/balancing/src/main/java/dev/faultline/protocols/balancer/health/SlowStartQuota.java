@@ -25,7 +25,10 @@ final class SlowStartQuota {
     Arrays.fill(tokens, BURST);
   }
 
-  /** Returns the shares of the hosts whose slow start factor is below the pool's highest. */
+  /**
+   * Returns the request quota of each host whose slow start factor is below the highest in the
+   * pool.
+   */
   static List<Share> shares(List<Host> pool, ToDoubleFunction<Host> slowStartFactor) {
     double maxFactor = 0;
     double equal = 0;

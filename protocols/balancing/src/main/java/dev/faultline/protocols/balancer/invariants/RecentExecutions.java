@@ -25,7 +25,10 @@ final class RecentExecutions {
   private long count;
   private @Nullable Invariant writer;
 
-  /** Adds the execution being checked. Only the first invariant that calls this ever writes. */
+  /**
+   * Adds the execution that is being checked. Several invariants call this for the same execution,
+   * so only the calls of the invariant that called first have an effect.
+   */
   void add(Invariant caller, Executed executed, Verdicts verdicts) {
     if (writer == null) {
       writer = caller;

@@ -13,9 +13,10 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Sent = succeeded + failed + in flight, on each hop and at each server. The in-flight count is
- * independent: it is the one that policies use, or that the simulator's workers hold. Also, no node
- * counts more successes than servers have reported executions.
+ * Checks that sent = succeeded + failed + in flight, for the requests on each hop and at each
+ * server. The in-flight count has an independent source: the count that policies use, or the
+ * simulator's workers. Also checks that no node counts more successes than servers have reported
+ * executions.
  */
 final class RequestsConserved implements Invariant {
   /** The number of executions by each server and for each client. */
@@ -70,7 +71,10 @@ final class RequestsConserved implements Invariant {
     }
   }
 
-  /** Every hop ends at a server or begins at a client. */
+  /**
+   * Checks that no more requests succeeded than were executed. Every hop ends at a server or begins
+   * at a client, so the executions by that server or for that client are the limit.
+   */
   private void checkSuccesses(CountedRequests counted, NodeId node, Verdicts verdicts) {
     long executed = executions(servers.contains(counted.at()) ? counted.at() : node)[0];
     if (counted.succeeded() > executed) {

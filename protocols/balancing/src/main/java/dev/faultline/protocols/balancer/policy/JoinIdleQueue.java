@@ -15,7 +15,10 @@ final class JoinIdleQueue implements Policy {
   private final PerList<Cursor> cursors = new PerList<>(Cursor::new);
   private long received;
 
-  /** The read position of one host list. Notices from other hosts remain for their own lists. */
+  /**
+   * How far the queue of idle notices has been read for one host list. Notices from hosts outside
+   * that list stay in the queue for other lists.
+   */
   private static final class Cursor {
     private final BitSet members;
     private long read;

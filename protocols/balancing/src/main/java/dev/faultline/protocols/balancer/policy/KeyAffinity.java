@@ -15,7 +15,10 @@ record KeyAffinity(PerList<Placement> placements) implements Policy {
         placements.of(hosts).after(pick.attempt() % hosts.size(), position(pick), place -> true));
   }
 
-  /** Rehashes the key, which may also have selected the list, so that keys cover all its hosts. */
+  /**
+   * Returns the hash by which the request's key is mapped to a host. The key is rehashed because it
+   * may also have selected the host list, and the keys of a list must spread over all its hosts.
+   */
   static long position(Pick pick) {
     return Hash.combine(SALT, pick.key());
   }

@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
 @API(status = API.Status.STABLE)
 public final class PerList<T> {
   /**
-   * Bounds memory, however many localities there are. During slow start a host is in dozens of
-   * lists at once.
+   * Limits the cache to this many lists per known host, on average, however many localities there
+   * are. During slow start a host is in dozens of lists at once.
    */
   private static final int LISTS_PER_HOST = 48;
 
@@ -29,7 +29,10 @@ public final class PerList<T> {
 
   private record Entry<T>(List<Host> hosts, T value) {}
 
-  /** A map key that needs no scan of the list if it is the same instance. */
+  /**
+   * A host list as a map key. Hashing it takes constant time, and so does comparing it with the
+   * same list instance.
+   */
   private record Members(List<Host> hosts) {
     @Override
     public boolean equals(@Nullable Object other) {

@@ -25,7 +25,10 @@ public interface Pick {
     return 0;
   }
 
-  /** Returns 0 at first, and more if an earlier pick failed and another host is wanted. */
+  /**
+   * Returns 0 for the first pick of a request, and a higher number if an earlier pick failed and
+   * another host is wanted.
+   */
   default int attempt() {
     return 0;
   }

@@ -21,7 +21,10 @@ final class PlacementCache {
 
   private record CacheKey(List<Member> members, int size) {}
 
-  /** Returns the placements for one policy instance. */
+  /**
+   * Returns a policy instance's map from host lists to placements (key-to-host lookup tables),
+   * backed by this cache.
+   */
   PerList<Placement> of(BiFunction<List<Member>, Integer, Placement> build, int size) {
     return new PerList<>(hosts -> {
       List<Member> members =

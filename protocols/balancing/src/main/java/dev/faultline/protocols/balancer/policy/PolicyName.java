@@ -11,7 +11,10 @@ import java.util.stream.Stream;
 public record PolicyName(String word) implements Varied {
   public static final String PATTERN = "^[a-z][a-z0-9-]{0,62}$";
 
-  /** Accepts any name, because only the protocol knows the valid ones and can suggest one. */
+  /**
+   * Parses a policy name without validating it, because only the protocol knows the valid names and
+   * can suggest one.
+   */
   public static PolicyName parse(String word) {
     return new PolicyName(word);
   }

@@ -45,10 +45,16 @@ record BalancerDeployment(List<NodeId> servers, List<NodeId> balancers, Route ro
     implements Deployment<BalancerMessage> {
   private static final Duration MIN_RECOVERY_TIME = Duration.ofSeconds(5);
 
-  /** A node's state is assumed to recover within this many report, decay or breaker periods. */
+  /**
+   * The number of periods (of load reports, latency decay or a circuit breaker) that a node's state
+   * is given to recover from faults.
+   */
   private static final int SETTLING_PERIODS = 5;
 
-  /** Each caller keeps counters for each host, and this many pairs take half a gigabyte. */
+  /**
+   * The maximum number of pairs of a caller and a host. Each pair has its own counters, and this
+   * many take half a gigabyte.
+   */
   private static final int MAX_PAIRS = 2_000_000;
 
   BalancerDeployment {
@@ -182,9 +188,10 @@ record BalancerDeployment(List<NodeId> servers, List<NodeId> balancers, Route ro
   }
 
   /**
-   * Returns how many nodes of a tier may stop. Without health checks, a stopped node loses its
-   * share of requests, which may be a third at most; a preferred node may have any share. With
-   * checks, half the capacity must remain, and enough hosts to avoid panic mode.
+   * Returns how many nodes of a tier may be down at once. Without health checks, the requests sent
+   * to a stopped node are lost, and at most a third of all requests may be lost; if routing prefers
+   * some nodes, none may stop, since one may get any share. With health checks, half the capacity
+   * must remain, and enough hosts to avoid panic mode.
    */
   private static int toleratedFailures(Route tier) {
     LongSummaryStatistics weights =
@@ -203,7 +210,10 @@ record BalancerDeployment(List<NodeId> servers, List<NodeId> balancers, Route ro
     return new FaultBudget(nodes, nodes, new ClockAssumption.None(), true);
   }
 
-  /** Restarts all nodes, because goodput is compared with that of the whole system. */
+  /**
+   * Returns the recovery phase. It restarts all nodes, because the goodput after recovery is
+   * compared with the goodput of the whole system.
+   */
   @Override
   public Recovery recovery() {
     Optional<Duration> demanded = route.config().recoverWithin();

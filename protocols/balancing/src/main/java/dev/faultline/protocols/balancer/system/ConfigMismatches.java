@@ -34,7 +34,10 @@ import java.util.stream.Stream;
 final class ConfigMismatches {
   private static final String PROBE_TIMEOUT = "health.check.timeout";
 
-  /** A zone may have this multiple of an even share of clients, such as 7 of 20 in three zones. */
+  /**
+   * The highest ratio of a zone's clients to an even share that causes no warning. For example, 7
+   * of 20 clients in one of three zones is tolerated.
+   */
   private static final double TOLERATED_SKEW = 1.1;
 
   private final Route route;
@@ -66,7 +69,10 @@ final class ConfigMismatches {
         .toList();
   }
 
-  /** Clients do not know each other, so each assumes that all zones have equally many clients. */
+  /**
+   * Warns if zone-aware routing is used and the clients are spread unevenly over the zones. Clients
+   * do not know each other, so each assumes that all zones have equally many clients.
+   */
   private Optional<Misfit> checkZones() {
     Route first = route.ofClients();
     if (!first.routing().zoneAware() || first.hosts().size() < first.routing().zoneMinHosts()) {
@@ -172,7 +178,10 @@ final class ConfigMismatches {
                     + ".attemptTimeout"));
   }
 
-  /** Hedging cannot cut the tail of {@code work}, which is the same in every attempt. */
+  /**
+   * Warns if hedging cannot help because only the requests' {@code work} varies, which is the same
+   * in every attempt of a request.
+   */
   private Optional<Misfit> checkHedging(String callers, CallSettings calls) {
     BalancerConfig config = route.config();
     boolean requestsDiffer =
@@ -205,7 +214,10 @@ final class ConfigMismatches {
     return work.sample(0) != work.sample(-1);
   }
 
-  /** An empty {@code health} enables nothing, unlike most other sections of settings. */
+  /**
+   * Warns about an empty {@code health} section, which enables nothing, unlike most other empty
+   * sections of settings.
+   */
   private Optional<Misfit> checkEmptyHealth() {
     return route
         .config()

@@ -55,7 +55,10 @@ final class InactiveServerSettings {
         .flatMap(each -> each);
   }
 
-  /** An unlimited threshold is meant to have no effect, so it causes no warning. */
+  /**
+   * Returns whether a queue-length threshold is below the queue's capacity, or unlimited. An
+   * unlimited threshold is meant to have no effect, so it causes no warning.
+   */
   private boolean isReachable(Capacity limit) {
     return limit.isUnlimited() || limit.most() < config.queue().most();
   }

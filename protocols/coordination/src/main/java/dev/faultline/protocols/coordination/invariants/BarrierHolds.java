@@ -16,7 +16,10 @@ import java.util.Optional;
 
 /** Checks that no client passes a barrier before enough clients have waited at the same time. */
 final class BarrierHolds extends TreeRule {
-  /** For each directory, the number of entries of each client, and the peak number of clients. */
+  /**
+   * For each directory, the number of entries that each client has in it. The next map holds the
+   * peak number of clients.
+   */
   private final Map<EntryPath, Map<String, Integer>> waiting = new HashMap<>();
 
   private final Map<EntryPath, Integer> peak = new HashMap<>();

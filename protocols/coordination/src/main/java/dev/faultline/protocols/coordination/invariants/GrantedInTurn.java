@@ -26,7 +26,10 @@ final class GrantedInTurn extends TreeRule {
   /** The entries of each queue; never iterated. */
   private final Map<EntryPath, NavigableMap<EntryPath, Sighting>> queues = new HashMap<>();
 
-  /** By token, the evidence that an entry has never been first in its queue; never iterated. */
+  /**
+   * For each entry that has never been first in its queue, the evidence of that, keyed by fencing
+   * token; never iterated.
+   */
   private final Map<Long, Sighting> neverFirst = new HashMap<>();
 
   GrantedInTurn(String system) {

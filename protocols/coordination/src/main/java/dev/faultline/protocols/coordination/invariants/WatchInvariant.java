@@ -26,7 +26,10 @@ import org.jspecify.annotations.Nullable;
 
 /** Derives from watches and changes which notifications each session must get, in which order. */
 abstract class WatchInvariant extends TreeRule {
-  /** The sessions that set each watch, and the notifications due to each; never iterated. */
+  /**
+   * For each watch, the sessions that have set it. The next map holds the notifications due to each
+   * session. Neither is iterated.
+   */
   private final Map<Watch, List<Long>> watchers = new HashMap<>();
 
   private final Map<Long, Deque<Expected>> undelivered = new HashMap<>();
@@ -52,7 +55,10 @@ abstract class WatchInvariant extends TreeRule {
             SessionLost.class));
   }
 
-  /** All claims have one subject: the revision of the tree that a node has reached. */
+  /**
+   * Returns what a fact claims about the revision of the tree that its node has reached, if
+   * anything.
+   */
   @Override
   public final Optional<Claim> claim(Fact fact, NodeId node) {
     return switch (fact) {
@@ -107,18 +113,25 @@ abstract class WatchInvariant extends TreeRule {
     return Optional.ofNullable(undelivered.get(session)).map(Deque::peek);
   }
 
-  /** Returns null if nothing is left, so that sessions that are up to date use no memory. */
+  /**
+   * Removes a delivered notification from the queue of due ones, and returns the queue. Returns
+   * null if it is now empty, so that sessions that are up to date use no memory.
+   */
   private static @Nullable Deque<Expected> without(Notified heard, Deque<Expected> due) {
     due.stream().filter(each -> each.matches(heard)).findFirst().ifPresent(due::remove);
     return due.isEmpty() ? null : due;
   }
 
   /**
+   * Called when a client delivers a watch notification.
+   *
    * @param first the oldest change that was undelivered before this notification
    */
   void onNotified(Notified heard, Optional<Expected> first, NodeId client, Verdicts verdicts) {}
 
   /**
+   * Called when a client observes the tree at a revision.
+   *
    * @param first the oldest change that is still undelivered
    */
   void onRevisionSeen(

@@ -50,7 +50,10 @@ public final class Barrier {
     }
   }
 
-  /** Counts distinct clients, since one that has restarted has two entries for a while. */
+  /**
+   * Opens the barrier if enough clients are waiting, and otherwise watches it. It counts distinct
+   * clients, since a client that has restarted has two entries for a while.
+   */
   private void count() {
     connection.call(
         new Request.Look(Watch.children(waitingAt(barrier)), false),
@@ -69,7 +72,10 @@ public final class Barrier {
     }
   }
 
-  /** A client whose session has expired is no longer counted, so it registers again. */
+  /**
+   * Passes the barrier if the entry {@code ready} exists. Otherwise, registers this client again if
+   * its session has expired, since it is then no longer counted.
+   */
   private void await(Response ready) {
     if (ready instanceof Found) {
       pass();

@@ -22,7 +22,10 @@ public final class Contender {
   private final Listener listener;
   private final EphemeralEntry ephemeral;
 
-  /** The entry with which it is waiting. A watch for an earlier entry may still fire. */
+  /**
+   * The entry with which this contender is queued; null if it is not waiting. A watch that was set
+   * for one of its earlier entries may still fire.
+   */
   private @Nullable Made waiting;
 
   private boolean holds;
@@ -91,7 +94,10 @@ public final class Contender {
     }
   }
 
-  /** Notifies only a holder; a waiter's watch fires, and it then sees that its entry is gone. */
+  /**
+   * Tells the listener that the contender was deposed, if it was the holder. A waiter needs no such
+   * call: its watch fires, and it then sees that its entry is gone.
+   */
   private void onSessionExpired() {
     if (holds) {
       holds = false;

@@ -54,7 +54,10 @@ final class EphemeralEntry {
     return onLeft != null;
   }
 
-  /** Deletes the entry permanently. It first waits for a pending creation, which would leak. */
+  /**
+   * Deletes the entry for good. If a create request is pending, the deletion waits for it, or the
+   * new entry would be left behind.
+   */
   void leave(Runnable then) {
     onLeft = then;
     if (entry != null) {

@@ -20,13 +20,19 @@ import java.util.function.Function;
 
 /** Declares systems that consist of a coordination service and of other servers that use it. */
 public final class EnsembleSpec {
-  /** Delayed heartbeats can keep the session of a dead client alive for many leases. */
+  /**
+   * The number of leases allowed for recovery. Delayed heartbeats can keep the session of a dead
+   * client alive for many leases.
+   */
   private static final int RECOVERY_LEASES = 20;
 
-  /** The session of a dead client ends after one lease, but each new leader restarts the lease. */
+  /**
+   * The number of leases allowed for reaching quiescence. The session of a dead client ends after
+   * one lease, but each new leader restarts the lease.
+   */
   private static final int QUIESCENCE_LEASES = 10;
 
-  /** The usual maximum of log commands for one operation. */
+  /** The maximum number of log commands that one client operation usually needs. */
   private static final int COMMANDS = 4;
 
   private EnsembleSpec() {}
@@ -85,8 +91,9 @@ public final class EnsembleSpec {
   }
 
   /**
-   * The log elects a leader; the sessions of dead clients end and release what they held; then the
-   * clients take turns, during which the leader may change once more.
+   * Returns the recovery phase. Its time limit allows for the log to elect a leader, for the
+   * sessions of dead clients to end and release what they held, and for the clients to take turns,
+   * during which the leader may change once more.
    */
   private static Recovery recovery(Ensemble ensemble, int requiredServers) {
     Recovery log = ensemble.log().system().recovery();

@@ -28,12 +28,18 @@ import dev.faultline.values.NodeId;
 import java.time.Duration;
 import java.util.List;
 
-/** A deployment for each kind of counter. None relies on time; all need disks that keep data. */
+/**
+ * Creates the deployment for each kind of counter. No kind relies on timing, and all need disks
+ * that do not lose synced data.
+ */
 final class CounterDeployments {
   /** The most timeouts that a client spends on a server that is down. */
   private static final int TIMEOUTS_PER_SERVER = 4;
 
-  /** The time in which a leader updates all followers, with room for a change of leader. */
+  /**
+   * The number of election timeouts allowed for a leader to update all followers, with room for a
+   * change of leader.
+   */
   private static final int ELECTIONS = 20;
 
   private CounterDeployments() {}

@@ -10,7 +10,7 @@ import java.util.TreeMap;
 final class EpochHistory {
   private final NavigableMap<Long, Promoted> promotions = new TreeMap<>();
 
-  /** Returns whether it is the first promotion of its epoch. */
+  /** Records a promotion, and returns whether it is the first one in its epoch. */
   boolean add(Promoted promoted) {
     return promotions.put(promoted.epoch(), promoted) == null;
   }
@@ -28,7 +28,10 @@ final class EpochHistory {
     return reached.epoch() == entry.epoch() && reached.index() >= entry.index();
   }
 
-  /** Returns the first promotion after an epoch whose log lacks an entry. */
+  /**
+   * Returns the first promotion after {@code epoch} in which the new primary's log lacks {@code
+   * entry}.
+   */
   Optional<Promoted> firstWithout(Position entry, long epoch) {
     if (promotions.higherKey(epoch) == null) {
       return Optional.empty();

@@ -22,7 +22,10 @@ final class LossWithinLag extends ReplicationInvariant {
   private final Map<Promoted, Allowance> allowances = new HashMap<>();
   private final Map<Promoted, Long> lost = new HashMap<>();
 
-  /** For each group, its latest primary until that steps down, and its last reported lag. */
+  /**
+   * For each group, its latest primary, until that server steps down. The next map holds the lag
+   * that the primary last reported.
+   */
   private final Map<Integer, NodeId> primaries = new HashMap<>();
 
   private final Map<Integer, Long> lags = new HashMap<>();

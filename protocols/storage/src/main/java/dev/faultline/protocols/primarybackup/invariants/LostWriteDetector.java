@@ -43,7 +43,10 @@ final class LostWriteDetector<E> {
   private final class GroupState {
     private final EpochHistory history = new EpochHistory();
 
-    /** The writes in the latest epoch's log, of which a promotion can only cut off a suffix. */
+    /**
+     * The acknowledged writes that are in the latest epoch's log, by position. A promotion can only
+     * cut off a suffix of them.
+     */
     private final NavigableMap<Position, AckedWrite<E>> surviving = new TreeMap<>();
 
     private final Set<Position> lost = new HashSet<>();

@@ -41,7 +41,10 @@ public final class PrimaryBackupInvariants {
     return invariants;
   }
 
-  /** Hints have their own journal, which other responses do not wait for. */
+  /**
+   * Returns the invariant that state is durable before a node acknowledges it. Hints have their own
+   * write-ahead log, which other responses do not wait for.
+   */
   private static Invariant durableFirst() {
     return new DurableFirst(
         "primary-backup",

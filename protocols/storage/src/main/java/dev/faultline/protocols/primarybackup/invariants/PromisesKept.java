@@ -26,7 +26,7 @@ final class PromisesKept extends CauseInvariant {
   private final Map<NodeId, Integer> groups = new HashMap<>();
   private final Map<Responder, Promised> latest = new HashMap<>();
 
-  /** A monitor has an epoch for each group. */
+  /** A node and the group for which it responds. A monitor has a separate epoch for each group. */
   private record Responder(NodeId node, int group) {}
 
   private record Promised(long epoch, Optional<Position> end, Sighting sighting) {}

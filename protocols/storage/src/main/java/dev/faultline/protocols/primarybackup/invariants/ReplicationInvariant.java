@@ -17,7 +17,10 @@ abstract class ReplicationInvariant extends NamedInvariant {
     super("primary-backup/" + name, reason, observed);
   }
 
-  /** Most of these invariants compare the servers' views of a group's log. */
+  /**
+   * Returns what a promotion or an acknowledged write claims about a group's log, which is what
+   * most of these invariants compare between servers.
+   */
   @Override
   public Optional<Claim> claim(Fact fact, NodeId node) {
     return switch (fact) {

@@ -11,7 +11,7 @@ import java.util.Map;
 
 /**
  * Checks that a write is acknowledged only when the required number of in-sync backups have it, or
- * all of them if the roster has fewer.
+ * all in-sync backups if there are fewer.
  */
 final class SecondCopy extends ReplicationInvariant {
   private final int awaited;

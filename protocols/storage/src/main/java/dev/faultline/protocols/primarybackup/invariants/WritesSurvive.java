@@ -13,7 +13,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.BiPredicate;
 
-/** Checks that a promotion keeps all acknowledged writes, or all that it could have found. */
+/**
+ * Checks that a promotion loses no acknowledged write. A weaker form checks only the writes that
+ * were on a server that the new primary consulted.
+ */
 final class WritesSurvive extends ReplicationInvariant {
   private final BiPredicate<Acknowledged, Promoted> mayBeLost;
   private final LostWriteDetector<Sighting> lostWrites = new LostWriteDetector<>();
@@ -31,7 +34,10 @@ final class WritesSurvive extends ReplicationInvariant {
         (write, promoted) -> false);
   }
 
-  /** Requires the writes that any consulted server had; in a failback, that is the old primary. */
+  /**
+   * Returns the invariant that a promotion keeps each acknowledged write that a consulted server
+   * had. In a failback, the old primary is such a server.
+   */
   static WritesSurvive withAnyCopy() {
     return new WritesSurvive(
         "copies-survive",

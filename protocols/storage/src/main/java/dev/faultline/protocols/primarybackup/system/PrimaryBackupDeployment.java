@@ -87,9 +87,9 @@ final class PrimaryBackupDeployment implements DeclaredDeployment<PrimaryBackupM
   }
 
   /**
-   * Returns how many nodes of a group may be down. One server of the smallest roster must remain,
-   * and enough to fill the next. A semi-synchronous write may be only on the primary and the
-   * backups that it waited for.
+   * Returns how many nodes of a group may be down. One server of the smallest allowed roster must
+   * stay up, and enough servers to form the next roster. Semi-synchronous mode has a further limit,
+   * because a write may be only on the primary and the backups that it waited for.
    */
   private int mayStop(List<NodeId> group) {
     if (group.equals(layout.monitors())) {
@@ -122,8 +122,9 @@ final class PrimaryBackupDeployment implements DeclaredDeployment<PrimaryBackupM
   }
 
   /**
-   * Allows for suspecting the primary, an earlier candidacy timing out, the next waiting for a dead
-   * backup and yielding, and repairing the roster. Each takes up to three failure timeouts.
+   * Returns the recovery phase. Its time limit allows for suspecting the primary, for an earlier
+   * candidacy to time out, for the next candidate to wait for a dead backup and then yield, and for
+   * repairing the roster. Each takes up to three failure timeouts.
    */
   @Override
   public Recovery recovery() {

@@ -70,7 +70,11 @@ public final class PrimaryBackupProtocol extends DeclaredProtocol<PrimaryBackupC
         .toList();
   }
 
-  /** Monitors wait 5/4 of a lease, so a lease of 4/5 of the failure timeout delays no failover. */
+  /**
+   * Lengthens the default failure timeout and lease if they are too short for the heartbeat
+   * interval. Monitors wait 5/4 of a lease, so a lease of 4/5 of the failure timeout delays no
+   * failover.
+   */
   @Override
   public PrimaryBackupConfig adaptDefaults(PrimaryBackupConfig config, Set<String> stated) {
     Duration least = config.heartbeat().multipliedBy(2);

@@ -25,7 +25,7 @@ import java.util.TreeMap;
  */
 final class AllEnd extends NamedInvariant {
 
-  /** Never iterated. */
+  /** The orders that have ended; never iterated. */
   private final Set<Txid> ended = new HashSet<>();
 
   /** The latest fact about each open order. */

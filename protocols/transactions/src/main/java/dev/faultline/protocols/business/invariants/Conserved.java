@@ -30,10 +30,11 @@ final class Conserved extends NamedInvariant {
   private final SortedMap<String, Shelf> shelves = new TreeMap<>();
 
   /**
-   * One balance.
+   * The state of one balance.
    *
-   * @param expected its value according to the orders
-   * @param wrong the first and the latest report since it deviated; empty while it is correct
+   * @param expected the balance that follows from what the orders took and returned
+   * @param wrong the first and the latest report since the balance deviated from that; empty while
+   *     it is correct
    */
   private record Shelf(long expected, List<Sighting> wrong) {
     Shelf after(Shift shift, long taken, Sighting seen) {

@@ -52,7 +52,10 @@ final class ExactlyOnce extends NamedInvariant {
     }
   }
 
-  /** A compensation of a step that was never executed is allowed if it returns nothing. */
+  /**
+   * Returns a message template if a report about a step contradicts the previous report.
+   * Compensating a step that was never executed is allowed if nothing is given back.
+   */
   private static Optional<String> violation(Optional<Fact> before, OfService report) {
     boolean wasDone = before.filter(StepReports::isDone).isPresent();
     boolean wasUndone = before.filter(Undone.class::isInstance).isPresent();

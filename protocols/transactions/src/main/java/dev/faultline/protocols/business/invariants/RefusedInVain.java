@@ -52,11 +52,11 @@ final class RefusedInVain extends NamedInvariant {
   /**
    * A refused step that might have succeeded after other orders' compensations.
    *
-   * @param wanted the amount that it needed
+   * @param wanted the amount that the step needed
    * @param others the steps that held the resource; each is removed when it is compensated or its
    *     order ends
    * @param evidence the refusal, and the execution and compensation of each step that has returned
-   *     some
+   *     some of the resource
    */
   private record Refusal(
       Declined fact, Amount wanted, Map<Taker, Sighting> others, List<Sighting> evidence) {

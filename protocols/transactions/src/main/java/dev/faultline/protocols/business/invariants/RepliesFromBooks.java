@@ -29,7 +29,7 @@ public final class RepliesFromBooks<R> extends CauseInvariant {
   private final Class<R> replies;
   private final Function<R, Optional<Line>> needed;
 
-  /** Never iterated. */
+  /** The step states that services have reported for each order; never iterated. */
   private final Map<Txid, List<Line>> reported = new HashMap<>();
 
   /** The states of a step that a reply can claim. */

@@ -19,7 +19,7 @@ import java.util.Set;
 /** Only steps that were requested are compensated (Garcia-Molina and Salem 1987, section 4). */
 final class UndoesWhatWasAsked extends NamedInvariant {
 
-  /** Never iterated. */
+  /** The steps that were requested for each order; never iterated. */
   private final Map<Txid, Set<String>> asked = new HashMap<>();
 
   UndoesWhatWasAsked(String protocol) {

@@ -96,8 +96,8 @@ final class ChoreographyDeployment extends ShopDeployment<ChoreographyMessage> {
   }
 
   /**
-   * In the recovery phase, every event is resent within the maximum backoff or {@code clientRetry}.
-   * Steps run in sequence and may be compensated.
+   * Returns the recovery phase. Its time limit assumes that every event is resent within the
+   * maximum backoff or {@code clientRetry}, and that steps run in sequence and may be compensated.
    */
   @Override
   public Recovery recovery(Semantics semantics) {

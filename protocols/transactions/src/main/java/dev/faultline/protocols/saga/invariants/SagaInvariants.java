@@ -43,7 +43,9 @@ public final class SagaInvariants {
   }
 
   /**
-   * The decision to compensate is durable before the first compensation; later ones do not wait.
+   * Returns the invariant that state is durable before a node acts on it. Of an order's
+   * compensations, only the first must wait for the log, to make the decision to compensate
+   * durable.
    */
   private static Invariant durableFirst(String protocol) {
     Set<Txid> compensating = new HashSet<>();

@@ -83,9 +83,9 @@ final class SagaDeployment extends ShopDeployment<SagaMessage> {
   }
 
   /**
-   * In the recovery phase, every request is retried within the maximum backoff. Steps run in
-   * sequence and may be compensated. A new order also waits until slow services have cleared their
-   * backlog.
+   * Returns the recovery phase. Its time limit assumes that every request is retried within the
+   * maximum backoff, and that steps run in sequence and may be compensated. A new order also waits
+   * until slow services have cleared their backlog.
    */
   @Override
   public Recovery recovery(Semantics semantics) {

@@ -28,7 +28,8 @@ import java.util.stream.Stream;
 /** The invariants of try-confirm-cancel. */
 public final class TccInvariants {
   /**
-   * Invariants that do not apply: steps are reserved and cancelled in parallel, before any record.
+   * The names of the saga invariants that do not apply to try-confirm-cancel, which reserves and
+   * cancels steps in parallel and before it logs anything.
    */
   private static final Set<String> SEQUENTIAL_ONLY = Set.of("recorded-first", "reverse-order");
 

@@ -82,9 +82,10 @@ final class TccDeployment extends ShopDeployment<TccMessage> {
   }
 
   /**
-   * In the recovery phase, every request is retried within the maximum backoff. An order that waits
-   * for other reservations times out, and orphaned reservations are released when they expire. A
-   * new order also waits until slow services have cleared their backlog.
+   * Returns the recovery phase. Its time limit assumes that every request is retried within the
+   * maximum backoff. An order that waits for other reservations times out, and orphaned
+   * reservations are released when they expire. A new order also waits until slow services have
+   * cleared their backlog.
    */
   @Override
   public Recovery recovery(Semantics semantics) {

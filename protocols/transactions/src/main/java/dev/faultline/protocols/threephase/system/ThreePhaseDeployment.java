@@ -38,7 +38,10 @@ record ThreePhaseDeployment(
     implements DeclaredDeployment<ThreePhaseMessage> {
   private static final Duration LATENCY = Duration.ofMillis(1);
 
-  /** There is no leader: a participant takes over single transactions from a failed coordinator. */
+  /**
+   * Creates the deployment. It declares no leader, because a participant takes over from a failed
+   * coordinator one transaction at a time.
+   */
   static ThreePhaseDeployment of(
       ThreePhaseConfig config, List<NodeId> nodes, ThreePhaseRules rules) {
     List<NodeId> servers = List.copyOf(nodes);
@@ -76,8 +79,8 @@ record ThreePhaseDeployment(
   }
 
   /**
-   * Others finish the transactions of a failed server, but its keys are unavailable until it
-   * restarts.
+   * Returns the tolerated faults. One server may be down. The others finish its transactions, but
+   * its keys are unavailable until it restarts.
    */
   @Override
   public FaultBudget budget() {
@@ -85,8 +88,9 @@ record ThreePhaseDeployment(
   }
 
   /**
-   * In the recovery phase, restarted servers stay silent until all have suspected them. In-doubt
-   * participants then learn the decision at their next inquiry and release their locks.
+   * Returns the recovery phase. Its time limit allows for restarted servers to stay silent until
+   * all others have suspected them. In-doubt participants then learn the decision at their next
+   * inquiry and release their locks.
    */
   @Override
   public Recovery recovery() {

@@ -31,7 +31,10 @@ public sealed interface CommitmentFact extends Fact {
       return term == 1 ? "became coordinator" : "became coordinator again, in life " + term;
     }
 
-    /** Also accepts the wording in failures that early builds stored. */
+    /**
+     * Returns whether the text describes this fact, in the current wording or in the wording that
+     * early builds saved in failures.
+     */
     @Override
     public boolean isToldBy(String words) {
       return words.equals(inWords()) || words.equals("coordinates, in its life " + term);
@@ -50,7 +53,10 @@ public sealed interface CommitmentFact extends Fact {
       return "voted to commit " + id;
     }
 
-    /** Failures stored by early builds do not say what the vote is for. */
+    /**
+     * Returns whether the text describes this fact. It also accepts the wording that early builds
+     * saved in failures, which does not say that the vote is to commit.
+     */
     @Override
     public boolean isToldBy(String words) {
       return words.equals(inWords()) || words.equals("voted for " + id);
@@ -118,7 +124,10 @@ public sealed interface CommitmentFact extends Fact {
       return "is in doubt about " + value + " of its transactions";
     }
 
-    /** Also accepts the wording in failures that early builds stored. */
+    /**
+     * Returns whether the text describes this fact, in the current wording or in the wording that
+     * early builds saved in failures.
+     */
     @Override
     public boolean isToldBy(String words) {
       return words.equals(inWords()) || words.equals("is in doubt about " + value);
@@ -145,7 +154,10 @@ public sealed interface CommitmentFact extends Fact {
       return "came back and does not know how " + id + " ended";
     }
 
-    /** Also accepts the wording in failures that early builds stored. */
+    /**
+     * Returns whether the text describes this fact, in the current wording or in the wording that
+     * early builds saved in failures.
+     */
     @Override
     public boolean isToldBy(String words) {
       return words.equals(inWords()) || words.equals("came back in doubt about " + id);

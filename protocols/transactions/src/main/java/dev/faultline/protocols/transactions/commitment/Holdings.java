@@ -16,7 +16,7 @@ import java.util.TreeMap;
  * outcomes of finished transactions.
  */
 public final class Holdings {
-  /** Never iterated. */
+  /** The committed value of each key; never iterated. */
   private final Map<String, String> values = new HashMap<>();
 
   private final SortedMap<Txid, Branch> prepared = new TreeMap<>();

@@ -8,7 +8,10 @@ import dev.faultline.protocols.transactions.commitment.CommitmentFact.LockLevel;
 public final class LevelsTold {
   private final Context<?> context;
 
-  /** Starts at -1 so that each incarnation reports its initial values. */
+  /**
+   * The last reported number of in-doubt transactions. It starts at -1, so that each incarnation
+   * reports its initial value.
+   */
   private long inDoubt = -1;
 
   private long locks = -1;

@@ -3,7 +3,7 @@ package dev.faultline.protocols.transactions.commitment;
 import dev.faultline.protocols.replicated.Session;
 import dev.faultline.trace.SilentFact;
 
-/** Ties transactions and orders to the requests of clients. */
+/** The facts that link transactions and customer orders to the client requests that caused them. */
 public sealed interface RequestFact extends SilentFact {
   /** The client's incarnation. */
   Session session();

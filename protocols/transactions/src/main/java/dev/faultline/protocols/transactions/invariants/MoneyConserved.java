@@ -16,7 +16,10 @@ import java.util.TreeMap;
 /** Transfers conserve money: both accounts change, or neither. */
 final class MoneyConserved extends NamedInvariant {
 
-  /** The change at each participant. A commit that is repeated after a crash counts once. */
+  /**
+   * For each transaction, the change in the sum of the balances at each participant. A commit that
+   * is repeated after a crash counts once.
+   */
   private final SortedMap<Txid, SortedMap<NodeId, Part>> parts = new TreeMap<>();
 
   private record Part(long money, Sighting sighting) {}

@@ -25,7 +25,10 @@ import java.util.TreeMap;
  */
 final class NobodyInDoubt extends NamedInvariant {
 
-  /** All votes that were sent. A prepare record without one may be lost in another crash. */
+  /**
+   * All yes votes that were sent. A participant that prepared but sent no vote may lose its prepare
+   * record in another crash.
+   */
   private final Set<Vote> votes = new HashSet<>();
 
   private final SortedMap<Vote, Sighting> open = new TreeMap<>();

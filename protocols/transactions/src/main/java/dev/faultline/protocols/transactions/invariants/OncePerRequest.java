@@ -32,11 +32,14 @@ public final class OncePerRequest extends CauseInvariant {
 
   /** The stage of an attempt. */
   public enum Stage {
-    /** It will be carried out or compensated: the request must not be attempted again. */
+    /**
+     * The attempt has begun and will be completed or compensated, so the request must not be
+     * attempted again.
+     */
     BEGUN,
-    /** It took effect. */
+    /** The attempt took effect. */
     DONE,
-    /** It was aborted or compensated. */
+    /** The attempt was aborted or compensated. */
     UNDONE
   }
 
@@ -53,7 +56,10 @@ public final class OncePerRequest extends CauseInvariant {
   private static final class Request {
     private final Key key;
 
-    /** The effective attempt, followed by the reports of its start and end. */
+    /**
+     * The id of the attempt that takes effect. The next fields hold the reports of its start and
+     * end.
+     */
     private @Nullable Txid id;
 
     private @Nullable Sighting begun;
@@ -67,7 +73,9 @@ public final class OncePerRequest extends CauseInvariant {
   }
 
   /**
-   * @param facts the classes that {@code progress} reads
+   * Creates the invariant for a protocol.
+   *
+   * @param facts the classes of the facts that {@code progress} reads
    */
   public OncePerRequest(
       String protocol,

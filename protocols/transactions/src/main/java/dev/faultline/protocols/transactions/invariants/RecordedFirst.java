@@ -26,7 +26,7 @@ public final class RecordedFirst<R extends Fact, A extends Fact> extends NamedIn
   private final Class<A> action;
   private final Check<A> check;
 
-  /** Never iterated. */
+  /** The ids that have been durably recorded; never iterated. */
   private final Set<Txid> recorded = new HashSet<>();
 
   /** Reports a violation if an action is for an id that has not been recorded. */

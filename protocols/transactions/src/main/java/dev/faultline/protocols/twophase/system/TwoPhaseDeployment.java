@@ -36,8 +36,9 @@ record TwoPhaseDeployment(
   private static final Duration LATENCY = Duration.ofMillis(1);
 
   /**
-   * No participant may stop: transactions that need it block, and hold their locks. Coordinators
-   * may stop as far as their replicated log tolerates it. Safety does not depend on time.
+   * Creates the deployment. No participant may stop, because transactions that need it would block
+   * and hold their locks. As many coordinators may stop as their replicated log tolerates. Safety
+   * does not depend on time.
    */
   static TwoPhaseDeployment of(TwoPhaseConfig config, List<NodeId> servers, TwoPhaseRules rules) {
     List<NodeId> coordinators = List.copyOf(servers.subList(0, config.coordinators()));
@@ -87,9 +88,9 @@ record TwoPhaseDeployment(
   }
 
   /**
-   * In the recovery phase, in-doubt participants learn the decision at their next inquiry and
-   * release their locks. A retried transaction keeps its age, so it eventually becomes the oldest.
-   * Before all that, the replicated log must elect a leader.
+   * Returns the recovery phase. Its time limit allows for the replicated log to elect a leader, and
+   * for in-doubt participants to learn the decision at their next inquiry and release their locks.
+   * A retried transaction keeps its age, so it eventually becomes the oldest.
    */
   private static Recovery recovery(
       TwoPhaseConfig config, Optional<DecisionLog<?>> log, int required) {
