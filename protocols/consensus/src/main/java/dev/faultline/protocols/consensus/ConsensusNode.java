@@ -55,7 +55,7 @@ public final class ConsensusNode implements Node<ConsensusMessage> {
   private final GroupLeader leader;
   private final List<GroupChannel> channels;
 
-  /** The group leader that requested each pending vote of this member. */
+  /** For each request that this member has yet to answer, the group leader that sent it. */
   private final Map<ToAcceptor, NodeId> voteRequesters = new HashMap<>();
 
   public ConsensusNode(
@@ -106,7 +106,10 @@ public final class ConsensusNode implements Node<ConsensusMessage> {
     }
   }
 
-  /** Votes and replies to the latest requester, since the proposer has given up on earlier ones. */
+  /**
+   * Casts this member's vote. The reply goes to the group leader that asked last, since the
+   * proposer has given up on earlier ones.
+   */
   private void vote(NodeId caller, NodeId proposer, ToAcceptor request) {
     voteRequesters.put(request, caller);
     synod.receive(proposer, request);

@@ -83,7 +83,7 @@ final class GroupLeader {
     };
   }
 
-  /** Forwards a decision to the other members and drops the open tallies of its key. */
+  /** Forwards a decision to the other members, and stops counting votes for the decided key. */
   void tell(NodeId proposer, TellGroup message) {
     lead(message);
     tallies.remove(message.content().key());

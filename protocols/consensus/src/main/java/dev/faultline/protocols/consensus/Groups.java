@@ -18,8 +18,8 @@ public record Groups(List<Group> groups, QuorumSystem quorums) {
   }
 
   /**
-   * Returns the groups that a quorum system names, each with majority quorums. Any other quorum
-   * system yields one group of all servers.
+   * Returns the groups that a hierarchical quorum setting lists, each with majority quorums. Any
+   * other kind of quorum yields one group of all servers.
    *
    * @throws IllegalArgumentException when the quorum system does not fit the servers
    */

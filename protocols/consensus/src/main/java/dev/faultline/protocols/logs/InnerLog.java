@@ -33,7 +33,10 @@ import org.jspecify.annotations.Nullable;
 public final class InnerLog {
   private static final String NAME = "log";
 
-  /** The maximum back-off factor. Retries at a fixed rate would keep a busy leader overloaded. */
+  /**
+   * The largest factor by which a client's retry timeout grows. Retries at a fixed rate would keep
+   * a busy leader overloaded.
+   */
   private static final int BACK_OFF = 8;
 
   private final LogSettings settings;
@@ -45,7 +48,10 @@ public final class InnerLog {
     M of(Session session, long sequence, Object operation);
   }
 
-  /** The parts that depend on the protocol's message type. */
+  /**
+   * The parts of the embedded log whose types depend on whether it uses Raft or Multi-Paxos
+   * messages.
+   */
   private record Binding<M>(
       ReplicatedLog<M> system,
       Class<M> messages,

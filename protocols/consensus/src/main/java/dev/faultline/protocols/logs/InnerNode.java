@@ -7,9 +7,11 @@ import dev.faultline.node.Termination;
 import dev.faultline.values.NodeId;
 
 /**
- * An adapter for a node of an outer system that runs only a node of an embedded system.
+ * An adapter that runs a node of an embedded system, such as a Raft server, as a node of the
+ * enclosing system.
  *
- * @param <M> the message type of the outer system, whose {@link Envelope}s wrap the inner messages
+ * @param <M> the message type of the enclosing system, whose {@link Envelope}s wrap the inner
+ *     messages
  * @param <N> the message type of the embedded system
  */
 public record InnerNode<M, N>(Node<N> program, Class<N> messages) implements Node<M> {

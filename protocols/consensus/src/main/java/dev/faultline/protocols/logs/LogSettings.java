@@ -8,14 +8,18 @@ import dev.faultline.values.Require;
 import java.time.Duration;
 
 /**
- * The settings that a system exposes for its embedded log. The others are fixed as is usual in
- * production: check-quorum, pre-vote and pipelining are on.
+ * The settings that a system exposes for its embedded log. The log's other settings are fixed as is
+ * usual in production: check-quorum, pre-vote and pipelining are on.
  *
- * @param electionTimeout the heartbeat interval is a third of its minimum
- * @param snapshotEvery commands from one snapshot to the next; 0 for no snapshots
+ * @param electionTimeout the range of the election timeout; the heartbeat interval is a third of
+ *     its minimum
+ * @param snapshotEvery the number of commands from one snapshot to the next; 0 for no snapshots
  */
 public record LogSettings(DurationRange electionTimeout, int snapshotEvery, Duration clientRetry) {
-  /** This and the following constants are shared descriptions for the settings of such systems. */
+  /**
+   * The help text of the setting that selects the log's protocol. Systems with an embedded log
+   * share this text and the following ones.
+   */
   public static final String LOG = "Which protocol keeps the replicated log.";
 
   public static final String ELECTION_TIMEOUT =

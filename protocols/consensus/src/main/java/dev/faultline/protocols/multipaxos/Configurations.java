@@ -11,10 +11,10 @@ import java.util.TreeMap;
 import org.apiguardian.api.API;
 
 /**
- * The configuration of each slot. A configuration chosen in a slot takes effect {@code window}
- * slots later, so a server that knows all values chosen before a slot also knows the voters for the
- * window that starts there (Paxos Made Simple, section 3; Reconfiguring a State Machine, section
- * 3).
+ * Tracks which cluster configuration (membership) applies to each log slot. A configuration chosen
+ * in a slot takes effect {@code window} slots later, so a server that knows all values chosen
+ * before a slot also knows the voters for the next {@code window} slots (Paxos Made Simple, section
+ * 3; Reconfiguring a State Machine, section 3).
  */
 @API(status = API.Status.STABLE)
 public final class Configurations {
@@ -23,10 +23,11 @@ public final class Configurations {
   private final NavigableMap<Long, Electorate> byFirstSlot = new TreeMap<>();
 
   /**
-   * Starts with the initial configuration.
+   * Starts with the initial cluster configuration.
    *
-   * @param window at least 1
-   * @throws IllegalArgumentException when the shape does not fit the members
+   * @param window the delay in slots before a chosen configuration takes effect; at least 1
+   * @throws IllegalArgumentException when the kind of quorum, {@code shape}, does not fit the
+   *     members
    */
   public Configurations(Quorum shape, int window, Configuration initial) {
     this.shape = shape;
@@ -74,7 +75,10 @@ public final class Configurations {
         .toList();
   }
 
-  /** Returns how many of {@link #serversFrom} always include a quorum forevery phase and slot. */
+  /**
+   * Returns how many of the servers in {@link #serversFrom} must be up so that, whichever they are,
+   * both Paxos phases have a quorum for this slot and all later ones.
+   */
   int quorumCoverFrom(long slot) {
     int survives = from(slot).stream().mapToInt(each -> each.quorums().survives()).min().orElse(0);
     return serversFrom(slot).size() - survives;
@@ -105,7 +109,10 @@ public final class Configurations {
     return window;
   }
 
-  /** Returns the known electorates for this slot and later ones. */
+  /**
+   * Returns the known configurations, each with its quorum system, that apply to this slot and
+   * later ones.
+   */
   List<Electorate> from(long slot) {
     return List.copyOf(byFirstSlot.tailMap(byFirstSlot.floorKey(slot), true).values());
   }

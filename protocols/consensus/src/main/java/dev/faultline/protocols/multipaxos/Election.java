@@ -101,8 +101,8 @@ final class Election {
   }
 
   /**
-   * Sends the last chosen slot to the voters when this non-voter sees no leader. They may not know
-   * that they are voters, if the leader that added them crashed before notifying them.
+   * Tells the voters the last chosen slot, when this server is not a voter and sees no leader. They
+   * may not know that they are voters, if the leader that added them crashed before notifying them.
    */
   private void notifyVoters() {
     long chosen = storage.slots().chosen();
@@ -186,7 +186,11 @@ final class Election {
     return ignored;
   }
 
-  /** A non-voter, such as a removed server, never disrupts a leader, whatever the settings. */
+  /**
+   * Returns whether this server should ignore the candidate because it leads or recently heard a
+   * leader, and that leader does not endorse the candidate. For a candidate that is a voter, the
+   * settings must enable this; a non-voter, such as a removed server, never disrupts a leader.
+   */
   private boolean hearsOtherLeader(NodeId candidate, Ballot endorsedBy) {
     long next = storage.slots().chosen() + 1;
     boolean counts = heedsLeader || !configurations.hasVoterFrom(next, candidate);

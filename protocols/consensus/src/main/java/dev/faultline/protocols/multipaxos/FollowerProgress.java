@@ -6,7 +6,10 @@ import java.util.TreeSet;
 
 /** The leader's view of one follower's replication progress. */
 final class FollowerProgress {
-  /** The threshold of TCP's fast retransmit (RFC 5681, section 3.2). */
+  /**
+   * How many later batches must be acknowledged before a batch counts as lost. It is the threshold
+   * of TCP's fast retransmit (RFC 5681, section 3.2).
+   */
   private static final int LOST_AFTER = 3;
 
   private final Member member;

@@ -119,9 +119,9 @@ final class Leader {
   }
 
   /**
-   * Returns whether this leader has executed all that earlier leaders may have acknowledged. During
-   * a reconfiguration this also needs promises from the next slot's voters, because what they chose
-   * earlier is unknown until then.
+   * Returns whether this leader has executed every write that earlier leaders may have
+   * acknowledged. During a reconfiguration it also needs promises from the voters of the next slot,
+   * because until then it does not know which values they chose.
    */
   boolean knowsAcknowledged() {
     return phaseOne.isComplete()
@@ -186,7 +186,9 @@ final class Leader {
     replication.sendNew();
   }
 
-  /** The leader's own acceptance counts like any other, once it is durable. */
+  /**
+   * Counts the leader's own acceptance of a batch, like that of any follower, once it is durable.
+   */
   private void countOwn(Ballot ballot, long first, int count) {
     if (state.leadsUnder(ballot)) {
       count(state.member(), first, count);
@@ -240,7 +242,10 @@ final class Leader {
         && rules.decide(first.tally());
   }
 
-  /** Drops open slots whose chosen values were meanwhile learned from another server. */
+  /**
+   * Stops tracking the proposed slots whose chosen values this leader has meanwhile learned from
+   * another server.
+   */
   private void dropLearnedSlots() {
     long chosen = storage.slots().chosen();
     while (!open.isEmpty() && open.getFirst().slot() <= chosen) {

@@ -47,7 +47,7 @@ final class Learner {
     this.askAgain = context.timer("learn", this::askAgain);
   }
 
-  /** Forgets how far other servers were, since they may be gone. */
+  /** Forgets the last chosen slot that other servers reported, since those servers may be gone. */
   void forgetOthers() {
     known = storage.slots().chosen();
   }

@@ -46,7 +46,8 @@ public interface MultiPaxosConduct extends Fact {
   }
 
   /**
-   * A server considers a candidate although it leads, or hears a leader that is not transferring.
+   * A server handled a candidate's request instead of ignoring it, although the server leads or
+   * hears from a leader that is not transferring leadership.
    */
   record HeededRival(Ballot ballot, NodeId candidate) implements MultiPaxosConduct {
     @Override

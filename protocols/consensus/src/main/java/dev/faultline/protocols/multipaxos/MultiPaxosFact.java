@@ -32,7 +32,10 @@ public sealed interface MultiPaxosFact extends Fact {
       return disk == Member.FORMATTED ? "started" : "started with a blank disk";
     }
 
-    /** Also matches the wording of early builds, which did not mention a blank disk. */
+    /**
+     * Returns whether a text describes this fact. It also accepts the wording of earlier Faultline
+     * builds, which did not mention a blank disk.
+     */
     @Override
     public boolean isToldBy(String words) {
       return words.equals(inWords()) || (promised.round() == 0 && words.equals("started"));
@@ -85,7 +88,7 @@ public sealed interface MultiPaxosFact extends Fact {
     }
   }
 
-  /** An acceptor sent a promise, or a candidate began to count its own. */
+  /** An acceptor sent a promise, or a candidate counted its own promise toward its quorum. */
   record Promised(long disk, Ballot ballot) implements MultiPaxosFact {
     @Override
     public String inWords() {
@@ -126,8 +129,8 @@ public sealed interface MultiPaxosFact extends Fact {
   }
 
   /**
-   * A server has learned all slots before the newest configuration takes effect, so the earlier
-   * members are no longer needed.
+   * A server has learned the values of all slots that precede the newest configuration, so the
+   * members of earlier configurations are no longer needed.
    *
    * @param position the last slot of the previous configuration
    */

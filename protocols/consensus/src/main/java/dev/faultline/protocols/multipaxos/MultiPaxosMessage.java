@@ -172,7 +172,7 @@ public sealed interface MultiPaxosMessage {
    */
   record ReadSlot(Ballot ballot, long number, long slot) implements Internal {}
 
-  /** A message for the execution of admin commands. */
+  /** A message that carries an admin command, its response, or a query that the command needs. */
   sealed interface Operators extends MultiPaxosMessage {}
 
   /**

@@ -80,7 +80,10 @@ public final class MultiPaxosNode implements LogServer<MultiPaxosMessage> {
   private final Reconfiguration reconfiguration;
   private final LeaderProgram program;
 
-  /** The number of commands that the leader program has proposed in this incarnation. */
+  /**
+   * The number of commands that the {@link LeaderProgram} has proposed since this server last
+   * started.
+   */
   private long ownCommands;
 
   /**
@@ -266,7 +269,10 @@ public final class MultiPaxosNode implements LogServer<MultiPaxosMessage> {
     }
   }
 
-  /** The current leader also sends prepares, to new configurations, and endorses itself. */
+  /**
+   * Returns whether to handle a prepare request rather than ignore it. The current leader also
+   * sends such requests, to new configurations, and then counts as endorsing itself.
+   */
   private boolean considersCandidate(NodeId from, Prepare prepare) {
     boolean leads = prepare.ballot().equals(state.ballot());
     return !election.ignores(from, leads ? prepare.ballot() : prepare.handedOver());
@@ -337,7 +343,7 @@ public final class MultiPaxosNode implements LogServer<MultiPaxosMessage> {
     return state.role() != Role.FOLLOWER && rules.countsPromise(ballot, state.ballot());
   }
 
-  /** Continues after a new promise or a newly chosen slot. */
+  /** Resumes the work that was waiting for a new promise or a newly chosen slot. */
   private void proceed() {
     leadIfPromised();
     if (state.leads()) {
@@ -419,7 +425,10 @@ public final class MultiPaxosNode implements LogServer<MultiPaxosMessage> {
     }
   }
 
-  /** Skips a request that is already queued, so that a duplicate is not counted as a session. */
+  /**
+   * Proposes a client's session registration, unless it is already queued: a duplicate must not be
+   * counted as another session.
+   */
   private void open(OpenSession opening) {
     if (!leader.isWaiting(opening)) {
       openings.proposed();

@@ -10,15 +10,15 @@ import java.util.NavigableMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The safety rules of Multi-Paxos, one method each, with its source. The parts of a server share
- * one object. A flawed variant overrides the one rule that it breaks.
+ * The safety rules of Multi-Paxos: each method is one rule and cites its source. All parts of a
+ * server share one instance. A flaw is a subclass that overrides the one rule that it breaks.
  */
 public class MultiPaxosRules extends SessionRules {
   /**
-   * Before an acceptor answers, and before a server counts its own answer, what was promised or
-   * accepted is on stable storage (Paxos Made Simple, section 2.5).
+   * Runs an action once the server's promises and acceptances are on stable storage. An acceptor
+   * must wait for this before it responds or counts its own vote (Paxos Made Simple, section 2.5).
    *
-   * @param action sends the response, or counts the server's own
+   * @param action sends the response, or counts the server's own vote
    */
   protected void whenDurable(Storage storage, Runnable action) {
     storage.whenDurable(action);
@@ -44,12 +44,18 @@ public class MultiPaxosRules extends SessionRules {
     return Torn.UNLESS_VOUCHED_FOR.isTorn(whole, vouched);
   }
 
-  /** Different servers draw their ballots from disjoint sets (Paxos Made Simple, section 2.5). */
+  /**
+   * Returns a server's ballot for a round. No two servers ever use the same ballot (Paxos Made
+   * Simple, section 2.5).
+   */
   protected Ballot ballot(long round, NodeId server) {
     return new Ballot(round, server);
   }
 
-  /** A member handles only messages for its disk ID: another disk made no promises (KIP-853). */
+  /**
+   * Returns whether a message names this server's current disk ID. Other messages are ignored,
+   * because a new disk does not hold the promises of the old one (Kafka, KIP-853).
+   */
   protected boolean isMeantFor(long namedDisk, long ownDisk) {
     return namedDisk == ownDisk;
   }
@@ -75,14 +81,14 @@ public class MultiPaxosRules extends SessionRules {
    * Returns the rules for leader leases (Paxos Made Live, section 5.2; as in Raft: Ongaro's
    * dissertation, section 6.4.1).
    *
-   * <p>A server that has answered the leader {@linkplain #ignoresCandidate ignores candidates} for
-   * the shortest election timeout on its own clock, and does not campaign earlier itself. After a
-   * restart it behaves as if it had just heard a leader. The servers that answered are a quorum of
-   * phase 2 among the voters of the leader's next slot, and so intersect each quorum of phase 1 for
-   * that slot (Flexible Paxos, section 4). Without one, no other leader proposes for it or for any
-   * after it: whatever the members are by then, nothing is chosen that this leader does not know.
-   * What was chosen before, it has executed once it {@linkplain #knowsAcknowledged knows what
-   * earlier leaders acknowledged}.
+   * <p>Lease reads are safe for this reason. A server that has answered the leader {@linkplain
+   * #ignoresCandidate ignores candidates} for the shortest election timeout on its own clock, and
+   * does not campaign earlier itself. After a restart it behaves as if it had just heard a leader.
+   * The servers that answered form a phase 2 quorum for the leader's next slot, so they intersect
+   * every phase 1 quorum for that slot (Flexible Paxos, section 4). Without a phase 1 quorum, no
+   * other leader can propose for that slot or a later one. So no value is chosen without this
+   * leader's knowledge, even if the membership changes. The leader has executed all earlier chosen
+   * values once it {@linkplain #knowsAcknowledged knows what earlier leaders acknowledged}.
    */
   protected LeaseRules leases() {
     return new LeaseRules();
@@ -94,18 +100,19 @@ public class MultiPaxosRules extends SessionRules {
   }
 
   /**
-   * Of what a quorum accepted in a slot, the value of the highest ballot is proposed again (Paxos
-   * Made Simple, section 2.2, P2c).
+   * Returns whichever of two acceptances for a slot has the higher ballot. A new leader re-proposes
+   * the value with the highest ballot that a quorum reported (Paxos Made Simple, section 2.2, P2c).
    *
-   * @param known the highest so far; null when there is none
+   * @param known the acceptance with the highest ballot so far; null when there is none
    */
   protected Acceptance higher(@Nullable Acceptance known, Acceptance reported) {
     return known == null || reported.ballot().isAbove(known.ballot()) ? reported : known;
   }
 
   /**
-   * A promise reports acceptances only for slots that the acceptor does not know to be chosen, and
-   * counts only for those slots (Paxos Made Simple, section 2.2, P2c).
+   * Returns whether a promise reports the acceptor's acceptance for this slot, and so counts for
+   * the slot. It does only if the acceptor did not know the slot to be chosen (Paxos Made Simple,
+   * section 2.2, P2c).
    *
    * @param chosen the last slot that the acceptor knew to be chosen
    */
@@ -124,8 +131,8 @@ public class MultiPaxosRules extends SessionRules {
   }
 
   /**
-   * Promises elect a leader, and acceptances choose a value, once they come from a quorum of the
-   * slot's voters (Paxos Made Simple, section 2.2).
+   * Returns whether the counted votes come from a quorum of the slot's voters. A quorum of promises
+   * elects a leader, and a quorum of acceptances chooses a value (Paxos Made Simple, section 2.2).
    */
   protected boolean decide(Tally tally) {
     return tally.isQuorum();
@@ -150,7 +157,10 @@ public class MultiPaxosRules extends SessionRules {
     return config.preVote();
   }
 
-  /** A promise counts for the ballot that it was given for (Paxos Made Simple, section 2.2). */
+  /**
+   * Returns whether to count a promise: only if it was given for the current ballot (Paxos Made
+   * Simple, section 2.2).
+   */
   protected boolean countsPromise(Ballot promised, Ballot current) {
     return promised.equals(current);
   }
@@ -189,36 +199,42 @@ public class MultiPaxosRules extends SessionRules {
   }
 
   /**
-   * Replaced members may be shut down once a quorum of the new ones has learned all that the old
-   * configuration chose, since no one else has it (Reconfiguring a State Machine, section 3).
+   * Returns whether replaced members may be shut down. A quorum of the new members must first learn
+   * every value that the old configuration chose, since no other server has those values
+   * (Reconfiguring a State Machine, section 3).
    */
   protected boolean mayRetire(boolean quorumKnows) {
     return quorumKnows;
   }
 
-  /** Slots are learned in their order, none twice (Paxos Made Simple, section 3). */
+  /**
+   * Returns whether this slot is the next one to learn. Slots are learned in order, each once
+   * (Paxos Made Simple, section 3).
+   */
   protected boolean isNext(long slot, long chosen) {
     return slot == chosen + 1;
   }
 
   /**
-   * An acceptance counts for the ballot that it was given under (Paxos Made Simple, section 2.2).
+   * Returns whether to count an acceptance: only if it was given under the current ballot (Paxos
+   * Made Simple, section 2.2).
    */
   protected boolean counts(Ballot accepted, Ballot current) {
     return accepted.equals(current);
   }
 
   /**
-   * When the leader announces a slot as chosen, a server knows the value only if it accepted it
-   * under the leader's ballot: there is one value for each ballot and slot.
+   * Returns whether a server already holds the value of a slot that the leader announced as chosen.
+   * It does only if it accepted the value under the leader's ballot, since each ballot has one
+   * value per slot.
    */
   protected boolean knowsValue(Ballot accepted, Ballot leaders) {
     return accepted.equals(leaders);
   }
 
   /**
-   * A leader may answer reads once it executed every slot that a leader before it can have
-   * acknowledged.
+   * Returns whether a leader has executed every slot that an earlier leader may have acknowledged
+   * to a client. Only then may it answer reads.
    *
    * @param lastRecovered the last slot that its phase 1 recovered
    */
@@ -235,8 +251,9 @@ public class MultiPaxosRules extends SessionRules {
   }
 
   /**
-   * A server answers a read once it has executed what was chosen when the leader was asked (as in
-   * Raft: Ongaro's dissertation, section 6.4).
+   * Returns whether a server may answer a read. It must have executed up to the read slot, which
+   * covers all that was chosen when it asked the leader (as in Raft: Ongaro's dissertation, section
+   * 6.4).
    */
   protected boolean mayAnswerRead(long readSlot, long executed) {
     return readSlot <= executed;

@@ -111,8 +111,8 @@ final class Reconfiguration {
   }
 
   /**
-   * Returns whether a configuration is pending, chosen or not. One left by an aborted command or an
-   * earlier leader may still be chosen, and the next one has to build on it.
+   * Returns whether a new configuration is pending, chosen or not. A configuration that an aborted
+   * command or an earlier leader proposed may still be chosen, and the next one has to build on it.
    */
   private boolean isChangeInProgress() {
     return leader.hasOpenConfiguration()
@@ -128,8 +128,9 @@ final class Reconfiguration {
   }
 
   /**
-   * A change is complete only once a quorum of the new members has learned all that the old ones
-   * chose, since no one else has it.
+   * Returns whether an admin command is complete. For a membership change, a quorum of the new
+   * members must have learned every value that the old ones chose, since no other server has those
+   * values.
    */
   private boolean isComplete(Order order, Configuration current, Configuration wanted) {
     return order instanceof Transfer(NodeId to)
@@ -184,7 +185,8 @@ final class Reconfiguration {
   }
 
   /**
-   * Returns whether the command would lose a voter by demoting it or by using it as a replacement.
+   * Returns whether an admin command would reduce the number of voters as a side effect: by adding
+   * a voter as a learner, or by replacing one voter with another existing voter.
    */
   private boolean losesVoter(Order order, Configuration current) {
     return switch (order) {

@@ -93,8 +93,10 @@ final class Replication implements LeaderReads.Leadership {
   }
 
   /**
-   * Updates the followers. It omits configurations that have not promised: if old members elected
-   * this leader without knowing of newer ones, those may follow another leader.
+   * Updates the set of followers to the members of the current and later configurations, and the
+   * joining servers. A configuration is skipped until a quorum of it has promised: if old members
+   * elected this leader without knowing of the newer members, the newer ones may follow another
+   * leader.
    */
   private void updateFollowers() {
     long chosen = storage.slots().chosen();
@@ -238,9 +240,9 @@ final class Replication implements LeaderReads.Leadership {
   }
 
   /**
-   * Returns whether a quorum acknowledged this round or a later one, which proves that no other
-   * leader finished phase 1 before it: quorums of the two phases intersect (Flexible Paxos, section
-   * 4).
+   * Returns whether a quorum acknowledged this heartbeat round or a later one. That proves that no
+   * other leader finished phase 1 before the round, because quorums of the two phases intersect
+   * (Flexible Paxos, section 4).
    */
   @Override
   public boolean isConfirmed(long confirmedRound) {

@@ -8,10 +8,10 @@ import java.util.List;
 import org.apiguardian.api.API;
 
 /**
- * A snapshot that replaces all slots up to one (Paxos Made Live, section 5.5).
+ * A snapshot that replaces the log up to and including a slot (Paxos Made Live, section 5.5).
  *
  * @param slot the last slot that it covers; 0 for none
- * @param governing the configurations for later slots that were chosen up to {@code slot}
+ * @param governing the configurations that were chosen up to {@code slot} and apply to later slots
  * @param items the contents of the state machine after {@code slot}
  */
 @API(status = API.Status.STABLE)

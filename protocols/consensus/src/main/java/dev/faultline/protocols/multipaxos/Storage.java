@@ -58,7 +58,7 @@ public final class Storage {
     wal.append(new WalRecord.Promised(ballot));
   }
 
-  /** Accepts a value under a ballot that no promise forbids. */
+  /** Stores a value as accepted in a slot. The ballot must not be lower than the promised one. */
   void accept(long slot, Ballot ballot, Command value) {
     promised = Ballot.highest(promised, ballot);
     slots.put(slot, new Acceptance(ballot, value));
@@ -73,7 +73,10 @@ public final class Storage {
     wal.append(new WalRecord.Learned(slot, value));
   }
 
-  /** Persists the last chosen slot, since there may be no server left to learn it from again. */
+  /**
+   * Writes the number of the last chosen slot to the write-ahead log, since after a restart there
+   * may be no other server left to learn it from.
+   */
   void persistChosen() {
     wal.append(new WalRecord.Known(slots.chosen()));
   }

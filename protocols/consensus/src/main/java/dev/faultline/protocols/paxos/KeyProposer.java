@@ -90,7 +90,7 @@ final class KeyProposer {
 
   /**
    * Returns whether a client asked within the maximum timeout. After that the client has moved to
-   * another proposer and will return if needed. Retrying forevery past client would make a system
+   * another proposer and will return if needed. Retrying for every past client would make a system
    * without a quorum ever busier. A proposal can be abandoned at any time (section 2.2).
    */
   private boolean hasRecentRequest() {
@@ -130,7 +130,10 @@ final class KeyProposer {
     timer.restart(pace.patienceAfter(timeouts));
   }
 
-  /** Backs off in favor of a competing proposer, and makes the next ballot higher than its. */
+  /**
+   * Handles a refusal: backs off in favor of the competing proposer, and makes the next ballot
+   * higher than the competitor's.
+   */
   void receive(Refused refused) {
     round = Math.max(round, refused.promised().round());
     if (refused.ballot().equals(ballot)) {

@@ -15,7 +15,10 @@ import java.time.Duration;
  *     #LEAST} apart
  */
 public record Pace(Duration patience, DurationRange backOff) {
-  /** The minimum wait. Both phases fit well within it on a fault-free network. */
+  /**
+   * The lower limit for a proposer's timeout and for the width of its back-off range. Both Paxos
+   * phases fit well within it on a fault-free network.
+   */
   public static final Duration LEAST = Duration.ofMillis(5);
 
   /** The maximum number of times that a wait doubles after consecutive failed ballots. */
@@ -26,8 +29,9 @@ public record Pace(Duration patience, DurationRange backOff) {
   }
 
   /**
-   * Returns a copy that is slow enough for phases of this duration. A ballot succeeds unless
-   * another starts meanwhile, so the back-off range must be wider than a ballot takes.
+   * Returns a copy whose timeout and back-off range are long enough for Paxos phases of this
+   * duration. A ballot succeeds unless another starts meanwhile, so the back-off range must be
+   * wider than a ballot takes.
    */
   public Pace fitting(Duration phase) {
     Duration width = backOff.max().minus(backOff.min());

@@ -54,7 +54,10 @@ public sealed interface PaxosFact extends Fact {
       return inWords(", having accepted " + accepted.map(Proposal::toString).orElse("nothing"));
     }
 
-    /** Also matches the wording of early builds, which did not mention an empty acceptance. */
+    /**
+     * Returns whether a text describes this fact. It also accepts the wording of earlier Faultline
+     * builds, which did not say when the acceptor had accepted nothing.
+     */
     @Override
     public boolean isToldBy(String words) {
       return words.equals(inWords()) || (accepted.isEmpty() && words.equals(inWords("")));
@@ -65,7 +68,10 @@ public sealed interface PaxosFact extends Fact {
     }
   }
 
-  /** A proposer has a quorum of promises and issues a value, as the leader of its ballot. */
+  /**
+   * A proposer has a quorum of promises and asks the acceptors to accept a value (phase 2a). It
+   * counts as the leader of its ballot.
+   */
   record Issued(String key, Proposal proposal) implements PaxosFact, Leadership {
     @Override
     public long term() {
@@ -77,7 +83,10 @@ public sealed interface PaxosFact extends Fact {
       return "proposed " + key + " = " + proposal;
     }
 
-    /** Also matches the wording of early builds, which used the paper's word "issued". */
+    /**
+     * Returns whether a text describes this fact. It also accepts the wording of earlier Faultline
+     * builds, which used the paper's word "issued".
+     */
     @Override
     public boolean isToldBy(String words) {
       return words.equals(inWords()) || words.equals("issued " + key + " = " + proposal);

@@ -6,18 +6,22 @@ import dev.faultline.values.NodeId;
 import java.util.Optional;
 
 /**
- * The rules of Paxos, one method each, with its section of the paper and, where the paper gives it
- * one, its name. The parts of a server share one object. A flawed variant overrides the one rule
- * that it breaks.
+ * The rules of Paxos: each method is one rule, and cites its section of "Paxos Made Simple" and its
+ * name there, if it has one. All parts of a server share one instance. A flaw is a subclass that
+ * overrides the one rule that it breaks.
  */
 public class PaxosRules {
-  /** Different proposers choose from disjoint sets of numbers (section 2.2 and 2.5). */
+  /**
+   * Returns a proposer's ballot for a round. No two proposers ever use the same ballot (sections
+   * 2.2 and 2.5).
+   */
   protected Ballot ballot(long round, NodeId proposer, long life) {
     return new Ballot(round, proposer, life);
   }
 
   /**
-   * An acceptor's answer says that its promise or acceptance is on stable storage (section 2.5).
+   * Runs an action once the acceptor's promise or acceptance is on stable storage, which its
+   * response implies (section 2.5).
    *
    * @param action sends the response
    */
@@ -46,14 +50,17 @@ public class PaxosRules {
     return state.accepted();
   }
 
-  /** A promise counts for the ballot that it was given for (section 2.2, phase 2a). */
+  /**
+   * Returns whether to count a promise: only if it was given for the current ballot (section 2.2,
+   * phase 2a).
+   */
   protected boolean countsPromise(Ballot promised, Ballot current) {
     return promised.equals(current);
   }
 
   /**
-   * Promises let a proposer issue a value, and acceptances choose it, once those who gave them are
-   * a quorum: any two quorums have an acceptor in common (section 2.2).
+   * Returns whether the votes come from a quorum. A quorum of promises lets a proposer issue a
+   * value, and a quorum of acceptances chooses it; any two quorums share an acceptor (section 2.2).
    */
   protected boolean decide(Votes votes) {
     return votes.isQuorum();
@@ -73,7 +80,7 @@ public class PaxosRules {
     return state.promised().isEmpty() || ballot.compareTo(state.promised().get()) >= 0;
   }
 
-  /** Of the proposals that promises report, the one with the highest ballot counts (P2c). */
+  /** Returns whichever of two proposals, reported in promises, has the higher ballot (P2c). */
   protected Optional<Proposal> higher(Optional<Proposal> one, Optional<Proposal> other) {
     boolean otherIsHigher =
         other.isPresent()
@@ -90,8 +97,9 @@ public class PaxosRules {
   }
 
   /**
-   * A learner counts acceptances of one proposal (section 2.2: a value is chosen when "a single
-   * proposal with that value has been accepted by a majority").
+   * Returns the proposal toward which a learner counts an acceptance: exactly the accepted one,
+   * with its ballot (section 2.2: a value is chosen when "a single proposal with that value has
+   * been accepted by a majority").
    *
    * @return the proposal that the acceptance counts for
    */

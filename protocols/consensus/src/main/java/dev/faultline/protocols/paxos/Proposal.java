@@ -1,6 +1,9 @@
 package dev.faultline.protocols.paxos;
 
-/** A value with the ballot that it is issued in: what acceptors accept (section 2.2). */
+/**
+ * A Paxos proposal: a value and the ballot under which acceptors are asked to accept it (section
+ * 2.2).
+ */
 public record Proposal(Ballot ballot, String value) {
   @Override
   public String toString() {

@@ -15,9 +15,9 @@ import dev.faultline.values.NodeId;
 import java.util.Optional;
 
 /**
- * The proposer, acceptor and learner of one server, independent of the transport and sharing one
- * {@link PaxosRules}. A server gets requests only for its own roles, except that clients keep
- * contacting a proposer that lost its role in an upgrade.
+ * The single-decree Paxos logic of one server: its proposer, acceptor and learner. They are
+ * independent of the transport and share one {@link PaxosRules}. A server gets requests only for
+ * its own roles, except that clients keep contacting a proposer that lost its role in an upgrade.
  */
 public final class Synod {
   private final Context<?> context;

@@ -35,7 +35,8 @@ final class ThriftyQuorum {
   private final Set<String> broadcastKeys = new TreeSet<>();
 
   /**
-   * @param self the proposer, which prefers itself, and then those that come after it
+   * @param self the proposer; it prefers its own acceptor, then the acceptors that follow it in the
+   *     member list
    */
   ThriftyQuorum(QuorumSystem quorums, NodeId self) {
     this.quorums = quorums;

@@ -83,7 +83,10 @@ final class AdminHandler {
     }
   }
 
-  /** Responds only after confirming leadership, because the response settles an admin command. */
+  /**
+   * Runs an action that answers the admin client, once this server's leadership is confirmed. The
+   * confirmation is needed because the answer is final for the admin command.
+   */
   private void whenLeadershipConfirmed(Runnable answer) {
     reads.add(new Read.OfOperator(answer));
   }

@@ -144,7 +144,10 @@ final class Cluster {
     }
   }
 
-  /** Records a committed configuration that a member reported and this log may never get. */
+  /**
+   * Records a committed configuration that another member reported. This server may never receive
+   * it through its own log.
+   */
   void recordReported(IndexedConfiguration committed) {
     reportedCommitted =
         committed.index() > reportedCommitted.index() ? committed : reportedCommitted;
@@ -212,7 +215,7 @@ final class Cluster {
     return electorate == 0 ? configuration().voters() : configuration().outgoing();
   }
 
-  /** Returns whether this server is a voter in an electorate. */
+  /** Returns whether this server is in one of the voter sets; a joint configuration has two. */
   boolean selfVotes(int electorate) {
     return voters(electorate).contains(self);
   }

@@ -179,7 +179,10 @@ final class Election {
     return cluster.isMajority(votes);
   }
 
-  /** Learners are not asked: their votes would not count (dissertation, section 4.2.1). */
+  /**
+   * Sends a vote or pre-vote request to the other voters. Learners are not asked, since their votes
+   * would not count (dissertation, section 4.2.1).
+   */
   private void sendToVoters(LongFunction<RaftMessage> requestToDisk) {
     for (Member peer : cluster.peers()) {
       if (cluster.configuration().isVoter(peer)) {
@@ -219,8 +222,9 @@ final class Election {
   }
 
   /**
-   * Returns whether leader stickiness applies: to all candidates with pre-vote, check-quorum or
-   * leases, and otherwise only to non-voters, such as removed servers (section 6, end).
+   * Returns whether this server ignores the candidate while it has a leader (leader stickiness).
+   * With pre-vote, check-quorum or leases this applies to all candidates, and otherwise only to
+   * non-voters, such as removed servers (section 6, end).
    */
   private boolean isStickyAgainst(NodeId candidate) {
     return heedsLeader || !cluster.configuration().hasVoter(candidate);

@@ -42,8 +42,8 @@ abstract class ElectionRules {
   }
 
   /**
-   * A leader ignores candidates however long ago it sent its last heartbeat (dissertation, section
-   * 9.6).
+   * Returns whether a leader counts as hearing from a leader, namely itself. It does, so it ignores
+   * candidates however long ago it sent its last heartbeat (dissertation, section 9.6).
    */
   protected boolean hearsItself() {
     return true;
@@ -68,8 +68,9 @@ abstract class ElectionRules {
   }
 
   /**
-   * A server that has lost its disk is not the member that it was, and does not answer for it
-   * (Kafka, KIP-853; Vanlightly's specification of Raft with reconfiguration).
+   * Returns whether a request names this server's current disk ID. A server that has lost its disk
+   * is a new member, and does not answer requests for the old one (Kafka, KIP-853; Vanlightly's
+   * specification of Raft with reconfiguration).
    *
    * @param meant the disk ID in the request
    * @param own the server's current disk ID
@@ -83,7 +84,9 @@ abstract class ElectionRules {
     return votedFor.isEmpty() || votedFor.get().equals(candidate);
   }
 
-  /** A voter's log is not newer than the candidate's (section 5.4.1). */
+  /**
+   * Returns whether the candidate's log is at least as up to date as the voter's (section 5.4.1).
+   */
   protected boolean isUpToDate(
       long candidateLastIndex, long candidateLastTerm, long ownLastIndex, long ownLastTerm) {
     return candidateLastTerm > ownLastTerm
@@ -98,7 +101,7 @@ abstract class ElectionRules {
     return granted;
   }
 
-  /** A vote counts in the election that it was given for (section 5.2). */
+  /** Returns whether to count a vote: only if it was given in the current term (section 5.2). */
   protected boolean mayCountVote(long voteTerm, long currentTerm) {
     return voteTerm == currentTerm;
   }

@@ -6,8 +6,8 @@ import java.util.List;
 import org.apiguardian.api.API;
 
 /**
- * A desired membership state. It is declarative, so a retry is idempotent as long as the membership
- * has not changed in between.
+ * The cluster membership that an admin command asks for. It states the outcome rather than the
+ * steps, so a retry is idempotent as long as the membership has not changed in between.
  */
 @API(status = API.Status.STABLE)
 public sealed interface Goal {

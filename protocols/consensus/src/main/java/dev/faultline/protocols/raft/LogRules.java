@@ -9,7 +9,10 @@ abstract class LogRules extends ElectionRules {
     forget.run();
   }
 
-  /** AppendEntries names the index just before the entries that it carries (section 5.3). */
+  /**
+   * Returns the {@code prevLogIndex} of an AppendEntries request: the index just before the entries
+   * that it carries (section 5.3).
+   */
   protected long previousIndex(long nextIndex) {
     return nextIndex - 1;
   }
@@ -45,8 +48,8 @@ abstract class LogRules extends ElectionRules {
   }
 
   /**
-   * A sync does not cover entries that replaced others after it began (etcd's raft, "append ABA
-   * race").
+   * Returns whether the entries that a disk sync covered are still in the log. After a truncation,
+   * the sync does not count for the entries that replaced them (etcd's raft, "append ABA race").
    *
    * @param truncationsThen how often the log had been truncated when the sync began
    */
@@ -97,7 +100,10 @@ abstract class LogRules extends ElectionRules {
     return nextIndex <= snapshotIndex;
   }
 
-  /** Any leader serves its snapshot to any follower, whoever took it (section 7). */
+  /**
+   * Returns whether a leader may send this snapshot to a follower. It may send any snapshot that it
+   * has, whichever server took it (section 7).
+   */
   protected boolean mayServe(Snapshot snapshot, long currentTerm) {
     return snapshot.lastIndex() > 0;
   }
@@ -125,11 +131,11 @@ abstract class LogRules extends ElectionRules {
   }
 
   /**
-   * A snapshot replaces a conflicting log, including the entry at the snapshot's last index (figure
-   * 13, step 7).
+   * Returns the term to record at the last index of an installed snapshot: the snapshot's own,
+   * because it replaces a conflicting log, including the entry at that index (figure 13, step 7).
    *
-   * @param ownTerm of the entry that was there; 0 for none
-   * @return the term before the first entry after the snapshot
+   * @param ownTerm the term of the entry that was at that index; 0 for none
+   * @return the term that precedes the first entry after the snapshot
    */
   protected long termAtSnapshot(long ownTerm, long snapshotTerm) {
     return snapshotTerm;

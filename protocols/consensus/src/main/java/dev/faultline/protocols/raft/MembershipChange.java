@@ -42,7 +42,10 @@ final class MembershipChange {
   private final Map<Member, CatchUp> catchUps = new HashMap<>();
   private @Nullable Pending pending;
 
-  /** Whether the pending request passed the check of its base configuration, which is done once. */
+  /**
+   * Whether the pending request was found to be based on the current configuration. This is checked
+   * only once per request.
+   */
   private boolean begun;
 
   private boolean awaitsCommit;

@@ -17,7 +17,10 @@ import org.jspecify.annotations.Nullable;
 final class Progress {
   private final Member member;
 
-  /** Responses to rounds before this one came from an earlier member on the same server. */
+  /**
+   * The heartbeat round in which this follower joined. Responses to earlier rounds came from an
+   * earlier member on the same server.
+   */
   private final long joinedInRound;
 
   private final int pipeline;

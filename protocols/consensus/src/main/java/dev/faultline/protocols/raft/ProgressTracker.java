@@ -20,13 +20,13 @@ final class ProgressTracker {
   private final Map<NodeId, Progress> byName = new HashMap<>();
   private Progress[] all = {};
 
-  /** The number of voters in each electorate. */
+  /** The number of voters in each voter set; a joint configuration has two sets. */
   private int[] voters = {};
 
-  /** For each electorate, a buffer for sorting match indexes, with one extra element. */
+  /** For each voter set, a buffer for sorting match indexes, with one extra element. */
   private long[][] sortedMatches = {};
 
-  /** For each electorate, whether this server counts toward its majority. */
+  /** For each voter set, whether this server counts toward its majority. */
   private boolean[] countsSelf = {};
 
   /**

@@ -43,7 +43,10 @@ public final class RaftAdministrator implements Administrator<RaftMessage> {
 
   private NodeId server;
 
-  /** The round-robin position. Hints do not move it, or stale ones could hide a server. */
+  /**
+   * The current server in the round-robin search for the leader. Leader hints do not change it, or
+   * stale hints could keep a server from ever being tried.
+   */
   private NodeId roundRobin;
 
   private boolean followsHints = true;
@@ -62,7 +65,10 @@ public final class RaftAdministrator implements Administrator<RaftMessage> {
     /** The leader's last membership response, or null if it must be fetched. */
     private @Nullable MembersAre members;
 
-    /** Whether the command looks invalid, pending confirmation of the membership. */
+    /**
+     * Whether the admin command looks invalid, and the client is waiting for a confirmed leader to
+     * report the membership before it refuses the command.
+     */
     private boolean confirmingRefusal;
 
     PendingCommand(Order order, Consumer<OrderOutcome> done) {

@@ -41,7 +41,8 @@ public interface RaftConduct extends Fact {
   }
 
   /**
-   * A server considers a candidate although it leads or hears from a leader.
+   * A server handled a candidate's request instead of ignoring it, although the server leads or
+   * hears from a leader.
    *
    * @param transfer whether the election is part of a leadership transfer
    */
@@ -65,7 +66,10 @@ public interface RaftConduct extends Fact {
           + ", which it needs, is only in a snapshot";
     }
 
-    /** Also matches the shorter wording of early builds. */
+    /**
+     * Returns whether a text describes this fact. It also accepts the shorter wording of earlier
+     * Faultline builds.
+     */
     @Override
     public boolean isToldBy(String words) {
       String earlier = "as leader of term " + term + " had no entry " + nextIndex;

@@ -23,7 +23,10 @@ public sealed interface RaftFact extends Fact {
           term == 0 ? "" : ", having voted for " + votedFor.map(NodeId::toString).orElse("nobody"));
     }
 
-    /** Also matches the wording of early builds, which did not mention a missing vote. */
+    /**
+     * Returns whether a text describes this fact. It also accepts the wording of earlier Faultline
+     * builds, which did not say when the server had not voted.
+     */
     @Override
     public boolean isToldBy(String words) {
       return words.equals(inWords()) || (votedFor.isEmpty() && words.equals(inWords("")));
@@ -125,7 +128,7 @@ public sealed interface RaftFact extends Fact {
     }
   }
 
-  /** A server sent its vote, or a candidate began to count its own. */
+  /** A server sent its vote to a candidate, or a candidate counted its vote for itself. */
   record Voted(long term, NodeId candidate) implements RaftFact {
     @Override
     public String inWords() {

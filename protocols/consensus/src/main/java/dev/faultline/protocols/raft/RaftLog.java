@@ -39,7 +39,7 @@ final class RaftLog {
   }
 
   /**
-   * The last index of the log at the start of a sync.
+   * The end of the log at the moment when a disk sync started.
    *
    * @param truncations how often the log had been truncated by then
    */

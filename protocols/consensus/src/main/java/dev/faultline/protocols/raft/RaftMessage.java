@@ -12,8 +12,8 @@ import org.apiguardian.api.API;
 @API(status = API.Status.STABLE)
 public sealed interface RaftMessage {
   /**
-   * The round in a response to a request from an older term. It confirms nothing, because the
-   * sender may be leader again by now, with a new round counter.
+   * The heartbeat round that is put in a response to a request from an older term. It confirms no
+   * leadership: the requester may be leader again by now, with a new round counter.
    */
   long NO_ROUND = 0;
 

@@ -70,7 +70,10 @@ public final class RaftNode implements LogServer<RaftMessage> {
   private final AdminHandler administration;
   private final LeaderProgram program;
 
-  /** The number of commands that the leader program has proposed in this incarnation. */
+  /**
+   * The number of commands that the {@link LeaderProgram} has proposed since this server last
+   * started.
+   */
   private long ownCommands;
 
   /** Creates a server with a key-value store. */

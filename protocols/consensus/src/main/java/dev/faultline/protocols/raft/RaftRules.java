@@ -6,9 +6,10 @@ import dev.faultline.protocols.replicated.SessionRules;
 import java.util.function.Consumer;
 
 /**
- * The safety rules of Raft, one method each, with its section of the paper or the dissertation:
- * this class adds the rules for storage, membership and clients to the inherited ones. The parts of
- * a server share one object. A flawed variant overrides the one rule that it breaks.
+ * The safety rules of Raft: each method is one rule and cites its section of the paper or the
+ * dissertation. This class adds the rules for storage, membership and clients to the inherited
+ * ones. All parts of a server share one instance. A flaw is a subclass that overrides the one rule
+ * that it breaks.
  */
 public class RaftRules extends LogRules {
   /**
@@ -31,8 +32,8 @@ public class RaftRules extends LogRules {
   }
 
   /**
-   * A follower's answer says that the entries are on its stable storage (figure 2, "Persistent
-   * state").
+   * Sends a follower's acknowledgement once the appended entries are on its stable storage (figure
+   * 2, "Persistent state").
    *
    * @param answer sends the acknowledgement
    */
@@ -75,9 +76,10 @@ public class RaftRules extends LogRules {
   }
 
   /**
-   * Joint consensus needs separate majorities of the old and the new voters (section 6).
+   * Returns how many voter sets must each give a majority: two during joint consensus, for the new
+   * and the old voters, and otherwise one (section 6).
    *
-   * @return how many majorities are needed, the new members' first
+   * @return the number of voter sets; the first is that of the new voters
    */
   protected int electorates(boolean joint) {
     return joint ? 2 : 1;
@@ -106,7 +108,10 @@ public class RaftRules extends LogRules {
     return caughtUp;
   }
 
-  /** A leader that removes itself no longer counts itself (dissertation, section 4.2.2). */
+  /**
+   * Returns whether a leader counts itself toward a majority. It does not while it is removing
+   * itself from the voters (dissertation, section 4.2.2).
+   */
   protected boolean countsItself(boolean votes) {
     return votes;
   }
@@ -121,7 +126,10 @@ public class RaftRules extends LogRules {
     return true;
   }
 
-  /** A leader knows what is committed once it committed an entry itself (dissertation, 6.4). */
+  /**
+   * Returns whether a leader's commit index is up to date, which it is once the leader has
+   * committed an entry of its own term (dissertation, 6.4).
+   */
   protected boolean knowsCommitted(long termAtCommitIndex, long currentTerm) {
     return termAtCommitIndex == currentTerm;
   }
@@ -140,8 +148,8 @@ public class RaftRules extends LogRules {
   }
 
   /**
-   * A server answers a read once it has applied what was committed when the leader was asked
-   * (dissertation, section 6.4).
+   * Returns whether a server may answer a read. It must have applied the log up to the read index,
+   * which covers all that was committed when it asked the leader (dissertation, section 6.4).
    */
   protected boolean mayAnswerRead(long readIndex, long lastApplied) {
     return readIndex <= lastApplied;

@@ -29,7 +29,10 @@ import java.util.List;
  * follower that needs entries that are compacted gets the snapshot first (section 7).
  */
 final class Replication implements LeaderReads.Leadership {
-  /** A cap on the batch size that exceeds any log and cannot overflow when added to a position. */
+  /**
+   * The largest number of entries in a batch. It exceeds the length of any log, but cannot overflow
+   * when added to a list position.
+   */
   private static final int MAX_ENTRIES = Integer.MAX_VALUE / 2;
 
   private final Context<RaftMessage> context;
@@ -45,7 +48,7 @@ final class Replication implements LeaderReads.Leadership {
   private final Lease lease;
   private long round;
 
-  /** The round from which a response shows that a removed follower knows of its removal. */
+  /** The first heartbeat round that told removed followers that their removal is committed. */
   private long removalRound = Long.MAX_VALUE;
 
   private long removalIndex;
@@ -209,7 +212,8 @@ final class Replication implements LeaderReads.Leadership {
   }
 
   /**
-   * A follower learns that its removal is committed only if it also has the configuration entry.
+   * Returns whether a response shows that a removed follower knows that its removal is committed.
+   * It must have answered a late enough heartbeat round, and hold the configuration entry.
    */
   private boolean knowsRemoval(AppendAccepted answer) {
     return answer.round() >= removalRound && answer.matchIndex() >= removalIndex;

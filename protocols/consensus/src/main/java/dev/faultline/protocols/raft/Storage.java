@@ -112,9 +112,11 @@ public final class Storage {
   }
 
   /**
-   * Reads the disk's identity, or creates one if the log is empty and so has promised nothing.
-   * Otherwise the ID was durable before the first record: requests must name it, it is only
-   * revealed by {@link #whenIdentified}, and responses to an earlier incarnation are ignored.
+   * Reads the identity (disk ID) from the disk, or creates one if it is missing and the write-ahead
+   * log is empty, so that the server has promised nothing. A missing identity with a non-empty log
+   * is a lost write, because the ID is durable before the first record is written: requests must
+   * name the ID, only {@link #whenIdentified} reveals it, and responses to an earlier incarnation
+   * are ignored.
    */
   private Identity recoverIdentity(RandomGenerator random) throws LostWriteException {
     if (identityCell.read() instanceof Stored.Value<Identity>(Identity found)) {

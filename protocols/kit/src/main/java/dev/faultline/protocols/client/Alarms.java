@@ -19,7 +19,7 @@ public final class Alarms<K> {
   private final Consumer<K> action;
   private final Timer timer;
 
-  /** The origin of all deadlines. */
+  /** The clock reading from which all deadlines are measured. */
   private final long start;
 
   private final SortedMap<Deadline, K> order = new TreeMap<>();

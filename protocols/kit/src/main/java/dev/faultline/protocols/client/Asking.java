@@ -9,8 +9,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A retry loop with failover. After a timeout it sends the request to the next server, and after a
- * backoff to the same one. The server that replied gets the next request first.
+ * A client's retry loop with failover. After a timeout it resends the request to the next server;
+ * if a server asks it to retry later, it resends to that server after a backoff. A new request goes
+ * first to the server that replied last.
  *
  * @param <M> the protocol's messages
  */
@@ -28,7 +29,10 @@ public final class Asking<M> {
 
   private @Nullable M request;
 
-  /** Runs when a request that must stay with its server is abandoned; null for other requests. */
+  /**
+   * The callback that runs when a request from {@link #askOneServer} is abandoned; null for other
+   * requests.
+   */
   private @Nullable Runnable abandon;
 
   private int retriesLeft;
@@ -62,8 +66,8 @@ public final class Asking<M> {
   }
 
   /**
-   * Sends a request that must not fail over. If there are other servers, it is abandoned after so
-   * many attempts, and the next request goes to one of them.
+   * Sends a request that is retried only at one server. If there are other servers, the request is
+   * abandoned after {@code attempts} attempts, and the next request goes to one of them.
    */
   public void askOneServer(M message, int attempts, Runnable whenAbandoned) {
     ask(message);
@@ -130,8 +134,9 @@ public final class Asking<M> {
   }
 
   /**
-   * Tries the next server after a backoff, because this one rejected the request. An unresponsive
-   * server may have recovered, so one is also probed, without waiting for it.
+   * Resends the request to the next server after a backoff, because {@code from} rejected it. It
+   * also sends a copy to one unresponsive server, which may have recovered, but does not wait for
+   * that server.
    */
   public void askElsewhere(NodeId from, Duration after) {
     if (request != null && awaitingResponse && from.equals(server)) {

@@ -19,7 +19,10 @@ import java.util.function.Consumer;
  * @param <K> the keys of requests, with {@code equals} and {@code hashCode}
  */
 public final class Retries<K> {
-  /** The refill exceeds one, so that all requests to a recovered server are soon retried. */
+  /**
+   * How many retries each response adds to the retry budget. It exceeds one, so that all requests
+   * to a recovered server are soon retried.
+   */
   private static final int RETRIES_PER_RESPONSE = 2;
 
   private final Context<?> context;
@@ -27,7 +30,10 @@ public final class Retries<K> {
   private final Consumer<K> ask;
   private final Alarms<K> alarms;
 
-  /** Allows an occasional retry without budget, at growing intervals, while nothing responds. */
+  /**
+   * The timer that allows an occasional retry, at growing intervals, while the retry budget is
+   * empty and nothing responds.
+   */
   private final Timer freeRetryTimer;
 
   /** The next backoff of each open request in nanoseconds; never iterated. */

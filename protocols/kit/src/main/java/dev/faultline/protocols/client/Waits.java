@@ -11,16 +11,20 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import org.apiguardian.api.API;
 
-/** Timeouts: helpers that adapt defaults to slow networks, and declarations of common ones. */
+/**
+ * Helpers for timeouts: they lengthen default timeouts on slow networks, and describe common
+ * timeouts so that a run can warn when its network is too slow for them.
+ */
 @API(status = API.Status.STABLE)
 public final class Waits {
   private Waits() {}
 
   /**
-   * Returns the default timeout, raised if it would expire within this many round trips.
+   * Returns the default timeout {@code usual}, lengthened if it would expire within this many round
+   * trips.
    *
-   * @param roundTrips one more than the response takes, which leaves time for disks
-   * @return whole milliseconds, unless it is the default
+   * @param roundTrips the round trips that a response takes, plus one to leave time for disks
+   * @return the default, or else a whole number of milliseconds
    */
   public static Duration fitting(Duration usual, int roundTrips, Duration roundTrip) {
     Duration needed = roundTrip.multipliedBy(roundTrips);
@@ -28,10 +32,11 @@ public final class Waits {
   }
 
   /**
-   * Returns a configuration in which a timeout that the scenario omits is long enough.
+   * Returns the configuration with one timeout lengthened, if the scenario does not set that
+   * timeout and its default is too short.
    *
    * @param setting the name of the timeout
-   * @param stated the settings that the scenario states
+   * @param stated the names of the settings that the scenario sets
    * @param least the shortest default that is kept
    * @param longer replaces a shorter default, capped at 24h
    */
@@ -85,9 +90,10 @@ public final class Waits {
   }
 
   /**
-   * Declares a timeout for the response of one other server, which may be the nearest.
+   * Declares a timeout within which a server needs a response from any one other server, even the
+   * nearest.
    *
-   * @param otherwise as in {@link Timeout}
+   * @param otherwise what goes wrong if responses take longer; see {@link Timeout}
    */
   public static Timeout ofPeer(String setting, Duration longest, String otherwise) {
     // The server itself counts as one of the two responses.
@@ -100,7 +106,8 @@ public final class Waits {
   }
 
   /**
-   * Declares the timeout of competing proposers.
+   * Declares the timeout {@code patience}: how long a Paxos proposer waits for a quorum before its
+   * next ballot.
    *
    * @param quorum the minimum number of servers that must respond
    */

@@ -36,7 +36,7 @@ public record Heartbeats(Duration interval, Duration silence) {
 
   /**
    * Returns how long a restarted server stays silent: until all peers suspect it, and all messages
-   * that they sent before have arrived.
+   * that they sent to it before then have arrived.
    */
   Duration absence() {
     return silence.multipliedBy(2);

@@ -34,7 +34,10 @@ public record PhiSettings(
     this(threshold, window, minDeviation, Duration.ZERO);
   }
 
-  /** Returns at how many standard deviations above the mean phi reaches the threshold. */
+  /**
+   * Returns how many standard deviations above the mean heartbeat interval a silence must last for
+   * phi to reach the threshold.
+   */
   double deviations() {
     return -NormalQuantile.at(StrictMath.pow(10, -threshold));
   }

@@ -16,7 +16,10 @@ public final class DurableFirst extends CauseInvariant {
   private final List<Class<?>> acknowledgements;
   private final Premature premature;
 
-  /** A filter for message and fact classes of which only some instances acknowledge a write. */
+  /**
+   * A filter that selects the messages and facts that acknowledge an unsynced write. It is needed
+   * when only some instances of a class are acknowledgements.
+   */
   @FunctionalInterface
   public interface Premature {
     /**
@@ -32,7 +35,10 @@ public final class DurableFirst extends CauseInvariant {
     this(protocol, acknowledgements, (node, emitted) -> true);
   }
 
-  /** Creates the invariant for only those instances that the filter selects. */
+  /**
+   * Creates the invariant so that it checks only the messages and facts that {@code premature}
+   * selects.
+   */
   public DurableFirst(String protocol, List<Class<?>> acknowledgements, Premature premature) {
     super(
         protocol + "/durable-first",

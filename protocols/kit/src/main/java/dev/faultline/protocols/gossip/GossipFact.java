@@ -31,7 +31,7 @@ public sealed interface GossipFact extends Fact {
     }
   }
 
-  /** A gauge of the peers that the member considers down. */
+  /** A gauge of the number of peers that the member considers down. */
   record MembersDown(long value) implements GossipFact, Level {
     @Override
     public String level() {

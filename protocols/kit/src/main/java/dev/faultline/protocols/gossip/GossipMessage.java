@@ -51,7 +51,10 @@ public sealed interface GossipMessage {
    * @param incarnation only the member itself increments it, to refute a suspicion
    */
   record Status(NodeId member, long incarnation, State state) {
-    /** A higher incarnation wins; within one incarnation, the worse state wins. */
+    /**
+     * Returns whether this status replaces the other. A higher incarnation wins; within one
+     * incarnation, the worse state wins.
+     */
     boolean overrides(Status other) {
       return incarnation != other.incarnation
           ? incarnation > other.incarnation

@@ -23,7 +23,7 @@ import java.util.Map;
  * heartbeat.
  */
 final class GossipedHeartbeats implements MembershipProtocol {
-  /** The cap on a measured interval, in rounds. */
+  /** The upper limit on a measured interval between heartbeats, in gossip rounds. */
   private static final int MAX_INTERVAL_ROUNDS = 20;
 
   /** The number of heartbeats that an estimate needs; until then the longest timeout applies. */
@@ -35,7 +35,10 @@ final class GossipedHeartbeats implements MembershipProtocol {
   private final List<NodeId> members;
   private final Alarms<NodeId> overdue;
 
-  /** The highest counter of each member. Neither this map nor the next is iterated. */
+  /**
+   * The highest known heartbeat counter of each member. Neither this map nor the next field is ever
+   * iterated.
+   */
   private final Map<NodeId, Long> counts = new HashMap<>();
 
   private final Map<NodeId, Peer> monitored = new HashMap<>();
@@ -89,7 +92,10 @@ final class GossipedHeartbeats implements MembershipProtocol {
     peers.forEach(peer -> context.send(peer, beats));
   }
 
-  /** Merges counters. A restarted member also recovers its own counter this way. */
+  /**
+   * Merges the received heartbeat counters into the known ones. A restarted member also recovers
+   * its own counter this way.
+   */
   @Override
   public void receive(NodeId from, GossipMessage message) {
     if (message instanceof Beats(List<Beat> beats)) {

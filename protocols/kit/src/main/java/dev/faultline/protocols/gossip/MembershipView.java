@@ -47,8 +47,8 @@ final class MembershipView {
   }
 
   /**
-   * Occasionally returns a peer that is down, with the probability that it would have if all were
-   * up. Otherwise the two sides of a healed partition would never reconnect.
+   * Picks a random peer, and returns it only if it is considered down. Without gossip to such
+   * peers, the two sides of a healed partition would never reconnect.
    */
   Optional<NodeId> sampleDown() {
     if (down.isEmpty()) {

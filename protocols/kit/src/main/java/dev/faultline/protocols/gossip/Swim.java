@@ -30,7 +30,10 @@ import org.jspecify.annotations.Nullable;
 final class Swim implements MembershipProtocol {
   private static final int INDIRECT_PROBES = 3;
 
-  /** The margin on top of the rounds in which a suspicion and its refutation spread. */
+  /**
+   * The extra gossip rounds that a suspected member gets, beyond those that the suspicion and its
+   * refutation need to spread.
+   */
   private static final int MARGIN_ROUNDS = 3;
 
   private final Context<GossipMessage> context;
@@ -60,7 +63,10 @@ final class Swim implements MembershipProtocol {
     this.suspects = new Alarms<>(context, "suspicion", member -> declare(member, State.DEAD));
   }
 
-  /** Draws the first probe number, so that acks for an earlier incarnation do not match. */
+  /**
+   * Picks a random first probe number, so that acks sent to this member before a restart match no
+   * new probe.
+   */
   @Override
   public void start() {
     probe = context.random().nextLong();
@@ -84,7 +90,10 @@ final class Swim implements MembershipProtocol {
     context.send(member, new Ping(context.self(), ++probe, news()));
   }
 
-  /** An indirect probe takes twice as long as a direct one, so it gets two thirds of the round. */
+  /**
+   * Asks other members to ping the probed peer, if it has not responded. An indirect probe takes
+   * twice as long as a direct one, so it gets two thirds of the round.
+   */
   private void probeIndirectly() {
     NodeId silent = target;
     if (silent != null) {

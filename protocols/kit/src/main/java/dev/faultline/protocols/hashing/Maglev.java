@@ -65,7 +65,10 @@ public final class Maglev implements Placement {
     }
   }
 
-  /** Requires a prime table size, because only then does every skip visit all slots. */
+  /**
+   * Requires a prime table size, because only then does each member's permutation, whatever its
+   * step size, visit all slots of the table.
+   */
   public static void requireSize(String what, int size) {
     Require.between(what, size, 2, MAX_SIZE);
     int prime = size;

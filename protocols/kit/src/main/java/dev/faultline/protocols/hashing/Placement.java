@@ -26,8 +26,8 @@ public interface Placement {
   }
 
   /**
-   * Returns the eligible member that follows this many others in the key's preference order, or
-   * {@link #NONE}. Use it to choose a replica or a fallback.
+   * Returns the eligible member at position {@code others}, from 0, in the key's preference order,
+   * or {@link #NONE}. Use it to choose a replica or a fallback.
    */
   default int after(int others, long key, IntPredicate eligible) {
     int found = first(key, eligible);

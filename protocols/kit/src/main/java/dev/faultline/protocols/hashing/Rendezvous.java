@@ -34,7 +34,10 @@ public final class Rendezvous implements Placement {
     return best;
   }
 
-  /** Skips the logarithm if all weights are equal, because it would not change the order. */
+  /**
+   * Returns a member's score for a key. If all weights are equal it skips the logarithm, which
+   * would not change the ranking.
+   */
   private double score(Member member, long key) {
     double uniform = (member.hash(key) >>> 11) * 0x1p-53;
     return weightsDiffer ? -member.weight() / StrictMath.log(uniform) : uniform;

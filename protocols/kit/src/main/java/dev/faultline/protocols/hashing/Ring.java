@@ -16,7 +16,10 @@ import org.apiguardian.api.API;
 public final class Ring implements Placement {
   public static final int KETAMA_POINTS = 160;
 
-  /** The maximum ring size (16 MB). All members' points are halved until they fit. */
+  /**
+   * The maximum number of points on the ring (16 MB). The number of points of every member is
+   * halved until they fit.
+   */
   private static final int MAX_POINTS = 1 << 21;
 
   private static final long INDEX_MASK = Member.MOST - 1;

@@ -32,7 +32,7 @@ import org.apiguardian.api.API;
  */
 @API(status = API.Status.STABLE)
 public interface DeclaredDeployment<M> extends Deployment<M> {
-  /** Returns the description, which must not change any more. */
+  /** Returns the spec that describes this deployment. It must not be modified afterwards. */
   DeploymentSpec<M> spec();
 
   @Override
@@ -84,14 +84,20 @@ public interface DeclaredDeployment<M> extends Deployment<M> {
     return spec().mayLead.test(server);
   }
 
-  /** Tolerates neither lost nor damaged disks. */
+  /**
+   * Returns the fault budget: as many servers may stop as the roles allow in total, and no disk may
+   * be lost or damaged.
+   */
   @Override
   default FaultBudget budget() {
     int stopped = spec().roles.stream().mapToInt(role -> role.mayStop()).sum();
     return new FaultBudget(stopped, 0, spec().clocks, false);
   }
 
-  /** Returns {@link #budget()} with the number of servers of this role that may stop. */
+  /**
+   * Returns the fault budget for one role: like {@link #budget()}, but with only the number of that
+   * role's servers that may stop.
+   */
   @Override
   default FaultBudget budget(String group) {
     FaultBudget all = budget();

@@ -52,7 +52,10 @@ public final class DeploymentSpec<M> {
   record ServerRole<M>(
       String name, List<NodeId> servers, int mayStop, Function<Context<M>, Node<M>> program) {}
 
-  /** Begins with the protocol's name, which prefixes the names of the checks declared here. */
+  /**
+   * Creates a spec for the protocol with this name, which prefixes the names of the checks declared
+   * here.
+   */
   public DeploymentSpec(String protocol) {
     prefix = protocol + "/";
   }
@@ -89,7 +92,10 @@ public final class DeploymentSpec<M> {
     return this;
   }
 
-  /** Sets what safety requires of clocks; by default nothing. */
+  /**
+   * Sets the assumption about clocks that the protocol's safety depends on; by default there is
+   * none.
+   */
   public DeploymentSpec<M> clocks(ClockAssumption assumption) {
     clocks = assumption;
     return this;
@@ -107,7 +113,10 @@ public final class DeploymentSpec<M> {
     return this;
   }
 
-  /** Adds the invariant that a number which a node reports never decreases, even across crashes. */
+  /**
+   * Adds an invariant: the number in each node's successive facts of this class never decreases,
+   * even across crashes.
+   */
   public <F extends Fact> DeploymentSpec<M> neverDecreases(
       String name, Class<F> fact, ToLongFunction<F> number) {
     return invariants(() -> List.of(new NeverDecreases<>(prefix + name, fact, number)));

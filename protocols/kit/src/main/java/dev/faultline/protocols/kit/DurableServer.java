@@ -24,7 +24,9 @@ public abstract class DurableServer<M, C> implements Node<M> {
 
   private boolean damaged;
 
-  /** Creates a server that takes a snapshot after so many changes; 0 for no compaction. */
+  /**
+   * Creates a server that takes a snapshot every {@code compactEvery} changes; 0 for no compaction.
+   */
   protected DurableServer(Context<M> context, int compactEvery) {
     this.context = context;
     this.log = new DurableState<>(context.disk(), compactEvery, this::apply, this::snapshot);
@@ -39,7 +41,10 @@ public abstract class DurableServer<M, C> implements Node<M> {
   /** Handles a message. */
   protected abstract void handle(NodeId from, M message);
 
-  /** Runs before recovery, even if that fails, so start timers in {@link #recovered} instead. */
+  /**
+   * A hook that runs at startup, before the log is recovered. It runs even if recovery then fails,
+   * so start timers in {@link #recovered} instead.
+   */
   protected void starting() {}
 
   /** Runs after a successful recovery; see {@link DurableState#recover}. */
@@ -66,7 +71,10 @@ public abstract class DurableServer<M, C> implements Node<M> {
 
   private record View(long records) {}
 
-  /** Shows the length of the log; override it to show the state. */
+  /**
+   * Returns the state that traces and the debugger show: by default only the length of the log.
+   * Override it to show more.
+   */
   @Override
   public Record view() {
     return new View(log.size());

@@ -35,7 +35,9 @@ public final class ProtocolSpec {
     this.about = about;
   }
 
-  /** Begins with the protocol's name in scenarios and a description in one sentence. */
+  /**
+   * Creates a spec from the protocol's name, as scenarios write it, and a one-sentence description.
+   */
   public static ProtocolSpec named(String name, String about) {
     return new ProtocolSpec(name, about);
   }

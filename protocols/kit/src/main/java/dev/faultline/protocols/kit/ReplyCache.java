@@ -14,10 +14,10 @@ import org.apiguardian.api.API;
  * A reply cache, which deduplicates requests (Ongaro's dissertation, section 6.3). A client has one
  * request open at a time, so only the reply with the highest number is kept for each session.
  *
- * <p>A full cache evicts a session whose retries then count as new requests. A session is kept at
- * least until half the capacity of other sessions have completed a request after it. The replies,
- * their order and their eviction depend only on the calls of {@link #complete}, so they are the
- * same on all replicas, after replaying a log, and after restoring a snapshot.
+ * <p>A full cache evicts a session, and retries of that session then count as new requests. A
+ * session is kept at least until {@code capacity / 2} other sessions have completed a request after
+ * it. The replies, their order and their eviction depend only on the calls of {@link #complete}, so
+ * they are the same on all replicas, after replaying a log, and after restoring a snapshot.
  *
  * @param <R> a reply: an immutable value
  */
@@ -38,7 +38,7 @@ public final class ReplyCache<R> {
     this(100_000);
   }
 
-  /** Creates a cache for so many sessions. */
+  /** Creates a cache that holds at most {@code capacity} sessions. */
   public ReplyCache(int capacity) {
     Require.atLeast(1, "capacity", capacity);
     this.capacity = capacity;
@@ -92,7 +92,10 @@ public final class ReplyCache<R> {
     return Optional.ofNullable(sessions.get(session)).map(Completed::reply);
   }
 
-  /** Returns a new, modifiable list with a record for each reply; {@link #complete} restores it. */
+  /**
+   * Returns the cached replies as a new, modifiable list of records. To restore the cache, call
+   * {@link #complete} for each.
+   */
   public <C> List<C> snapshot(BiFunction<RequestId, R, C> toRecord) {
     List<C> records = new ArrayList<>();
     sessions.forEach((session, last) ->

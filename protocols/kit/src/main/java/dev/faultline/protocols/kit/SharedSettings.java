@@ -6,8 +6,8 @@ import java.util.Optional;
 /** Settings that have the same key and meaning in all protocols. */
 public final class SharedSettings {
   /**
-   * The description of {@code Optional<Integer> compactEvery}. It is optional so that scenarios are
-   * stored without it, and campaigns draw it only on request.
+   * The help text of the setting {@code Optional<Integer> compactEvery}. The setting is optional so
+   * that stored scenarios can omit it, and campaigns randomize it only on request.
    */
   public static final String COMPACT_EVERY =
       "How many records a server appends to its own write-ahead log from one snapshot to the next; 0 or absent for no compaction.";

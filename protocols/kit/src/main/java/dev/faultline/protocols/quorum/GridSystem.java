@@ -46,7 +46,10 @@ final class GridSystem implements QuorumSystem {
     };
   }
 
-  /** One failure per row leaves no full row, and one per column no full column. */
+  /**
+   * Returns how many arbitrary members may fail: one fewer than the rows or the columns, whichever
+   * is less. One failure per row leaves no full row, and one per column no full column.
+   */
   @Override
   public int survives() {
     return Math.min(rows.length, columns.length) - 1;

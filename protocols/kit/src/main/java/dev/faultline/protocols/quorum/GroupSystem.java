@@ -36,13 +36,19 @@ final class GroupSystem implements QuorumSystem {
     return minMembers(groups.length / 2 + 1, size -> size / 2 + 1);
   }
 
-  /** A group fails when half of its members fail, and the system when half of its groups fail. */
+  /**
+   * Returns how many arbitrary members may fail while a quorum remains. A group fails when half of
+   * its members fail, and the system when half of its groups fail.
+   */
   @Override
   public int survives() {
     return minMembers((groups.length + 1) / 2, size -> (size + 1) / 2) - 1;
   }
 
-  /** Returns the minimum number of members that are needed in this many groups. */
+  /**
+   * Returns the smallest total number of members over any {@code count} groups, where the function
+   * gives the number that a group of each size contributes.
+   */
   private int minMembers(int count, IntUnaryOperator membersInGroupOfSize) {
     return Arrays.stream(groups)
         .mapToInt(Long::bitCount)

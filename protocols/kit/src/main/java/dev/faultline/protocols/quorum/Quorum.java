@@ -39,7 +39,7 @@ public sealed interface Quorum extends Varied {
     return Variants.of(servers);
   }
 
-  /** More than half of the members. */
+  /** Majority quorums: any set of more than half of the members. */
   @About("More than half of the servers.")
   record Majority() implements Quorum {
     @Override
@@ -49,7 +49,7 @@ public sealed interface Quorum extends Varied {
     }
   }
 
-  /** All members: nothing is decided while one is down. */
+  /** Unanimous quorums: every member must vote, so nothing is decided while one is down. */
   @About("All servers: nothing is decided while one is down.")
   record Unanimous() implements Quorum {
     @Override
@@ -59,9 +59,9 @@ public sealed interface Quorum extends Varied {
   }
 
   /**
-   * Members with more than half of the weight (Gifford 1979).
+   * Weighted quorums: any set of members with more than half of the total weight (Gifford 1979).
    *
-   * @param weights of each member, at least 0; together above 0
+   * @param weights the weight of each member, at least 0; their sum is above 0
    */
   @About("Servers with more than half of the weight; each server has its weight, at least 0.")
   record Weighted(SortedMap<NodeId, Integer> weights) implements Quorum {

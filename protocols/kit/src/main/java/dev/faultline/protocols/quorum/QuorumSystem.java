@@ -29,7 +29,7 @@ public interface QuorumSystem {
   /** Returns the size of the smallest quorum of a phase. */
   int leastSize(Phase phase);
 
-  /** Returns the size of the smallest quorum in the phase that needs more members. */
+  /** Returns the larger of the two phases' minimum quorum sizes. */
   default int leastSize() {
     return Math.max(leastSize(Phase.PREPARE), leastSize(Phase.ACCEPT));
   }

@@ -10,11 +10,11 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The sets that servers treated as quorums, correctly or not. Invariants use it to check that
- * quorums of different phases intersect ("Flexible Paxos", section 4).
+ * A record of the sets of acceptors that servers treated as quorums, correctly or not. Invariants
+ * use it to check that quorums of different phases intersect ("Flexible Paxos", section 4).
  *
- * @param <P> what quorums decide on: a key, a slot
- * @param <A> acceptors
+ * @param <P> what a quorum decides on, such as a key or a log slot
+ * @param <A> the type that identifies an acceptor
  */
 public final class TakenQuorums<P, A> {
   private final Map<P, List<Taken<A>>> bySubject = new HashMap<>();

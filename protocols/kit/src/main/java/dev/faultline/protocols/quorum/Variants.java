@@ -28,7 +28,10 @@ final class Variants {
     return List.copyOf(variants.all);
   }
 
-  /** Adds the pairs of sizes that overlap by exactly one server. */
+  /**
+   * Adds each flexible quorum system whose phase 1 and phase 2 sizes add up to one more than the
+   * number of servers.
+   */
   private void addFlexible() {
     for (int prepare = 1; prepare <= servers.size(); prepare++) {
       all.add(new Quorum.Flexible(prepare, servers.size() + 1 - prepare));

@@ -42,7 +42,10 @@ final class WeightedSystem implements QuorumSystem {
     return weights[members.inOrder().indexOf(member)];
   }
 
-  /** The smallest quorum consists of the heaviest members. */
+  /**
+   * Returns the size of the smallest quorum, which consists of the members with the highest
+   * weights.
+   */
   @Override
   public int leastSize(Phase phase) {
     int[] ascending = weights.clone();
@@ -56,7 +59,10 @@ final class WeightedSystem implements QuorumSystem {
     return size;
   }
 
-  /** No quorum remains once members with half of the weight have failed, the heaviest first. */
+  /**
+   * Returns how many arbitrary members may fail while more than half of the weight remains. In the
+   * worst case the members with the highest weights fail first.
+   */
   @Override
   public int survives() {
     int[] ascending = weights.clone();

@@ -20,7 +20,10 @@ public final class CalmTimes {
   private static final double MAX_COLLISION_PROBABILITY = 0.99;
   private static final int SETTLING_ATTEMPTS = 6;
 
-  /** A retried registration may open a second session for the same client. */
+  /**
+   * The number of session registrations to allow for per client: a retried registration may open a
+   * second session.
+   */
   private static final int SESSIONS_PER_CLIENT = 2;
 
   private final ElectionSettings settings;
@@ -56,11 +59,12 @@ public final class CalmTimes {
   }
 
   /**
-   * Returns the time until the leader is stable. With pre-vote and check-quorum, partially
-   * connected servers cannot disrupt a connected core (Howard and Abraham, "Raft does not Guarantee
-   * Liveness in the face of Network Faults", 2020). Only messages in flight at its election can
-   * still depose a leader, so a few attempts suffice. This needs heartbeats frequent enough that no
-   * election timeout expires spuriously.
+   * Returns the time until the leader is stable, or empty if the settings do not guarantee a stable
+   * leader. With pre-vote and check-quorum, partially connected servers cannot disrupt a fully
+   * connected quorum (Howard and Abraham, "Raft does not Guarantee Liveness in the face of Network
+   * Faults", 2020). Only messages in flight at its election can still depose a leader, so a few
+   * election attempts suffice. This needs heartbeats frequent enough that no election timeout
+   * expires spuriously.
    */
   private Optional<Duration> settling() {
     Duration shortest = settings.timeout().min();
@@ -71,8 +75,8 @@ public final class CalmTimes {
   }
 
   /**
-   * Returns the probability that an election attempt collides with another; P in the protocols'
-   * bounds.
+   * Returns the probability that an election attempt collides with another. The {@code
+   * RecoveryBound} of each protocol calls it P.
    *
    * @param contenders the number of possible candidates
    */
@@ -86,7 +90,7 @@ public final class CalmTimes {
   /**
    * Returns the time within which a leader is elected with probability 1 - 1e-9.
    *
-   * @param spare additional attempts that clean up after the faults
+   * @param spare additional election attempts to allow for stale state that the faults left behind
    */
   public Duration elections(int contenders, int spare) {
     double collision = collision(contenders);
@@ -108,7 +112,10 @@ public final class CalmTimes {
     return clientRetry.plus(settings.heartbeat());
   }
 
-  /** Returns the time per client when the session table is full and sessions open one at a time. */
+  /**
+   * Returns the recovery time to add for each client, for when the session table is full and
+   * sessions are registered one at a time.
+   */
   private Duration sessionWait() {
     return sessions == 0 ? Duration.ZERO : request().multipliedBy(SESSIONS_PER_CLIENT);
   }
@@ -118,13 +125,19 @@ public final class CalmTimes {
     return latency().multipliedBy(2).plus(syncTime());
   }
 
-  /** Returns at most a tenth of a heartbeat, far below all timeouts (Raft paper, section 5.6). */
+  /**
+   * Returns the network latency in the recovery phase: at most a tenth of the heartbeat interval,
+   * and so far below all timeouts (Raft paper, section 5.6).
+   */
   private Duration latency() {
     Duration tenth = settings.heartbeat().dividedBy(10);
     return tenth.compareTo(LONGEST_LATENCY) < 0 ? tenth : LONGEST_LATENCY;
   }
 
-  /** Returns the time of two syncs, because a sync waits for the one in progress. */
+  /**
+   * Returns the longest time until a write is durable: two disk syncs, because a sync waits for the
+   * one in progress.
+   */
   private static Duration syncTime() {
     return SYNC.multipliedBy(2);
   }

@@ -27,9 +27,9 @@ public record ElectionSettings(
   }
 
   /**
-   * Requires that heartbeats are more frequent than election timeouts and leases expire.
+   * Requires that the heartbeat interval is shorter than the election timeout and the lease.
    *
-   * @throws IllegalArgumentException if they are not
+   * @throws IllegalArgumentException if it is not
    */
   public void check() {
     if (heartbeat.compareTo(timeout().min()) >= 0) {

@@ -23,7 +23,10 @@ public final class ElectionUpgrade {
     requireQuorumCheck(before, after);
   }
 
-  /** A lease depends on all voters, upgraded or not (Ongaro's dissertation, section 6.4.1). */
+  /**
+   * Requires that an upgrade keeps the read mode, because a lease depends on all voters, upgraded
+   * or not (Ongaro's dissertation, section 6.4.1).
+   */
   private static void requireSameReads(ReadMode before, ReadMode after) {
     if (before != after) {
       throw new IllegalArgumentException(
@@ -72,10 +75,10 @@ public final class ElectionUpgrade {
   }
 
   /**
-   * Servers without pre-vote still increment their terms, and upgraded servers refuse them a vote
-   * while they have a leader. A leader that has lost its majority must therefore step down by
-   * itself: etcd issue 8501 and pull request 9586 describe a cluster that stalled during such an
-   * upgrade.
+   * Requires check-quorum in an upgrade that enables pre-vote on servers without leader stickiness.
+   * The old servers still increment their terms, and upgraded servers refuse them a vote while they
+   * have a leader. A leader that has lost its majority must therefore step down by itself: etcd
+   * issue 8501 and pull request 9586 describe a cluster that stalled during such an upgrade.
    */
   private static void requireQuorumCheck(ElectionSettings before, ElectionSettings after) {
     if (after.preVote() && !after.checkQuorum() && !before.heedsLeader()) {

@@ -36,22 +36,22 @@ public final class FollowerReads<T, R> {
     /** Returns whether the server is a member, and so receives the log. */
     boolean isMember();
 
-    /** Returns its leader, if that is a known member. */
+    /** Returns the follower's leader, if that is a known member. */
     Optional<Member> leader();
 
-    /** Returns its current term. */
+    /** Returns the follower's current term or ballot. */
     T term();
 
-    /** Returns whether it follows this server in its current term. */
+    /** Returns whether the given server is the follower's leader in the current term. */
     boolean follows(NodeId server);
 
     /** Sends a read index request to the leader. */
     void ask(Member leader, T term, long number);
 
-    /** Returns the index up to which it has applied the log. */
+    /** Returns the index up to which the follower has applied the log. */
     long executed();
 
-    /** Returns whether it may serve reads that have this read index. */
+    /** Returns whether the follower may serve reads that have this read index. */
     default boolean mayAnswer(long index) {
       return index <= executed();
     }
@@ -89,7 +89,10 @@ public final class FollowerReads<T, R> {
     this.applyTimer = context.timer("applying", this::rejectTimedOut);
   }
 
-  /** Draws the first request number, so that responses for an earlier incarnation do not match. */
+  /**
+   * Picks a random first request number, so that responses sent to this server before a restart
+   * match no new request.
+   */
   public void start() {
     if (active) {
       number = context.random().nextLong();

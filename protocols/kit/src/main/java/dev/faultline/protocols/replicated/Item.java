@@ -19,7 +19,10 @@ public sealed interface Item {
    */
   record Piece(Object state) implements Item {}
 
-  /** Marks that sessions are registered in the log, so one that the snapshot lacks has expired. */
+  /**
+   * A marker that client sessions are registered through the log. A session that is missing from
+   * such a snapshot has expired.
+   */
   record SessionsOpened() implements Item {}
 
   /**

@@ -17,7 +17,10 @@ import java.util.TreeMap;
 public final class KvStore implements StateMachine<KvOperation, KvResult> {
   static final KvResult WRITTEN = new KvResult.Written();
 
-  /** Values are builders because appends make them long, and each restart replays all appends. */
+  /**
+   * The value of each key. It is a {@link StringBuilder} because appends make values long, and each
+   * restart replays all appends.
+   */
   private final Map<String, StringBuilder> values = new HashMap<>();
 
   @Override

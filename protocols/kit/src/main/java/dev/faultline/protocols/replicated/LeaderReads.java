@@ -34,7 +34,10 @@ public abstract class LeaderReads<R> {
     this.leadership = leadership;
   }
 
-  /** Returns whether the leader is up to date enough to serve any read, even with a lease. */
+  /**
+   * Returns whether the leader's state is current enough to serve reads at all. Lease reads need
+   * this too.
+   */
   protected boolean isReady() {
     return true;
   }
@@ -80,7 +83,10 @@ public abstract class LeaderReads<R> {
     }
   }
 
-  /** Moves the ready reads into the current round, and returns whether it has any. */
+  /**
+   * Moves the reads that can be served into the current confirmation round, and returns whether
+   * that round has any reads.
+   */
   private boolean takeReady() {
     waiting.removeIf(read -> isReady(read) && inRound.add(read));
     return !inRound.isEmpty();

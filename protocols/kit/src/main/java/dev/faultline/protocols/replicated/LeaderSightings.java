@@ -19,13 +19,18 @@ public final class LeaderSightings<L> {
   private final long leastTimeoutNanos;
   private final boolean beginsAsFollower;
 
-  /** The leadership last heard from; null if this incarnation has heard from none. */
+  /**
+   * The term or ballot of the leader last heard from; null if this incarnation has heard from none.
+   */
   private @Nullable L latest;
 
   private boolean heard;
   private long heardAt;
 
-  /** Whether it heard from a different leader before that; {@code otherAt} is the last time. */
+  /**
+   * Whether this server heard from a different leader before the latest one; {@code otherAt} is
+   * when it last did.
+   */
   private boolean heardOther;
 
   private long otherAt;
@@ -66,7 +71,10 @@ public final class LeaderSightings<L> {
     return heard && isRecent(heardAt);
   }
 
-  /** Returns whether a leader other than this one was heard from within that time. */
+  /**
+   * Returns whether a leader with another term or ballot was heard from within the shortest
+   * election timeout.
+   */
   public boolean areRecentOfOthers(L leadership) {
     return leadership.equals(latest) ? heardOther && isRecent(otherAt) : areRecent();
   }

@@ -106,7 +106,10 @@ public final class Lease {
     void happened(long age, boolean handedOver);
   }
 
-  /** Checks whether a quorum of the current members has acknowledged a round or a later one. */
+  /**
+   * Checks whether a quorum of the current members has acknowledged a given heartbeat round or a
+   * later one.
+   */
   public interface Confirmation {
     boolean isConfirmed(long round);
   }
@@ -152,7 +155,10 @@ public final class Lease {
     used = false;
   }
 
-  /** Returns whether a round is needed to renew the lease; only one is tracked at a time. */
+  /**
+   * Returns whether a new round of heartbeats is needed to renew the lease. Only one unacknowledged
+   * round is tracked at a time.
+   */
   public boolean wantsRound(Confirmation quorum) {
     if (active && open.exists()) {
       updateConfirmed(quorum);
@@ -175,7 +181,10 @@ public final class Lease {
     handedOver = true;
   }
 
-  /** Returns whether reads that arrived in this term may be served now. */
+  /**
+   * Returns whether the lease is valid, so that the leader may now serve the reads that arrived in
+   * its term.
+   */
   public boolean holds(Confirmation quorum) {
     if (!active || !isHeld(quorum)) {
       return false;

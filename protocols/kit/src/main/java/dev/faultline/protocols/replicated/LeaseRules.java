@@ -8,8 +8,8 @@ import org.apiguardian.api.API;
 @API(status = API.Status.STABLE)
 public class LeaseRules {
   /**
-   * Returns the lease duration: the shortest election timeout on the fastest clock, measured on the
-   * slowest.
+   * Returns the lease duration: the time that passes on the slowest allowed clock while the
+   * shortest election timeout passes on the fastest.
    *
    * @param timeout the shortest election timeout
    * @param clockError the maximum drift of a clock, in either direction

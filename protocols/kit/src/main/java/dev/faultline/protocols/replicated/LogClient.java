@@ -35,7 +35,10 @@ import org.jspecify.annotations.Nullable;
  * @param <R> its results
  */
 public final class LogClient<M, O, R> implements Client<M, O, R> {
-  /** The number of probes at the short interval; so many consecutive losses are rare. */
+  /**
+   * How many probes go to an unresponsive server at the short interval before probing slows down.
+   * That many consecutive message losses are rare.
+   */
   private static final int QUICK_PROBES = 5;
 
   private final Context<M> context;
@@ -50,7 +53,8 @@ public final class LogClient<M, O, R> implements Client<M, O, R> {
   private final Timer retry;
 
   /**
-   * The session that this client drew. Reads use it, and so do commands until one is registered.
+   * The session with the random id that this client generated itself. Reads use it, and so do
+   * writes until a session is registered in the log.
    */
   private Session ownSession;
 
@@ -65,7 +69,7 @@ public final class LogClient<M, O, R> implements Client<M, O, R> {
   /** Whether any server can serve the latest operation. */
   private boolean anywhere;
 
-  /** True while waiting for that server's response; false during a backoff. */
+  /** True while the client waits for a response to its latest attempt; false during a backoff. */
   private boolean awaitingResponse;
 
   /** The server that was probed last; the next fields hold when, and how many times in a row. */
@@ -74,7 +78,10 @@ public final class LogClient<M, O, R> implements Client<M, O, R> {
   private long probedAt;
   private int probes;
 
-  /** Limits consecutive redirects, because a cycle of stale hints could hide a server. */
+  /**
+   * The number of consecutive redirects. It is limited, because a cycle of stale leader hints could
+   * keep a server from ever being tried.
+   */
   private int hintsInARow;
 
   /** The current response timeout in nanoseconds. */
@@ -229,7 +236,10 @@ public final class LogClient<M, O, R> implements Client<M, O, R> {
     context.send(silent, message);
   }
 
-  /** Rejects hints that may form a cycle, as those of isolated former leaders can. */
+  /**
+   * Returns whether to follow a leader hint. Hints that may form a cycle, as those of isolated
+   * former leaders can, are not followed.
+   */
   private boolean isWorthTrying(NodeId hint) {
     return !hint.equals(server) && hintsInARow < servers.count();
   }

@@ -26,8 +26,8 @@ public interface ReplicatedLog<M> extends Deployment<M> {
   LogServer<M> server(Context<M> context, StateMachine<?, ?> machine, LeaderProgram program);
 
   /**
-   * Returns the log's invariants for use in an embedding system. They may stay idle, so a short run
-   * that takes no snapshot is not undecided.
+   * Returns the log's invariants for use in an embedding system. They pass even if they had nothing
+   * to check, so a short run that takes no snapshot is not undecided.
    */
   default List<Invariant> rulesInside() {
     return invariants().stream().<Invariant>map(rule -> new SameRule(rule, true)).toList();

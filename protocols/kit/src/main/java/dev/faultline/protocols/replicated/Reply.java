@@ -16,7 +16,10 @@ public sealed interface Reply {
 
   /** The operation took effect. */
   record Done(Session session, long sequence, Object result) implements Reply {
-    /** Keeps binary compatibility with programs that were compiled against key-value logs. */
+    /**
+     * Creates a reply with a key-value result. This overload keeps binary compatibility with
+     * programs that were compiled against key-value logs.
+     */
     public Done(Session session, long sequence, KvResult result) {
       this(session, sequence, (Object) result);
     }

@@ -99,7 +99,10 @@ public final class Sessions {
     return executed;
   }
 
-  /** Returns the execution of a command; null unless it is the last one of its session. */
+  /**
+   * Returns the stored result and log index of a command; null unless it is the last command that
+   * its session executed.
+   */
   public @Nullable Executed executed(Session session, long sequence) {
     Executed last = lastExecuted.get(session);
     boolean isLast =

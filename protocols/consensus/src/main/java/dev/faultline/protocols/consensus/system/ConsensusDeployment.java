@@ -30,7 +30,10 @@ import java.util.List;
 final class ConsensusDeployment implements Deployment<ConsensusMessage> {
   static final String DECISION = "decision";
 
-  /** Four hops in each of two phases: proposer to leader to member, and back. */
+  /**
+   * The consecutive messages in a ballot. Each of its two phases has four: from the proposer to a
+   * group leader to a member, and back.
+   */
   private static final int HOPS = 8;
 
   private final ConsensusConfig config;
@@ -71,7 +74,10 @@ final class ConsensusDeployment implements Deployment<ConsensusMessage> {
     return all;
   }
 
-  /** As in Paxos, any servers may stop as long as a quorum is sure to remain. */
+  /**
+   * Returns the fault budget: as in Paxos, any servers may stop as long as a quorum is sure to
+   * remain.
+   */
   @Override
   public FaultBudget budget() {
     return new FaultBudget(groups.quorums().survives(), 0, new ClockAssumption.None(), false);
@@ -85,8 +91,9 @@ final class ConsensusDeployment implements Deployment<ConsensusMessage> {
   }
 
   /**
-   * Returns the Paxos bound plus the time to find the group leaders. In the worst case only the
-   * last member tried in each group is up, and the ballot times out as well.
+   * Returns the recovery phase. Its time bound is that of Paxos plus the time to find a working
+   * leader in each group. In the worst case only the last member tried in each group is up, and the
+   * ballot times out as well.
    */
   @Override
   public Recovery recovery() {

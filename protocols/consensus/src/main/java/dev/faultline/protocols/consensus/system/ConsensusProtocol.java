@@ -17,7 +17,10 @@ import java.util.function.Consumer;
 public final class ConsensusProtocol implements Protocol<ConsensusConfig> {
   static final String NAME = "consensus";
 
-  /** Members vote by the rules of Paxos, so these Paxos flaws apply here too. */
+  /**
+   * The Paxos flaws that can be switched on here too, because group members vote by the rules of
+   * Paxos.
+   */
   private static final List<PaxosFlaw> FLAWS =
       List.of(PaxosFlaw.P01, PaxosFlaw.P02, PaxosFlaw.P04, PaxosFlaw.P06);
 

@@ -21,7 +21,7 @@ import java.util.Optional;
  * later, so this check detects the root cause.
  */
 public final class AcceptedIsKept implements Invariant {
-  /** Each member's acceptance with the highest slot. */
+  /** For each member, the fact that reported its acceptance in the highest slot. */
   private final Map<Member, Sighting> last = new HashMap<>();
 
   @Override

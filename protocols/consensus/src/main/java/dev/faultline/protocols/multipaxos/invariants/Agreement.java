@@ -16,8 +16,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * In each slot a single value is chosen, and that is what every server executes (Paxos Made Simple,
- * section 2.1: "Only a single value is chosen").
+ * Checks that each slot has a single chosen value, and that every server executes that value (Paxos
+ * Made Simple, section 2.1: "Only a single value is chosen").
  */
 public final class Agreement implements Invariant {
   private final Map<Long, Known> known = new HashMap<>();

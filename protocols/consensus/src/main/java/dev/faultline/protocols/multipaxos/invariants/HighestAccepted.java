@@ -33,7 +33,7 @@ import java.util.TreeMap;
  * accepted, and its own value only if they had accepted none (Paxos Made Simple, section 2.2, P2c).
  * A violation seldom replaces a chosen value, so this check detects the root cause.
  *
- * <p>A leader need not wait forevery promise, so any quorum of those who promised may be the one
+ * <p>A leader need not wait for every promise, so any quorum of those who promised may be the one
  * that it used. And an acceptor can include an acceptance in a promise before it reports the fact,
  * when a later sync of its disk ends before an earlier one: so the value may be any that was
  * proposed.
@@ -45,7 +45,10 @@ public final class HighestAccepted implements Invariant {
   /** The proposals, by slot and ballot. */
   private final Map<Long, NavigableMap<Ballot, Proposal>> proposals = new HashMap<>();
 
-  /** For each leader, the ballot and electorate whose promises were last checked. */
+  /**
+   * For each leader, the ballot and configuration for which its quorum of promises was last
+   * checked.
+   */
   private final Map<NodeId, PromiseQuorum> checkedQuorums = new HashMap<>();
 
   /** A proposed value and the acceptors that have accepted it so far. */
@@ -129,8 +132,9 @@ public final class HighestAccepted implements Invariant {
   }
 
   /**
-   * Returns the promisers that accepted nothing after this value was last proposed, or nothing at
-   * all if it is new. If they are not a quorum, no subset is.
+   * Returns those of the promising acceptors that accepted no other value in the slot since this
+   * value was last proposed, or none at all if the value is new. If they are not a quorum, no
+   * quorum justifies the proposal.
    */
   private static Set<Member> compatibleAcceptors(
       Proposed proposed, NavigableMap<Ballot, Proposal> slot, Set<Member> acceptors) {
@@ -144,7 +148,10 @@ public final class HighestAccepted implements Invariant {
     return free;
   }
 
-  /** Checks that a quorum promised, which is enough for all slots without earlier proposals. */
+  /**
+   * Checks that a quorum promised the leader's ballot. Slots without earlier proposals need no
+   * other check.
+   */
   private void checkPromiseQuorum(
       PromiseQuorum quorum, Set<Member> acceptors, NodeId node, Verdicts verdicts) {
     if (quorum.equals(checkedQuorums.put(node, quorum))) {

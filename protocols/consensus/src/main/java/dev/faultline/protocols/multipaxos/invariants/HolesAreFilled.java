@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Checks that a leader proposes forevery slot from the first one that it does not know to be
+ * Checks that a leader proposes for every slot from the first one that it does not know to be
  * chosen, since no slot after a gap can be executed (Paxos Made Simple, section 3).
  */
 public final class HolesAreFilled implements Invariant {

@@ -11,7 +11,7 @@ import dev.faultline.values.NodeId;
 import java.util.List;
 import java.util.Optional;
 
-/** A leader that finds that no quorum answers steps down. */
+/** Checks that a leader steps down when it finds that no quorum responds (check-quorum). */
 public final class LeaderHasQuorum extends LeadsWithQuorum {
   @Override
   public String name() {

@@ -25,11 +25,14 @@ import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
 import java.util.Optional;
 
-/** Maps Multi-Paxos facts to claims: the subjects and values that the invariants compare. */
+/**
+ * Converts Multi-Paxos facts to {@link Claim}s. A claim is the value that a fact asserts for a
+ * subject, such as a slot; the explanation of a violation shows where these values differ.
+ */
 final class MultiPaxosClaims {
   private MultiPaxosClaims() {}
 
-  /** Claims the value of a slot, from its proposal to its execution. */
+  /** Returns the value that a fact says was proposed, accepted, chosen or executed in a slot. */
   static Optional<Claim> valueOfSlot(Fact fact) {
     return Optional.ofNullable(
         switch (fact) {
@@ -41,7 +44,7 @@ final class MultiPaxosClaims {
         });
   }
 
-  /** Claims which client's command a slot holds. */
+  /** Returns which client's command a fact says is in a slot. */
   static Optional<Claim> clientOfSlot(Fact fact) {
     return Optional.ofNullable(
         switch (fact) {
@@ -52,8 +55,8 @@ final class MultiPaxosClaims {
   }
 
   /**
-   * Claims the ballot under which a slot was accepted or chosen. It marks acceptors with a new
-   * disk, which may no longer be the same member.
+   * Returns the ballot under which a fact says a slot's value was accepted or chosen. The claim
+   * notes if the acceptor has a new disk, since it may then no longer be the same member.
    */
   static Optional<Claim> ballotOfSlot(Fact fact) {
     return Optional.ofNullable(
@@ -67,7 +70,7 @@ final class MultiPaxosClaims {
         });
   }
 
-  /** Claims the value for a slot and ballot. */
+  /** Returns the value that a fact reports for a pair of slot and ballot. */
   static Optional<Claim> valueOfBallot(Fact fact) {
     return Optional.ofNullable(
         switch (fact) {
@@ -82,7 +85,9 @@ final class MultiPaxosClaims {
     return new Claim("slot " + slot + " under ballot " + ballot, Labels.of(value));
   }
 
-  /** Claims the slots for which a ballot's leader proposes. */
+  /**
+   * Returns the slot for which a fact says the leader of a ballot proposes, or starts to propose.
+   */
   static Optional<Claim> slotsOfBallot(Fact fact) {
     return Optional.ofNullable(
         switch (fact) {
@@ -93,7 +98,10 @@ final class MultiPaxosClaims {
         });
   }
 
-  /** Claims the leader of a ballot, or the rival candidate that a server considered. */
+  /**
+   * Returns the server that a fact names as the leader of a ballot, or as a rival candidate that
+   * was not ignored.
+   */
   static Optional<Claim> leaderOfBallot(Fact fact) {
     return Optional.ofNullable(
         switch (fact) {
@@ -108,7 +116,7 @@ final class MultiPaxosClaims {
     return new Claim(ballot(ballot), server.name());
   }
 
-  /** Claims the ballot that a server has promised. */
+  /** Returns the ballot that a fact says the reporting server has promised. */
   static Optional<Claim> ballotOfServer(Fact fact, NodeId node) {
     return Optional.ofNullable(
         switch (fact) {
@@ -123,7 +131,10 @@ final class MultiPaxosClaims {
     return new Claim("the promise of " + node, ballot(ballot));
   }
 
-  /** Claims the slots in which a server has accepted a value. */
+  /**
+   * Returns the slot in which a fact says the reporting server accepted a value; after a restart,
+   * its last such slot.
+   */
   static Optional<Claim> slotsAccepted(Fact fact, NodeId node) {
     return Optional.ofNullable(
         switch (fact) {
@@ -137,14 +148,16 @@ final class MultiPaxosClaims {
     return new Claim("what " + node + " accepted", slot(slot));
   }
 
-  /** Claims the slot that a server has executed or proposes for. */
+  /**
+   * Returns the slot that a fact says the reporting server has executed or proposes a value for.
+   */
   static Optional<Claim> slotsKnown(Fact fact, NodeId node) {
     return fact instanceof Proposed proposed
         ? Optional.of(ofKnown(node, proposed.slot()))
         : slotsExecuted(fact, node);
   }
 
-  /** Claims the last slot that a server has executed. */
+  /** Returns the last slot that a fact says the reporting server has executed. */
   static Optional<Claim> slotsExecuted(Fact fact, NodeId node) {
     return Optional.ofNullable(
         switch (fact) {
@@ -159,7 +172,7 @@ final class MultiPaxosClaims {
     return new Claim("the slots of " + node, slot(slot));
   }
 
-  /** Claims the slot of a membership change. */
+  /** Returns the slot in which a fact says a membership change was proposed or executed. */
   static Optional<Claim> changeOfMembers(Fact fact) {
     return Optional.ofNullable(
         switch (fact) {
@@ -174,8 +187,8 @@ final class MultiPaxosClaims {
   }
 
   /**
-   * Claims the ballot of each new leader and of each leader that serves reads. Acknowledged writes
-   * are omitted because there are thousands.
+   * Returns the ballot of the leader that a fact says was elected or serves reads. Acknowledged
+   * writes yield no claim, because there are thousands.
    */
   static Optional<Claim> reads(Fact fact) {
     return Optional.ofNullable(
@@ -192,7 +205,7 @@ final class MultiPaxosClaims {
     return new Claim("who leads", ballot(ballot));
   }
 
-  /** Claims the digest of a server's state after a slot. */
+  /** Returns the state hash that a fact reports for a snapshot at a slot. */
   static Optional<Claim> stateAfterSlot(Fact fact) {
     return Optional.ofNullable(
         switch (fact) {

@@ -14,8 +14,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Under a ballot one value is proposed for a slot, and only by the server whose ballot it is (Paxos
- * Made Simple, section 2.2: different proposals have different numbers).
+ * Checks that under each ballot only one value is proposed for a slot, and only by the server that
+ * owns the ballot (Paxos Made Simple, section 2.2: different proposals have different numbers).
  */
 public final class OneValuePerBallot implements Invariant {
   private final Map<SlotBallot, Sighting> proposals = new HashMap<>();

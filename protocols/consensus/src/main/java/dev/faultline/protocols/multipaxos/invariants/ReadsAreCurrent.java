@@ -41,7 +41,7 @@ public final class ReadsAreCurrent implements Invariant {
   private Ballot newest = Ballot.NONE;
   private @Nullable Sighting lastAcknowledged;
 
-  /** The fact for the highest slot that any leader knows to be chosen. */
+  /** The {@link Chosen} fact with the highest slot that any leader has reported. */
   private @Nullable Chosen lastChosen;
 
   /** The last slot that each server has executed. */
@@ -130,7 +130,9 @@ public final class ReadsAreCurrent implements Invariant {
   }
 
   /**
-   * Only the newest leader must reflect all acknowledged writes: an older one's read came first.
+   * Checks a leader that starts to serve reads: it must have executed all acknowledged writes, and
+   * have a quorum's confirmation or a lease. The first rule applies only to the newest leader,
+   * because a read at an older leader arrived before the newer leader's writes.
    */
   private void check(ReadsBegan reads, NodeId node, Verdicts verdicts) {
     Sighting last = lastAcknowledged;
@@ -167,8 +169,9 @@ public final class ReadsAreCurrent implements Invariant {
   }
 
   /**
-   * During a reconfiguration a newer leader may exist and lag harmlessly. It is a violation only
-   * once that leader chooses a slot that this one has not executed.
+   * Checks a lease read: it is a violation if a newer leader has chosen a slot that the reading
+   * leader has not executed. The mere existence of a newer leader is harmless, and can occur during
+   * a reconfiguration.
    */
   private void checkLease(Ballot ballot, NodeId node, Verdicts verdicts) {
     Chosen last = lastChosen;

@@ -15,8 +15,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Snapshots of the same slots are the same: the state machine is deterministic, and a snapshot
- * arrives as it was sent (Paxos Made Live, section 5.5).
+ * Checks that all snapshots taken at the same slot are equal: the state machine is deterministic,
+ * and a snapshot arrives as it was sent (Paxos Made Live, section 5.5).
  */
 public final class SnapshotsAgree implements Invariant {
   private final Map<Long, Known> known = new HashMap<>();

@@ -14,8 +14,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * What is accepted for a slot under a ballot was proposed for it under that ballot (Paxos Made
- * Simple, section 2.1: "Only a value that has been proposed may be chosen").
+ * Checks that a value accepted for a slot under a ballot was proposed for that slot under that
+ * ballot (Paxos Made Simple, section 2.1: "Only a value that has been proposed may be chosen").
  */
 public final class Validity implements Invariant {
   private final Set<Proposed> proposals = new HashSet<>();

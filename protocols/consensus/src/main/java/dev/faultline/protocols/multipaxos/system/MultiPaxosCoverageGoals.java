@@ -16,7 +16,9 @@ import java.util.List;
 final class MultiPaxosCoverageGoals {
   private MultiPaxosCoverageGoals() {}
 
-  /** Returns new instances, for one run, of the goals that this configuration can reach. */
+  /**
+   * Creates the coverage goals for one run, omitting those that these settings make unreachable.
+   */
   static List<Sometimes> of(MultiPaxosConfig config) {
     List<Sometimes> signs = new ArrayList<>(always());
     if (config.reads() == ReadMode.LEASE) {

@@ -55,7 +55,10 @@ final class RecoveryBound {
     return times.recovery(elections.plus(clients()), catchUpPerSlot(), core());
   }
 
-  /** Returns how many servers always include a quorum of each phase. */
+  /**
+   * Returns how many servers must be up so that, whichever they are, both Paxos phases have a
+   * quorum.
+   */
   private int core() {
     return servers - quorums.survives();
   }

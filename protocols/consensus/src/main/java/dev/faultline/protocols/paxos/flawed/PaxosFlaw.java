@@ -35,10 +35,10 @@ public enum PaxosFlaw implements KnownFlaw<PaxosRules> {
   /**
    * Returns the rules with the given flaw, or the correct rules if none is given.
    *
-   * @param protocol the name of a protocol that runs Paxos on the inside
-   * @param offered the flaws that can be switched on in it
-   * @param id of one of them
-   * @throws IllegalArgumentException when it is none of them
+   * @param protocol the name of a protocol that is built on Paxos
+   * @param offered the flaws that can be switched on in that protocol
+   * @param id the ID of one of these flaws
+   * @throws IllegalArgumentException when no offered flaw has this ID
    */
   public static PaxosRules rules(String protocol, List<PaxosFlaw> offered, Optional<String> id) {
     return KnownFlaw.rules(protocol, offered, id, PaxosRules::new);

@@ -5,8 +5,9 @@ import dev.faultline.protocols.paxos.PaxosRules;
 import dev.faultline.values.NodeId;
 
 /**
- * P04: ballots do not tell proposers apart, so that two can issue values in the same one (Lamport
- * 2001, section 2.5: proposers "choose their numbers from disjoint sets of numbers").
+ * P04: ballots do not identify their proposer, so two proposers can issue different values under
+ * the same ballot (Lamport 2001, section 2.5: proposers "choose their numbers from disjoint sets of
+ * numbers").
  */
 final class SharesBallots extends PaxosRules {
   private static final NodeId ANYBODY = NodeId.of("anybody");

@@ -12,7 +12,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** No two learners learn different values for one key (section 2.1: "only a single value"). */
+/**
+ * Checks that no two learners learn different values for one key (section 2.1: "only a single
+ * value").
+ */
 final class Agreement implements Invariant {
   private final String protocol;
   private final Map<String, Sighting> first = new HashMap<>();

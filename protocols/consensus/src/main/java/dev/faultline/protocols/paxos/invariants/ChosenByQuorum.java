@@ -12,7 +12,7 @@ import dev.faultline.values.NodeId;
 import java.util.List;
 import java.util.Optional;
 
-/** What is learned has been accepted by a quorum, in one ballot (section 2.2). */
+/** Checks that every learned value was accepted by a quorum in a single ballot (section 2.2). */
 final class ChosenByQuorum implements Invariant {
   private final String protocol;
   private final Acceptances acceptances;

@@ -19,8 +19,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * P2b of section 2.2: once a value is chosen, every proposal of a higher ballot has that value. It
- * holds because quorums intersect.
+ * Checks P2b of section 2.2: once a value is chosen, every proposal with a higher ballot has that
+ * value. This holds because quorums intersect.
  */
 final class ChosenStays implements Invariant {
   private final String protocol;

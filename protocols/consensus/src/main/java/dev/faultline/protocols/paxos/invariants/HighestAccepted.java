@@ -24,7 +24,7 @@ import java.util.Optional;
  * reported in its promises, and its own only if a quorum reported none. A violation seldom replaces
  * a chosen value, so this check detects the root cause.
  *
- * <p>A proposer need not wait forevery promise, so any quorum of those who promised may be the one
+ * <p>A proposer need not wait for every promise, so any quorum of those who promised may be the one
  * that it used.
  */
 final class HighestAccepted implements Invariant {

@@ -13,7 +13,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** In one ballot one proposer issues one value (section 2.2: numbers differ). */
+/**
+ * Checks that each ballot is used by only one proposer, for only one value (section 2.2: different
+ * proposals have different numbers).
+ */
 final class OneValuePerBallot implements Invariant {
   private final String protocol;
   private final Map<Key, Sighting> first = new HashMap<>();

@@ -12,11 +12,17 @@ import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
 import java.util.Optional;
 
-/** Maps Paxos facts to claims: the subjects and values that the invariants compare. */
+/**
+ * Converts Paxos facts to {@link Claim}s. A claim is the value that a fact asserts for a subject,
+ * such as a key; the explanation of a violation shows where these values differ.
+ */
 final class PaxosClaims {
   private PaxosClaims() {}
 
-  /** Claims the value of a key. A promise that reports no proposal makes no claim. */
+  /**
+   * Returns the value that a fact reports for a key. A promise without an accepted proposal yields
+   * no claim.
+   */
   static Optional<Claim> valueOfKey(Fact fact) {
     return Optional.ofNullable(
         switch (fact) {
@@ -36,7 +42,7 @@ final class PaxosClaims {
         : valueOfKey(fact);
   }
 
-  /** Claims the value of a ballot. */
+  /** Returns the value that a fact says was issued, accepted or learned in a ballot. */
   static Optional<Claim> valueOfBallot(Fact fact) {
     return Optional.ofNullable(
         switch (fact) {
@@ -51,7 +57,7 @@ final class PaxosClaims {
     return new Claim("ballot " + proposal.ballot() + " of " + key, proposal.value());
   }
 
-  /** Claims the ballot in which a key's value was accepted or learned. */
+  /** Returns the ballot in which a fact says the value of a key was accepted or learned. */
   static Optional<Claim> ballotOfKey(Fact fact) {
     return Optional.ofNullable(
         switch (fact) {
@@ -65,7 +71,10 @@ final class PaxosClaims {
     return new Claim(key, "ballot " + ballot);
   }
 
-  /** Claims the value that an acceptor reports as accepted for a key, and the ballot it answers. */
+  /**
+   * Returns the value that a fact says an acceptor has accepted for a key, together with the ballot
+   * that the acceptor responds to.
+   */
   static Optional<Claim> stateOfAcceptor(Fact fact, NodeId node) {
     return Optional.ofNullable(
         switch (fact) {

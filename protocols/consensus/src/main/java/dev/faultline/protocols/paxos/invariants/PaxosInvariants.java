@@ -9,7 +9,7 @@ public final class PaxosInvariants {
   private PaxosInvariants() {}
 
   /**
-   * Returns new instances for one run.
+   * Creates the invariants for one run.
    *
    * @param protocol the prefix of their names
    */

@@ -14,7 +14,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Only a value that a client proposed is issued and learned (section 2.1). */
+/**
+ * Checks that proposers issue, and learners learn, only values that a client proposed (section
+ * 2.1).
+ */
 final class Validity implements Invariant {
   private final String protocol;
   private final Set<Proposed> proposed = new HashSet<>();

@@ -14,7 +14,7 @@ public final class PaxosSigns {
   private PaxosSigns() {}
 
   /**
-   * Returns new instances for one run.
+   * Creates the coverage goals for one run.
    *
    * @param protocol the prefix of their names
    * @param learners the servers that are notified of decisions

@@ -3,8 +3,8 @@ package dev.faultline.protocols.raft.flawed;
 import dev.faultline.protocols.raft.RaftRules;
 
 /**
- * R40: a sync that began before a log truncation counts for the entries that replaced those it
- * covered (etcd-io/raft, "append ABA race").
+ * R40: a disk sync that began before a log truncation marks the replacement entries as durable,
+ * although it covered only the truncated ones (etcd-io/raft, "append ABA race").
  */
 final class CountsOverwrittenEntries extends RaftRules {
   @Override

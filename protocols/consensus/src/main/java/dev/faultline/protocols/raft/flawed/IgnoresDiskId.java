@@ -3,7 +3,7 @@ package dev.faultline.protocols.raft.flawed;
 import dev.faultline.protocols.raft.RaftRules;
 
 /**
- * R37: a server that has lost its disk answers for the member that it was (Vanlightly's
+ * R37: a server that has lost its disk keeps responding under its old identity (Vanlightly's
  * specification of Raft with reconfiguration).
  */
 final class IgnoresDiskId extends RaftRules {

@@ -3,9 +3,9 @@ package dev.faultline.protocols.raft.flawed;
 import dev.faultline.protocols.raft.RaftRules;
 
 /**
- * R34: requests of older terms get no answer, so that a server with a newer log never learns why
- * nobody votes for it, while nobody votes for the server with the newer term (etcd issue 8501 and
- * pull request 9586).
+ * R34: requests from older terms get no response, which can deadlock elections. The server with the
+ * newer log never learns the newer term and so gets no votes, and the server with the newer term
+ * gets none because its log is older (etcd issue 8501 and pull request 9586).
  */
 final class IgnoresOldTerms extends RaftRules {
   @Override

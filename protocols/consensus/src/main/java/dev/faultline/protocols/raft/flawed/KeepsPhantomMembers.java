@@ -3,8 +3,8 @@ package dev.faultline.protocols.raft.flawed;
 import dev.faultline.protocols.raft.RaftRules;
 
 /**
- * R21: a server that installs a snapshot keeps a configuration that came after it in the log which
- * the snapshot replaced (openraft issue 1808).
+ * R21: after a snapshot has replaced its log, a server keeps using a configuration from a discarded
+ * entry beyond the snapshot (openraft issue 1808).
  */
 final class KeepsPhantomMembers extends RaftRules {
   @Override

@@ -3,8 +3,9 @@ package dev.faultline.protocols.raft.flawed;
 import dev.faultline.protocols.raft.RaftRules;
 
 /**
- * R17: a follower that needs the last entry of the snapshot gets a request without entries instead,
- * and commits by it whatever it has there (willemt/raft pull request 118).
+ * R17: a follower whose next index is the snapshot's last index gets an empty AppendEntries instead
+ * of the snapshot. It then commits its own entries, even if they conflict with the leader's
+ * (willemt/raft pull request 118).
  */
 final class MissesSnapshotEnd extends RaftRules {
   @Override
@@ -12,7 +13,10 @@ final class MissesSnapshotEnd extends RaftRules {
     return nextIndex < snapshotIndex;
   }
 
-  /** Commits up to the end of the log, whether it matches or not, as that library did. */
+  /**
+   * Commits up to the end of the follower's log, whether or not it matches the leader's, as
+   * willemt/raft did.
+   */
   @Override
   protected long followCommit(long leaderCommit, long lastAgreedIndex, long lastIndex) {
     return Math.min(leaderCommit, lastIndex);

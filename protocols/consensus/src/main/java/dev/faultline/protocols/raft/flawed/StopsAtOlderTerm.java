@@ -4,8 +4,9 @@ import dev.faultline.protocols.raft.RaftRules;
 import java.util.function.LongUnaryOperator;
 
 /**
- * R14: a leader looks for what it can commit from the commit index on and stops at the first entry
- * of an earlier term, so that it never commits anything after it (raftos pull request 30).
+ * R14: a leader scans forward from its commit index for entries to commit, and stops at the first
+ * entry of an earlier term. It therefore never commits anything after that entry (raftos pull
+ * request 30).
  */
 final class StopsAtOlderTerm extends RaftRules {
   @Override

@@ -4,8 +4,8 @@ import dev.faultline.protocols.raft.RaftRules;
 import dev.faultline.protocols.replicated.LeaseRules;
 
 /**
- * R27: a leader that was confirmed once answers reads until the periodic check of its majority
- * makes it step down, and does not look at the lease itself (sofa-jraft pull request 34).
+ * R27: a leader never checks whether its lease has expired. Once confirmed, it answers reads until
+ * the periodic check-quorum makes it step down (sofa-jraft pull request 34).
  */
 final class TrustsOldLease extends RaftRules {
   @Override

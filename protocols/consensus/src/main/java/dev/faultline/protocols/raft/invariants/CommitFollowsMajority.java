@@ -24,13 +24,14 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A leader commits an entry of its own term as soon as it knows that a majority holds it: before
- * anything else that it reports (paper, figure 2, "Rules for Servers, Leaders"). raftos failed to
- * once its log held an uncommitted entry of an earlier term (pull request 30).
+ * Checks that a leader commits an entry of its own term as soon as it knows that a majority holds
+ * the entry, before it reports any further progress (paper, figure 2, "Rules for Servers,
+ * Leaders"). The library raftos broke this rule once its log held an uncommitted entry of an
+ * earlier term (pull request 30).
  *
  * <p>Whether the leader's own log is durable cannot be seen from outside, so only its followers
- * count here, and clusters of less than three servers cannot be checked. The leader counts by the
- * newest configuration in its log (dissertation, section 4.1).
+ * count here, and clusters of fewer than three servers cannot be checked. The majority is that of
+ * the newest configuration in the leader's log (dissertation, section 4.1).
  */
 public final class CommitFollowsMajority implements Invariant {
   private final Configuration initial;
@@ -40,7 +41,7 @@ public final class CommitFollowsMajority implements Invariant {
   private static final class Leader {
     private final long term;
 
-    /** Entries from here on are of the leader's own term. */
+    /** The index of the first log entry of the leader's own term. */
     private final long firstOwnIndex;
 
     private final Map<NodeId, Sighting> matches = new LinkedHashMap<>();

@@ -13,7 +13,7 @@ import dev.faultline.values.NodeId;
 import java.util.List;
 import java.util.Optional;
 
-/** A command takes effect once, however often its client sent it. */
+/** Checks that a command takes effect only once, however often its client sent it. */
 public final class ExecutedOnce extends TakesEffectOnce {
   @Override
   public String name() {

@@ -59,8 +59,9 @@ public final class LeaderCompleteness implements Invariant {
   }
 
   /**
-   * Gives commits and elections separate subjects. An election does not mention the missing entry,
-   * and the explanation must show both who stored it and who elected a leader without it.
+   * Returns a claim about a log entry for facts about entries, and about a term for facts about
+   * elections. An election does not mention the missing entry, and the explanation of a violation
+   * must show both who stored the entry and who elected a leader without it.
    */
   @Override
   public Optional<Claim> claim(Fact fact, NodeId node) {

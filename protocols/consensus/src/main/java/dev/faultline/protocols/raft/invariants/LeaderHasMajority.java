@@ -10,7 +10,7 @@ import dev.faultline.values.NodeId;
 import java.util.List;
 import java.util.Optional;
 
-/** A leader that finds that no majority answers steps down. */
+/** Checks that a leader steps down when it finds that no majority responds (check-quorum). */
 public final class LeaderHasMajority extends LeadsWithQuorum {
   @Override
   public String name() {

@@ -14,9 +14,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * In one term, a leader's match index of a follower only grows (paper, figure 2, "increases
- * monotonically"). In raftos, reordered responses lowered it (issue 25). A follower that leaves and
- * joins again begins anew.
+ * Checks that within one term, a leader's match index for a follower never decreases (paper, figure
+ * 2, "increases monotonically"). In raftos, reordered responses lowered it (issue 25). The index
+ * starts anew if the follower leaves and rejoins.
  */
 public final class MatchGrows implements Invariant {
   private final Map<NodeId, Map<NodeId, Sighting>> latest = new HashMap<>();

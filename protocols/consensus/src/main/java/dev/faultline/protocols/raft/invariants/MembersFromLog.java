@@ -16,8 +16,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Checks that a server uses the newest configuration in its log (dissertation, section 4.1), and so
- * none beyond a snapshot that it has just installed. openraft kept one (issue 1808).
+ * Checks that a server uses the newest configuration in its log (dissertation, section 4.1). After
+ * it installs a snapshot, it must not keep a configuration from a later, discarded entry, as
+ * openraft did (issue 1808).
  */
 public final class MembersFromLog implements Invariant {
   private final Map<NodeId, Sighting> configured = new HashMap<>();

@@ -35,11 +35,17 @@ import dev.faultline.values.Hash;
 import dev.faultline.values.NodeId;
 import java.util.Optional;
 
-/** Maps Raft facts to claims: the subjects and values that the invariants compare. */
+/**
+ * Converts Raft facts to {@link Claim}s. A claim is the value that a fact asserts for a subject,
+ * such as a log entry; the explanation of a violation shows where these values differ.
+ */
 final class RaftClaims {
   private RaftClaims() {}
 
-  /** Claims the leader of a term: the candidate voted for, or the server elected. */
+  /**
+   * Returns the server that a fact names as the leader of a term: the candidate voted for, or the
+   * server elected.
+   */
   static Optional<Claim> leaderOfTerm(Fact fact, NodeId node) {
     return Optional.ofNullable(
         switch (fact) {
@@ -53,7 +59,10 @@ final class RaftClaims {
         });
   }
 
-  /** Claims the term of an entry. A leader that commits it by counting claims its own term. */
+  /**
+   * Returns the term that a fact reports for a log entry. If a leader commits the entry by counting
+   * replicas, this is the leader's own term.
+   */
   static Optional<Claim> termOfEntry(Fact fact) {
     return Optional.ofNullable(
         switch (fact) {
@@ -68,7 +77,7 @@ final class RaftClaims {
         });
   }
 
-  /** Claims the command at an index, from its append to its application. */
+  /** Returns the command that a fact says was appended or applied at a log index. */
   static Optional<Claim> commandOfEntry(Fact fact) {
     return Optional.ofNullable(
         switch (fact) {
@@ -82,7 +91,10 @@ final class RaftClaims {
         });
   }
 
-  /** Claims the command for an index and term, which must be the same in all logs. */
+  /**
+   * Returns the command that a fact says was appended at an index and term. It must be the same in
+   * all logs.
+   */
   static Optional<Claim> commandOfPosition(Fact fact) {
     return fact instanceof Appended appended
         ? Optional.of(
@@ -92,7 +104,7 @@ final class RaftClaims {
         : Optional.empty();
   }
 
-  /** Claims which client's command an entry holds. */
+  /** Returns which client's command a fact says is in a log entry. */
   static Optional<Claim> clientOfEntry(Fact fact) {
     return Optional.ofNullable(
         switch (fact) {
@@ -104,7 +116,10 @@ final class RaftClaims {
         });
   }
 
-  /** Claims how far a term's leader knows its log to be replicated or committed. */
+  /**
+   * Returns the index up to which a fact says the log of a term's leader is replicated or
+   * committed.
+   */
   static Optional<Claim> replicationInTerm(Fact fact) {
     return Optional.ofNullable(
         switch (fact) {
@@ -116,7 +131,7 @@ final class RaftClaims {
         });
   }
 
-  /** Claims a follower's match index in a term. */
+  /** Returns the match index that a fact reports for a follower in a term. */
   static Optional<Claim> matchIndexInTerm(Fact fact) {
     return fact instanceof Matched matched
         ? Optional.of(
@@ -126,7 +141,7 @@ final class RaftClaims {
         : Optional.empty();
   }
 
-  /** Claims a server's commit index. */
+  /** Returns the commit index that a fact reports for a server. */
   static Optional<Claim> commitIndex(Fact fact, NodeId node) {
     return fact instanceof Committed committed
         ? Optional.of(new Claim("what " + node + " committed", upTo(committed.index())))
@@ -134,8 +149,9 @@ final class RaftClaims {
   }
 
   /**
-   * Claims a term's election, membership changes and commits, all with one value, since only their
-   * order matters. Ordinary entries are omitted because there are thousands.
+   * Returns a claim about a term for a fact that reports an election, a membership change or a
+   * leader's commit. All claims of a term have the same value, since only the order of these events
+   * matters. Ordinary log entries yield no claim, because there are thousands.
    */
   static Optional<Claim> changeInTerm(Fact fact) {
     return Optional.ofNullable(
@@ -152,7 +168,7 @@ final class RaftClaims {
     return ofTerm(term, term(term));
   }
 
-  /** Claims the term of a server. */
+  /** Returns the term that a fact says a server is in. */
   static Optional<Claim> termOfServer(Fact fact, NodeId node) {
     return Optional.ofNullable(
         switch (fact) {
@@ -166,7 +182,10 @@ final class RaftClaims {
         });
   }
 
-  /** Claims the last index of a server's log, as reported by itself or by a leader. */
+  /**
+   * Returns the last index of a server's log, according to a fact from that server or from a
+   * leader.
+   */
   static Optional<Claim> endOfLog(Fact fact, NodeId node) {
     return Optional.ofNullable(
         switch (fact) {
@@ -183,7 +202,7 @@ final class RaftClaims {
         });
   }
 
-  /** Claims the log index of a server's configuration. */
+  /** Returns the log index from which a fact says a server has its cluster configuration. */
   static Optional<Claim> membersOfServer(Fact fact, NodeId node) {
     return Optional.ofNullable(
         switch (fact) {
@@ -197,7 +216,10 @@ final class RaftClaims {
     return new Claim("the members that " + node + " knows", "entry " + index);
   }
 
-  /** Claims that a server's disk is blank or in use. Entries are omitted: there are thousands. */
+  /**
+   * Returns whether a fact shows a server's disk as blank or in use. Appended entries yield no
+   * claim, because there are thousands.
+   */
   static Optional<Claim> disk(Fact fact, NodeId node) {
     return Optional.ofNullable(
         switch (fact) {
@@ -212,7 +234,10 @@ final class RaftClaims {
     return new Claim("the disk of " + node, value);
   }
 
-  /** Claims whether a server is a voter according to its own log, and whether it campaigns. */
+  /**
+   * Returns what a fact says about a server's right to campaign: whether its own log lists it as a
+   * voter, or that it is campaigning.
+   */
   static Optional<Claim> rightToCampaign(Fact fact, NodeId node) {
     return Optional.ofNullable(
         switch (fact) {
@@ -229,7 +254,7 @@ final class RaftClaims {
     return new Claim("the vote of " + node, value);
   }
 
-  /** Claims the term of each new leader and of each leader that serves reads. */
+  /** Returns the term of the leader that a fact says was elected or serves reads. */
   static Optional<Claim> reads(Fact fact) {
     return Optional.ofNullable(
         switch (fact) {
@@ -245,7 +270,7 @@ final class RaftClaims {
     return new Claim("who leads", term(term));
   }
 
-  /** Claims the digest of a server's state after an entry. */
+  /** Returns the state hash that a fact reports for a snapshot at a log index. */
   static Optional<Claim> stateAfterEntry(Fact fact) {
     return fact instanceof OfSnapshot snapshot
         ? Optional.of(
@@ -282,7 +307,10 @@ final class RaftClaims {
     return "term " + term;
   }
 
-  /** Each leader begins with a no-op, so only the term tells two of them apart. */
+  /**
+   * Returns a short label for a command. The label of a no-op includes the term, because every
+   * leader begins with a no-op and only the term tells them apart.
+   */
   private static String command(Command command, long term) {
     return command instanceof Command.NoOp ? "no-op, " + term(term) : Labels.of(command);
   }

@@ -16,8 +16,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Snapshots that cover the same entries are the same, whoever took them (paper, section 7: data
- * still flows only from leaders to followers, and followers reorganize what they have).
+ * Checks that snapshots that cover the same entries are equal, whichever server took them (paper,
+ * section 7: data still flows only from leaders to followers, and followers reorganize what they
+ * have).
  */
 public final class SnapshotsAgree implements Invariant {
   private final Map<Long, Sighting> firstByIndex = new HashMap<>();

@@ -42,7 +42,10 @@ public final class StoredByMajority implements Invariant {
 
   /** The tracked state of a server with its current disk. */
   private static final class Server {
-    /** Unknown until the server participates, since earlier responses may be from a lost disk. */
+    /**
+     * The server's current term. It is unknown ({@code Long.MAX_VALUE}) until the server
+     * participates, since earlier responses may have come from it before it lost a disk.
+     */
     private long term = Long.MAX_VALUE;
 
     private long lastIndex;
@@ -60,7 +63,10 @@ public final class StoredByMajority implements Invariant {
       this.configuration = configuration;
     }
 
-    /** Marks removed members' match indexes as unknown, since their responses are not reported. */
+    /**
+     * Switches to a new configuration. The match indexes of removed members become unknown, since
+     * no facts report their responses.
+     */
     void adopt(Configuration next) {
       for (Member member : configuration.members()) {
         if (next.member(member.server()).isEmpty()) {

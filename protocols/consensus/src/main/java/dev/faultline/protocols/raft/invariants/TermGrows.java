@@ -20,9 +20,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A server's term never goes back (paper, figure 2, "increases monotonically"). A crash may undo a
- * term that the server had only just entered, but none in which it has voted or led. With another
- * disk it is another member.
+ * Checks that a server's term never decreases (paper, figure 2, "increases monotonically"). A crash
+ * may undo a term that the server had only just entered, but none in which it has voted or led. A
+ * server with a new disk counts as a new member.
  */
 public final class TermGrows implements Invariant {
   private final Map<NodeId, Terms> servers = new HashMap<>();

@@ -19,7 +19,9 @@ import java.util.List;
 final class RaftCoverageGoals {
   private RaftCoverageGoals() {}
 
-  /** Returns new instances, for one run, of the goals that this configuration can reach. */
+  /**
+   * Creates the coverage goals for one run, omitting those that these settings make unreachable.
+   */
   static List<Sometimes> of(RaftConfig config) {
     List<Sometimes> signs = new ArrayList<>(always());
     if (config.snapshotEvery() > 0) {

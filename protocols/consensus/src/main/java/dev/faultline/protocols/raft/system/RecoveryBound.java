@@ -68,7 +68,10 @@ final class RecoveryBound {
     return core() + 1;
   }
 
-  /** The probability that one attempt of the only possible leader fails. */
+  /**
+   * Returns the probability that an election attempt fails by a split vote, when only one server is
+   * able to win.
+   */
   double splitVote() {
     return times.collision(contenders());
   }
@@ -78,7 +81,10 @@ final class RecoveryBound {
     return config.snapshotEvery() == 0 ? entry : entry.plus(snapshotPerEntry());
   }
 
-  /** An entry leaves at most two items in a snapshot: a key and a session. */
+  /**
+   * Returns the snapshot transfer time per log entry. An entry adds at most two items to a
+   * snapshot: a key and a session.
+   */
   private Duration snapshotPerEntry() {
     return times.exchange().multipliedBy(2).dividedBy(config.snapshotChunk());
   }
