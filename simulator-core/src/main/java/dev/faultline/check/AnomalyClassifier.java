@@ -29,7 +29,10 @@ final class AnomalyClassifier<S, O, R> {
     return repeatedIn(prefix.next()).orElseGet(() -> byKind(found, prefix));
   }
 
-  /** Finds a write that was applied twice by undoing an incremental state, such as appends. */
+  /**
+   * Finds a write that was applied twice, by undoing one by one the writes (such as appends) that
+   * built the value that {@code reader} saw.
+   */
   private Optional<Anomaly> repeatedIn(Operation reader) {
     List<Operation> varying =
         history.stream().filter(each -> effect(each) instanceof Model.Effect.Varies).toList();
@@ -123,7 +126,11 @@ final class AnomalyClassifier<S, O, R> {
     };
   }
 
-  /** Prefers the first result that does not fit as the offender; the contradiction may be later. */
+  /**
+   * Builds an anomaly and picks the operation to blame: the first one whose result cannot be
+   * linearized if it is part of the contradiction, otherwise the last one in the contradiction to
+   * return a result.
+   */
   private static Anomaly anomaly(String headline, Contradiction found, LongestPrefix prefix) {
     List<Operation> all = found.operations();
     Operation offender =
@@ -149,7 +156,10 @@ final class AnomalyClassifier<S, O, R> {
         : "Lost or reordered write: " + sequence + ", but " + describe(found.witnesses().getLast());
   }
 
-  /** Returns whether an operation acts as a read, for models that do not declare effects. */
+  /**
+   * Returns whether an operation's result shows that it left the state unchanged, like a read. This
+   * is for models that do not declare the {@link Model.Effect} of their operations.
+   */
   private boolean fitsAsRead(Operation operation) {
     return result(operation)
         .flatMap(result -> model.needs(request(operation), result))
@@ -157,7 +167,11 @@ final class AnomalyClassifier<S, O, R> {
         .isPresent();
   }
 
-  /** Classifies a result by testing it against the states of the longest linearizable prefix. */
+  /**
+   * Classifies the first result that cannot be linearized as a stale read, a lost update, a write
+   * applied twice or an impossible result. It tries the result on each state of the longest
+   * linearizable prefix.
+   */
   private Anomaly unexplained(Contradiction found, LongestPrefix prefix) {
     Operation next = prefix.next();
     if (!prefix.certain()) {
@@ -182,7 +196,10 @@ final class AnomalyClassifier<S, O, R> {
     return new Anomaly(headline, next, found.operations());
   }
 
-  /** Returns an anomaly if the result fits a state replaced before the operation began. */
+  /**
+   * Returns a stale read or a lost update if the result of {@code next} matches an old state that
+   * had been overwritten before {@code next} began.
+   */
   private Optional<Anomaly> stale(List<Operation> order, List<S> states, Operation next) {
     int fits = order.size();
     while (fits >= 0 && after(states.get(fits), next).isEmpty()) {
@@ -230,7 +247,10 @@ final class AnomalyClassifier<S, O, R> {
         : Optional.of(model.stepUnseen(state, request(operation)));
   }
 
-  /** Formats a sequence without repeating client or verb: {@code "c2 read v5, then nothing"}. */
+  /**
+   * Describes consecutive operations without repeating the client or the verb: {@code "c2 read v5,
+   * then nothing"}.
+   */
   private String sequence(List<Operation> operations) {
     StringBuilder text = new StringBuilder(describe(operations.getFirst()));
     for (int i = 1; i < operations.size(); i++) {

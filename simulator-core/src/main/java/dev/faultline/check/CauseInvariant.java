@@ -5,8 +5,9 @@ import dev.faultline.values.Semantics;
 import java.util.List;
 
 /**
- * An invariant that {@linkplain #seesCause detects a root cause}. It may see no facts in a run, and
- * by default does not apply to runs with semantics 1 to 3.
+ * A base class for invariants that {@linkplain #seesCause detect the root cause} of a bug, before
+ * its consequences show. Such an invariant may receive no facts without making the run undecided.
+ * By default it is off in runs with semantics versions 1 to 3.
  */
 public abstract class CauseInvariant extends NamedInvariant {
   protected CauseInvariant(String name, String reason, List<Class<? extends Fact>> observed) {

@@ -8,8 +8,9 @@ import org.apiguardian.api.API;
  *
  * @param name {@code raft/election-safety}, {@code linearizable}, {@code availability}
  * @param evaluations how many facts, operations or samples it evaluated
- * @param why one sentence for a verdict other than pass; also what a threshold measured
- * @param worst the span that decided a gate with {@code window} or {@code during}
+ * @param why one sentence that explains a verdict other than pass, or says what a gate measured
+ * @param worst the time interval that decided the verdict of a gate with {@code window} or {@code
+ *     during}
  */
 @API(status = API.Status.STABLE)
 public record CheckResult(
@@ -18,7 +19,10 @@ public record CheckResult(
     long evaluations,
     Optional<String> why,
     Optional<WorstSpan> worst) {
-  /** Creates the result of a check that has no worst span. */
+  /**
+   * Creates a check result without a {@link WorstSpan}, which only gates with {@code window} or
+   * {@code during} have.
+   */
   public CheckResult(String name, Verdict verdict, long evaluations, Optional<String> why) {
     this(name, verdict, evaluations, why, Optional.empty());
   }

@@ -10,8 +10,8 @@ import java.util.stream.Stream;
  * A small set of operations that cannot be linearized on their own.
  *
  * @param named the conflicting operations, in the order in which the message names them
- * @param witnesses the operations whose results reveal the states that the named ones saw or
- *     produced
+ * @param witnesses further operations, whose results reveal which states the conflicting operations
+ *     saw or produced
  * @param message what is wrong, in one sentence
  */
 record Contradiction(Kind kind, List<Operation> named, List<Operation> witnesses, String message) {
@@ -20,30 +20,51 @@ record Contradiction(Kind kind, List<Operation> named, List<Operation> witnesses
     witnesses = List.copyOf(witnesses);
   }
 
-  /** The kind of contradiction, which defines the meaning and order of the named operations. */
+  /**
+   * The kind of contradiction. Each constant describes the operations in {@link
+   * Contradiction#named}, in list order.
+   */
   enum Kind {
-    /** An operation that observed a state, and the state's only producer, which began later. */
+    /**
+     * A read from the future: an operation observed a state, and the only operation that produces
+     * that state began later.
+     */
     TOO_EARLY,
-    /** A failed operation, and an operation that observed the state it would have produced. */
+    /**
+     * An aborted read: a write failed, yet another operation observed the state that it would have
+     * produced.
+     */
     FAILED_WRITE,
     /** An operation that observed a state which no operation produces. */
     NEVER_WRITTEN,
     /** An operation that would have to take effect twice, and two operations that show it. */
     TWICE,
-    /** Sequential operations, of which the last observed an overwritten state. */
+    /**
+     * A stale read or a lost update: the operations ran one after another, and the last observed a
+     * state that had already been overwritten.
+     */
     OUTDATED,
-    /** Two pairs of sequential operations that need two states in opposite orders. */
+    /**
+     * Conflicting orders: one pair of operations shows state A before state B, and another pair
+     * shows B before A.
+     */
     BOTH_ORDERS,
-    /** The last operation of the longest valid order, if any, and the one that does not fit. */
+    /**
+     * No small contradiction was found. The operations are the last one of the longest linearizable
+     * prefix, if any, and the first one whose result cannot be linearized.
+     */
     NO_ORDER
   }
 
-  /** Returns the named operations and the witnesses, in the order of the message. */
+  /**
+   * Returns the conflicting operations followed by the operations that serve as further evidence,
+   * in the order of the message.
+   */
   List<Operation> operations() {
     return Stream.concat(named.stream(), witnesses.stream()).toList();
   }
 
-  /** Returns a copy with another operation at the front of the named ones. */
+  /** Returns a copy with {@code first} added at the front of the conflicting operations. */
   Contradiction and(Operation first) {
     List<Operation> all = new ArrayList<>();
     all.add(first);

@@ -12,8 +12,9 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Finds small proofs that a partition is not linearizable: an operation that needs a state not yet
- * produced, or two {@link StateClusters} that real time forces into both orders.
+ * Finds small proofs that one partition of a history is not linearizable: an operation that
+ * observed a state before it was produced, or two {@linkplain StateClusters groups of operations}
+ * of which each must come before the other in real time.
  *
  * <p>The search is sound but not complete.
  */
@@ -26,7 +27,10 @@ final class ContradictionFinder {
     this.clusters = new StateClusters(partition);
   }
 
-  /** Returns the earliest contradiction of the first kind that applies, if any. */
+  /**
+   * Tries each kind of contradiction in turn, and returns the earliest instance of the first kind
+   * that it finds.
+   */
   Optional<Contradiction> find() {
     int[] needing = lastNeeding();
     return readBeforeWrite()
@@ -36,7 +40,10 @@ final class ContradictionFinder {
         .or(this::bothOrders);
   }
 
-  /** Finds an operation that needed a state before any producer of it was invoked. */
+  /**
+   * Finds an operation that observed a state before any operation that could produce that state was
+   * invoked.
+   */
   private Optional<Contradiction> readBeforeWrite() {
     return IntStream.range(0, partition.completed())
         .filter(i -> partition.needed(i) != NONE && isTooEarly(i, partition.needed(i)))
@@ -67,7 +74,10 @@ final class ContradictionFinder {
         : contradiction(Kind.NEVER_WRITTEN, who + ", but nobody ever wrote what it found", i);
   }
 
-  /** Finds an operation that needed a state after another in its cluster had replaced it. */
+  /**
+   * Finds an operation that observed a state after another operation of the same {@linkplain
+   * StateClusters cluster} had overwritten it.
+   */
   private Optional<Contradiction> staleWithinCluster(int[] last) {
     int[] first = firstToSeeOrPass();
     return IntStream.range(0, partition.knownStates())
@@ -109,7 +119,10 @@ final class ContradictionFinder {
         other);
   }
 
-  /** Finds a state change inside a span that no operation of that cluster observed. */
+  /**
+   * Finds a write that ran entirely within a time in which the operations of one {@linkplain
+   * StateClusters cluster} must have taken effect, although none of them observed it.
+   */
   private Optional<Contradiction> unobservedChange() {
     return IntStream.range(0, partition.completed())
         .filter(i -> clusters.of(i) == NONE && partition.alwaysChanges(i))
@@ -119,7 +132,10 @@ final class ContradictionFinder {
         .map(i -> describeUnobservedChange(i, spanAround(i)));
   }
 
-  /** Returns the cluster whose span strictly contains an operation. */
+  /**
+   * Returns the {@linkplain StateClusters cluster} whose time span strictly contains operation
+   * {@code i}, or {@code NONE}.
+   */
   private int spanAround(int i) {
     int span = clusters.furthestOf(clusters.spansBefore(partition.invoked(i)));
     return span != NONE && clusters.lastBegin(span) > partition.returned(i) ? span : NONE;
@@ -129,10 +145,15 @@ final class ContradictionFinder {
     return describeInversion(firstToEnd(span), i, firstToBeginAfter(i, span));
   }
 
-  /** Two operations whose real-time order is the reverse of the order of their states. */
+  /**
+   * Two operations that observed states in the wrong order: {@code first} ended before {@code last}
+   * began, but saw the newer state.
+   */
   private record Inversion(int first, int last) {}
 
-  /** Returns, for each state, the last-invoked operation that needs it. */
+  /**
+   * Returns, for each state, the last-invoked operation that can take effect only in that state.
+   */
   private int[] lastNeeding() {
     int[] last = noneForEachState();
     for (int i = 0; i < partition.size(); i++) {
@@ -145,7 +166,10 @@ final class ContradictionFinder {
     return last;
   }
 
-  /** Returns, for each state, the first operation to complete that saw it or a successor. */
+  /**
+   * Returns, for each state, the earliest-completing operation that observed that state or a state
+   * derived from it.
+   */
   private int[] firstToSeeOrPass() {
     int[] first = noneForEachState();
     IntStream.range(0, partition.completed())
@@ -168,7 +192,10 @@ final class ContradictionFinder {
     return operations;
   }
 
-  /** Finds two clusters that would each have to precede the other. */
+  /**
+   * Finds two {@linkplain StateClusters clusters of operations} of which each would have to precede
+   * the other.
+   */
   private Optional<Contradiction> bothOrders() {
     int[] spans = clusters.spans();
     // If two spans overlap, the later one starts inside the earlier one.
@@ -186,7 +213,11 @@ final class ContradictionFinder {
         .map(this::describeBothOrders);
   }
 
-  /** A cluster with a span, and a state whose cluster comes after the start of that span. */
+  /**
+   * Two {@linkplain StateClusters clusters of operations} to test for a conflict: one that has a
+   * time span, and one with an operation invoked after that span starts. Each is identified by its
+   * first state.
+   */
   private record Pair(int span, int state) {}
 
   private int spanBefore(int state) {
@@ -243,7 +274,10 @@ final class ContradictionFinder {
         last);
   }
 
-  /** Returns the first operation of a cluster to complete; none for the initial state. */
+  /**
+   * Returns the earliest-completing operation in the cluster of this state; {@code NONE} for the
+   * initial state.
+   */
   private int firstToEnd(int state) {
     return state == partition.initial()
         ? NONE
@@ -262,7 +296,10 @@ final class ContradictionFinder {
     return clusters.members(state).boxed();
   }
 
-  /** Creates a contradiction between operations, adding the witnesses of each. */
+  /**
+   * Creates a contradiction between these operations, and adds as evidence the operations whose
+   * results reveal the states that they saw or produced.
+   */
   private Contradiction contradiction(Kind kind, String message, int... operations) {
     int[] others =
         Arrays.stream(operations)

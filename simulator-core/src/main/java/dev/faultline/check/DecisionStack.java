@@ -6,11 +6,12 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * The backtracking stack of a search. Each decision chooses the next operation, and stores the
- * state, the number of placed operations and its candidates, which are collected in stages.
+ * The backtracking stack of the linearizability search. Each entry (decision) is a choice of the
+ * next operation to linearize. It stores the model state, the number of operations linearized so
+ * far, and the candidate operations, which are collected in stages.
  */
 final class DecisionStack {
-  /** Which candidates to look for. */
+  /** Which candidate operations the search collects next for a decision. */
   enum Stage {
     /** Operations that certainly take effect. */
     CERTAIN,
@@ -45,17 +46,20 @@ final class DecisionStack {
     return state[size - 1];
   }
 
-  /** Returns the number of placed operations at the top decision. */
+  /** Returns how many operations had been linearized when the top decision was pushed. */
   int placed() {
     return placed[size - 1];
   }
 
-  /** Returns the first candidate of the top decision, or {@link HistoryPartition#NONE}. */
+  /** Returns the operation that the top decision tries first, or {@link HistoryPartition#NONE}. */
   int preferred() {
     return preferred[size - 1];
   }
 
-  /** Pushes a decision with one candidate, or with none yet. */
+  /**
+   * Pushes a decision with its first candidate operation, which may be {@link
+   * HistoryPartition#NONE}.
+   */
   void open(int inState, int afterPlaced, int candidate) {
     if (size == state.length) {
       state = Arrays.copyOf(state, size * 2);
@@ -82,12 +86,18 @@ final class DecisionStack {
     pooled = first[size];
   }
 
-  /** Takes the next candidate of the latest decision; or {@link HistoryPartition#NONE}. */
+  /**
+   * Takes the next untried candidate operation of the top decision; {@link HistoryPartition#NONE}
+   * if there is none.
+   */
   int next() {
     return next[size - 1] < pooled ? pool[next[size - 1]++] : NONE;
   }
 
-  /** Discards the exhausted candidates and returns the stage to collect next. */
+  /**
+   * Discards the top decision's candidate operations, which have all been tried, and returns which
+   * kind of candidates to collect next.
+   */
   Stage nextStage() {
     int now = stage[size - 1];
     pooled = next[size - 1] = first[size - 1];
@@ -95,7 +105,10 @@ final class DecisionStack {
     return STAGES.get(now);
   }
 
-  /** Adds a candidate to the latest decision, sorted by preference among those not yet taken. */
+  /**
+   * Adds operation {@code i} to the top decision's untried candidates, which stay sorted by
+   * ascending {@code preferences}.
+   */
   void offer(int i, long[] preferences) {
     add(i);
     int at = pooled - 1;

@@ -37,7 +37,7 @@ public record Ending(
     faults = List.copyOf(faults);
   }
 
-  /** Creates a finished run without faults. */
+  /** Creates the data of a finished run that had no faults. */
   public Ending(
       List<Operation> history,
       long duration,
@@ -49,7 +49,7 @@ public record Ending(
     this(history, duration, end, messages, syncs, levels, readings, List.of());
   }
 
-  /** Creates a finished run without readings or faults. */
+  /** Creates the data of a finished run that had no faults and no {@link Readings}. */
   public Ending(
       List<Operation> history,
       long duration,
@@ -60,7 +60,7 @@ public record Ending(
     this(history, duration, end, messages, syncs, levels, Readings.NONE);
   }
 
-  /** Creates a finished run without gauges, readings or faults. */
+  /** Creates the data of a finished run that had no faults, no gauges and no {@link Readings}. */
   public Ending(List<Operation> history, long duration, long end, long messages, long syncs) {
     this(history, duration, end, messages, syncs, List.of());
   }

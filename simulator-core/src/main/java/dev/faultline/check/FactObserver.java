@@ -4,7 +4,10 @@ import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
 import org.apiguardian.api.API;
 
-/** A listener for every fact of a run that checks nothing, as for coverage or guided search. */
+/**
+ * A listener that receives every fact of a run but reports no violations. It serves, for example,
+ * coverage and guided search.
+ */
 @API(status = API.Status.STABLE)
 public interface FactObserver {
   /**

@@ -24,7 +24,7 @@ final class Hash128Set {
     return size > 0 && (halves[slot] != 0 || halves[slot + 1] != 0);
   }
 
-  /** How many words of memory the set takes. */
+  /** Returns the memory that the set takes, in 64-bit words. */
   long words() {
     return halves.length;
   }

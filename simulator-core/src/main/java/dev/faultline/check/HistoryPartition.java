@@ -25,16 +25,22 @@ final class HistoryPartition<S, O, R> {
   /** Marks the absence of a state or an operation. */
   static final int NONE = -1;
 
-  /** Marks an operation that never changes the state. */
+  /** The value of {@link #produced} for an operation that never changes the state. */
   static final int NOTHING = -2;
 
-  /** Marks an operation whose resulting state depends on the previous one. */
+  /**
+   * Values of {@link #produced} at or below this one mark an operation whose resulting state
+   * depends on the previous state, such as an append.
+   */
   static final int VARIES = -3;
 
   /** The completion time of an operation with an unknown outcome. */
   static final long NEVER = Long.MAX_VALUE;
 
-  /** The approximate size of a cached step, and the overhead of a state, in words. */
+  /**
+   * The approximate memory of one cached state transition, in 64-bit words. The next constant is
+   * the overhead of one state.
+   */
   private static final long STEP_WORDS = 4;
 
   private static final long STATE_WORDS = 8;
@@ -61,18 +67,22 @@ final class HistoryPartition<S, O, R> {
   private final int knownStates;
   private int indistinctId = NONE;
 
-  /** The words retained by computed states, and the words written to compute them. */
+  /**
+   * The memory that computed states retain, in 64-bit words. The next field counts the words
+   * written while computing them.
+   */
   private long kept;
 
   private long written;
 
   /**
-   * Numbers the operations.
+   * Assigns integer ids to the operations and states of one partition.
    *
    * @param history operations of one partition that may have had an effect, by invocation
    * @param failed operations of this partition that had none, for explanations
-   * @param merged whether indistinguishable states get the same number
-   * @param maxWords the memory limit for inference, in words; a lower one may slow the search
+   * @param merged whether states that the history cannot distinguish get the same id
+   * @param maxWords the memory limit for {@link StateInference}, in 64-bit words; a lower one may
+   *     slow the search
    */
   HistoryPartition(
       Model<S, O, R> model,
@@ -163,7 +173,10 @@ final class HistoryPartition<S, O, R> {
     return new ProducerIndex<>(this, states.size(), varies, model.authors(request));
   }
 
-  /** Returns the only state from which an operation produces a state, or {@link #NONE}. */
+  /**
+   * Returns the state that must have held before operation {@code i} produced {@code state}; {@link
+   * #NONE} unless there is exactly one.
+   */
   int origin(int i, int state) {
     Optional<S> origin =
         switch (model.effect(operation(i), result(i))) {
@@ -176,7 +189,10 @@ final class HistoryPartition<S, O, R> {
     return origin.map(this::internComputed).orElse(NONE);
   }
 
-  /** Returns the only candidate predecessor state that can occur, if there is exactly one. */
+  /**
+   * Returns the state that must have held before operation {@code i} produced {@code state}, if
+   * only one of the model's candidates is the initial state or can be produced in this history.
+   */
   private Optional<S> onlyPossibleOrigin(int i, int state) {
     List<S> possible =
         model.origins(operation(i), states.get(state)).stream().filter(this::isPossible).toList();
@@ -247,12 +263,17 @@ final class HistoryPartition<S, O, R> {
     return needed[i];
   }
 
-  /** Returns whether the operation takes effect certainly, possibly, or unobserved. */
+  /**
+   * Returns whether the operation certainly took effect, may have produced an observed state, or
+   * was observed by no other operation.
+   */
   StateInference.Role role(int i) {
     return deductions.role(i);
   }
 
-  /** Returns the other operation whose result reveals this one's input or output state. */
+  /**
+   * Returns another operation whose result reveals the state before or after operation {@code i}.
+   */
   int witness(int i) {
     return deductions.witness(i);
   }
@@ -271,7 +292,10 @@ final class HistoryPartition<S, O, R> {
     return produced[i] <= VARIES;
   }
 
-  /** Returns whether the operation always produces an indistinguishable state. */
+  /**
+   * Returns whether the operation is a blind write of a state that the history cannot tell from
+   * other unobserved states. The search need try only one of several such writes.
+   */
   boolean isInterchangeable(int i) {
     return produced[i] == indistinctId
         && produced[i] != NONE
@@ -279,7 +303,10 @@ final class HistoryPartition<S, O, R> {
         && needed[i] == NONE;
   }
 
-  /** Returns whether the operation changes every possible state. */
+  /**
+   * Returns whether the operation changes the state whenever it takes effect, whatever the state
+   * was.
+   */
   boolean alwaysChanges(int i) {
     return model.alwaysChanges(operation(i));
   }
@@ -289,7 +316,10 @@ final class HistoryPartition<S, O, R> {
     return isUnconditional[i];
   }
 
-  /** Returns false if the operation certainly cannot change another state into this one. */
+  /**
+   * Returns whether operation {@code i} may change some other state into {@code state}; false means
+   * that it certainly cannot.
+   */
   boolean mayLeave(int i, int state) {
     return varies(i)
         ? varying.get(VARIES - produced[i]).mayLeave().test(states.get(state))
@@ -305,7 +335,10 @@ final class HistoryPartition<S, O, R> {
     return knownStates;
   }
 
-  /** Returns whether this id stands for all indistinguishable states. */
+  /**
+   * Returns whether this state id is the one shared by all states that the history cannot
+   * distinguish, such as values never read.
+   */
   boolean isIndistinct(int state) {
     return state == indistinctId;
   }
@@ -314,17 +347,20 @@ final class HistoryPartition<S, O, R> {
     return states.get(id);
   }
 
-  /** Returns the memory used by computed states and cached steps, in words. */
+  /** Returns the memory used by computed states and cached state transitions, in 64-bit words. */
   long words() {
     return kept + STEP_WORDS * steps.size();
   }
 
-  /** Returns the words written to compute states and find producers, retained or not. */
+  /**
+   * Returns how many 64-bit words were written so far to compute states and to look up the
+   * operations that produce them, retained or not. It measures the work done.
+   */
   long written() {
     return written;
   }
 
-  /** Counts words that were written elsewhere. */
+  /** Adds work that another class did, in 64-bit words written, to {@link #written}. */
   void wrote(long words) {
     written += words;
   }

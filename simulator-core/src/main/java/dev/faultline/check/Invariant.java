@@ -20,35 +20,36 @@ public interface Invariant {
   List<Class<? extends Fact>> observes();
 
   /**
-   * Returns the message and fact classes for which it needs an {@link dev.faultline.trace.Emitted},
-   * which it must also {@linkplain #observes observe}. It also receives those that other invariants
-   * watch.
+   * Returns the message and fact classes whose emission this invariant wants to see as {@link
+   * dev.faultline.trace.Emitted} facts. It must also list {@code Emitted} in {@link #observes}, and
+   * then also receives those that other invariants watch.
    */
   default List<Class<?>> watches() {
     return List.of();
   }
 
   /**
-   * Returns the first semantics version to which it applies, unless {@code checks} names it. A
-   * violation ends a run, so a new invariant would otherwise change stored runs.
+   * Returns the first semantics version in which this invariant is on by default; older scenarios
+   * can enable it in {@code checks}. A violation ends a run, so a new invariant would otherwise
+   * change stored runs.
    */
   default Semantics since() {
     return Semantics.V1;
   }
 
   /**
-   * Returns whether it detects a root cause whose consequences another invariant detects. It is
-   * then disabled in scenarios that expect another violation, which it would pre-empt, unless their
-   * {@code checks} name it.
+   * Returns whether this invariant detects the root cause of a bug whose consequences another
+   * invariant detects. It would then end the run first, so it is disabled in scenarios that expect
+   * another violation, unless their {@code checks} name it.
    */
   default boolean seesCause() {
     return false;
   }
 
   /**
-   * Returns whether it may see no facts in a run. It is then omitted from the results instead of
-   * making the run undecided. This suits the invariants of an embedded protocol, which the user did
-   * not ask for.
+   * Returns whether it is acceptable for this invariant to receive no facts in a run. It is then
+   * omitted from the results instead of making the run undecided. This suits the invariants of an
+   * embedded protocol, which the user did not ask for.
    */
   default boolean mayBeIdle() {
     return false;
@@ -63,11 +64,12 @@ public interface Invariant {
   }
 
   /**
-   * Returns what a fact asserts about this invariant's subject, if anything. Unobserved fact
-   * classes may have a claim too if they help to explain a violation, such as who stored an entry
-   * before another was committed in its place. The result depends only on the arguments.
+   * Returns what a fact says about the thing that this invariant protects, such as a log entry, for
+   * the explanation of a violation. Facts that are not in {@link #observes} may have a claim too,
+   * such as who stored an entry before another was committed in its place. The result depends only
+   * on the arguments.
    *
-   * @param node who reported it
+   * @param node who reported the fact
    */
   default Optional<Claim> claim(Fact fact, NodeId node) {
     return Optional.empty();

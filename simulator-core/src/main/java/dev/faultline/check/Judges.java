@@ -26,7 +26,10 @@ public final class Judges implements Verdicts {
       this.judgesRest = invariant.judgesRest();
     }
 
-    /** Returns whether the invariant saw no facts and is allowed to. */
+    /**
+     * Returns whether the invariant received no facts and {@linkplain Invariant#mayBeIdle declares
+     * that acceptable}.
+     */
     private boolean isIdle() {
       return evaluations == 0 && mayBeIdle;
     }
@@ -45,7 +48,10 @@ public final class Judges implements Verdicts {
   private @Nullable Fact fact;
   private @Nullable NodeId node;
 
-  /** The current fact's sighting; it is shared because invariants keep it for the whole run. */
+  /**
+   * The current fact with its node, time and event. All invariants share one instance, because they
+   * keep it for the whole run.
+   */
   private @Nullable Sighting sighting;
 
   private long time;
@@ -124,7 +130,10 @@ public final class Judges implements Verdicts {
     }
   }
 
-  /** Replaces a client session by its machine, because traces do not distinguish sessions. */
+  /**
+   * Returns the observed fact with its client's machine as the reporter instead of a session of
+   * that client, because traces do not distinguish sessions.
+   */
   private static Sighting onItsMachine(Sighting seen) {
     return new Sighting(seen.fact(), seen.node().machine(), seen.time(), seen.event());
   }

@@ -54,9 +54,9 @@ public final class Linearizability<S, O, R> {
   /**
    * The result of checking a history.
    *
-   * @param verdict {@code UNDECIDED} when a bound was hit
+   * @param verdict {@code UNDECIDED} when the step or memory limit was hit
    * @param operations how many operations were checked: those that may have had an effect
-   * @param steps how often an operation was tried
+   * @param steps how many times the search tried to apply an operation
    * @param counterexample why the history is not linearizable, when it is not
    */
   public record Report(
@@ -84,13 +84,18 @@ public final class Linearizability<S, O, R> {
       culprits = List.copyOf(culprits);
     }
 
-    /** Creates a counterexample without a classified anomaly. */
+    /**
+     * Creates a counterexample without an {@link Anomaly}, which would name the violation as, for
+     * example, a stale read.
+     */
     public Counterexample(
         List<Operation> prefix, Operation unplaced, List<Operation> culprits, String message) {
       this(prefix, unplaced, culprits, message, Optional.empty());
     }
 
-    /** Returns when the last of the culprits ended, in virtual nanoseconds. */
+    /**
+     * Returns when the last of the operations that the message names ended, in virtual nanoseconds.
+     */
     public long time() {
       return culprits.stream().mapToLong(Operation::completed).max().orElse(unplaced.completed());
     }

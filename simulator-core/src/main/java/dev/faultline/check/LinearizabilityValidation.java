@@ -64,7 +64,10 @@ public final class LinearizabilityValidation implements Validation {
     };
   }
 
-  /** Suggests reducing concurrency, in which the search is exponential, before the total. */
+  /**
+   * Returns advice for a user whose check gave up: first lower the concurrency, in which the search
+   * is exponential, and only then the number of operations.
+   */
   private static String advice(List<Operation> history) {
     long unknown =
         history.stream().filter(each -> each.outcome() instanceof Outcome.Unknown).count();

@@ -34,10 +34,10 @@ final class LinearizationSearch {
     GAVE_UP
   }
 
-  /** The number of words written that costs as much as one step. */
+  /** Writing this many 64-bit words of state is charged to the search budget as one step. */
   private static final long WORDS_PER_STEP = 64;
 
-  /** The number of operations scanned that costs as much as one step. */
+  /** Scanning this many operations is charged to the search budget as one step. */
   private static final int SCANS_PER_STEP = 16;
 
   private final HistoryPartition<?, ?, ?> partition;
@@ -50,7 +50,7 @@ final class LinearizationSearch {
 
   private int state;
 
-  /** The number of written words already charged to the budget. */
+  /** How much of {@link HistoryPartition#written} has already been charged to the search budget. */
   private long counted;
 
   /** The operation to try first in the current state, or {@link HistoryPartition#NONE}. */
@@ -72,7 +72,10 @@ final class LinearizationSearch {
     counted = partition.written();
   }
 
-  /** Returns the placed operations, which are the linearization if one was found. */
+  /**
+   * Returns the operations linearized so far, in order; after a successful search, the whole
+   * linearization.
+   */
   int[] order() {
     return placement.order();
   }
@@ -98,7 +101,10 @@ final class LinearizationSearch {
     return End.FOUND;
   }
 
-  /** Places a candidate of the top decision, unless it is a known dead end. */
+  /**
+   * Appends a candidate operation to the linearization, unless it is impossible in the current
+   * state or leads to a known dead end.
+   */
   private void advance(int candidate) {
     int after = step(candidate);
     if (after == NONE || destroysNeededState(candidate, after)) {
@@ -114,7 +120,10 @@ final class LinearizationSearch {
     }
   }
 
-  /** Backtracks from a decision whose candidates have all failed. */
+  /**
+   * Records the current position as a dead end and backtracks, after every candidate operation has
+   * failed.
+   */
   private void close() {
     deadEnds.add(placement.signature(state), placement.otherSignature());
     decisions.close();
@@ -129,9 +138,9 @@ final class LinearizationSearch {
   }
 
   /**
-   * Looks for more candidates of the latest decision.
+   * Collects more candidate operations for the top decision of the backtracking stack.
    *
-   * @return false when there are none left to look for
+   * @return false when there are none left to collect
    */
   private boolean findMore() {
     switch (decisions.nextStage()) {
@@ -144,7 +153,10 @@ final class LinearizationSearch {
     return true;
   }
 
-  /** Places all read-only operations that fit now, and picks the first candidate to try. */
+  /**
+   * Appends to the linearization all read-only operations whose results match the current state,
+   * and picks the operation to try next.
+   */
   private void placeReadOnly() {
     preferred = NONE;
     int firstInterchangeable = NONE;
@@ -175,7 +187,10 @@ final class LinearizationSearch {
     budget.spend(scanned / SCANS_PER_STEP);
   }
 
-  /** Prefers operations that need the current state, since they must precede any change. */
+  /**
+   * Returns whether to try operation {@code i} before {@code other}. Operations that need the
+   * current state go first, since they must precede any change of it.
+   */
   private boolean isBetter(int i, int other) {
     boolean needsThis = partition.needed(i) == state;
     return needsThis == (partition.needed(other) == state)
@@ -183,14 +198,20 @@ final class LinearizationSearch {
         : needsThis;
   }
 
-  /** Returns whether the operation may fit now, without executing it. */
+  /**
+   * Returns whether the operation could be linearized next, as far as can be told without applying
+   * it to the model.
+   */
   private boolean isPossible(int i) {
     int needed = partition.needed(i);
     int prior = partition.prior(i);
     return (needed == NONE || needed == state) && (prior == NONE || !placement.isPending(prior));
   }
 
-  /** Returns whether placing an operation would destroy a state that pending ones need. */
+  /**
+   * Returns whether linearizing the candidate now would overwrite a state that pending operations
+   * still need and that none of them can restore.
+   */
   private boolean destroysNeededState(int candidate, int after) {
     int othersNeed = placement.needs(state) - (partition.needed(candidate) == state ? 1 : 0);
     return after != state
@@ -213,9 +234,9 @@ final class LinearizationSearch {
   }
 
   /**
-   * Adds the candidates that certainly take effect, except the one already tried. Of
-   * interchangeable candidates only those that ended first are added, because any other could swap
-   * places with them.
+   * Collects, as candidates to linearize next, the operations that certainly take effect, except
+   * the one already tried. Among interchangeable writes only those that ended first are collected,
+   * because any other could swap places with them.
    */
   private void collectCertain() {
     long deadline = deadline();
@@ -240,8 +261,9 @@ final class LinearizationSearch {
   }
 
   /**
-   * Adds the candidates that may never have taken effect. Of equal operations, such as increments,
-   * only the first is added: all have begun, and none ever completes.
+   * Collects, as candidates to linearize next, the operations that may never have taken effect.
+   * Among equal operations, such as increments, only the first is collected: all have begun, and
+   * none ever completes.
    */
   private void collectUncertain() {
     long deadline = deadline();
@@ -258,7 +280,11 @@ final class LinearizationSearch {
     }
   }
 
-  /** Adds unobserved operations that only overwrite the current state, one of each kind. */
+  /**
+   * Collects, as candidates to linearize next, the writes that no operation observed and that can
+   * only serve to overwrite the current state. Only one of several interchangeable writes is
+   * collected.
+   */
   private void collectOverwrites(long deadline) {
     boolean found = false;
     int scanned = 0;
@@ -279,7 +305,10 @@ final class LinearizationSearch {
     return after != NONE && after != state;
   }
 
-  /** Returns whether the current state alone prevents placing some completed operation. */
+  /**
+   * Returns whether some completed operation could be linearized next, except that its result is
+   * impossible in the current state.
+   */
   private boolean isAnyBlocked(long deadline) {
     for (int i = placement.firstCertain();
         i != NONE && partition.invoked(i) <= deadline;
@@ -296,7 +325,10 @@ final class LinearizationSearch {
     return partition.step(state, i);
   }
 
-  /** Charges the budget for the words written, because long values are slow to process. */
+  /**
+   * Charges the search budget for the memory written while computing states, because long values
+   * are slow to process.
+   */
   private void countWriting() {
     long steps = (partition.written() - counted) / WORDS_PER_STEP;
     counted += steps * WORDS_PER_STEP;

@@ -24,9 +24,10 @@ record LongestPrefix(List<Operation> order, Operation next, boolean certain) {
   }
 
   /**
-   * Bisects a part of a history that is not linearizable.
+   * Finds the longest linearizable prefix of a non-linearizable history by binary search.
    *
-   * @param suspect when it is probably no longer linearizable, virtual nanoseconds
+   * @param suspect the time at which the history probably stops being linearizable, in virtual
+   *     nanoseconds; the search starts there
    */
   static LongestPrefix of(SubHistory<?, ?, ?> part, long suspect) {
     List<Operation> completed = part.completed();

@@ -64,7 +64,8 @@ public interface Model<S, O, R> {
   }
 
   /**
-   * Returns whether an operation that takes effect changes every possible state.
+   * Returns whether the operation changes the state whenever it takes effect, whatever the state
+   * was.
    *
    * @return false when it depends, or is not known
    */
@@ -73,8 +74,8 @@ public interface Model<S, O, R> {
   }
 
   /**
-   * Returns the states that an operation changes into a given one, for cases in which {@link
-   * Effect} names none because there are several.
+   * Returns the states that may have held before the operation produced {@code left}. The checker
+   * uses it when there are several, so that {@link Effect} cannot name one.
    *
    * @return all of them; or nothing when they are not known
    */
@@ -95,9 +96,10 @@ public interface Model<S, O, R> {
   }
 
   /**
-   * Identifies the states that a history cannot distinguish, such as values never read or compared.
-   * In any two of them, each operation is possible in both or in neither, and leaves both
-   * unchanged, or produces the same state, or again two such states.
+   * Returns a test for states that this history cannot tell apart, such as values that were never
+   * read or compared. For any two such states, each operation must be possible in both or in
+   * neither. It must also leave both unchanged, or lead from both to the same state, or lead to two
+   * such states again.
    *
    * @param history the operations of one partition that may have taken effect
    * @return true for such states only
@@ -107,8 +109,8 @@ public interface Model<S, O, R> {
   }
 
   /**
-   * Identifies the operations whose effect cannot have been observed: any order that explains all
-   * results also does so without them. The checker drops those with an unknown outcome.
+   * Returns a test for operations whose effect no client can have observed: any linearization stays
+   * valid without them. The checker drops such an operation if its outcome is unknown.
    *
    * @param history the operations of one partition that may have taken effect
    * @return true for such operations only
@@ -118,8 +120,9 @@ public interface Model<S, O, R> {
   }
 
   /**
-   * Estimates the memory of a state that no operation or result already holds. It counts against
-   * the limit, so that a search through ever longer values ends in time.
+   * Estimates the memory that a state takes, beyond what it shares with operations and results. It
+   * counts against the checker's memory limit, so that a search through ever longer values ends in
+   * time.
    *
    * @return the approximate number of 64-bit words
    */
@@ -137,8 +140,9 @@ public interface Model<S, O, R> {
   }
 
   /**
-   * Describes an operation for a headline, which lists several on one key: {@code read v17}. The
-   * phrase begins with a verb, which is omitted where it would be repeated.
+   * Describes an operation without its key, such as {@code read v17}, for the headline of an {@link
+   * Anomaly}, which lists several operations on one key. The phrase begins with a verb, which is
+   * omitted where it would be repeated.
    *
    * @param result what it returned; empty if unknown
    */
@@ -173,10 +177,12 @@ public interface Model<S, O, R> {
     record MayLeave<S>(S state, Optional<S> from) implements Effect<S> {}
 
     /**
-     * The state that the operation produces depends on the previous state.
+     * The state that the operation produces depends on the previous state, as with an append.
      *
-     * @param mayLeave false for states that it certainly does not leave when it changes the state
-     * @param from the only state that it changes into a given one; empty when there may be several
+     * @param mayLeave false for states into which the operation certainly cannot change another
+     *     state
+     * @param from given a resulting state, the only possible previous state; empty when there may
+     *     be several
      */
     record Varies<S>(Predicate<S> mayLeave, Function<S, Optional<S>> from) implements Effect<S> {}
   }

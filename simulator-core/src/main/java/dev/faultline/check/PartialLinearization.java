@@ -7,8 +7,8 @@ import java.util.Arrays;
 import java.util.BitSet;
 
 /**
- * The linearization under construction: which operations of a partition are placed and which are
- * pending. Placements are undone in reverse order.
+ * The linearization under construction: which operations of a partition are already in it (placed)
+ * and which are not (pending). Placements are undone in reverse order.
  */
 final class PartialLinearization {
   private final HistoryPartition<?, ?, ?> partition;
@@ -22,7 +22,7 @@ final class PartialLinearization {
 
   private final BitSet isPlaced;
 
-  /** The number of pending operations that need each state. */
+  /** For each state, the number of pending operations that can take effect only in that state. */
   private final int[] needs;
 
   private final int[] order;
@@ -77,7 +77,7 @@ final class PartialLinearization {
     }
   }
 
-  /** Returns whether every operation that returned a result is placed. */
+  /** Returns whether every operation that returned a result is in the linearization. */
   boolean isComplete() {
     return pendingCompleted == 0;
   }
@@ -87,7 +87,10 @@ final class PartialLinearization {
     return afterCertain(certainEnd);
   }
 
-  /** Returns the pending operation after {@code i}, which may have been placed meanwhile. */
+  /**
+   * Returns the pending operation that follows {@code i} among those that certainly take effect.
+   * {@code i} itself may have been linearized meanwhile.
+   */
   int afterCertain(int i) {
     return next[i] == certainEnd ? NONE : next[i];
   }
@@ -101,7 +104,7 @@ final class PartialLinearization {
     return next[i] == possibleEnd ? NONE : next[i];
   }
 
-  /** Returns the first pending operation whose resulting state no operation needs. */
+  /** Returns the first pending operation whose resulting state no other operation observed. */
   int firstUnobserved() {
     return afterUnobserved(unobservedEnd);
   }
@@ -114,7 +117,7 @@ final class PartialLinearization {
     return !isPlaced.get(i);
   }
 
-  /** Returns the number of pending operations that need a state. */
+  /** Returns the number of pending operations that can take effect only in this state. */
   int needs(int state) {
     return state < needs.length ? needs[state] : 0;
   }
@@ -123,7 +126,7 @@ final class PartialLinearization {
     return placed;
   }
 
-  /** The operations placed, in order. */
+  /** Returns the operations linearized so far, in order. */
   int[] order() {
     return Arrays.copyOf(order, placed);
   }
@@ -136,7 +139,7 @@ final class PartialLinearization {
     count(i, 1);
   }
 
-  /** Undoes the latest placements until {@code remaining} are left. */
+  /** Removes operations from the end of the linearization until {@code remaining} are left. */
   void undo(int remaining) {
     while (placed > remaining) {
       int i = order[--placed];
@@ -163,7 +166,7 @@ final class PartialLinearization {
     return sum + Hash.mix(state + 1L);
   }
 
-  /** Returns the second half of the hash. */
+  /** Returns the second half of the 128-bit hash whose first half is {@link #signature}. */
   long otherSignature() {
     return otherSum;
   }

@@ -6,8 +6,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Checks one partition, cheapest method first: a short heuristic search, a short exhaustive one, a
- * scan for contradictions, then both searches again with the remaining budget.
+ * Checks one partition of a history for linearizability, cheapest method first: a short heuristic
+ * search, a short exhaustive one, a scan for contradictions, then both searches again with the
+ * remaining budget.
  */
 final class PartitionCheck {
   // The step limit of the quick check: a base amount plus an amount per operation.
@@ -35,7 +36,10 @@ final class PartitionCheck {
     return counterexample;
   }
 
-  /** Runs the short searches, then scans for a contradiction. */
+  /**
+   * Searches for a linearization with a small step limit and, if none is found, scans for a
+   * contradiction.
+   */
   void checkQuickly(SearchBudget budget) {
     HistoryPartition<?, ?, ?> partition = part.number(true, budget.maxWords());
     LinearizationSearch.End end = searchQuickly(partition, true, budget);
@@ -66,7 +70,10 @@ final class PartitionCheck {
     }
   }
 
-  /** Without unknown outcomes, the heuristic and the exhaustive search are identical. */
+  /**
+   * Returns whether any operation has an unknown outcome. If none has, the heuristic and the
+   * exhaustive search are identical.
+   */
   private static boolean hasUnknown(HistoryPartition<?, ?, ?> partition) {
     return partition.completed() < partition.size();
   }

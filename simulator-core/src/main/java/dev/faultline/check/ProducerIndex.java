@@ -15,7 +15,10 @@ import java.util.stream.IntStream;
 final class ProducerIndex<S> {
   private static final int NOT_CACHED = NONE - 1;
 
-  /** The cost of looking up one possible producer, in words written. */
+  /**
+   * The work charged for looking up one operation that may produce a state, in 64-bit words
+   * written.
+   */
   private static final long WORDS_EACH = 2;
 
   private final HistoryPartition<S, ?, ?> partition;
@@ -24,12 +27,18 @@ final class ProducerIndex<S> {
   private final int[] firstFixed;
   private final int[] nextFixed;
 
-  /** The operations whose resulting state varies, and the model's index into them. */
+  /**
+   * The operations whose resulting state depends on the previous state, such as appends. The next
+   * field finds those that may produce a given state.
+   */
   private final int[] varying;
 
   private final Function<S, List<Integer>> authors;
 
-  /** Caches, per state, its first varying producer and whether there are more. */
+  /**
+   * A cache by state: the first append-like operation that may produce the state, and whether there
+   * are more.
+   */
   private int[] found;
 
   /**
@@ -85,7 +94,10 @@ final class ProducerIndex<S> {
     return nextFixed[only] == NONE && firstVarying(state) == NONE ? only : NONE;
   }
 
-  /** Returns the first operation with this fixed resulting state, or {@code NONE}. */
+  /**
+   * Returns the first operation that is known to produce exactly this state, such as a put, or
+   * {@code NONE}.
+   */
   private int firstFixed(int state) {
     return state < firstFixed.length ? firstFixed[state] : NONE;
   }
@@ -96,19 +108,29 @@ final class ProducerIndex<S> {
     return first == NONE ? firstVarying(state) : first;
   }
 
-  /** Returns the first operation with a varying result that may produce this state. */
+  /**
+   * Returns the first operation that may produce this state, among those whose resulting state
+   * depends on the previous one, such as appends.
+   */
   private int firstVarying(int state) {
     int who = varyingProducers(state);
     return who == NONE ? NONE : who / 2;
   }
 
-  /** Returns whether several operations with a varying result may produce this state. */
+  /**
+   * Returns whether this state may be produced by several operations whose resulting state depends
+   * on the previous one, such as appends.
+   */
   private boolean severalVary(int state) {
     int who = varyingProducers(state);
     return who != NONE && who % 2 == 1;
   }
 
-  /** Caches the lookup, which may be slow and is repeated for the same states. */
+  /**
+   * Returns twice the id of the first append-like operation that may produce this state, plus 1 if
+   * there are more; or {@code NONE}. The result is cached, because the lookup may be slow and is
+   * repeated for the same states.
+   */
   private int varyingProducers(int state) {
     if (varying.length == 0) {
       return NONE;

@@ -6,7 +6,10 @@ import dev.faultline.values.Semantics;
 import java.util.List;
 import java.util.Optional;
 
-/** Wraps an invariant to override {@link Invariant#mayBeIdle}, which depends on its user. */
+/**
+ * A wrapper that delegates to an invariant but overrides {@link Invariant#mayBeIdle}, because the
+ * right answer depends on the system that uses the invariant.
+ */
 public record SameRule(Invariant rule, boolean mayBeIdle) implements Invariant {
   @Override
   public String name() {

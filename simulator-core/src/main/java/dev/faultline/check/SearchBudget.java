@@ -8,8 +8,8 @@ final class SearchBudget {
   /**
    * Creates a budget.
    *
-   * @param steps how many operations it may try
-   * @param maxWords how many words of memory it may fill with configurations
+   * @param steps how many operations the search may try
+   * @param maxWords how many 64-bit words of memory the search may use to remember what it tried
    */
   SearchBudget(long steps, long maxWords) {
     this.steps = steps;
@@ -28,7 +28,7 @@ final class SearchBudget {
     return slice;
   }
 
-  /** Takes back the unused steps of a slice. */
+  /** Takes back the unused steps of a budget that {@link #slice} split off. */
   void join(SearchBudget slice) {
     steps += slice.steps;
     slice.steps = 0;

@@ -6,18 +6,24 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * A coverage goal ("sometimes" assertion): a fact of one class that meets a condition.
+ * A coverage goal ("sometimes" assertion) that is reached when a node reports a fact of a given
+ * Java class that meets a condition.
  *
- * @param condition tested on each fact in order, until it is met
+ * @param condition tested on each such fact in order, until it is met
  */
 public record Sign<F extends Fact>(
     String name, boolean required, Class<F> kind, Predicate<F> condition) implements Sometimes {
-  /** Creates an optional goal that any fact of the class reaches. */
+  /**
+   * Creates an optional coverage goal that is reached when any fact of this Java class is reported.
+   */
   public Sign(String name, Class<F> kind) {
     this(name, false, kind, fact -> true);
   }
 
-  /** Creates an optional goal that the second fact of the class reaches. */
+  /**
+   * Creates an optional coverage goal that is reached when a second fact of this Java class is
+   * reported.
+   */
   public static <F extends Fact> Sign<F> again(String name, Class<F> kind) {
     int[] seen = {0};
     return new Sign<>(name, false, kind, fact -> ++seen[0] > 1);

@@ -18,7 +18,10 @@ final class StackText {
           "dev.faultline.simulation.GuardedDeployment",
           "dev.faultline.simulation.GuardedProtocol");
 
-  /** The packages that user code calls; an exception of the simulator is shown at its caller. */
+  /**
+   * The simulator and JDK packages that user code calls. If the simulator throws, their frames are
+   * dropped, so that the stack trace starts in the user's code.
+   */
   private static final List<String> CALLED =
       List.of(
           "dev.faultline.node.",
@@ -59,7 +62,10 @@ final class StackText {
     return thrownBySimulator ? caller : program;
   }
 
-  /** Also matches the {@code faultline$} methods that instrumentation adds to user classes. */
+  /**
+   * Returns whether a stack frame is in simulator or JDK code that user code calls. This includes
+   * the {@code faultline$} methods that instrumentation adds to user classes.
+   */
   private static boolean isCalled(StackTraceElement frame) {
     return CALLED.stream().anyMatch(frame.getClassName()::startsWith)
         || frame.getMethodName().startsWith("faultline$");

@@ -9,8 +9,9 @@ import java.util.stream.Stream;
 import org.apiguardian.api.API;
 
 /**
- * The signature of a stall: what a system does while it makes no progress. It distinguishes causes
- * for any protocol, and is largely stable across cluster sizes, seeds and timings.
+ * A summary of what a stalled system does instead of making progress: who leads, and which messages
+ * keep being sent. It tells causes of stalls apart for any protocol, and is largely stable across
+ * cluster sizes, seeds and timings.
  *
  * @param lead the state of leadership at the end, according to the facts
  * @param leaders the current leaders if it is {@link Lead#STEADY}
@@ -18,7 +19,9 @@ import org.apiguardian.api.API;
  */
 @API(status = API.Status.STABLE)
 public record Standstill(Lead lead, List<NodeId> leaders, List<String> messages) {
-  /** The signature of leaders that keep changing, whether or not the system makes progress. */
+  /**
+   * The summary for leader churn: leaders keep changing, whether or not the system makes progress.
+   */
   public static final Standstill UNREST = new Standstill(Lead.CHANGING, List.of(), List.of());
 
   private static final int MAX_SHOWN = 4;
@@ -63,9 +66,10 @@ public record Standstill(Lead lead, List<NodeId> leaders, List<String> messages)
   }
 
   /**
-   * Returns whether both stalls have a stable leader, no leader, or changing leaders. Only this
-   * distinguishes single-server systems, which send no messages. Many leaders match one or none,
-   * because a smaller system may have fewer.
+   * Returns whether two stalls have the same kind of leadership: a stable leader, no leader, or
+   * changing leaders. This is all that tells stalls of single-server systems apart, since they send
+   * no messages. {@link Lead#MANY} also matches a stable leader or none, because a smaller system
+   * may have fewer leaders.
    */
   public boolean isLedLike(Standstill other) {
     if (lead == Lead.CHANGING || other.lead == Lead.CHANGING) {

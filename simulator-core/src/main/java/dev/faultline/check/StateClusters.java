@@ -72,7 +72,10 @@ final class StateClusters {
                     && partition.producers().only(state) == producer[state]));
   }
 
-  /** Follows predecessor states until it reaches a resolved state or one without a predecessor. */
+  /**
+   * Finds the first state of this state's cluster by following predecessor states, and records it
+   * for every state on the way.
+   */
   private void findRoot(int state) {
     int first = state;
     while (root[first] == UNKNOWN) {
@@ -85,7 +88,10 @@ final class StateClusters {
     }
   }
 
-  /** Returns the required predecessor state if both states occur once, else the state itself. */
+  /**
+   * Returns the state that must directly precede this one, if each of the two can hold only once in
+   * the history; otherwise the state itself.
+   */
   int before(int state) {
     int before = once[state] && producer[state] != NONE ? partition.needed(producer[state]) : NONE;
     return before != NONE && once[before] ? before : state;
@@ -143,42 +149,59 @@ final class StateClusters {
     return producer[state];
   }
 
-  /** Returns whether the state holds during at most one interval. */
+  /**
+   * Returns whether the state can hold during at most one time interval, because at most one
+   * operation produces it.
+   */
   boolean once(int state) {
     return once[state];
   }
 
-  /** Returns the state that identifies the cluster of a state. */
+  /** Returns the first state of this state's cluster, which serves as the cluster's id. */
   int root(int state) {
     return root[state];
   }
 
-  /** Returns the earliest completion in a cluster; {@code NEVER} if it is empty. */
+  /**
+   * Returns the earliest completion time of a cluster's operations; {@code NEVER} if it has none.
+   */
   long firstEnd(int cluster) {
     return firstEnd[cluster];
   }
 
-  /** Returns the latest invocation in a cluster; {@link #BEFORE_ALL} if it is empty. */
+  /**
+   * Returns the latest invocation time of a cluster's operations; {@link #BEFORE_ALL} if it has
+   * none.
+   */
   long lastBegin(int cluster) {
     return lastBegin[cluster];
   }
 
-  /** Returns whether the cluster has a span (forward zone). */
+  /**
+   * Returns whether the cluster has a time span (forward zone): one of its operations completed
+   * before another was invoked.
+   */
   boolean isSpan(int cluster) {
     return once[cluster] && firstEnd[cluster] < lastBegin[cluster];
   }
 
-  /** Returns the clusters that have a span, ordered by its start. */
+  /**
+   * Returns the clusters of operations that have a time span (forward zone), ordered by the start
+   * of the span.
+   */
   int[] spans() {
     return spans;
   }
 
-  /** Returns the latest-ending of the first {@code count} spans, or {@code NONE}. */
+  /**
+   * Returns the cluster whose time span ends last among the first {@code count} of {@link #spans},
+   * or {@code NONE}.
+   */
   int furthestOf(int count) {
     return count == 0 ? NONE : furthest[count - 1];
   }
 
-  /** How many spans begin before a moment. */
+  /** Returns how many clusters have a time span that begins before this time. */
   int spansBefore(long time) {
     int low = 0;
     int high = spans.length;
@@ -222,9 +245,10 @@ final class StateClusters {
   }
 
   /**
-   * Returns each operation's preferred linearization time, which keeps clusters contiguous. A
-   * cluster with a span goes at its start; any other at its latest invocation, or after the span
-   * containing it. This is a valid order for a linearizable history of reads, unique writes and
+   * Returns, for each operation, the time at which the search first tries to linearize it; these
+   * times keep the operations of a cluster together. A cluster with a time span goes at the start
+   * of the span. Any other goes at its latest invocation, or after the span that contains that
+   * invocation. This is a valid order for a linearizable history of reads, unique writes and
    * appends, and successful compare-and-sets.
    */
   long[] preferences() {

@@ -8,10 +8,10 @@ import java.util.BitSet;
 import java.util.Deque;
 
 /**
- * Infers facts about operations from the results of others. An observed state was produced; if only
- * one operation can produce it, that operation took effect; and if it can do so from only one
- * state, it needs that state in turn. A text that was read thus reveals its appends and their
- * order.
+ * Infers from the results of some operations whether others took effect, and in which state. If
+ * only one operation can produce an observed state, that operation took effect. If it can do so
+ * from only one previous state, that state must have held too. A text that was read thus reveals
+ * its appends and their order.
  */
 final class StateInference {
   /** Whether an operation takes effect. */
@@ -20,7 +20,10 @@ final class StateInference {
     CERTAIN,
     /** The operation may have produced an observed state. */
     POSSIBLE,
-    /** No operation needs the state it produces, so it can only serve to overwrite a state. */
+    /**
+     * No operation observed the state that this one produces, so it can only serve to overwrite a
+     * state.
+     */
     UNOBSERVED
   }
 
@@ -63,7 +66,10 @@ final class StateInference {
     }
   }
 
-  /** Enqueues the state that an operation needs, unless it was enqueued before. */
+  /**
+   * Queues for analysis the state in which this operation must have taken effect, unless that state
+   * was queued before.
+   */
   private void enqueue(int needing) {
     int state = needed[needing];
     if (state != NONE && !seen.get(state)) {
@@ -95,7 +101,9 @@ final class StateInference {
     return roles[i];
   }
 
-  /** Returns the other operation whose result reveals this one's input or output state. */
+  /**
+   * Returns another operation whose result reveals the state before or after operation {@code i}.
+   */
   int witness(int i) {
     return witness[i];
   }

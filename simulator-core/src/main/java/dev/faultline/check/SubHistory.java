@@ -23,10 +23,10 @@ record SubHistory<S, O, R>(
   }
 
   /**
-   * Numbers the operations and states.
+   * Assigns integer ids to the operations and states, for the search.
    *
-   * @param merged whether indistinguishable states get the same number
-   * @param maxWords the memory limit for inference, in words
+   * @param merged whether states that the history cannot distinguish get the same id
+   * @param maxWords the memory limit for {@link StateInference}, in 64-bit words
    */
   HistoryPartition<S, O, R> number(boolean merged, long maxWords) {
     return new HistoryPartition<>(model, effective, failed, merged, maxWords);
@@ -40,7 +40,10 @@ record SubHistory<S, O, R>(
         .toList();
   }
 
-  /** Returns the history at the completion of an operation; later results become unknown. */
+  /**
+   * Returns the history as it was when {@code last} completed; operations still open then get an
+   * unknown outcome.
+   */
   SubHistory<S, O, R> until(Operation last) {
     List<Operation> known = new ArrayList<>();
     for (Operation operation : effective) {

@@ -10,8 +10,8 @@ public interface Validation {
   String name();
 
   /**
-   * Returns whether it verifies by itself that the run was meaningful. If so, a run without a
-   * successful operation is not made undecided.
+   * Returns whether this check itself verifies that the run exercised the system. If so, a run
+   * without a successful operation is not made undecided.
    */
   default boolean seesPurpose() {
     return false;
@@ -26,12 +26,13 @@ public interface Validation {
   Judgement judge(Ending ending);
 
   /**
-   * The result of a validation.
+   * The result of a check that runs at the end of a run.
    *
    * @param evaluations how many operations or samples it evaluated
    * @param why one sentence: what was measured, what is wrong, or why it gave up
    * @param violation the details, if the verdict is a violation
-   * @param worst the span that decided a gate with {@code window} or {@code during}
+   * @param worst the time interval that decided the verdict of a gate with {@code window} or {@code
+   *     during}
    */
   record Judgement(
       Verdict verdict,
@@ -39,13 +40,16 @@ public interface Validation {
       Optional<String> why,
       Optional<Violation> violation,
       Optional<WorstSpan> worst) {
-    /** Creates the result of a check that has no worst span. */
+    /**
+     * Creates a check result without a {@link WorstSpan}, which only gates with {@code window} or
+     * {@code during} have.
+     */
     public Judgement(
         Verdict verdict, long evaluations, Optional<String> why, Optional<Violation> violation) {
       this(verdict, evaluations, why, violation, Optional.empty());
     }
 
-    /** Returns a copy with the span that decided the verdict. */
+    /** Returns a copy that records the time window or fault that decided the verdict. */
     public Judgement in(WorstSpan span) {
       return new Judgement(verdict, evaluations, why, violation, Optional.of(span));
     }

@@ -32,13 +32,16 @@ public record Violation(
     List<Operation> operations,
     Optional<Standstill> standstill,
     Optional<Anomaly> anomaly) {
-  /** The event of a violation that was found when the run was over, by a {@link Validation}. */
+  /** The event number of a violation that a {@link Validation} found after the run was over. */
   public static final long AT_THE_END = -1;
 
   /** The name of the check that a run depends only on its scenario and its seed. */
   public static final String DETERMINISM = "determinism";
 
-  /** Precedes the evidence in the message of a violation that overload caused. */
+  /**
+   * The text that a violation's message contains if overload caused it; the evidence of overload
+   * follows it.
+   */
   public static final String OVERLOADED = "; the system is overloaded: ";
 
   /** The suffix of a liveness message if clients make no progress without faults either. */
@@ -50,7 +53,7 @@ public record Violation(
     operations = List.copyOf(operations);
   }
 
-  /** Creates a violation without an anomaly. */
+  /** Creates a violation without an {@link Anomaly}, which only linearizability violations have. */
   public Violation(
       String check,
       String message,
@@ -74,7 +77,10 @@ public record Violation(
         Optional.empty());
   }
 
-  /** Creates a violation without a stall or an anomaly. */
+  /**
+   * Creates a violation without a {@link Standstill} or an {@link Anomaly}, which describe liveness
+   * and linearizability violations.
+   */
   public Violation(
       String check,
       String message,
@@ -99,7 +105,7 @@ public record Violation(
     this(check, message, time, event, evidence, stack, needsRecovery, List.of());
   }
 
-  /** Creates a violation that shows without a recovery phase. */
+  /** Creates a violation that can be reproduced without a recovery phase. */
   public Violation(
       String check,
       String message,
@@ -110,15 +116,16 @@ public record Violation(
     this(check, message, time, event, evidence, stack, false);
   }
 
-  /** Returns a copy marked as showing only in the recovery phase. */
+  /** Returns a copy that is marked as needing the recovery phase to be reproduced. */
   public Violation foundInRecovery() {
     return new Violation(
         check, message, time, event, evidence, stack, true, operations, standstill, anomaly);
   }
 
   /**
-   * Returns the anomaly's headline if there is one, otherwise the message. Failures are matched by
-   * their {@link #message}, so headlines may be reworded.
+   * Returns a short description for users: the headline of the {@link Anomaly} if there is one,
+   * otherwise the message. Failures are matched by their {@link #message}, so headlines may be
+   * reworded.
    */
   public String headline() {
     return anomaly.map(Anomaly::headline).orElse(message);
@@ -129,7 +136,10 @@ public record Violation(
     return needsRecovery && message.contains(OVERLOADED);
   }
 
-  /** Returns the message without the stall description and without {@link #WITHOUT_FAULTS}. */
+  /**
+   * Returns the message without its suffixes: the description of what the stalled system did, and
+   * {@link #WITHOUT_FAULTS}.
+   */
   public String claim() {
     String tail = standstill.map(Standstill::inWords).map(words -> ": " + words).orElse("");
     return without(without(message, WITHOUT_FAULTS), tail);

@@ -12,7 +12,7 @@ import org.apiguardian.api.API;
  */
 @API(status = API.Status.STABLE)
 public record WorstSpan(long from, long to, Measure measure, double value, boolean isLowerBound) {
-  /** The metric of the value. */
+  /** Which metric {@link WorstSpan#value} measures. */
   public enum Measure {
     AVAILABILITY,
     LATENCY

@@ -8,10 +8,11 @@ import java.util.TreeMap;
 import org.apiguardian.api.API;
 
 /**
- * The time for which the loops of a closed loop waited for operations that hung or were lost, and
- * so sent nothing else. Times are virtual nanoseconds.
+ * The time that the clients of a closed-loop workload spent waiting for operations that hung or
+ * were lost, and so sent nothing else. A loop is one sequence of back-to-back operations. Times are
+ * virtual nanoseconds.
  *
- * @param steps by the moment at which the number of such loops changes
+ * @param steps the changes in the number of blocked loops, by time
  */
 @API(status = API.Status.STABLE)
 public record BlockedTime(NavigableMap<Long, Step> steps) {
@@ -20,10 +21,10 @@ public record BlockedTime(NavigableMap<Long, Step> steps) {
   public static final BlockedTime NONE = of(new TreeMap<>());
 
   /**
-   * A change in the number of blocked loops.
+   * A change in the number of closed-loop senders (loops) that are blocked on an operation.
    *
    * @param loops how many are blocked from then on
-   * @param before the blocked time of all loops until then
+   * @param before the total blocked time of all loops until then
    */
   public record Step(long loops, double before) {}
 
@@ -31,7 +32,10 @@ public record BlockedTime(NavigableMap<Long, Step> steps) {
     steps = Collections.unmodifiableNavigableMap(new TreeMap<>(steps));
   }
 
-  /** Builds the steps from the net change in the number of blocked loops at each time. */
+  /**
+   * Creates the blocked time from a map of times to the net change in the number of blocked
+   * closed-loop senders.
+   */
   public static BlockedTime of(SortedMap<Long, Long> changes) {
     NavigableMap<Long, Step> steps = new TreeMap<>();
     long loops = 0;
@@ -42,7 +46,10 @@ public record BlockedTime(NavigableMap<Long, Step> steps) {
     return new BlockedTime(steps);
   }
 
-  /** Returns the share of a span for which a loop was blocked, averaged over all loops. */
+  /**
+   * Returns the fraction of a time interval that a closed-loop sender spent blocked, averaged over
+   * all {@code loops} senders.
+   */
   public double share(Tally.Span span, int loops) {
     double blocked = until(steps, span.to()) - until(steps, span.from());
     return blocked <= 0 ? 0 : blocked / loops / (double) (span.to() - span.from());

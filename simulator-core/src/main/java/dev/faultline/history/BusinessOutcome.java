@@ -7,11 +7,13 @@ import org.apiguardian.api.API;
 public enum BusinessOutcome {
   /** Every step is done. */
   COMPLETED("completed", "completed", OperationClass.SUCCEEDED),
-  /** A step refused it, and the earlier steps are compensated. */
+  /** A step refused the transaction, and the earlier steps were compensated. */
   REFUSED("refused", "refused by a step", OperationClass.REFUSED),
-  /** It was given up because a service did not answer in time, and is compensated. */
+  /** The transaction was given up and compensated because a service did not answer in time. */
   COMPENSATED("compensated", "compensated after a timeout", OperationClass.TIMED_OUT),
-  /** A compensation failed, so some of its effects remain until an operator resumes it. */
+  /**
+   * A compensation failed, so some effects of the transaction remain until an operator resumes it.
+   */
   SET_ASIDE("setAside", "set aside", OperationClass.FAILED);
 
   private final String key;
@@ -34,7 +36,10 @@ public enum BusinessOutcome {
     return label;
   }
 
-  /** The class of an operation with this outcome. */
+  /**
+   * Returns how an operation with this outcome is counted: as succeeded, refused, timed out or
+   * failed.
+   */
   public OperationClass operationClass() {
     return operationClass;
   }

@@ -5,7 +5,10 @@ import java.util.Optional;
 import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
-/** Counts ledger entries by class and by business outcome. */
+/**
+ * Counts operations by how they ended: by {@link OperationClass} (succeeded, timed out, …) and by
+ * {@link BusinessOutcome}.
+ */
 @SuppressWarnings("EnumOrdinal") // Every operation of a run passes here; an EnumMap would box.
 @API(status = API.Status.STABLE)
 public final class ClassCounts {
@@ -22,7 +25,7 @@ public final class ClassCounts {
     }
   }
 
-  /** The number of operations in a class. */
+  /** Returns the number of operations that ended in this way, for example timed out. */
   public long of(OperationClass type) {
     return byClass[type.ordinal()];
   }
@@ -32,7 +35,7 @@ public final class ClassCounts {
     return byOutcome[outcome.ordinal()];
   }
 
-  /** The number of operations in all classes. */
+  /** Returns the number of all operations, however they ended. */
   public long total() {
     return Arrays.stream(byClass).sum();
   }
@@ -42,7 +45,10 @@ public final class ClassCounts {
     return Arrays.stream(countedByClass).sum();
   }
 
-  /** Returns the number of operations in a class that count for availability. */
+  /**
+   * Returns the number of operations that ended in this way and are in the denominator of
+   * availability.
+   */
   public long counted(OperationClass type) {
     return countedByClass[type.ordinal()];
   }

@@ -15,7 +15,10 @@ public interface Counted {
     return Optional.empty();
   }
 
-  /** Returns the class for availability: that of the business outcome, or else a success. */
+  /**
+   * Returns how this result counts for availability: as its business outcome says, or else as a
+   * success.
+   */
   default OperationClass operationClass() {
     return businessOutcome().map(BusinessOutcome::operationClass).orElse(OperationClass.SUCCEEDED);
   }

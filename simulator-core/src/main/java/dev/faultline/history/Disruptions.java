@@ -18,12 +18,13 @@ import org.apiguardian.api.API;
  *     took at least the outage threshold, and no success or cut-off operation took twice as long.
  *     That may be the normal latency of the system
  * @param lastSuccess when the last operation of the fault phase succeeded
- * @param outages in order, the warm-up included
- * @param buckets in order, without those in which nothing was scheduled
- * @param servedAfter by the end of an outage, the successes that were scheduled in the rest of its
- *     bucket
- * @param blocked the time that a closed loop spent waiting instead of sending
- * @param onlyRefusals the first long time in which operations were refused and none succeeded
+ * @param outages in time order, the warm-up included
+ * @param buckets the operation counts per time bucket, in order, without buckets in which nothing
+ *     was scheduled
+ * @param servedAfter for the end time of each outage, how many successful operations were scheduled
+ *     in the rest of that time bucket
+ * @param blocked the time that closed-loop clients spent waiting instead of sending
+ * @param onlyRefusals the first long period in which operations were refused and none succeeded
  */
 @API(status = API.Status.STABLE)
 public record Disruptions(
@@ -35,7 +36,10 @@ public record Disruptions(
     Map<Long, Long> servedAfter,
     BlockedTime blocked,
     Optional<Tally.Span> onlyRefusals) {
-  /** A dip that begins this long after a fault and its last effect is not attributed to it. */
+  /**
+   * A service dip is not attributed to a fault if it begins this many nanoseconds or more after the
+   * fault and its previous dip have ended.
+   */
   public static final long QUIET = 5_000_000_000L;
 
   /** Service counts as slow if more than this share of the successes are slow. */
@@ -50,7 +54,7 @@ public record Disruptions(
     servedAfter = Collections.unmodifiableMap(new TreeMap<>(servedAfter));
   }
 
-  /** Creates an instance that has outages but no buckets. */
+  /** Creates an instance that has outages but no per-second operation counts. */
   public Disruptions(long outageThreshold, long lastSuccess, List<Tally.Span> outages) {
     this(
         outageThreshold,
@@ -96,7 +100,7 @@ public record Disruptions(
       long slowest,
       long waitedUntil) {}
 
-  /** Returns the buckets that begin in {@code [from, to)}. */
+  /** Returns the time buckets of operation counts that begin in {@code [from, to)}. */
   public List<Bucket> bucketsIn(long from, long to) {
     return buckets.subList(firstFrom(from), firstFrom(Math.max(from, to)));
   }
@@ -108,9 +112,9 @@ public record Disruptions(
   }
 
   /**
-   * Returns the end of the slow buckets that follow {@code from} and begin before {@code limit}, as
-   * left by a backlog or a cold start. A bucket is slow if more than {@code share} of its successes
-   * are.
+   * Returns when a slow period that follows {@code from} ends, such as one that a backlog or a cold
+   * start causes. A time bucket is slow if more than {@code share} of its successes are slow; only
+   * buckets that begin before {@code limit} count.
    *
    * @param slow counts the slow successes of a bucket
    */

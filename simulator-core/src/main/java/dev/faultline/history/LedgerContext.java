@@ -8,12 +8,14 @@ import java.util.TreeMap;
 import org.apiguardian.api.API;
 
 /**
- * The data that the ledger needs, in addition to the history, to classify operations.
+ * The data that the ledger needs, in addition to the history, to classify operations as succeeded,
+ * timed out and so on.
  *
- * @param interrupted by operation id, the entries whose class does not follow from their outcome
+ * @param interrupted by operation id, the entries whose {@link OperationClass} does not follow from
+ *     their outcome, as when the client crashed
  * @param totals the totals counted during the run; empty for a history without its run
- * @param closedLoops the number of loops that start an operation only after the previous one ended;
- *     0 in an open loop
+ * @param closedLoops the number of senders that start an operation only after the previous one
+ *     ended; 0 in an open loop
  * @param saturation the busiest server, if it limited the load
  */
 @API(status = API.Status.STABLE)
@@ -32,7 +34,10 @@ public record LedgerContext(
     return new LedgerContext(new TreeMap<>(), Optional.empty(), 0, Optional.empty());
   }
 
-  /** The entry of an operation of the run. */
+  /**
+   * Returns the ledger entry of one of the run's operations, which says how the operation is
+   * counted.
+   */
   public LedgerEntry entryOf(Operation operation) {
     LedgerEntry entry = interrupted.get(operation.id());
     return entry == null ? LedgerEntry.of(operation) : entry;

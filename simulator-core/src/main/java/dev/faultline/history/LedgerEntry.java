@@ -5,11 +5,13 @@ import java.util.OptionalLong;
 import org.apiguardian.api.API;
 
 /**
- * An operation with its accounting class. All client-side metrics are computed from these.
+ * An operation together with how it is counted: succeeded, timed out and so on. All client-side
+ * metrics are computed from these entries.
  *
  * @param counted whether it is in the denominator of availability
- * @param cutOffAfter for an operation that the end of the load, the fault phase or the run cut off:
- *     how long it, or the oldest one ahead of it at its client, had been scheduled; nanoseconds
+ * @param cutOffAfter present if the end of the load, the fault phase or the run cut the operation
+ *     off: the nanoseconds since it was scheduled, or since the oldest operation ahead of it at its
+ *     client was
  */
 @API(status = API.Status.STABLE)
 public record LedgerEntry(
@@ -20,7 +22,10 @@ public record LedgerEntry(
     return of(operation, classOf(operation));
   }
 
-  /** The entry of an operation that was not cut off. */
+  /**
+   * Returns the entry of an operation that ended in the given way and was not cut off by the end of
+   * a phase or of the run.
+   */
   public static LedgerEntry of(Operation operation, OperationClass type) {
     boolean counted = type != OperationClass.REFUSED && type != OperationClass.CLIENT_DIED;
     return new LedgerEntry(operation, type, counted, OptionalLong.empty());

@@ -27,13 +27,19 @@ public record Operation(
     long intended,
     long invoked,
     long completed) {
-  /** The failure reason if the client was busy with successful operations until the timeout. */
+  /**
+   * The failure reason of an operation that timed out in its client's queue while the client was
+   * busy with successful operations.
+   */
   public static final String CLIENT_BUSY = "its client was busy with operations that succeeded";
 
   /** The failure reason if a fault had stopped the client. */
   public static final String CLIENT_DOWN = "the client is down";
 
-  /** The failure reason if the operation was queued behind a failure until its timeout. */
+  /**
+   * The failure reason of an operation that timed out in its client's queue, behind an operation
+   * that did not succeed.
+   */
   public static final String WAITED_TOO_LONG = "it waited longer than its time limit";
 
   /** The failure reason if the operation was still queued when the load ended. */
@@ -51,15 +57,15 @@ public record Operation(
         : Optional.empty();
   }
 
-  /** Returns whether it failed because its client was busy or down, and so was never sent. */
+  /** Returns whether the operation was never sent, because its client was busy or down. */
   public boolean isClientsOwn() {
     return isClientBusy()
         || (outcome instanceof Outcome.Failed<?>(String why) && why.equals(CLIENT_DOWN));
   }
 
   /**
-   * Whether it never started, though all that its client did meanwhile succeeded: there are too few
-   * clients, or the system is too slow for the load.
+   * Returns whether the operation never started because its client was busy with other operations,
+   * which all succeeded. Then there are too few clients, or the system is too slow for the load.
    */
   public boolean isClientBusy() {
     return outcome instanceof Outcome.Failed<?>(String why) && why.equals(CLIENT_BUSY);

@@ -2,22 +2,30 @@ package dev.faultline.history;
 
 import org.apiguardian.api.API;
 
-/** The accounting class of an operation. Each scheduled operation is in exactly one class. */
+/**
+ * How an operation ended, as counted in reports: succeeded, refused, timed out and so on. Each
+ * scheduled operation is in exactly one of these classes.
+ */
 @API(status = API.Status.STABLE)
 public enum OperationClass {
   /** The system did what was asked. */
   SUCCEEDED("succeeded", "ok"),
-  /** The system answered that a business rule forbids it. */
+  /** The system answered that a business rule forbids the operation. */
   REFUSED("refused", "refused"),
-  /** The system answered with an error, or could not finish it. */
+  /** The system answered with an error, or could not finish the operation. */
   FAILED("failed", "failed"),
-  /** Its client or the system gave it up after a timeout. */
+  /** The client or the system gave up on the operation after a timeout. */
   TIMED_OUT("timedOut", "timed out"),
-  /** It waited for its client until its timeout, or until the load ended. */
+  /** The operation stayed in its client's queue until its timeout, or until the load ended. */
   NEVER_STARTED("neverStarted", "never started"),
-  /** It was within its timeout when the run stopped, or when the fault phase ended in a stall. */
+  /**
+   * The operation had neither ended nor timed out when the run stopped, or when the fault phase
+   * ended with the system stalled.
+   */
   OPEN_AT_END("openAtEnd", "open at the end"),
-  /** Its client crashed before it ended, or was down when it was scheduled. */
+  /**
+   * The client crashed before the operation ended, or was down when the operation was scheduled.
+   */
   CLIENT_DIED("clientDied", "client died");
 
   private final String key;

@@ -35,7 +35,10 @@ public record Readings(
     boolean idleBandwidth,
     LedgerContext ledger) {
 
-  /** The readings of a run with a history, no warm-up and no workers. */
+  /**
+   * The default measurements, for a run that keeps its history and has no warm-up and no servers
+   * with worker threads.
+   */
   public static final Readings NONE =
       new Readings(Period.NEVER, Optional.empty(), List.of(), List.of(), false);
 
@@ -67,7 +70,7 @@ public record Readings(
         LedgerContext.none());
   }
 
-  /** Creates readings without symptoms or operation kinds. */
+  /** Creates measurements without {@link Symptoms} and without names for the kinds of operation. */
   public Readings(
       Period period,
       Optional<Tally> tally,
@@ -77,7 +80,10 @@ public record Readings(
     this(period, tally, servers, groups, severalOpen, Symptoms.NONE, new TreeMap<>(), false);
   }
 
-  /** Returns whether the run has a warm-up or workers; reports then show queueing means too. */
+  /**
+   * Returns whether the run has a warm-up or servers with workers, as load tests do. Reports then
+   * also show mean values for queueing.
+   */
   public boolean isAboutLoad() {
     return period.from() > 0 || !servers.isEmpty();
   }
@@ -95,7 +101,7 @@ public record Readings(
     return ledger.saturation();
   }
 
-  /** Returns the load of the groups that do not contain all servers. */
+  /** Returns the load of each server group, except groups that contain all servers. */
   public List<ServerLoad> parts() {
     long workers = servers.stream().mapToLong(ServerLoad::workers).sum();
     return groups.stream().filter(group -> group.workers() < workers).toList();

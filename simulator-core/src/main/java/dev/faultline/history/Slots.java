@@ -40,7 +40,7 @@ public final class Slots {
     lastSuccess = new long[count];
   }
 
-  /** Returns the length of a slot. */
+  /** Returns the length of a time slot in nanoseconds: a hundredth of the period's window. */
   public static long lengthIn(Period period) {
     return Math.ceilDiv(period.window(), PER_WINDOW);
   }
@@ -84,17 +84,17 @@ public final class Slots {
     }
   }
 
-  /** Returns the slot that contains a time. */
+  /** Returns the index of the time slot that contains this time. */
   public int at(long time) {
     return (int) (time / length);
   }
 
-  /** How many slots begin before a moment. */
+  /** Returns how many time slots begin before this time. */
   public int before(long time) {
     return (int) Math.ceilDiv(time, length);
   }
 
-  /** When a slot begins. */
+  /** Returns the start time of the slot with this index. */
   public long start(int slot) {
     return slot * length;
   }
@@ -104,7 +104,10 @@ public final class Slots {
     return succeeded[slot];
   }
 
-  /** Returns how many operations of a slot failed, excluding those open at the cut-off. */
+  /**
+   * Returns how many operations scheduled in a time slot did not succeed, excluding those that were
+   * still open at time {@code cutOff} and were ended then.
+   */
   public long failed(int slot, long cutOff) {
     return failed[slot] - (lastFailure[slot] == cutOff ? failedLast[slot] : 0);
   }

@@ -9,11 +9,11 @@ import java.util.TreeMap;
 import org.apiguardian.api.API;
 
 /**
- * The effects of faults that the facts of a run show. A component is empty if the system does not
- * report it.
+ * The effects of faults that nodes reported during a run: suspected failures, duplicate executions
+ * and lost writes. Each of these is empty if the system does not report it.
  *
  * @param writesUnsettled acknowledged writes that had not reached their servers at the end
- * @param escalations how often a business transaction was set aside
+ * @param escalations how often a business transaction was set aside for an operator
  */
 @API(status = API.Status.STABLE)
 public record Symptoms(
@@ -26,7 +26,10 @@ public record Symptoms(
   public static final Symptoms NONE =
       new Symptoms(Optional.empty(), Optional.empty(), Optional.empty());
 
-  /** Creates symptoms without unsettled writes or escalations. */
+  /**
+   * Creates an instance in which all acknowledged writes reached their servers and no transaction
+   * was set aside.
+   */
   public Symptoms(
       Optional<List<Suspicion>> suspicions,
       Optional<Counts> executedTwice,
@@ -38,20 +41,23 @@ public record Symptoms(
   public record Suspicion(long time, NodeId node, NodeId suspect) {}
 
   /**
-   * Event counts by the start of their {@linkplain Slots slot}. Slots are also split where a fault
-   * begins or ends, and the last slot includes the recovery phase.
+   * How often a symptom, such as a lost write, occurred in each {@linkplain Slots time slot}, keyed
+   * by the slot's start time. Slots are also split where a fault begins or ends, and the last slot
+   * includes the recovery phase.
    */
   public record Counts(SortedMap<Long, Long> bySlot) {
     public Counts {
       bySlot = Collections.unmodifiableSortedMap(new TreeMap<>(bySlot));
     }
 
-    /** Returns the count for the whole run. */
+    /** Returns how often the symptom occurred in the whole run. */
     public long total() {
       return between(0, Long.MAX_VALUE);
     }
 
-    /** Returns the count in the slots that begin in {@code [from, to)}. */
+    /**
+     * Returns how often the symptom occurred in the time slots that begin in {@code [from, to)}.
+     */
     public long between(long from, long to) {
       return bySlot.subMap(from, to).values().stream().mapToLong(Long::longValue).sum();
     }

@@ -12,15 +12,15 @@ import org.apiguardian.api.API;
  * A summary of the operations of a fault phase, for runs that keep no history.
  *
  * @param outcomes the outcomes of all operations
- * @param answers how often each {@link Counted} result came
- * @param asked how many were scheduled after the warm-up and count for availability
- * @param latencies of those of them that succeeded
- * @param neverStarted how many of them were scheduled after the warm-up and never started
- * @param windows over time, the warm-up included
- * @param outages in order
- * @param slots the counts over time, at a finer resolution than {@code windows}
- * @param breakdown the counts by the classes of the ledger
- * @param byClass those of {@code asked}, by the name of the class of the operation
+ * @param answers how often each {@link Counted} result was returned
+ * @param asked how many operations were scheduled after the warm-up and count for availability
+ * @param latencies the latencies of the successful operations among {@code asked}
+ * @param neverStarted how many operations were scheduled after the warm-up and never started
+ * @param windows the operation counts per time window, the warm-up included
+ * @param outages in time order
+ * @param slots the operation counts over time, at a finer resolution than {@code windows}
+ * @param breakdown the operation counts by {@link OperationClass}
+ * @param byClass the operations of {@code asked}, by the name of the request's Java class
  */
 @API(status = API.Status.STABLE)
 public record Tally(
@@ -36,14 +36,14 @@ public record Tally(
     Breakdown breakdown) {
 
   /**
-   * The operations by class.
+   * The operation counts of a run by how the operations ended ({@link OperationClass}).
    *
-   * @param classes of all of them
+   * @param classes the counts of all operations
    * @param clientBusy how many timed out while {@linkplain Operation#isClientBusy queued behind
-   *     successes}
-   * @param anyAnswered whether any got a result
-   * @param measured those that were scheduled after the warm-up
-   * @param business the business outcomes of those that were scheduled in each window
+   *     successful operations}
+   * @param anyAnswered whether any operation got a result
+   * @param measured the statistics of the operations scheduled after the warm-up
+   * @param business the business outcomes of the operations scheduled in each time window
    */
   public record Breakdown(
       ClassCounts classes,
@@ -95,7 +95,10 @@ public record Tally(
     outages = List.copyOf(outages);
   }
 
-  /** Creates a summary without counts by class or data for fault impacts. */
+  /**
+   * Creates a summary without counts by {@link OperationClass} and without the data from which
+   * fault impacts are computed.
+   */
   public Tally(
       Outcomes outcomes,
       SortedMap<String, Long> answers,
@@ -127,7 +130,10 @@ public record Tally(
             new Disruptions(0, 0, outages)));
   }
 
-  /** Creates a summary without slots or classes, for a fault-free run. */
+  /**
+   * Creates a summary of a fault-free run, without fine-grained counts over time or counts by
+   * {@link OperationClass}.
+   */
   public Tally(
       Outcomes outcomes,
       SortedMap<String, Long> answers,

@@ -30,7 +30,7 @@ public record Availability(
   }
 
   /**
-   * Measures the operations scheduled before {@code until}.
+   * Measures the availability of the operations scheduled before {@code until}.
    *
    * @param until virtual nanoseconds
    */
@@ -39,27 +39,32 @@ public record Availability(
   }
 
   /**
-   * Measures a run that may have ended early. The minimum outage length follows from the planned
-   * duration, so that a prefix has no outages that the whole run would not have.
+   * Measures the availability of a run that may have ended early. The minimum outage length follows
+   * from the planned duration, so that a shortened run has no outages that the whole run would not
+   * have.
    *
    * @param until virtual nanoseconds
-   * @param planned how long it would have been, virtual nanoseconds
+   * @param planned how long the run would have been, virtual nanoseconds
    */
   public static Availability of(List<Operation> history, long until, long planned) {
     return of(history, until, Windows.of(until), Windows.of(planned).length());
   }
 
   /**
-   * Measures the operations scheduled before {@code until}, in the given windows.
+   * Measures the availability of the operations scheduled before {@code until}, in total and per
+   * time window.
    *
    * @param until virtual nanoseconds
-   * @param windows that cover the time until then
+   * @param windows the time windows, which cover the time until then
    */
   public static Availability of(List<Operation> history, long until, Windows windows) {
     return of(history, until, windows, Windows.of(until).length());
   }
 
-  /** Takes the minimum outage length as an argument, because a bare history has no baseline. */
+  /**
+   * Measures availability with a given minimum outage length, because a history alone has no
+   * latency baseline from which to derive one.
+   */
   private static Availability of(
       List<Operation> history, long until, Windows windows, long shortestOutage) {
     ClassCounts counts = new ClassCounts();
@@ -100,7 +105,8 @@ public record Availability(
   }
 
   /**
-   * The counts of a run's history in any windows, for charts.
+   * Counts the scheduled and the successful operations of a history in each time window, for
+   * charts.
    *
    * @param until operations that were scheduled later are left out, virtual nanoseconds
    */
@@ -143,11 +149,11 @@ public record Availability(
   public record Counts(long due, long succeeded, long completed) {}
 
   /**
-   * A time after the first fault in which operations waited or failed and none succeeded, at least
-   * as long as the {@linkplain Disruptions#outageThreshold outage threshold}. It begins when the
-   * first of them is scheduled, or with the last success, and ends with the next success; without
-   * one, when the last of them is given up. An operation that a later one has overtaken starts
-   * none.
+   * A period after the first fault in which operations waited or failed and none succeeded, at
+   * least as long as the {@linkplain Disruptions#outageThreshold outage threshold}. It begins when
+   * the first such operation is scheduled, or at the last success if that is later. It ends at the
+   * next success or, without one, when the last such operation is given up. An operation starts no
+   * outage if one that was scheduled later has already succeeded.
    *
    * @param from virtual nanoseconds
    * @param to virtual nanoseconds, after {@code from}; the end of the measurement for an outage

@@ -69,12 +69,19 @@ public record AvailabilityThreshold(Share atLeast, Optional<String> of) implemen
     return PassDowngrades.ifOnlyRefusals(reading.judgement(name(), expected(), ending), ending);
   }
 
-  /** Checks time-weighted losses, unless the gate is for one kind, which buckets do not track. */
+  /**
+   * Turns a pass into undecided if closed-loop clients spent too much of their time on errors and
+   * waits. A gate on one kind of operation is left as it is, because that time is not tracked by
+   * kind.
+   */
   private GateMeasurement byTime(GateMeasurement reading, CoordinatedOmission omitted, Span span) {
     return of.isEmpty() ? omitted.limitLosses(reading, tolerated(), span) : reading;
   }
 
-  /** Returns this limit in a form that can be evaluated on any span of a run. */
+  /**
+   * Returns this availability limit as a {@link Gate}, which can be evaluated on any time interval
+   * of a run.
+   */
   Gate gate(Readings readings, CoordinatedOmission omitted) {
     return new Gate(
         expected(),

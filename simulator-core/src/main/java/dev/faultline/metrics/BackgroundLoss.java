@@ -5,19 +5,28 @@ import dev.faultline.history.Disruptions.Bucket;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** The background loss rate of a system without faults, sampled shortly before the first one. */
+/**
+ * The rate at which a system loses operations without any fault, sampled shortly before the first
+ * fault.
+ */
 record BackgroundLoss(long lost, long succeeded) {
 
-  /** The z-score that a single bucket must exceed; it is high because a run has many buckets. */
+  /**
+   * The z-score above which the losses of a single time bucket are significant; it is high because
+   * a run has many buckets.
+   */
   private static final double BUCKET_Z_SCORE = 4;
 
-  /** The z-score for a single test over many buckets together. */
+  /** The z-score above which the pooled losses of many time buckets are significant. */
   private static final double POOLED_Z_SCORE = 2.5;
 
-  /** The number of consecutive buckets that count as a steady state. */
+  /** The number of consecutive time buckets whose loss rate is taken as a steady state. */
   private static final int STEADY_BUCKETS = 4;
 
-  /** Measures the background loss without outlier buckets, which could hide a later loss. */
+  /**
+   * Measures the loss rate shortly before the first fault. Time buckets with unusually many losses
+   * are left out, because they could hide a later loss.
+   */
   static BackgroundLoss of(Disruptions found, long warmUp, long firstFault) {
     BackgroundLoss recent = withoutSpikes(beforeFaults(found, warmUp, firstFault));
     // The recent sample may miss a rare error by chance; a frequent one is a start-up effect.
@@ -25,7 +34,10 @@ record BackgroundLoss(long lost, long succeeded) {
     return recent.lost == 0 && whole.lost > 0 && whole.share() <= DipFinder.MARGIN ? whole : recent;
   }
 
-  /** Measures from the warm-up to the first fault: a larger sample that may include start-up. */
+  /**
+   * Measures the loss rate from the end of the warm-up to the first fault. This sample is larger,
+   * but may include start-up errors.
+   */
   static BackgroundLoss ofWholeBaseline(Disruptions found, long warmUp, long firstFault) {
     return withoutSpikes(between(found, warmUp, firstFault));
   }
@@ -48,7 +60,10 @@ record BackgroundLoss(long lost, long succeeded) {
             .isExceededBy(of(found, warmUp, firstFault), 2);
   }
 
-  /** Returns whether this rate is a peak: some earlier run of buckets lost significantly less. */
+  /**
+   * Returns whether this loss rate is a temporary peak: some consecutive time buckets before the
+   * first fault had a significantly lower rate.
+   */
   boolean isPeak(Disruptions found, long warmUp, long firstFault) {
     List<BackgroundLoss> before = between(found, warmUp, firstFault);
     int tests = before.size() - STEADY_BUCKETS + 1;
@@ -56,7 +71,10 @@ record BackgroundLoss(long lost, long succeeded) {
         .anyMatch(i -> sum(before.subList(i, i + STEADY_BUCKETS)).isExceededBy(this, tests));
   }
 
-  /** Samples the second half of the time before the first fault, to skip the start-up. */
+  /**
+   * Returns the losses of each time bucket in the second half of the time before the first fault,
+   * which skips the start-up.
+   */
   private static List<BackgroundLoss> beforeFaults(
       Disruptions found, long warmUp, long firstFault) {
     List<BackgroundLoss> warm = between(found, Math.max(warmUp, firstFault / 2), firstFault);
@@ -71,7 +89,10 @@ record BackgroundLoss(long lost, long succeeded) {
         .toList();
   }
 
-  /** Sums the buckets, excluding operations that the next fault interrupted and is charged with. */
+  /**
+   * Sums the lost and the successful operations of these time buckets. Operations that the next
+   * fault interrupted are left out, because they count for that fault.
+   */
   static BackgroundLoss of(List<Bucket> buckets) {
     return sum(buckets.stream().map(BackgroundLoss::of).toList());
   }
@@ -100,14 +121,18 @@ record BackgroundLoss(long lost, long succeeded) {
     return (double) lost / (double) Math.max(1, due());
   }
 
-  /** Returns whether a bucket's losses significantly exceed an expected loss ratio. */
+  /**
+   * Returns whether a time bucket lost significantly more operations than the expected loss ratio
+   * {@code share} explains.
+   */
   static boolean isOutlier(long lost, long succeeded, double share) {
     double expected = (double) (lost + succeeded) * share;
     return lost > expected + 1 + BUCKET_Z_SCORE * StrictMath.sqrt(expected * (1 - share));
   }
 
   /**
-   * Returns whether the buckets together lose more than this, by a two-proportion z-test.
+   * Returns whether these time buckets together have a significantly higher loss rate than this
+   * one, by a two-proportion z-test.
    *
    * @param tests the number of tests in the run, for a multiple-comparison correction
    */

@@ -29,10 +29,13 @@ public record ClientLoad(
     int clients, double rate, long neverStarted, int clientsNeeded, double rateCarried) {
   private static final double NANOS_PER_SECOND = 1e9;
 
-  /** The factor by which the candidate number of clients grows in each step. */
+  /**
+   * The factor by which the number of clients grows in each step of the search for a number that
+   * sustains the load.
+   */
   private static final double STEP = 1.1;
 
-  /** A safety margin on the estimate, because other seeds may need more clients. */
+  /** The safety factor on the estimated number of clients, because other seeds may need more. */
   private static final double MARGIN = 1.25;
 
   /** The load and timings of one client. */
@@ -61,7 +64,10 @@ public record ClientLoad(
       }
     }
 
-    /** Returns whether operations expired in the queue, or the final queue shows overload. */
+    /**
+     * Returns whether this client's operations timed out in its queue, or its queue at the end
+     * shows overload.
+     */
     private boolean isOverloaded(long until) {
       return neverStarted > 0
           || (judged < load.count() && hasWaited && load.count() * (double) median(taken) >= until);

@@ -6,10 +6,11 @@ import dev.faultline.history.Disruptions;
 import dev.faultline.history.Tally.Span;
 
 /**
- * Coordinated omission: the time in which a closed loop sent almost nothing, so that operation
- * counts understate it. It covers outages and blocked clients; an open loop has none.
+ * Measures coordinated omission: the time in which closed-loop clients sent almost nothing because
+ * of an outage or a blocked operation. Operation counts understate such time. An open loop has
+ * none.
  *
- * @param loops 0 for an open loop
+ * @param loops the number of closed-loop senders; 0 for an open loop
  * @param measured the part of the run after the warm-up
  */
 record CoordinatedOmission(Disruptions found, int loops, Span measured) {
@@ -23,7 +24,10 @@ record CoordinatedOmission(Disruptions found, int loops, Span measured) {
         new Span(ending.readings().period().from(), ending.duration()));
   }
 
-  /** Returns whether the omitted time exceeds this share of a span. */
+  /**
+   * Returns whether closed-loop clients were in an outage, or were blocked, for more than this
+   * fraction of a time interval.
+   */
   boolean exceeds(double share, Span span) {
     if (loops == 0 || span.to() <= span.from()) {
       return false;
@@ -37,14 +41,20 @@ record CoordinatedOmission(Disruptions found, int loops, Span measured) {
         || found.blocked().share(span, loops) > share;
   }
 
-  /** Downgrades a pass to undecided if the omitted share of a span exceeds the tolerance. */
+  /**
+   * Turns a pass into undecided if closed-loop clients were in an outage, or were blocked, for more
+   * than the tolerated fraction of a time interval.
+   */
   GateMeasurement limit(GateMeasurement reading, double tolerated, Span span) {
     return reading.verdict() == Verdict.PASS && exceeds(tolerated, span)
         ? reading.undecided(WHY)
         : reading;
   }
 
-  /** Downgrades a pass if brief errors plus blocked time exceed the tolerated share of time. */
+  /**
+   * Turns a pass into undecided if closed-loop clients spent more than the tolerated fraction of a
+   * time interval on quick errors and on being blocked.
+   */
   GateMeasurement limitLosses(GateMeasurement reading, double tolerated, Span span) {
     if (loops == 0 || span.to() <= span.from() || reading.verdict() != Verdict.PASS) {
       return reading;
@@ -61,7 +71,7 @@ record CoordinatedOmission(Disruptions found, int loops, Span measured) {
         : reading;
   }
 
-  /** As {@link #limit(GateReading, double, Span)}, for the whole run. */
+  /** Like {@link #limit(GateMeasurement, double, Span)}, for the whole run after the warm-up. */
   GateMeasurement limit(GateMeasurement reading, double tolerated) {
     return limit(reading, tolerated, measured);
   }

@@ -19,20 +19,26 @@ final class DipFinder {
   /** The end time of a dip that was not seen to end. */
   static final long NO_END = Long.MAX_VALUE;
 
-  /** The loss ratio of a dip: one dead server in 100 exceeds it, stray errors do not. */
+  /**
+   * How far a time bucket's loss ratio must exceed the background ratio to be a dip. One dead
+   * server in 100 exceeds it, stray errors do not.
+   */
   static final double MARGIN = 0.005;
 
   /** Up to this many lost operations count as stray errors. */
   static final int STRAY = 2;
 
-  /** The number of expected losses from which seeing none shows that a dip has ended. */
+  /**
+   * A dip has ended once this many further losses would have been expected at its loss rate, and
+   * service was normal instead.
+   */
   private static final int CONCLUSIVE = 5;
 
   private static final long SECOND = 1_000_000_000;
 
   /**
-   * A time in which service was degraded, what its degraded buckets lost, and how many of those the
-   * next fault interrupted.
+   * A period of degraded service. {@code lost} counts the operations lost in it, and {@code
+   * interrupted} those of them that were still open when the next fault began.
    */
   record Dip(long from, long to, boolean hasOutage, long lost, long interrupted) {}
 
@@ -59,7 +65,10 @@ final class DipFinder {
     return merged(dips);
   }
 
-  /** Returns a dip for each degraded bucket; it ends with its outage or at normal buckets. */
+  /**
+   * Returns a dip for each time bucket that lost more operations than normal. The dip lasts until
+   * an outage takes over or later buckets are normal again.
+   */
   private List<Dip> losses(long firstFault) {
     List<Bucket> buckets = disruptions.buckets();
     List<Dip> dips = new ArrayList<>();
@@ -74,7 +83,10 @@ final class DipFinder {
     return dips;
   }
 
-  /** Finds the end of the losses, skipping buckets too small to be conclusive (short faults). */
+  /**
+   * Returns when the losses that begin in the time bucket at index {@code place} end. It looks past
+   * buckets with too few operations to show a recovery, which short faults create.
+   */
   private long endOfLosses(List<Bucket> buckets, int place) {
     Bucket degraded = buckets.get(place);
     double share = (double) degraded.lost() / (double) (degraded.lost() + degraded.succeeded());
@@ -92,8 +104,9 @@ final class DipFinder {
   }
 
   /**
-   * Returns when the nearly timed-out operations ended. If operations wait for one part of the
-   * system, such as a shard, losses stop one timeout before that part is back.
+   * Returns when the last operation ended that succeeded only after waiting at least half its
+   * timeout. If operations wait for one part of the system, such as a shard, losses stop one
+   * timeout before that part is back.
    */
   private long endOfWaits(Bucket degraded, Bucket next) {
     boolean isSameDip = next.from() == degraded.to() && !starts.contains(next.from());

@@ -16,9 +16,9 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Computes the {@link Disruptions} of a run from entries in order of completion. The latency
- * baseline is learned only before the first fault, so neither later events nor the length of the
- * run change it. Times are virtual nanoseconds.
+ * Computes the outages and per-second losses ({@link Disruptions}) of a run from its operations, in
+ * order of completion. Normal latency is learned only before the first fault, so neither later
+ * events nor the length of the run change it. Times are virtual nanoseconds.
  */
 final class DisruptionCounter {
   private static final long SECOND = 1_000_000_000;
@@ -28,10 +28,16 @@ final class DisruptionCounter {
   /** The maximum number of buckets; longer runs get longer buckets, to bound memory. */
   private static final long MAX_BUCKETS = 20_000;
 
-  /** The shift that maps a time to its cache slot of about a quarter of a second. */
+  /**
+   * The bit shift that maps a time to its place in the cache of recent time buckets; each place
+   * covers about a quarter of a second.
+   */
   private static final int RECENT_SHIFT = 28;
 
-  /** With fewer successes after the warm-up than this, the p99 includes those of the warm-up. */
+  /**
+   * The minimum number of successes from which the baseline p99 latency is computed. With fewer
+   * after the warm-up, those of the warm-up are included.
+   */
   private static final int MIN_BASELINE = 100;
 
   private final FaultTimes faults;
@@ -87,7 +93,10 @@ final class DisruptionCounter {
     this.bucketLength = SECOND * Math.max(1, Math.ceilDiv(planned, MAX_BUCKETS * SECOND));
   }
 
-  /** Adds an entry of the fault phase. Those that were cut off come last. */
+  /**
+   * Adds an operation of the fault phase. Operations that the end of the phase or run cut off must
+   * be added last.
+   */
   void add(LedgerEntry entry) {
     refusals.add(entry);
     if (!entry.counted()) {
@@ -136,7 +145,10 @@ final class DisruptionCounter {
     }
   }
 
-  /** Adds a success to the baseline, unless it began before the first success (start-up). */
+  /**
+   * Adds the latency of a successful operation to the pre-fault baseline, unless it began during
+   * start-up, before the first success.
+   */
   private void learn(Operation success) {
     firstSuccess = Math.min(firstSuccess, success.completed());
     long took = success.completed() - success.invoked();
@@ -155,7 +167,10 @@ final class DisruptionCounter {
     return entry.cutOffAfter().isPresent() && entry.cutOffAfter().getAsLong() < threshold();
   }
 
-  /** Records how long a loop was blocked, rounded to 1 % of a bucket to bound memory. */
+  /**
+   * Records how long an operation blocked its closed-loop client. Times are rounded to 1 % of a
+   * time bucket, to bound memory.
+   */
   private void noteBlocking(LedgerEntry entry) {
     long due = entry.operation().intended();
     long from = entry.isLost() ? due : Math.max(due, faults.first());
@@ -176,7 +191,10 @@ final class DisruptionCounter {
     return one + other == 0 ? null : one + other;
   }
 
-  /** Returns the outage threshold; call it only after the first fault or the fault phase. */
+  /**
+   * Returns the minimum time without a success that counts as an outage. Call it only after the
+   * first fault has begun or the fault phase has ended.
+   */
   private long threshold() {
     if (finalThreshold == 0) {
       if (baseline.count() < MIN_BASELINE) {
@@ -201,7 +219,10 @@ final class DisruptionCounter {
     return bucket;
   }
 
-  /** Rounds down to a bucket start; the constant divisor avoids a division per operation. */
+  /**
+   * Rounds a time down to the start of its time bucket. The usual one-second case uses a constant
+   * divisor, which avoids a division per operation.
+   */
   private long roundDown(long time) {
     return time - (bucketLength == SECOND ? time % SECOND : time % bucketLength);
   }
@@ -236,7 +257,10 @@ final class DisruptionCounter {
         refusals.first());
   }
 
-  /** Returns whether tail latency may explain a gap; a closed loop has too few samples for that. */
+  /**
+   * Returns whether a gap between successes may be ordinary tail latency instead of an outage. It
+   * is false for a closed loop, which has too few samples to tell.
+   */
   private boolean mayBeTail(long lastSuccess, Tally.Span gap) {
     // The end of the fault phase ends every fault, and disturbs nothing that is measured.
     long change = faults.changeUpTo(Math.min(gap.to(), planned - 1));

@@ -51,12 +51,18 @@ public record FaultImpact(
     return outages.stream().mapToLong(outage -> outage.to() - outage.from()).sum();
   }
 
-  /** Returns the time to detect for gates and sweeps; a fault without a dip needs no detection. */
+  /**
+   * Returns the time to detect as gates and sweeps use it: an undetected fault that caused no
+   * service dip is reported as "no dip", since it needed no detection.
+   */
   public TimeTo neededToDetect() {
     return detect.stayedOut() && recover.equals(TimeTo.NO_DIP) ? TimeTo.NO_DIP : detect;
   }
 
-  /** Returns whether the recovery time is unknown because an earlier loss peak may mask the dip. */
+  /**
+   * Returns whether the time to recover is unknown because a peak of losses before the first fault
+   * may hide this fault's service dip.
+   */
   boolean mayHideDip() {
     return recover.equals(TimeTo.UNTOLD) && served > 0;
   }

@@ -12,11 +12,14 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
- * Selects the spans on which a gate with {@code during: faults} is evaluated, and finds reasons why
- * a pass on them is inconclusive.
+ * Selects the time intervals on which a gate with {@code during: faults} is evaluated, and finds
+ * reasons why a pass on them is inconclusive.
  */
 final class FaultScope {
-  /** The minimum span in nanoseconds; a shorter one has too few operations for a ratio. */
+  /**
+   * The minimum length of the interval evaluated while a fault lasts, in nanoseconds; a shorter one
+   * has too few operations for a ratio.
+   */
   private static final long SHORTEST_PART = 1_000_000_000;
 
   private final Validation gate;
@@ -47,7 +50,10 @@ final class FaultScope {
         .mapToObj(to -> new Span(Math.max(warmUp, impact.fault().from()), Math.max(warmUp, to)));
   }
 
-  /** Extends a latency gate's span over the slow buckets that follow, which are not dips. */
+  /**
+   * Returns the end of the interval to evaluate. For a latency gate it extends past {@code until}
+   * while responses stay slow, because slowness alone is not a service dip.
+   */
   private long slowUntil(long until, long next) {
     if (!(gate instanceof LatencyThreshold latency)) {
       return until;
@@ -63,7 +69,10 @@ final class FaultScope {
     return Traffic.of(ending).disruptions().slowUntil(until, next, slow, share);
   }
 
-  /** Adds the fault's own duration as a span, so that a slow recovery cannot dilute the value. */
+  /**
+   * Returns the time in which the fault itself was active as a further interval to evaluate, so
+   * that a long recovery cannot dilute the measured value.
+   */
   private Stream<Span> whileItLasts(FaultImpact impact) {
     long from = impact.fault().from();
     Span span =
@@ -84,8 +93,9 @@ final class FaultScope {
   }
 
   /**
-   * Re-evaluates with the operations that were open at the fault's start. They can only make the
-   * gate undecided, because operations that hang for other reasons are over-represented among them.
+   * Returns a reason for an undecided verdict if the gate does not pass once the operations that
+   * were open at a fault's start are included. They cannot cause a violation, because operations
+   * that hang for other reasons are over-represented among them.
    */
   private Optional<String> interrupted() {
     return withOpen(spans())
@@ -95,7 +105,11 @@ final class FaultScope {
         .map(words -> "with those that were open at the fault's start: " + words);
   }
 
-  /** Also checks the dips of a fault that never ends, because a longer run dilutes its value. */
+  /**
+   * Returns a reason for an undecided verdict if a fault lasts to the end of the run and the gate
+   * fails on its service dips alone. A longer run would dilute the value measured over the whole
+   * fault.
+   */
   private Optional<String> dilution() {
     return impacts.stream()
         .filter(impact -> impact.fault().spent() >= ending.duration())

@@ -9,11 +9,12 @@ import java.util.function.BiFunction;
 import java.util.function.Predicate;
 
 /**
- * A limit on the operations of some span of a run, as a {@link ScopedThreshold} applies it.
+ * An availability or latency limit that can be evaluated on any time interval of a run; {@link
+ * ScopedThreshold} uses it.
  *
  * @param expected the limit as text
- * @param tolerated the share of operations that may miss it
- * @param covers selects the operations to which it applies
+ * @param tolerated the share of operations that may miss the limit
+ * @param covers selects the operations to which the limit applies
  * @param reader evaluates those operations; empty if they have no such metric
  */
 record Gate(
@@ -22,7 +23,10 @@ record Gate(
     Predicate<LedgerEntry> covers,
     BiFunction<OperationStats, Span, Optional<GateMeasurement>> reader) {
 
-  /** Evaluates the operations scheduled in a span; empty if there is nothing to measure. */
+  /**
+   * Evaluates the limit on the operations scheduled in a time interval; empty if there is nothing
+   * to measure.
+   */
   Optional<GateMeasurement> read(OperationStats stats, Span span, CoordinatedOmission omitted) {
     Optional<GateMeasurement> reading = reader.apply(stats, span);
     if (reading.isEmpty() && omitted.exceeds(tolerated, span)) {

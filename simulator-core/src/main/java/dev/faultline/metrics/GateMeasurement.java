@@ -21,7 +21,7 @@ record GateMeasurement(
     double severity,
     String words,
     boolean isLowerBound) {
-  /** Creates a measurement that has no single value. */
+  /** Creates a measurement with a verdict and a description, but no numeric value. */
   GateMeasurement(Verdict verdict, long operations, String words) {
     this(verdict, operations, 0, 0, words, false);
   }
@@ -39,7 +39,10 @@ record GateMeasurement(
         otherVerdict, operations, figure, severity, otherWords, isLowerBound);
   }
 
-  /** Downgrades a pass if operations never started or were mostly lost with their clients. */
+  /**
+   * Turns a pass into undecided if the intended load was not applied: some operations never
+   * started, or most were lost because their clients crashed.
+   */
   GateMeasurement onAppliedLoad(OperationStats stats, Readings readings) {
     return onStartedLoad(stats, readings).onLiveClients(stats);
   }

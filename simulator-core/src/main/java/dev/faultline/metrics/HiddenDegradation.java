@@ -8,12 +8,18 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** Finds evidence that service had not recovered within a limit, although no dip shows it. */
+/**
+ * Finds evidence that service was still degraded when the time limit for recovery had passed,
+ * although no dip shows it.
+ */
 final class HiddenDegradation {
 
   private static final long SECOND = 1_000_000_000;
 
-  /** With a long latency tail, an operation may take this many times the earlier maximum. */
+  /**
+   * An operation counts as hung only if it takes this many times the maximum latency before the
+   * faults. This allows for a long latency tail.
+   */
   private static final int TAIL = 3;
 
   private final Threshold limit;
@@ -26,7 +32,7 @@ final class HiddenDegradation {
   private final boolean isUnsettled;
   private final long hang;
 
-  /** Takes the impacts of at least one fault, in order of start time. */
+  /** Creates the analysis from the impacts of one or more faults, in order of start time. */
   HiddenDegradation(Threshold limit, List<FaultImpact> impacts, Ending ending) {
     this.limit = limit;
     this.impacts = impacts;
@@ -95,7 +101,10 @@ final class HiddenDegradation {
         : Optional.empty();
   }
 
-  /** Detects a partial stall: while one shard fails over, the others answer and hide the outage. */
+  /**
+   * Describes a stall of part of the system that exceeds the limit, if there was one. While one
+   * shard fails over, the others answer and hide the outage.
+   */
   private Optional<String> partialStall(FaultImpact impact) {
     List<Bucket> own =
         periods.withoutLaterFaults(found.bucketsIn(impact.fault().from(), impact.until()), impact);
@@ -106,7 +115,10 @@ final class HiddenDegradation {
         .map(bucket -> "operations waited up to " + ThresholdResults.time(bucket.slowest()));
   }
 
-  /** Detects a fault without any success; its outage may have ended only for lack of load. */
+  /**
+   * Returns a reason for an undecided verdict if no operation succeeded in a fault's impact period.
+   * Its outage may have ended only for lack of load.
+   */
   private static Optional<String> nothingServed(FaultImpact impact, long back) {
     return impact.served() == 0 && impact.lost() > 0 && back < impact.until()
         ? Optional.of("no operation that was due while it lasted succeeded")
@@ -124,7 +136,11 @@ final class HiddenDegradation {
                 + ThresholdResults.time(bucket.slowest()));
   }
 
-  /** Detects a loss too small to show in any one bucket, excluding the periods of later faults. */
+  /**
+   * Returns a reason for an undecided verdict if operations were still being lost after time {@code
+   * back}, even at a rate too low to show in any one time bucket. The impact periods of later
+   * faults are left out.
+   */
   private Optional<String> lastingLoss(FaultImpact impact, long back) {
     List<Bucket> buckets =
         periods.withoutLaterFaults(found.bucketsIn(back, impact.until()), impact).stream()

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 record HistoryTraffic(List<Operation> history, Readings readings, long until, long planned)
     implements Traffic {
 
-  /** The entries of the fault phase, by invocation. */
+  /** Returns the ledger entries of the fault phase's operations, in order of invocation. */
   Stream<LedgerEntry> entries() {
     // An operation scheduled at the instant at which a violation stops the run counts too.
     long end = Math.max(planned, readings.period().until());
@@ -32,7 +32,10 @@ record HistoryTraffic(List<Operation> history, Readings readings, long until, lo
     return entries().filter(entry -> entry.operation().intended() >= readings.period().from());
   }
 
-  /** Returns the run's totals, or computes them for a bare history, which has no faults. */
+  /**
+   * Returns the operation totals counted during the run. For a history without its run they are
+   * computed, assuming no faults.
+   */
   @Override
   public Tally.Breakdown breakdown() {
     return readings.ledger().totals().orElseGet(this::countTotals);

@@ -28,10 +28,16 @@ import java.util.stream.Stream;
  * are virtual nanoseconds.
  */
 final class ImpactAnalysis {
-  /** A dip that begins this soon after a fault starts or ends is attributed to that change. */
+  /**
+   * A dip that begins within this many nanoseconds after a fault starts or ends is attributed to
+   * that start or end.
+   */
   private static final long PROMPT = 1_000_000_000;
 
-  /** The multiple-comparison correction for a test that is repeated for many seeds. */
+  /**
+   * The number of tests assumed in the multiple-comparison correction, because the test for excess
+   * losses is repeated for many seeds.
+   */
   private static final int MANY_SEEDS = 10;
 
   private final List<FaultSpan> faults;
@@ -51,7 +57,7 @@ final class ImpactAnalysis {
   /** The dips by start time; they do not overlap. */
   private final NavigableMap<Long, Dip> dips = new TreeMap<>();
 
-  /** The dips that follow some fault closely; never iterated. */
+  /** The dips that are attributed to some fault because they directly follow it; never iterated. */
   private final Set<Dip> claimed = new HashSet<>();
 
   /** Analyzes a run; empty if no fault had an effect. */
@@ -129,9 +135,9 @@ final class ImpactAnalysis {
   }
 
   /**
-   * Returns the losses after the first fault and outside all impact periods, if they exceed the
-   * background loss or may be masked by it; otherwise 0. Each bucket may lose too little to be a
-   * dip.
+   * Returns how many operations were lost after the first fault and outside all impact periods. It
+   * is 0 unless they exceed the loss rate before the faults, or a peak in that rate may hide them.
+   * This finds losses that are too thinly spread to form a dip.
    */
   long lossesOutsidePeriods() {
     NavigableMap<Long, Bucket> outside = new TreeMap<>(buckets.tailMap(byStart.firstKey(), true));
@@ -146,14 +152,20 @@ final class ImpactAnalysis {
     return baseline.isPeak();
   }
 
-  /** A dip that is charged to a later fault, although one that still lasted may have caused it. */
+  /**
+   * A service dip that is attributed to a later fault, although {@code fault} was still active and
+   * may have caused it.
+   */
   record SharedDip(FaultSpan fault, long from, long to) {}
 
   Stream<SharedDip> sharedDips() {
     return faults.stream().flatMap(this::sharedDips);
   }
 
-  /** Finds later faults' dips that no fault change explains, or that end when this fault does. */
+  /**
+   * Finds the dips that are attributed to later faults but that this fault may have caused: those
+   * that do not begin near the start or end of any fault, and those that end when this fault ends.
+   */
   private Stream<SharedDip> sharedDips(FaultSpan fault) {
     Set<Dip> own = new HashSet<>(dipsOf(fault));
     return dipsOfLaterFaults(fault).stream()
@@ -164,7 +176,10 @@ final class ImpactAnalysis {
         .map(dip -> new SharedDip(fault, dip.from(), Math.min(dip.to(), measured)));
   }
 
-  /** Returns a dip's losses without the operations that the next fault interrupted. */
+  /**
+   * Returns how many operations a dip lost, excluding those that were still open when the next
+   * fault began.
+   */
   private static long ownLosses(Dip dip) {
     return dip.lost() - dip.interrupted();
   }
@@ -173,7 +188,10 @@ final class ImpactAnalysis {
     return List.copyOf(around(buckets, dip.from(), dip.to()));
   }
 
-  /** Measures one fault; operations scheduled before {@code covered} count for earlier faults. */
+  /**
+   * Measures the impact of one fault. Operations scheduled before time {@code covered} already
+   * count for earlier faults.
+   */
   private FaultImpact measure(FaultSpan fault, boolean overlaps, long covered) {
     long from = fault.from();
     long next = startAfter(Math.max(from, fault.spent() - 1));
@@ -201,7 +219,10 @@ final class ImpactAnalysis {
         symptoms.writesLost().map(counts -> count(counts, from, next)));
   }
 
-  /** Returns a fault's dips, including those during it that later faults do not explain. */
+  /**
+   * Returns the dips attributed to a fault. These include dips that begin while it overlaps later
+   * faults, if those do not explain them.
+   */
   private List<Dip> dipsOf(FaultSpan fault) {
     List<Dip> own = dipsAfter(fault);
     boolean mayRelapse = !own.isEmpty();
@@ -226,14 +247,20 @@ final class ImpactAnalysis {
     return byBeginning.subMap(first, Math.max(first, to)).values();
   }
 
-  /** Returns whether a dip begins just after a fault starts or ends, or just before a start. */
+  /**
+   * Returns whether a dip begins just after some fault starts or ends, or just before a fault
+   * starts.
+   */
   private boolean isPrompt(Dip dip) {
     long next = startAfter(dip.from());
     return dip.from() - changeUpTo(dip.from()) < PROMPT
         || (next < measured && next - dip.from() < threshold);
   }
 
-  /** Returns the dips in progress at the fault's start or beginning before any later fault. */
+  /**
+   * Returns the dips that directly follow a fault: those in progress when it starts, and those that
+   * begin before the next fault does.
+   */
   private List<Dip> dipsAfter(FaultSpan fault) {
     long later = startAfter(fault.from());
     // A fault also hits the operations in progress, so its dip may begin just before it.
@@ -255,7 +282,10 @@ final class ImpactAnalysis {
     return own;
   }
 
-  /** Returns whether a dip is only a rare error, which the baseline may have missed by chance. */
+  /**
+   * Returns whether a dip consists only of a rare error, which the sample taken before the first
+   * fault may have missed by chance.
+   */
   private boolean isStray(Dip dip, long previous) {
     long since = Math.max(previous, changeUpTo(dip.from()));
     if (dip.lost() > DipFinder.STRAY || since >= dip.from()) {
@@ -268,9 +298,10 @@ final class ImpactAnalysis {
   }
 
   /**
-   * Returns the time to recover. The end of a fault is a second disturbance, so a later dip is
-   * timed from there. A lossless dip amid normal service, such as a failback, counts by its own
-   * length.
+   * Returns the time to recover from a fault: the longest time from a disturbance to the end of a
+   * dip. The end of the fault is a second disturbance, so a dip after it is timed from there. A dip
+   * without losses that begins amid normal service, such as a failback, is timed from its own
+   * start.
    */
   private TimeTo recovery(FaultSpan fault, List<Dip> own, long next) {
     if (own.isEmpty()) {
@@ -304,8 +335,8 @@ final class ImpactAnalysis {
   }
 
   /**
-   * Rounds the end of an impact period up to its bucket's end, unless an outage ends it and nothing
-   * is lost later.
+   * Rounds the end of an impact period up to the end of its time bucket. It is not rounded if it is
+   * the end of an outage and nothing is lost in the rest of the bucket.
    */
   private long periodEnd(long time) {
     var before = buckets.lowerEntry(time);
@@ -347,12 +378,18 @@ final class ImpactAnalysis {
                 : new TimeTo(TimeTo.Kind.UNNOTICED, until - fault.from()));
   }
 
-  /** Returns whether the fault must be detected for each node; others need only one detection. */
+  /**
+   * Returns whether the fault stops or pauses nodes. Its time to detect then lasts until the last
+   * node is suspected; for other faults the first suspicion counts.
+   */
   private static boolean stopsNodes(FaultSpan fault) {
     return fault.takesNodesDown() || fault.kind().equals("pause");
   }
 
-  /** Returns whether a later fault explains a suspicion, so a harmless fault gets no credit. */
+  /**
+   * Returns whether a later fault explains why a node was suspected. That suspicion then does not
+   * count as the detection of this fault, if this fault was harmless.
+   */
   private boolean isOfLaterFault(Symptoms.Suspicion suspicion, FaultSpan fault) {
     return byStart.subMap(fault.from(), false, suspicion.time(), true).reversed().values().stream()
         .flatMap(List::stream)

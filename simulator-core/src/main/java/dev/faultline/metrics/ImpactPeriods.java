@@ -28,8 +28,8 @@ final class ImpactPeriods {
   }
 
   /**
-   * Returns whether a fault's buckets are slow over a range, or over its first seconds, which a
-   * longer run cannot dilute.
+   * Returns whether responses were slow in {@code [from, to)}, or in its first seconds alone, which
+   * a longer run cannot dilute. The impact periods of later faults are left out.
    */
   boolean isSlow(
       Disruptions found, FaultImpact impact, long from, long to, Predicate<List<Bucket>> areSlow) {
@@ -38,7 +38,10 @@ final class ImpactPeriods {
         .anyMatch(areSlow);
   }
 
-  /** Returns a test of whether more than a tenth of the successes were slow. */
+  /**
+   * Returns a predicate on time buckets that holds if more than a tenth of their successful
+   * operations were slow.
+   */
   static Predicate<List<Bucket>> byCount(ToLongFunction<Bucket> slow) {
     return buckets -> {
       long count = buckets.stream().mapToLong(slow).sum();
@@ -47,7 +50,10 @@ final class ImpactPeriods {
     };
   }
 
-  /** Whether closed loops spent more than a tenth of their time on slow successes. */
+  /**
+   * Returns a predicate on time buckets that holds if closed-loop clients spent more than a tenth
+   * of their time on slow successful operations.
+   */
   static Predicate<List<Bucket>> byTime(int loops) {
     return buckets -> {
       double length =
@@ -59,7 +65,10 @@ final class ImpactPeriods {
     };
   }
 
-  /** Returns the buckets that overlap no impact period of a later fault, in order. */
+  /**
+   * Returns, in order, those time buckets that do not overlap the impact period of any fault after
+   * this one.
+   */
   List<Bucket> withoutLaterFaults(List<Bucket> buckets, FaultImpact impact) {
     List<Bucket> own = new ArrayList<>();
     long seen = impact.fault().from();

@@ -8,7 +8,7 @@ import org.apiguardian.api.API;
 /** The impact of each fault of a run, and the service dips that are attributed to no fault. */
 @API(status = API.Status.STABLE)
 public record ImpactReport(List<FaultImpact> faults, List<UnexplainedLoss> unexplained) {
-  /** Computes both lists from one analysis of the run. */
+  /** Computes the impact of each fault and the unattributed dips from one analysis of the run. */
   public static ImpactReport of(Ending ending) {
     Optional<ImpactAnalysis> analysis = ImpactAnalysis.of(ending);
     return new ImpactReport(

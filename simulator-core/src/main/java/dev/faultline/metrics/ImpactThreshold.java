@@ -21,7 +21,7 @@ public sealed interface ImpactThreshold extends Validation {
     return false;
   }
 
-  /** The time until a node notices a fault, for each fault. */
+  /** A gate on the time until a node notices a fault; it must hold for each fault. */
   @About("The time until a node notices a fault, for each fault.")
   record TimeToDetect(Threshold threshold) implements ImpactThreshold {
     public TimeToDetect {
@@ -60,7 +60,10 @@ public sealed interface ImpactThreshold extends Validation {
     }
   }
 
-  /** The time from the beginning of a fault until service is back, for each fault. */
+  /**
+   * A gate on the time from the start of a fault until service is back; it must hold for each
+   * fault.
+   */
   @About("The time from the beginning of a fault until service is back, for each fault.")
   record TimeToRecover(Threshold threshold) implements ImpactThreshold {
 
@@ -91,7 +94,10 @@ public sealed interface ImpactThreshold extends Validation {
           .orElse(judgement);
     }
 
-    /** The verdict must not depend on which of two overlapping faults a dip is charged to. */
+    /**
+     * Returns a reason for an undecided verdict if the limit would be missed were a dip attributed
+     * to the earlier of two overlapping faults instead of the later one.
+     */
     private Optional<String> sharedDip(Optional<ImpactAnalysis> analysis) {
       return analysis.stream()
           .flatMap(ImpactAnalysis::sharedDips)
@@ -105,7 +111,10 @@ public sealed interface ImpactThreshold extends Validation {
     }
   }
 
-  /** Operations that did not succeed, for the fault with the most. */
+  /**
+   * A gate on the number of operations that did not succeed because of one fault; the fault with
+   * the most decides.
+   */
   @About("The number of operations lost to the worst fault.")
   record RequestsLost(Threshold threshold) implements ImpactThreshold {
     public RequestsLost {
@@ -131,7 +140,10 @@ public sealed interface ImpactThreshold extends Validation {
                   .filter(why -> omitted.exceeds(0, omitted.measured())));
     }
 
-    /** Sums losses across faults without a recovery between them, which could split the count. */
+    /**
+     * Returns a reason for an undecided verdict if consecutive faults together lost more operations
+     * than the limit allows, and service was not back between them.
+     */
     private Optional<String> carriedOver(List<FaultImpact> impacts) {
       long lost = 0;
       for (FaultImpact impact : impacts) {
@@ -176,7 +188,10 @@ public sealed interface ImpactThreshold extends Validation {
           () -> stillWaiting(ending));
     }
 
-    /** Returns a caveat if a paused or partitioned server may still execute duplicates later. */
+    /**
+     * Returns a reason for an undecided verdict if a paused or partitioned server may still execute
+     * duplicate requests after the run has ended.
+     */
     private static Optional<String> stillWaiting(Ending ending) {
       return FaultImpact.of(ending).stream()
           .filter(impact -> ending.end() <= ending.duration() && !impact.fault().takesNodesDown())
@@ -205,7 +220,10 @@ public sealed interface ImpactThreshold extends Validation {
           () -> uncounted(ending));
     }
 
-    /** Returns a caveat if losses may be hidden: they show only on failover, in surviving logs. */
+    /**
+     * Returns a reason for an undecided verdict if some lost writes may not have been counted. A
+     * lost write shows only after a failover, and only in a log that survived.
+     */
     private static Optional<String> uncounted(Ending ending) {
       long unsettled = ending.readings().symptoms().writesUnsettled();
       if (unsettled > 0) {
@@ -228,7 +246,11 @@ public sealed interface ImpactThreshold extends Validation {
     }
   }
 
-  /** Checks the worst time; an event that was awaited for less than the limit is inconclusive. */
+  /**
+   * Checks the worst time to detect or to recover among all faults against the limit. The verdict
+   * is undecided if the detection or recovery did not happen, but was awaited for less than the
+   * limit.
+   */
   private static Judgement times(
       ImpactThreshold check,
       Ending ending,

@@ -7,7 +7,7 @@ import dev.faultline.values.ClassTable;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Counts the operations of each class, and how many of them succeeded. */
+/** Counts the operations of each kind, such as get or put, and how many of them succeeded. */
 final class KindCounter {
   private final SortedMap<String, Count> byName = new TreeMap<>();
   private final ClassTable<Count> byClass =
@@ -26,7 +26,10 @@ final class KindCounter {
     }
   }
 
-  /** Returns the counts by the operation's Java class name. */
+  /**
+   * Returns the numbers of scheduled and successful operations, by the name of the operation's Java
+   * class.
+   */
   SortedMap<String, Tally.Served> counts() {
     SortedMap<String, Tally.Served> counts = new TreeMap<>();
     byName.forEach((name, count) -> counts.put(name, new Tally.Served(count.due, count.succeeded)));

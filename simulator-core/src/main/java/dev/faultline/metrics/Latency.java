@@ -35,7 +35,7 @@ public record Latency(long count, long p50, long p90, long p95, long p99, long m
   }
 
   /**
-   * Summarises the operations scheduled before {@code until}.
+   * Returns the latency quantiles of the successful operations scheduled before {@code until}.
    *
    * @param until virtual nanoseconds
    * @return empty when none of them succeeded
@@ -47,7 +47,7 @@ public record Latency(long count, long p50, long p90, long p95, long p99, long m
   }
 
   /**
-   * Summarises the operations that were scheduled in each window.
+   * Returns the latency quantiles of the successful operations scheduled in each time window.
    *
    * @return one element for each window; empty where no operation that was scheduled in it
    *     succeeded

@@ -80,7 +80,10 @@ public record LatencyThreshold(Quantile quantile, Threshold threshold) implement
                 "no operation succeeded" + ThresholdResults.afterWarmUp(ending)));
   }
 
-  /** Returns this limit in a form that can be evaluated on any span of a run. */
+  /**
+   * Returns this latency limit as a {@link Gate}, which can be evaluated on any time interval of a
+   * run.
+   */
   Gate gate(Readings readings) {
     return new Gate(
         threshold.toString(),
@@ -89,12 +92,15 @@ public record LatencyThreshold(Quantile quantile, Threshold threshold) implement
         (stats, span) -> read(stats, span, readings));
   }
 
-  /** The share of operations that may exceed the limit; for a mean, that of a p99. */
+  /**
+   * Returns the share of operations that may exceed the limit, such as 1 % for p99. A limit on the
+   * mean is treated like one on p99.
+   */
   double tolerated() {
     return (100 - quantile.percent()) / 100.0;
   }
 
-  /** Evaluates a set of operations; empty if none has a latency. */
+  /** Evaluates the latency limit on a set of operations; empty if none of them has a latency. */
   private Optional<GateMeasurement> read(OperationStats stats, Span span, Readings readings) {
     Latencies all = Latencies.fine();
     all.addAll(stats.latencies());
@@ -128,10 +134,11 @@ public record LatencyThreshold(Quantile quantile, Threshold threshold) implement
   }
 
   /**
-   * Returns whether the limit would be missed after correcting for coordinated omission: by
-   * operations at a steady rate, each as slow as the one in progress (for a mean, ending with it).
+   * Returns whether the limit would be missed after correcting for coordinated omission. The
+   * correction assumes that operations arrive at a steady rate, and that each is as slow as the
+   * operation then in progress (for a mean, that each ends when that operation does).
    *
-   * @param loopNanos the total time of all loops
+   * @param loopNanos the measured time multiplied by the number of closed-loop senders
    */
   private boolean isMissedByOmitted(Latencies all, double loopNanos) {
     if (!threshold.admits(0)) {
@@ -143,8 +150,8 @@ public record LatencyThreshold(Quantile quantile, Threshold threshold) implement
   }
 
   /**
-   * The quantile if the unanswered operations never ended. A mean has no such bound, so it is
-   * trusted as long as the p99 has one.
+   * Returns what the latency quantile would be if the unanswered operations never ended. The mean
+   * has no such upper bound, so it is trusted (0 is returned) as long as the p99 is finite.
    */
   private double upperBound(OperationStats stats) {
     long answered = stats.latencies().count();

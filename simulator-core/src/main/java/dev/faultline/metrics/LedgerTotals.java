@@ -9,7 +9,10 @@ import dev.faultline.work.Period;
 import java.util.List;
 import java.util.Map;
 
-/** Counts what gates need as operations end, whether or not a history is kept. */
+/**
+ * Accumulates the operation counts, latencies and outages that gates need, as operations end,
+ * whether or not a history is kept.
+ */
 public final class LedgerTotals {
   private final Period period;
   private final OperationCounter operations = new OperationCounter();
@@ -22,7 +25,7 @@ public final class LedgerTotals {
   }
 
   /**
-   * Creates totals for a workload with a known timeout and loop type.
+   * Creates totals for a workload whose timeout is known, and whether it is a closed loop.
    *
    * @param timeout of operations, nanoseconds; it bounds the memory
    */
@@ -31,7 +34,7 @@ public final class LedgerTotals {
     this.disruptions = new DisruptionCounter(faults, period, timeout, closedLoop);
   }
 
-  /** Counts an entry; entries must be added in order of completion. */
+  /** Counts an operation that has ended; operations must be added in order of completion. */
   public void add(LedgerEntry entry) {
     long due = entry.operation().intended();
     if (due < period.until()) {

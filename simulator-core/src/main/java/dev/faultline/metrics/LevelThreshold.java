@@ -68,7 +68,10 @@ public record LevelThreshold(String level, Measure measure, Threshold threshold)
             ThresholdResults.undecided("no node reported " + level + others(ending.levels())));
   }
 
-  /** Lists the reported gauges, in case the name is misspelt. */
+  /**
+   * Lists the names of the gauges that nodes did report, for the message, in case the gate's gauge
+   * name is misspelt.
+   */
   private static String others(List<LevelCurve> reported) {
     return reported.isEmpty()
         ? ""

@@ -5,10 +5,12 @@ import dev.faultline.history.Disruptions.Bucket;
 import java.util.List;
 
 /**
- * What a run lost before its first fault, to compare later losses with.
+ * The rate at which a run lost operations before its first fault, against which later losses are
+ * compared.
  *
  * @param wholeBaseline the loss rate from the warm-up to the first fault
- * @param isPeak whether the background is that of a peak, which hides dips
+ * @param isPeak whether {@code background}, the rate shortly before the first fault, was a
+ *     temporary peak, which hides dips
  */
 record LossBaseline(BackgroundLoss background, BackgroundLoss wholeBaseline, boolean isPeak) {
 
@@ -20,7 +22,10 @@ record LossBaseline(BackgroundLoss background, BackgroundLoss wholeBaseline, boo
         background.isPeak(found, warmUp, firstFault));
   }
 
-  /** Returns whether the buckets lose significantly more than either sample. */
+  /**
+   * Returns whether these time buckets have a significantly higher loss rate than at least one of
+   * the two pre-fault samples.
+   */
   boolean isExceededBy(List<Bucket> buckets, int tests) {
     return background.isExceededBy(buckets, tests) || wholeBaseline.isExceededBy(buckets, tests);
   }

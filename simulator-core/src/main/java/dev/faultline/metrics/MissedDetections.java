@@ -12,7 +12,10 @@ import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** Finds evidence of lasting harm that detecting a fault within the limit should have ended. */
+/**
+ * Finds reasons to doubt a pass of the {@code timeToDetect} gate: lasting harm that a detection
+ * within the limit should have ended.
+ */
 final class MissedDetections {
   private final long limit;
   private final List<FaultImpact> impacts;
@@ -30,7 +33,10 @@ final class MissedDetections {
     this.suspicions = ImpactAnalysis.suspicionsByTime(ending);
   }
 
-  /** Returns whether responses stayed slow past the limit; retries can turn losses into delays. */
+  /**
+   * Returns whether responses were still slow after the time limit for detecting the fault had
+   * passed. Retries can turn lost operations into slow ones.
+   */
   boolean isSlowAfterLimit(FaultImpact impact) {
     // Time spent queued at a busy client is not attributed to the system.
     return periods.isSlow(
@@ -47,7 +53,10 @@ final class MissedDetections {
     return partlySuspected().or(this::suspectedLate).or(this::unnoticedHarm);
   }
 
-  /** Verifies that service recovered in time after each undetected fault, as a pass assumes. */
+  /**
+   * Returns a reason for an undecided verdict if service may not have recovered in time after an
+   * undetected fault. A pass assumes that it did.
+   */
   private Optional<String> unnoticedHarm() {
     return hiddenDegradation
         .get()
@@ -55,7 +64,10 @@ final class MissedDetections {
         .map(why -> "detection may have been needed; " + why);
   }
 
-  /** Finds a fault that did harm until its end while some of its nodes were never suspected. */
+  /**
+   * Finds a fault that degraded service until it ended, and that affected some nodes which no
+   * failure detector suspected.
+   */
   private Optional<String> partlySuspected() {
     return impacts.stream()
         .filter(impact -> affected(impact).size() > 1 && impact.detect().measured().isPresent())
@@ -87,7 +99,10 @@ final class MissedDetections {
         .filter(each -> impact.fault().affected().explains(each.node(), each.suspect()));
   }
 
-  /** Counts the affected nodes that were suspected or that suspected the other end of a link. */
+  /**
+   * Counts the nodes affected by a fault that were suspected of having failed, or that suspected
+   * the node at the other end of a link.
+   */
   private long suspected(FaultImpact impact) {
     return suspicions(impact)
         .flatMap(each -> Stream.of(each.suspect(), each.node()))
@@ -96,7 +111,11 @@ final class MissedDetections {
         .count();
   }
 
-  /** Finds a node suspected too late; a link fault's detection time counts only the first node. */
+  /**
+   * Finds an affected node that was suspected only after the time limit, while service was still
+   * degraded. The time to detect a link fault would miss it, because it counts only the first
+   * suspected node.
+   */
   private Optional<String> suspectedLate() {
     return impacts.stream()
         .filter(impact -> affected(impact).size() > 1)

@@ -11,7 +11,10 @@ import java.util.Collections;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Counts ledger entries by class, by outcome and by the answer that their client got. */
+/**
+ * Counts operations by {@link OperationClass} (succeeded, timed out, …), by outcome and by the
+ * answer that their client got.
+ */
 final class OperationCounter {
   private final ClassCounts classes = new ClassCounts();
   private final SortedMap<String, Long> answers = new TreeMap<>();

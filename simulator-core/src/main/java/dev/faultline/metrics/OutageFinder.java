@@ -18,12 +18,17 @@ final class OutageFinder {
   /** After this long without an operation, an outage is no longer assumed to continue. */
   private static final long IDLE = 1_000_000_000;
 
-  /** Under a light load, this many slow or failed operations can leave a gap without a fault. */
+  /**
+   * A gap between successes with at most this many slow or failed operations may be tail latency
+   * under a light load, instead of an outage.
+   */
   private static final int FEW = 2;
 
   private final long shortest;
 
-  /** The gaps that no later entry can affect. */
+  /**
+   * The gaps between successes that are final, because no operation added later can affect them.
+   */
   private final List<Gap> settled = new ArrayList<>();
 
   private final Deque<Gap> gaps = new ArrayDeque<>();
@@ -34,7 +39,10 @@ final class OutageFinder {
     private long from;
     private long to = Long.MAX_VALUE;
 
-    /** The latest scheduled time of a success; operations scheduled earlier are stragglers. */
+    /**
+     * The latest scheduled time among the operations that succeeded before the gap. Operations
+     * scheduled earlier are stragglers, and are ignored.
+     */
     private long newestServed;
 
     private long firstDue = Long.MAX_VALUE;
@@ -60,7 +68,10 @@ final class OutageFinder {
     }
   }
 
-  /** Creates a finder that ignores gaps shorter than {@code shortest}. */
+  /**
+   * Creates a finder that ignores gaps between successes that are shorter than {@code shortest}
+   * nanoseconds.
+   */
   OutageFinder(long shortest) {
     this.shortest = shortest;
   }
@@ -108,10 +119,11 @@ final class OutageFinder {
   }
 
   /**
-   * Discards short gaps, to bound memory under a sparse load where most successes end one.
+   * Discards the gaps between successes that are too short to be outages. This bounds memory under
+   * a sparse load, where most successes end a gap.
    *
    * @param time every operation that was scheduled before it has ended
-   * @param forgotten gets the end of each gap that is no outage
+   * @param forgotten receives the end time of each discarded gap
    */
   void forgetShort(long time, long threshold, LongConsumer forgotten) {
     while (!gaps.isEmpty() && gaps.getFirst().to < time) {

@@ -14,15 +14,15 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A gate on the number or share of operations in a class, or with a business outcome, after the
- * warm-up. It is undecided if none was scheduled.
+ * A gate on the number or share of operations after the warm-up that end in a given way, such as
+ * timed out or compensated. It is undecided if no operation was scheduled.
  */
 @About("How many operations, or what share of them, may end in each way.")
 public record OutcomeThreshold(List<Bound> bounds) implements Validation {
   /**
-   * One limit.
+   * A limit on the operations that end in one way.
    *
-   * @param key one of {@link #keys}
+   * @param key the way in which they end, such as {@code timedOut}; one of {@link #keys}
    * @param threshold a number of operations, or a share of all that were scheduled
    */
   public record Bound(String key, Threshold threshold) {
@@ -35,7 +35,10 @@ public record OutcomeThreshold(List<Bound> bounds) implements Validation {
       }
     }
 
-    /** Returns whether it sets a minimum of successes, so every other class counts against it. */
+    /**
+     * Returns whether this limit sets a minimum of successful operations, so that an operation that
+     * ends in any other way counts against it.
+     */
     private boolean demandsSuccess() {
       return !threshold.admits(0)
           && (key.equals(OperationClass.SUCCEEDED.key())
@@ -46,7 +49,10 @@ public record OutcomeThreshold(List<Bound> bounds) implements Validation {
       return demandsSuccess() || key.equals(type.key());
     }
 
-    /** Returns the tolerated share of misses; 1 for a count, which is exact in any loop. */
+    /**
+     * Returns the share of operations that may count against this limit. It is 1 for a limit on a
+     * number of operations, because such a number is exact even in a closed loop.
+     */
     private double tolerated() {
       if (threshold.unit() != Threshold.Unit.SHARE) {
         return 1;
@@ -66,7 +72,10 @@ public record OutcomeThreshold(List<Bound> bounds) implements Validation {
           .sum();
     }
 
-    /** Whether an operation that was cut off without an answer might have ended in this way. */
+    /**
+     * Returns whether this limit is on a kind of failure in which an unanswered operation might
+     * still have ended: failed, timed out, compensated or set aside.
+     */
     private boolean isAboutLoss() {
       return isBusinessLoss()
           || key.equals(OperationClass.FAILED.key())
@@ -100,7 +109,10 @@ public record OutcomeThreshold(List<Bound> bounds) implements Validation {
     }
   }
 
-  /** The names of the classes, then those of the business outcomes. */
+  /**
+   * Returns the names that a limit can refer to: those of each {@link OperationClass}, then those
+   * of each {@link BusinessOutcome}.
+   */
   public static List<String> keys() {
     return Stream.concat(
             Arrays.stream(OperationClass.values()).map(OperationClass::key),
@@ -172,7 +184,10 @@ public record OutcomeThreshold(List<Bound> bounds) implements Validation {
         : PassDowngrades.ifOnlyRefusals(judgement, ending);
   }
 
-  /** Downgrades a pass if a count fails with the warm-up included, as the summary shows it. */
+  /**
+   * Turns a pass into undecided if a limit on a number of operations is missed once the warm-up is
+   * included, because the run's summary shows that total.
+   */
   private GateMeasurement withWarmUp(GateMeasurement reading, ClassCounts all) {
     return bounds.stream()
         .filter(bound -> reading.verdict() == Verdict.PASS)
@@ -187,7 +202,10 @@ public record OutcomeThreshold(List<Bound> bounds) implements Validation {
         .orElse(reading);
   }
 
-  /** Counts unanswered operations that might break a limit and that no other limit covers. */
+  /**
+   * Counts the operations without an answer that might have ended in the way that this limit
+   * restricts, and that no other limit of the gate covers.
+   */
   private long unresolved(Bound bound, ClassCounts counts, Ending ending) {
     if (!bound.isAboutLoss()) {
       return 0;

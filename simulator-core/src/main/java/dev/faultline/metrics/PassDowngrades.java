@@ -11,7 +11,10 @@ import java.util.stream.Stream;
 final class PassDowngrades {
   private PassDowngrades() {}
 
-  /** Downgrades a pass if operations were only refused for a long time, as when stock runs out. */
+  /**
+   * Turns a pass into undecided if, for a long time, operations were refused and none succeeded, as
+   * when a shop's stock runs out.
+   */
   static Judgement ifOnlyRefusals(Judgement judgement, Ending ending) {
     return downgradeIf(
         judgement,
@@ -25,7 +28,10 @@ final class PassDowngrades {
                         + " operations were refused and none succeeded, so nothing was tested"));
   }
 
-  /** Also downgrades a pass of a per-fault gate if operations were lost outside impact periods. */
+  /**
+   * Turns the pass of a per-fault gate into undecided if operations were lost outside all impact
+   * periods, or if {@link #ifOnlyRefusals} applies.
+   */
   static Judgement ifUnattributedLosses(
       Judgement judgement, Optional<ImpactAnalysis> analysis, Ending ending) {
     return downgradeIf(

@@ -15,7 +15,10 @@ final class ReducedLoadModel {
   private final List<Operation> started = new ArrayList<>();
   private long longestWait;
 
-  /** Records a scheduled time in virtual nanoseconds; calls must be in time order. */
+  /**
+   * Records the time at which an operation was scheduled, in virtual nanoseconds; calls must be in
+   * time order.
+   */
   void due(long time) {
     due.add(time);
   }
@@ -65,7 +68,10 @@ final class ReducedLoadModel {
     return started.get(index).completed() - started.get(index).invoked();
   }
 
-  /** Samples operations pseudo-randomly; a larger share includes all of a smaller one. */
+  /**
+   * Returns whether the operation with this index is in a pseudo-random sample of the given share.
+   * A larger sample includes every smaller one.
+   */
   private static boolean isSampled(double share, int index) {
     return (Hash.mix(index + 1L) >>> 11) * 0x1p-53 < share;
   }

@@ -7,11 +7,14 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the first long time with refusals and no success, in entries that arrive in the order in
- * which they ended. Times are virtual nanoseconds.
+ * Finds the first long period in which operations were refused and none succeeded. Operations must
+ * be added in order of completion. Times are virtual nanoseconds.
  */
 final class RefusalStreaks {
-  /** The streak length that is significant even if nine in ten operations are refused. */
+  /**
+   * The minimum number of refusals without a success between them. So many are unlikely by chance
+   * even if nine in ten operations are refused.
+   */
   private static final int LEAST = 100;
 
   private final long shortest;

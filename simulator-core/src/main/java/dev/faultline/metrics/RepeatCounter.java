@@ -4,8 +4,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Counts the keys that occur a second time, by slot. Keys are looked up in batches: one at a time,
- * between the handlers of a run, every lookup is a cache miss.
+ * Counts, per time slot, the keys that occur a second time, such as requests that are executed
+ * twice. Keys are looked up in batches, because single lookups between the handlers of a run would
+ * each miss the CPU cache.
  */
 final class RepeatCounter {
   private static final int BATCH = 2048;
@@ -25,8 +26,8 @@ final class RepeatCounter {
   /**
    * Adds one occurrence of a key.
    *
-   * @param slot where it is counted if it is the second
-   * @param remember whether a later occurrence counts if this one is the first
+   * @param slot the time slot in which it is counted if it is the key's second occurrence
+   * @param remember whether to remember the key if it is new, so that a later occurrence is counted
    */
   void add(long key, long slot, boolean remember) {
     keys[size] = key;

@@ -22,7 +22,10 @@ import java.util.stream.Stream;
  * @param window the length of the sliding window; empty for the impact period of each fault
  */
 public record ScopedThreshold(Validation gate, Optional<Duration> window) implements Validation {
-  /** The steps per window length; overlapping windows keep a boundary from halving an incident. */
+  /**
+   * The sliding window advances by its length divided by this number. Windows overlap, so that a
+   * window boundary cannot split an incident in two.
+   */
   private static final int STEPS = 10;
 
   private static final Comparator<GateMeasurement> SEVERITY =
@@ -37,7 +40,7 @@ public record ScopedThreshold(Validation gate, Optional<Duration> window) implem
     window.ifPresent(length -> Require.positive("window", length));
   }
 
-  /** Returns the wrapped gate, or the check itself if it has no scope. */
+  /** Returns the gate inside a {@link ScopedThreshold}, or any other check unchanged. */
   public static Validation unscoped(Validation check) {
     return check instanceof ScopedThreshold scoped ? scoped.gate() : check;
   }

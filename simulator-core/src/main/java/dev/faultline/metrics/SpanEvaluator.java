@@ -12,7 +12,10 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Evaluates a gate on any span of a run that kept its history. Times are virtual nanoseconds. */
+/**
+ * Evaluates a gate on any time interval of a run that kept its history. Times are virtual
+ * nanoseconds.
+ */
 final class SpanEvaluator {
   private final NavigableMap<Long, List<LedgerEntry>> byDue;
   private final Gate gate;
@@ -34,12 +37,18 @@ final class SpanEvaluator {
     this.longest = dueIn(0, Long.MAX_VALUE).mapToLong(LedgerEntry::latency).max().orElse(0);
   }
 
-  /** Returns the entries scheduled in {@code [from, to)} and after the warm-up. */
+  /**
+   * Returns the ledger entries of the operations scheduled in {@code [from, to)} and after the
+   * warm-up.
+   */
   Stream<LedgerEntry> dueIn(long from, long to) {
     return byDue.subMap(from, to).values().stream().flatMap(List::stream);
   }
 
-  /** Evaluates the operations scheduled in a span; empty if there is nothing to measure. */
+  /**
+   * Evaluates the gate on the operations scheduled in a time interval; empty if there is nothing to
+   * measure.
+   */
   Optional<GateMeasurement> read(Span span) {
     return read(span, dueIn(span.from(), span.to()));
   }

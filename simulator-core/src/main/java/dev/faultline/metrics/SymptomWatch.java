@@ -24,12 +24,21 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Collects the {@link Symptoms} of a run from its facts. */
+/**
+ * Collects the suspected failures, duplicate executions and lost writes ({@link Symptoms}) of a run
+ * from the facts that nodes report.
+ */
 public final class SymptomWatch implements FactObserver {
-  /** The keys to remember if faults or message loss can delay a duplicate request for long. */
+  /**
+   * How many request keys to remember for finding duplicate executions, if faults or message loss
+   * can delay a duplicate for long.
+   */
   private static final int REMEMBERED_WITH_FAULTS = 1 << 18;
 
-  /** The keys to remember otherwise: duplicates arrive soon, and this many fit the CPU cache. */
+  /**
+   * How many request keys to remember in a run without faults or message loss. Duplicates then
+   * arrive soon, and this many keys fit the CPU cache.
+   */
   private static final int REMEMBERED = 1 << 14;
 
   private final long until;
@@ -43,7 +52,7 @@ public final class SymptomWatch implements FactObserver {
 
   private final List<Symptoms.Suspicion> suspicions = new ArrayList<>();
 
-  /** The slot in which each node was last suspected; never iterated. */
+  /** The time slot in which each node was last suspected of having failed; never iterated. */
   private final Map<NodeId, Long> suspected = new HashMap<>();
 
   private final SortedMap<Long, Long> writesLost = new TreeMap<>();
@@ -53,14 +62,19 @@ public final class SymptomWatch implements FactObserver {
   private @Nullable NodeId leader;
 
   /**
-   * @param detects whether the system declares that it reports detections; reporting one implies it
+   * Creates a collector that does not know the times of faults.
+   *
+   * @param detects whether the system declares that it reports failure detections; it is also
+   *     assumed once the system reports one
    */
   public SymptomWatch(
       Period period, boolean hasFaults, boolean detects, Optional<LostWrites> lostWrites) {
     this(period, hasFaults, detects, lostWrites, new FaultTimes());
   }
 
-  /** Creates a collector whose slots are split wherever a fault begins or ends. */
+  /**
+   * Creates a collector that counts in time slots, which are split wherever a fault begins or ends.
+   */
   public SymptomWatch(
       Period period,
       boolean hasFaults,
@@ -106,7 +120,10 @@ public final class SymptomWatch implements FactObserver {
     return route.toArray(FactObserver[]::new);
   }
 
-  /** Records a suspicion; only the first one of a node in each slot is kept. */
+  /**
+   * Records that {@code node} suspects {@code suspect} of having failed. Only the first suspicion
+   * against a node in each time slot is kept.
+   */
   private void suspects(NodeId node, @Nullable NodeId suspect, long time) {
     detects = true;
     if (suspect != null
@@ -116,7 +133,10 @@ public final class SymptomWatch implements FactObserver {
     }
   }
 
-  /** Records an execution; requests first executed in the recovery phase are not tracked. */
+  /**
+   * Records that a request was executed, to count duplicates. Requests first executed in the
+   * recovery phase are not tracked.
+   */
   private void executed(Effectuation fact, long time) {
     executes = true;
     executed.add(fact.requestKey(), slotOf(time), time < until);
@@ -128,7 +148,10 @@ public final class SymptomWatch implements FactObserver {
     }
   }
 
-  /** Returns the slot start, split at fault changes so that run length does not affect impacts. */
+  /**
+   * Returns the start of the time slot that contains this time. Slots are split where a fault
+   * begins or ends, so that the length of the run does not affect the counts per fault.
+   */
   private long slotOf(long time) {
     long measured = Math.min(time, until - 1);
     return Math.max(measured - measured % slot, faults.changeUpTo(measured));

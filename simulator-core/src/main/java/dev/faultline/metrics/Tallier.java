@@ -32,7 +32,10 @@ public final class Tallier implements Counter {
     this(period, new LedgerTotals(period, new FaultTimes()));
   }
 
-  /** Creates a counter that feeds these totals and also counts over time and by kind. */
+  /**
+   * Creates a counter that adds each operation to these totals, and also counts operations over
+   * time and by kind.
+   */
   public Tallier(Period period, LedgerTotals totals) {
     int count = period.windowsBefore(period.until());
     this.period = period;
@@ -56,7 +59,7 @@ public final class Tallier implements Counter {
     add(entry);
   }
 
-  /** Counts an entry; entries must be added in order of completion. */
+  /** Counts an operation that has ended; operations must be added in order of completion. */
   public void add(LedgerEntry entry) {
     long due = entry.operation().intended();
     if (due >= period.until()) {

@@ -94,7 +94,10 @@ public record Threshold(Comparison comparison, double limit, Unit unit) {
     return parse(text).require(unit);
   }
 
-  /** This threshold, if its limit has that unit; an {@link IllegalArgumentException} otherwise. */
+  /**
+   * Returns this threshold if its limit has the expected unit, and otherwise throws an {@link
+   * IllegalArgumentException}.
+   */
   Threshold require(Unit expected) {
     if (unit != expected) {
       throw new IllegalArgumentException("expected " + expected.example + ", got '" + this + "'");

@@ -44,12 +44,15 @@ final class ThresholdResults {
     return all.isEmpty() ? measured : measured + " (" + all + ")";
   }
 
-  /** A share in percent; never rounded up, so that 94.999 % does not read as 95 %. */
+  /**
+   * Formats {@code part / whole} as a percentage; never rounded up, so that 94.999 % does not read
+   * as 95 %.
+   */
   static String percent(long part, long whole) {
     return decimal(part * 100, whole) + "%";
   }
 
-  /** A quotient with at most two decimals, never rounded up. */
+  /** Formats a quotient with at most two decimals, never rounded up. */
   static String decimal(long dividend, long divisor) {
     return BigDecimal.valueOf(dividend)
         .divide(BigDecimal.valueOf(divisor), 2, RoundingMode.DOWN)

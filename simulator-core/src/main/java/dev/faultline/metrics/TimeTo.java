@@ -21,9 +21,9 @@ public record TimeTo(Kind kind, long nanos) {
   public enum Kind {
     /** There is no value: detections are not reported or not needed, or there was no operation. */
     UNTOLD,
-    /** There was nothing to recover from. */
+    /** The fault caused no service dip, so there was nothing to recover from. */
     NO_DIP,
-    /** The event occurred after this time. */
+    /** The detection or recovery happened, and the time to it was measured. */
     MEASURED,
     /** Service was not back when the next fault began, or the run was stopped. */
     CUT_SHORT,
@@ -42,17 +42,20 @@ public record TimeTo(Kind kind, long nanos) {
     return new TimeTo(Kind.MEASURED, nanos);
   }
 
-  /** Returns the time if the event occurred. */
+  /** Returns the time in nanoseconds if the detection or recovery happened. */
   public Optional<Long> measured() {
     return kind == Kind.MEASURED ? Optional.of(nanos) : Optional.empty();
   }
 
-  /** Returns whether the event was expected but did not occur. */
+  /** Returns whether the detection or recovery was expected but did not happen. */
   public boolean stayedOut() {
     return kind.compareTo(Kind.MEASURED) > 0;
   }
 
-  /** Returns the worst time: one that never occurred if there is any, otherwise the longest. */
+  /**
+   * Returns the worst of these times: a detection or recovery that never happened if there is one,
+   * otherwise the longest.
+   */
   public static TimeTo worst(Stream<TimeTo> times) {
     return times
         .max(

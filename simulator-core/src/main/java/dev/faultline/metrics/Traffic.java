@@ -39,15 +39,18 @@ public sealed interface Traffic permits HistoryTraffic, CountedTraffic {
     return of(ending.history(), ending.readings(), ending.duration(), ending.duration());
   }
 
-  /** Returns the run's totals, which are the same with or without a history. */
+  /** Returns the run's operation counts, which are the same whether or not a history was kept. */
   Tally.Breakdown breakdown();
 
-  /** Returns the number of operations in each class; they add up to all scheduled operations. */
+  /**
+   * Returns how many operations succeeded, failed, timed out and so on; the counts add up to all
+   * scheduled operations.
+   */
   default ClassCounts classes() {
     return breakdown().classes();
   }
 
-  /** Returns the classes and latencies of the operations scheduled after the warm-up. */
+  /** Returns the outcome counts and latencies of the operations scheduled after the warm-up. */
   default OperationStats measured() {
     return breakdown().measured();
   }
@@ -60,7 +63,10 @@ public sealed interface Traffic permits HistoryTraffic, CountedTraffic {
   /** Returns the business outcomes for each window of {@link #availability}. */
   List<Map<BusinessOutcome, Long>> businessPerWindow();
 
-  /** Returns how many operations timed out {@linkplain Operation#isClientBusy behind successes}. */
+  /**
+   * Returns how many operations timed out in their client's queue while the client was {@linkplain
+   * Operation#isClientBusy busy with successful operations}.
+   */
   default long clientBusy() {
     return breakdown().clientBusy();
   }
@@ -83,7 +89,10 @@ public sealed interface Traffic permits HistoryTraffic, CountedTraffic {
     return measured().counts().of(OperationClass.NEVER_STARTED);
   }
 
-  /** How often each {@link dev.faultline.history.Counted} result came. */
+  /**
+   * Returns how many operations returned each category of {@link dev.faultline.history.Counted}
+   * result.
+   */
   default SortedMap<String, Long> answers() {
     return breakdown().answers();
   }

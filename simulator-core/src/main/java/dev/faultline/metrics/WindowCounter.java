@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
-/** Counts ledger entries in the windows of a chart. */
+/** Counts operations in each time window of a chart. */
 final class WindowCounter {
   private final Windows windows;
   private final long until;

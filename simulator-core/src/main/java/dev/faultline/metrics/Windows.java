@@ -16,10 +16,10 @@ public record Windows(long length, int count) {
   private static final long SECOND = 1_000_000_000L;
   private static final long HOUR = 3600 * SECOND;
 
-  /** Round lengths within one decade, times ten. */
+  /** The round window lengths within one power of ten (1, 2, 2.5 and 5), multiplied by ten. */
   private static final long[] DECADE = {10, 20, 25, 50};
 
-  /** Round lengths from ten seconds on, in seconds. */
+  /** The round window lengths of ten seconds or more, in seconds. */
   private static final long[] SECONDS = {10, 20, 30, 60, 120, 300, 600, 1200, 1800};
 
   public Windows {
@@ -29,7 +29,7 @@ public record Windows(long length, int count) {
   }
 
   /**
-   * The shortest round windows that cover a run with at most 120 of them.
+   * Divides a run into at most 120 windows, of the shortest round length that allows it.
    *
    * @param duration of the run, at least 0
    */

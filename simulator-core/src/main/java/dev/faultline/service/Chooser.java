@@ -11,7 +11,7 @@ public interface Chooser {
   /** Returns a key drawn from the workload's distribution; it is constant for one operation. */
   String key();
 
-  /** A key that was not chosen for this operation yet; {@link #key} where there is none left. */
+  /** Returns a key that was not yet chosen for this operation, or {@link #key} if all keys were. */
   String otherKey();
 
   /** Returns a random integer from 1 to {@code most}. */
@@ -22,7 +22,7 @@ public interface Chooser {
     return Duration.ZERO;
   }
 
-  /** Text that no other operation of the run has. */
+  /** Returns a string that no other operation of the run uses, for example as a value to write. */
   String unique();
 
   /** The text that this client last wrote to {@link #key}; {@code "none"} before it wrote any. */

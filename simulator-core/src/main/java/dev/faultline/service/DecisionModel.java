@@ -39,7 +39,10 @@ public final class DecisionModel
     };
   }
 
-  /** Only a proposal that lost reveals the state that it saw. */
+  /**
+   * Returns the state that a proposal must have seen. Only a losing proposal reveals it: the value
+   * that was already decided.
+   */
   @Override
   public Optional<Optional<String>> needs(DecisionOperation operation, DecisionResult result) {
     return won(operation, result) ? Optional.empty() : Optional.of(decided(result));
@@ -55,7 +58,9 @@ public final class DecisionModel
     return won(operation, result.get()) ? new Effect.Leaves<>(own) : new Effect.Nothing<>();
   }
 
-  /** Matches decided values that were returned to no client, and so were never observed. */
+  /**
+   * Returns a test for decided values that were returned to no client, and so cannot be told apart.
+   */
   @Override
   public Predicate<Optional<String>> indistinct(
       List<Seen<DecisionOperation, DecisionResult>> history) {

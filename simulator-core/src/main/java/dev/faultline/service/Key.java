@@ -6,7 +6,9 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 import org.apiguardian.api.API;
 
-/** Marks the component of an operation that holds its key, or a list of keys. */
+/**
+ * Marks the record component of an operation that holds the operation's key, or its list of keys.
+ */
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.RECORD_COMPONENT)
 @API(status = API.Status.STABLE)

@@ -100,7 +100,10 @@ public final class KvModel implements Model<Optional<String>, KvOperation, KvRes
     return operation instanceof Append append && !append.value().isEmpty();
   }
 
-  /** An append whose result is only its own text started from an absent or empty value. */
+  /**
+   * Returns the possible values before an append. If the resulting value is only the appended text,
+   * the key was either absent or empty.
+   */
   @Override
   public List<Optional<String>> origins(KvOperation operation, Optional<String> left) {
     return operation instanceof Append append && left.equals(Optional.of(append.value()))
@@ -108,7 +111,10 @@ public final class KvModel implements Model<Optional<String>, KvOperation, KvRes
         : List.of();
   }
 
-  /** Indexes appends by their text, and looks up each suffix of a value that has such a length. */
+  /**
+   * Returns a lookup from a value to the appends that may have produced it: those whose text is a
+   * suffix of the value.
+   */
   @Override
   public Function<Optional<String>, List<Integer>> authors(List<KvOperation> varying) {
     Map<String, List<Integer>> byText = new HashMap<>();
@@ -133,8 +139,8 @@ public final class KvModel implements Model<Optional<String>, KvOperation, KvRes
   }
 
   /**
-   * Matches values that no get returned and no compare-and-set expected, unless they are a prefix
-   * of such a value, which appends could complete.
+   * Returns a test for values that were never observed: no get returned them and no compare-and-set
+   * expected them. A prefix of an observed value is excluded, because appends could complete it.
    */
   @Override
   public Predicate<Optional<String>> indistinct(List<Seen<KvOperation, KvResult>> history) {
@@ -160,7 +166,10 @@ public final class KvModel implements Model<Optional<String>, KvOperation, KvRes
     return next != null && next.startsWith(start);
   }
 
-  /** Counts one byte per character, because appends create new strings. */
+  /**
+   * Estimates the memory of a value in 64-bit words, at one byte per character, because appends
+   * create new strings.
+   */
   @Override
   public long words(Optional<String> state) {
     return 1L + state.map(String::length).orElse(0) / Long.BYTES;

@@ -12,7 +12,10 @@ import org.jspecify.annotations.Nullable;
 final class OperationShrinker {
   private OperationShrinker() {}
 
-  /** Returns operations of kinds with a subset of its fields, then copies with smaller values. */
+  /**
+   * Returns simpler replacements for an operation: first other kinds of operation that use a subset
+   * of its fields, then copies with smaller values.
+   */
   static List<Record> candidates(Record operation, Service service) {
     List<Record> simpler = new ArrayList<>();
     Map<String, Object> values = service.kind(operation).values(operation);

@@ -16,13 +16,16 @@ import java.util.Optional;
 final class OperationText {
   private OperationText() {}
 
-  /** Returns the {@link About} text of a record or a component. */
+  /** Returns the {@link About} text of a record or of a record component. */
   static String about(AnnotatedElement element) {
     About about = element.getAnnotation(About.class);
     return about == null ? "" : about.value();
   }
 
-  /** The value of a field as scenarios write it; empty for one that is left out. */
+  /**
+   * Formats the value of an operation's field as scenarios write it; empty for a field that is left
+   * out.
+   */
   static Optional<String> of(Object value) {
     return switch (value) {
       case Optional<?> optional -> optional.flatMap(OperationText::of);

@@ -75,7 +75,10 @@ public final class RegisterModel
     };
   }
 
-  /** Matches values that no read returned and no compare-and-set expected. */
+  /**
+   * Returns a test for values that were never observed: no read returned them and no
+   * compare-and-set expected them.
+   */
   @Override
   public Predicate<Optional<String>> indistinct(
       List<Seen<RegisterOperation, RegisterResult>> history) {

@@ -53,8 +53,9 @@ public interface Service {
   }
 
   /**
-   * Returns whether the first operation on a key fixes the result of all later ones. A stalled
-   * system may then still answer for used keys, so probes and load need fresh keys.
+   * Returns whether the first operation on a key fixes the result of all later ones, as in
+   * single-decree consensus. A stalled system may then still answer for used keys, so recovery
+   * probes and load need fresh keys.
    */
   default boolean usesUpKeys() {
     return false;
@@ -78,14 +79,19 @@ public interface Service {
     return businessOutcomes().contains(BusinessOutcome.REFUSED);
   }
 
-  /** The share of each kind in a workload that does not say otherwise; together 100%. */
+  /**
+   * Returns the default share of each kind of operation in a workload; the shares add up to 100%.
+   */
   default SortedMap<String, Share> defaultMix() {
     SortedMap<String, Share> mix = new TreeMap<>();
     kinds().forEach(kind -> mix.put(kind.name(), kind.share()));
     return Collections.unmodifiableSortedMap(mix);
   }
 
-  /** Returns the default mix under a semantics version, because stored runs may omit theirs. */
+  /**
+   * Returns the default share of each kind of operation under a semantics version, because stored
+   * runs may rely on the default of their version.
+   */
   default SortedMap<String, Share> defaultMix(Semantics semantics) {
     return defaultMix();
   }
@@ -205,7 +211,7 @@ public interface Service {
       boolean readsOnly,
       Share share,
       Function<Chooser, ? extends Record> drawn) {
-    /** A kind that only reads. */
+    /** Creates a kind of operation that only reads. */
     public static <R extends Record> Kind reading(
         String name, Class<R> type, Share share, Function<Chooser, R> drawn) {
       return new Kind(name, type, true, share, drawn);

@@ -15,7 +15,10 @@ import java.util.stream.IntStream;
  * @param busy nanoseconds that each server has been busy so far
  */
 record BacklogSample(long slot, long waiting, List<Long> served, List<Long> busy) {
-  /** A difference of fewer standard deviations may be random noise. */
+  /**
+   * The number of standard deviations from which a difference is significant; a smaller one may be
+   * random noise.
+   */
   private static final int DEVIATIONS = 4;
 
   /** A server that serves less than this share of its usual load is not fully back in service. */
@@ -29,13 +32,19 @@ record BacklogSample(long slot, long waiting, List<Long> served, List<Long> busy
         servers.stream().map(Machine::busyNanos).toList());
   }
 
-  /** Returns whether the backlog grew more than equal Poisson rates in and out explain. */
+  /**
+   * Returns whether the queues have grown significantly since an earlier sample: by more than
+   * chance explains if arrivals and completions are Poisson processes with equal rates.
+   */
   boolean hasGrownSince(BacklogSample earlier) {
     long growth = waiting - earlier.waiting;
     return growth > 0 && growth > DEVIATIONS * StrictMath.sqrt(2.0 * servedSince(earlier) + growth);
   }
 
-  /** Returns whether any server served significantly less than it did in another run. */
+  /**
+   * Returns whether any server served significantly fewer requests since {@code earlier} than it
+   * did between two samples of another run.
+   */
   boolean servedLessThan(BacklogSample earlier, BacklogSample other, BacklogSample otherEarlier) {
     return IntStream.range(0, served.size())
         .anyMatch(server -> {
@@ -66,7 +75,10 @@ record BacklogSample(long slot, long waiting, List<Long> served, List<Long> busy
     return Arrays.stream(each).map(capacity -> capacity > 0 ? capacity : fastest).sum();
   }
 
-  /** Returns whether capacity after {@code middle} was significantly higher than before. */
+  /**
+   * Returns whether the servers' capacity from {@code middle} to this sample was significantly
+   * higher than from {@code start} to {@code middle}.
+   */
   boolean hasSpedUp(BacklogSample start, BacklogSample middle) {
     double then = middle.capacitySince(start) / (double) (middle.slot - start.slot);
     double now = capacitySince(middle) / (double) (slot - middle.slot);
@@ -81,7 +93,10 @@ record BacklogSample(long slot, long waiting, List<Long> served, List<Long> busy
         .sum();
   }
 
-  /** Clamps at zero, because the count restarts with each incarnation. */
+  /**
+   * Returns how many requests a server has served since an earlier sample. It is clamped at zero,
+   * because the count restarts when the server does.
+   */
   private long servedSince(BacklogSample earlier, int server) {
     return Math.max(0, served.get(server) - earlier.served.get(server));
   }

@@ -6,22 +6,25 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
- * Ends a recovery under load whose backlog keeps growing, which would otherwise take unbounded time
- * and memory. It first decides about one fault-phase length after the faults, so that their
- * after-effects can subside.
+ * Ends the recovery phase early if, under load, the servers' backlog keeps growing; the run would
+ * otherwise take unbounded time and memory. After the faults it waits about as long as the fault
+ * phase lasted before it first decides, so that their after-effects can subside.
  */
 final class CollapseDetector {
-  /** The number of backlog samples per fault-phase length. */
+  /** How many times the backlog is sampled in a time as long as the fault phase. */
   private static final int SAMPLES = 4;
 
-  /** The minimum number of slots between samples; a shorter trend is not significant. */
+  /**
+   * The minimum time between two backlog samples, in {@link Cohorts} time slots; a shorter trend is
+   * not significant.
+   */
   private static final int MIN_INTERVAL = 25;
 
   private final Simulation simulation;
   private final PostFaultLoad run;
   private final FaultFreeBaseline baseline;
 
-  /** The number of slots between two backlog samples. */
+  /** The time between two backlog samples, in {@link Cohorts} time slots. */
   private final long interval;
 
   private Optional<Liveness> verdict = Optional.empty();
@@ -34,20 +37,24 @@ final class CollapseDetector {
     this.interval = interval;
   }
 
-  /** Returns the slots between backlog samples, as a multiple of the load's burst cycle. */
+  /**
+   * Returns the time between backlog samples in {@link Cohorts} time slots. It is a multiple of
+   * {@code cycle}, the period of a bursty load.
+   */
   static long interval(Simulation simulation, long cycle) {
     return Math.max(Math.ceilDiv(MIN_INTERVAL, cycle), phase(simulation) / SAMPLES / cycle) * cycle;
   }
 
-  /** Returns the length of the fault phase in slots. */
+  /** Returns the length of the fault phase in {@link Cohorts} time slots. */
   private static long phase(Simulation simulation) {
     return simulation.settings().duration().toNanos() / Cohorts.SLOT_NANOS;
   }
 
   /**
-   * Tests each sample of the backlog from now on, and ends the run at a collapse.
+   * Tests each backlog sample from now on, and ends the run if the backlog keeps growing while
+   * goodput has not recovered.
    *
-   * @param settledBy the slot until which servers may still be ejected or cold
+   * @param settledBy the time slot until which servers may still be ejected or cold
    */
   void watch(long settledBy) {
     run.endWhen(() -> {
@@ -106,8 +113,9 @@ final class CollapseDetector {
   }
 
   /**
-   * Returns whether capacity may still rise: servers are warming up, or one serves less than it
-   * does without faults while the fault-free capacity would cover the arrivals.
+   * Returns whether the servers' capacity may still rise. That is so if they are getting faster, or
+   * if one serves less than in the fault-free run and the fault-free capacity would cover the
+   * arriving requests.
    */
   private boolean mayGainCapacity(int now) {
     BacklogSample first = run.sample(now - 2);

@@ -9,8 +9,9 @@ import dev.faultline.node.OwnThread;
 import java.util.List;
 
 /**
- * Reports the contract violations of a {@link GuardedDeployment} outside its handlers as violations
- * of the run. An unguarded system is not checked, so that a test may omit what it does not need.
+ * Reports, as violations of the run, where a {@link GuardedDeployment} breaks the simulator's API
+ * contract outside its node handlers, for example by throwing or returning null. Other deployments
+ * are not checked, so that a test may omit what it does not need.
  */
 final class ContractChecker {
   private final Deployment<?> system;
@@ -24,7 +25,7 @@ final class ContractChecker {
     this.thread = GuardedDeployment.threadOf(system);
   }
 
-  /** Returns the guard for the thread that executes the run. */
+  /** Returns the guard that ties the run's simulator calls to the thread that executes the run. */
   OwnThread thread() {
     return thread;
   }

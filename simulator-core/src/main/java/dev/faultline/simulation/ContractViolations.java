@@ -43,7 +43,10 @@ final class ContractViolations {
     }
   }
 
-  /** Like {@link #call}, but propagates an {@link IllegalArgumentException} as a rejection. */
+  /**
+   * Like {@link #call}, but lets an {@link IllegalArgumentException} propagate, because that is how
+   * a protocol rejects its input.
+   */
   <T> T callOrReject(
       Object target, String method, Supplier<? extends @Nullable T> invocation, T fallback) {
     try {

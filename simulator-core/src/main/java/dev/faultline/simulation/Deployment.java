@@ -137,7 +137,10 @@ public interface Deployment<M> {
     return List.of();
   }
 
-  /** Returns the settings that conflict with a run, other than the {@link #timeouts}. */
+  /**
+   * Returns warnings and errors about settings that do not suit this run's network or faults.
+   * Timeouts are reported through {@link #timeouts} instead.
+   */
   default List<Misfit> misfits(RunSettings run) {
     return List.of();
   }
@@ -146,8 +149,9 @@ public interface Deployment<M> {
   Recovery recovery();
 
   /**
-   * Returns the recovery under a semantics version; runs call this overload. A system that has
-   * corrected its bounds overrides it, so that stored runs keep the old ones.
+   * Returns how, and how soon, the system must recover under a semantics version; runs call this
+   * overload. A system that has corrected its time bounds overrides it, so that stored runs keep
+   * the old ones.
    */
   default Recovery recovery(Semantics semantics) {
     return recovery();

@@ -28,7 +28,7 @@ public record FaultBudget(
     return new FaultBudget((nodes - 1) / 2, 0, new ClockAssumption.None(), false);
   }
 
-  /** Returns the budget of the faults that both systems tolerate. */
+  /** Returns the fault budget that contains only the faults that both budgets allow. */
   public FaultBudget and(FaultBudget other) {
     return new FaultBudget(
         Math.min(stopped, other.stopped),

@@ -13,10 +13,16 @@ final class FaultFreeBaseline {
   /** Goodput has recovered when it reaches this share of the fault-free goodput. */
   private static final double RECOVERED_SHARE = 0.95;
 
-  /** A shortfall of fewer standard deviations may be random noise. */
+  /**
+   * The number of standard deviations from which a shortfall in goodput is significant; a smaller
+   * one may be random noise.
+   */
   private static final int DEVIATIONS = 4;
 
-  /** A server that is busier than this without faults has no time to catch up. */
+  /**
+   * The utilisation above which a server of the fault-free run counts as saturated: it would have
+   * no time to catch up after a fault.
+   */
   static final double SATURATED = 0.93;
 
   private final Simulation simulation;
@@ -29,9 +35,12 @@ final class FaultFreeBaseline {
   private @Nullable PostFaultLoad faultFree;
 
   /**
+   * Creates the baseline; its fault-free run starts only when it is needed.
+   *
    * @param clients the clients whose load continues
-   * @param interval slots between two samples of the backlog
-   * @param isStrict whether the user set the bound; a busy server then does not excuse a miss
+   * @param interval the time slots between two samples of the backlog
+   * @param isStrict whether the user set the time limit for recovery; a saturated server then does
+   *     not excuse missing it
    */
   FaultFreeBaseline(Simulation simulation, Set<NodeId> clients, long interval, boolean isStrict) {
     this.simulation = simulation;
@@ -41,7 +50,10 @@ final class FaultFreeBaseline {
     this.isStrict = isStrict;
   }
 
-  /** Returns false for a closed loop, which sends less to a slow system and so hides losses. */
+  /**
+   * Returns whether at least 95 % of these operations succeeded. It is always false for a closed
+   * loop, which sends less to a slow system and so hides losses.
+   */
   boolean servesNearlyAll(Cohort cohort) {
     return !load.isClosedLoop()
         && cohort.succeeded() > 0

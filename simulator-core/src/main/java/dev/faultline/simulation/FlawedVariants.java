@@ -39,12 +39,17 @@ public final class FlawedVariants<R> {
   private final SortedMap<String, R> variants;
   private final Consumer<String> differs;
 
-  /** The variants that override a rule and have not differed, by rule name; never iterated. */
+  /**
+   * By rule (method) name, the buggy implementations that override the rule and have so far agreed
+   * with the correct one; never iterated.
+   */
   private final Map<String, SortedMap<String, R>> asked = new HashMap<>();
 
   /**
+   * Creates a comparison of the correct rules with their buggy subclasses (variants).
+   *
    * @param rules the class of the correct rules
-   * @param variants by the ids of their flaws
+   * @param variants the buggy rules, by the ids of their flaws
    * @param differs receives the id of each flaw whose variant decides differently
    */
   public FlawedVariants(Class<R> rules, SortedMap<String, R> variants, Consumer<String> differs) {
@@ -54,9 +59,10 @@ public final class FlawedVariants<R> {
   }
 
   /**
-   * Marks each variant as differing if it overrides a rule that the class does not compare.
+   * Reports a flaw as possibly changing the run if its buggy rules override a method that {@code
+   * asking} does not compare.
    *
-   * @param asking overrides the rules that it compares
+   * @param asking the subclass of the rules that overrides each method that it compares
    */
   public FlawedVariants<R> comparedBy(Class<? extends R> asking) {
     Set<String> compared = names(asking);
@@ -69,11 +75,12 @@ public final class FlawedVariants<R> {
   }
 
   /**
-   * Compares a decision with those of the variants.
+   * Compares what a correct rule decided with what each buggy version of that rule would decide,
+   * and reports the flaws that differ.
    *
    * @param rule the name of the method that decides
    * @param correct what the correct rule decided
-   * @param question evaluates the same rule on a variant
+   * @param question evaluates the same rule on a buggy version
    * @return what the correct rule decided
    */
   public <T> T compare(String rule, T correct, Function<R, T> question) {
@@ -92,7 +99,10 @@ public final class FlawedVariants<R> {
     return differs;
   }
 
-  /** Marks all variants of a rule with side effects as differing from now on. */
+  /**
+   * Reports every flaw that overrides this rule as possibly changing the run. Use it for a rule
+   * with side effects, which cannot be compared.
+   */
   public void differAt(String rule) {
     SortedMap<String, R> open = asked.computeIfAbsent(rule, this::overriding);
     open.keySet().forEach(differs);
@@ -100,7 +110,7 @@ public final class FlawedVariants<R> {
   }
 
   /**
-   * Returns the variants of a nested rules object.
+   * Returns the same comparison for a nested rules object, which one of the rules' methods returns.
    *
    * @param rule the name of the method that returns the nested rules
    * @param part the class of the nested rules
@@ -118,7 +128,7 @@ public final class FlawedVariants<R> {
     return overriding;
   }
 
-  /** Returns the names of the rules that a variant overrides. */
+  /** Returns the names of the rule methods that a buggy subclass overrides. */
   private Set<String> overridden(R variant) {
     Set<String> overridden = new TreeSet<>();
     for (Class<?> type = variant.getClass(); type != rules; type = type.getSuperclass()) {

@@ -21,7 +21,7 @@ final class Gauges {
   /** The gauges in order of first report, which is also their order in charts. */
   private final SequencedMap<String, Gauge> gauges = new LinkedHashMap<>();
 
-  /** The additional sessions that have reported a gauge, by their machine. */
+  /** By client machine, the client's additional sessions that have reported a gauge. */
   private final Map<NodeId, Set<NodeId>> sessions = new HashMap<>();
 
   private static final class Gauge {
@@ -33,7 +33,10 @@ final class Gauges {
     private final boolean outlivesCrashes;
     private final boolean isOpinion;
 
-    /** The number of nodes per value, for a gauge that takes the maximum instead of the sum. */
+    /**
+     * How many nodes currently report each value, for a gauge that takes the maximum over nodes
+     * instead of the sum.
+     */
     private final NavigableMap<Long, Integer> nodesByValue = new TreeMap<>();
 
     private long total;

@@ -26,13 +26,22 @@ import java.util.function.Predicate;
  * count against the recovery.
  */
 final class GoodputRecovery {
-  /** The sample size at which 95 % cannot succeed by chance while one server in ten is down. */
+  /**
+   * The number of operations in one measurement window. With so many, 95 % cannot succeed by chance
+   * while one server in ten is down.
+   */
   private static final int OPERATIONS_PER_WINDOW = 1000;
 
-  /** The minimum number of windows before a violation is reported, unless the bound is strict. */
+  /**
+   * The minimum number of windows in which goodput is measured before a violation is reported,
+   * unless the user set the time limit for recovery.
+   */
   private static final int MIN_WINDOWS = 10;
 
-  /** Scales the backlog's drain time; a nearly saturated server takes 14 times as long, or more. */
+  /**
+   * The factor on the time that the servers need to drain their backlog. Under load, a nearly
+   * saturated server takes 14 times as long, or more.
+   */
   private static final int BACKLOG_FACTOR = 25;
 
   private final Simulation simulation;
@@ -43,19 +52,27 @@ final class GoodputRecovery {
   private final FaultFreeBaseline baseline;
   private final CollapseDetector collapse;
 
-  /** The slot from which the bound counts. */
+  /** The time slot at which the time limit for recovery starts to run. */
   private final long boundStart;
 
-  /** The burst cycle in slots; a window covers a whole number of cycles. */
+  /**
+   * The period of a bursty load in time slots, or 1 for other loads. A measurement window covers a
+   * whole number of periods.
+   */
   private final long cycle;
 
-  /** The minimum window length in slots, whatever the operation rate. */
+  /**
+   * The minimum length of a goodput measurement window in time slots, whatever the operation rate.
+   */
   private final long minSlots;
 
-  /** The length in slots after which a window is complete even with few operations. */
+  /**
+   * The length in time slots at which a goodput measurement window is complete even if it has few
+   * operations.
+   */
   private final long sufficientSlots;
 
-  /** Resumes the load. */
+  /** Creates the check and resumes the clients' load after the fault phase. */
   GoodputRecovery(Simulation simulation, Recovery recovery) {
     this.simulation = simulation;
     this.load = simulation.settings().workload().orElseThrow();
@@ -76,8 +93,9 @@ final class GoodputRecovery {
   }
 
   /**
-   * Tracks operations from the start if the bound is strict, because it then counts from the end of
-   * the last fault, which may be long before the end of the fault phase.
+   * Makes the ledger count operations per time slot from the start of the run, if the system uses
+   * {@link Recovery.Proof#GOODPUT}. Its time limit runs from the end of the last fault, which may
+   * be long before the end of the fault phase.
    */
   static void prepare(Deployment<?> system, Ledger ledger) {
     // A contract violation is reported when the recovery phase repeats this call.
@@ -94,10 +112,10 @@ final class GoodputRecovery {
   }
 
   /**
-   * Runs until goodput has recovered or the bound has passed. The result is meaningless if the run
-   * was stopped meanwhile.
+   * Runs until goodput has recovered or the time limit has passed. The result is meaningless if the
+   * run was stopped meanwhile.
    *
-   * @param boundNanos the bound, not counting the servers' backlog
+   * @param boundNanos the time limit, not counting the servers' backlog
    * @param backlog the nanoseconds that the busiest server needs to drain its backlog; called after
    *     the messages that faults delayed have arrived
    */
@@ -146,7 +164,10 @@ final class GoodputRecovery {
     run.drain();
   }
 
-  /** Returns the first window that matches the predicate, or else the one at the bound. */
+  /**
+   * Measures goodput window by window, and returns the first window that matches the predicate, or
+   * else the last one, at the time limit {@code bound}.
+   */
   private GoodputSample await(long bound, Predicate<GoodputSample> decides) {
     GoodputSample window = windowFrom(boundStart);
     for (int seen = 1; !run.isOver() && !decides.test(window); seen++) {

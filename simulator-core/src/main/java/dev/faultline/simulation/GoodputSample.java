@@ -4,14 +4,17 @@ import dev.faultline.values.Durations;
 import dev.faultline.workload.Cohorts;
 import dev.faultline.workload.Cohorts.Cohort;
 
-/** The operations scheduled in a range of {@link Cohorts} slots. */
+/**
+ * The counts of the operations scheduled in the {@link Cohorts} time slots {@code [from, to)}, from
+ * which goodput is judged.
+ */
 record GoodputSample(long from, long to, Cohort cohort) {
-  /** Converts nanoseconds to slots, rounding up. */
+  /** Converts nanoseconds to a number of {@link Cohorts} time slots, rounding up. */
   static long slots(long nanos) {
     return Math.ceilDiv(nanos, Cohorts.SLOT_NANOS);
   }
 
-  /** Formats a number of slots as a duration. */
+  /** Formats a number of {@link Cohorts} time slots as a duration. */
   static String time(long slots) {
     return Durations.format(slots * Cohorts.SLOT_NANOS);
   }

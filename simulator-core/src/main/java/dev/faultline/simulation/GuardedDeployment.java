@@ -46,8 +46,10 @@ public final class GuardedDeployment<M> implements Deployment<M> {
   private final Consumer<RunSettings> callProtocol;
 
   /**
+   * Wraps a deployment that a protocol has set up.
+   *
    * @param protocol the class that set the system up
-   * @param servers those that it was set up with
+   * @param servers the servers that the system was set up with
    * @param threads creates the thread guard for a run of the given class
    * @param violations the contract violations of the set-up; those of the system are added to it
    * @param callProtocol calls those methods of the protocol that need the settings of a run
@@ -69,7 +71,10 @@ public final class GuardedDeployment<M> implements Deployment<M> {
     this.callProtocol = callProtocol;
   }
 
-  /** Calls every method once to find contract violations, because a run may end earlier. */
+  /**
+   * Calls every method of the deployment once to find contract violations, because a run may end
+   * before it has called them all.
+   */
   public static void tryOut(Deployment<?> deployment) {
     deployment.invariants();
     deployment.sometimes();
@@ -93,7 +98,9 @@ public final class GuardedDeployment<M> implements Deployment<M> {
         || (deployment instanceof Upgradable<?> both && isGuarded(both.before()));
   }
 
-  /** Returns the thread guard for a new run of the system. */
+  /**
+   * Returns the guard that ties the simulator calls of a new run to the thread that executes it.
+   */
   static OwnThread threadOf(Deployment<?> deployment) {
     return switch (deployment) {
       case GuardedDeployment<?> guarded -> guarded.threads.apply(guarded.system.getClass());
@@ -133,8 +140,9 @@ public final class GuardedDeployment<M> implements Deployment<M> {
   }
 
   /**
-   * Returns whether the protocol's clients multiplex. An unguarded deployment has no protocol, so
-   * its clients get as many concurrent operations as the workload specifies.
+   * Returns whether the protocol's clients can have several operations open at once. An unguarded
+   * deployment has no protocol to ask, so its clients get as many concurrent operations as the
+   * workload specifies.
    */
   static boolean multiplexes(Deployment<?> deployment) {
     return switch (deployment) {
@@ -253,7 +261,10 @@ public final class GuardedDeployment<M> implements Deployment<M> {
         .toList();
   }
 
-  /** Treats a coverage goal that throws as reached, so that it is not called again. */
+  /**
+   * Wraps a user's coverage goal. A goal that throws is treated as reached, so that it is not
+   * called again.
+   */
   private record GuardedCoverageGoal(Sometimes goal, ContractViolations violations)
       implements Sometimes {
     @Override

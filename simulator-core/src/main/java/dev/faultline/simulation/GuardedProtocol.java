@@ -25,6 +25,8 @@ public final class GuardedProtocol<C extends Record> implements Protocol<C> {
   private final Function<Class<?>, OwnThread> threads;
 
   /**
+   * Wraps a protocol.
+   *
    * @param threads creates the thread guard for a run of the given class
    */
   public GuardedProtocol(Protocol<C> protocol, Function<Class<?>, OwnThread> threads) {
@@ -38,7 +40,8 @@ public final class GuardedProtocol<C extends Record> implements Protocol<C> {
   }
 
   /**
-   * Returns the default configuration, for which there is no fallback.
+   * Returns the protocol's default configuration. Unlike the other methods, this one has no
+   * fallback value.
    *
    * @throws IllegalArgumentException if the protocol throws or returns null
    */
@@ -82,7 +85,10 @@ public final class GuardedProtocol<C extends Record> implements Protocol<C> {
     return violations.call(protocol, "defaults", () -> protocol.defaults(roundTrip), defaults());
   }
 
-  /** Falls back to all services if the protocol throws or returns null. */
+  /**
+   * Returns the names of the protocol's services, or of all services if the protocol throws or
+   * returns null.
+   */
   @Override
   public List<String> services() {
     return services(new ContractViolations());

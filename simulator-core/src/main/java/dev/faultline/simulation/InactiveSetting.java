@@ -12,7 +12,10 @@ import org.apiguardian.api.API;
  */
 @API(status = API.Status.STABLE)
 public record InactiveSetting(String name, String needs) {
-  /** Returns these settings and flaws as inactive, unless their precondition is met. */
+  /**
+   * Returns the named settings and flaws as inactive, or nothing if their precondition is {@code
+   * met}.
+   */
   public static Stream<InactiveSetting> unless(boolean met, String needs, String... names) {
     return met ? Stream.empty() : Stream.of(names).map(name -> new InactiveSetting(name, needs));
   }

@@ -49,7 +49,8 @@ public interface KnownFlaw<R> {
   }
 
   /**
-   * Returns one variant of the rules per bug, for comparison with the correct rules.
+   * Returns the protocol's rules once with each bug enabled, set up for comparison with the correct
+   * rules.
    *
    * @param differs receives the id of each bug that would have changed the run
    */

@@ -45,7 +45,10 @@ public record Options(
     observers = List.copyOf(observers);
   }
 
-  /** Creates options whose only tape is the one that feeds the trace, if there is a trace. */
+  /**
+   * Creates options without a separate event recorder ({@link Tape}); a trace, if given, still gets
+   * every step.
+   */
   public Options(
       Optional<List<Invariant>> invariants,
       List<Validation> validations,
@@ -71,7 +74,9 @@ public record Options(
         invariants, validations, keepGoing, withContents, Optional.of(sink), choices, observers);
   }
 
-  /** Returns a copy that records to a tape instead of a trace. */
+  /**
+   * Returns a copy that sends every event to this recorder ({@link Tape}) instead of to a trace.
+   */
   public Options taping(Tape sink) {
     return new Options(
         invariants,

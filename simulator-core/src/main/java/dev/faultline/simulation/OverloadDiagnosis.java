@@ -9,7 +9,10 @@ import java.util.Optional;
 
 /** Finds out whether overload is the reason why a system has not recovered. */
 final class OverloadDiagnosis {
-  /** A queue below this length, or below the next duration, is normal for a healthy server. */
+  /**
+   * The minimum queue length that counts as a backlog. A shorter queue, or one with less work than
+   * {@code MIN_NANOS}, is normal for a healthy server.
+   */
   private static final int MIN_WAITING = 10;
 
   private static final long MIN_NANOS = 100_000_000;
@@ -37,14 +40,20 @@ final class OverloadDiagnosis {
         + " of work";
   }
 
-  /** Returns the suffix for a violation message that cites overload; empty without evidence. */
+  /**
+   * Returns the text to append to a violation's message to say that the system is overloaded; empty
+   * without evidence of overload.
+   */
   static String suffix(Simulation simulation, Optional<String> evidence) {
     return simulation.settings().semantics().isAtLeast(Semantics.V2)
         ? evidence.map(words -> Violation.OVERLOADED + words).orElse("")
         : "";
   }
 
-  /** Returns the suffix for a violation at quiescence, which a backlog may explain. */
+  /**
+   * Returns the text to append to the message of a violation found at quiescence, if a server's
+   * backlog may explain it; otherwise an empty string.
+   */
   static String suffixAtQuiescence(Simulation simulation) {
     return simulation.settings().semantics().isAtLeast(Semantics.V4)
         ? backlog(simulation)

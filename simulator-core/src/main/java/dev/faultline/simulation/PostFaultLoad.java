@@ -16,8 +16,8 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /**
- * Keeps the workload running after the fault phase, and advances the run only as far as callers
- * ask. Time is counted in the slots of {@link Cohorts}.
+ * Keeps the workload running after the fault phase, and advances the simulation only as far as
+ * callers ask. Time is counted in the 10 ms slots of {@link Cohorts}.
  */
 final class PostFaultLoad {
   private final Simulation simulation;
@@ -67,7 +67,10 @@ final class PostFaultLoad {
     return samples.get(Math.min(number, samples.size() - 1));
   }
 
-  /** Returns the current counts of the operations scheduled in a range of slots. */
+  /**
+   * Returns how many operations were scheduled in time slots {@code [from, to)}, and how many of
+   * them have ended and succeeded so far.
+   */
   Cohort currentCounts(long from, long to) {
     return cohorts.between(from, to);
   }
@@ -82,13 +85,16 @@ final class PostFaultLoad {
     return simulation.engine().now() / Cohorts.SLOT_NANOS;
   }
 
-  /** Runs through a slot and returns the number of operations scheduled in it. */
+  /** Runs to the end of a time slot and returns the number of operations scheduled in it. */
   long dueIn(long slot) {
     runUntil(slot + 1);
     return cohorts.in(slot).due();
   }
 
-  /** Runs until the operations of a slot range have ended or satisfy the predicate. */
+  /**
+   * Runs until the operations scheduled in time slots {@code [from, to)} have all ended or their
+   * counts satisfy the predicate, and returns the counts.
+   */
   Cohort settled(long from, long to, Predicate<Cohort> isEnough) {
     for (long wait = 0; ; wait += 1 + wait / 4) {
       runUntil(to + wait);

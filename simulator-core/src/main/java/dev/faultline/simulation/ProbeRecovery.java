@@ -15,25 +15,40 @@ import java.util.stream.Collectors;
 
 /** Checks recovery without load: after the faults, every client must complete a probe write. */
 final class ProbeRecovery {
-  /** Leadership is unstable if it changes in this many consecutive periods. */
+  /**
+   * Leadership counts as unstable if the leader changes in each of this many consecutive
+   * observation periods.
+   */
   private static final int UNSTABLE_PERIODS = 3;
 
-  /** With more clock drift than this, a follower may time out on a healthy leader. */
+  /**
+   * The maximum clock drift at which leader stability is checked, in parts per billion. With more,
+   * a follower may time out on a healthy leader.
+   */
   private static final long MAX_DRIFT_PPB = 50_000_000;
 
-  /** Up to this many clients always probe at the same time. */
+  /** With at most this many clients, all send their probe writes at the same time. */
   private static final int FEW_CLIENTS = 50;
 
-  /** More clients than this always probe in waves, because they all write to one key. */
+  /**
+   * With more clients than this, probe writes are always sent a few clients at a time, because they
+   * all write to one key.
+   */
   private static final int MANY_CLIENTS = 1000;
 
-  /** Clients time out and retry if one message from each keeps a server busy for longer. */
+  /**
+   * The longest time that a server may need for one message from every client. Beyond it clients
+   * would time out and retry, so they probe a few at a time.
+   */
   private static final long CONGESTION_NANOS = Duration.ofMillis(20).toNanos();
 
-  /** The random bits that sample the 75th percentile of a distribution. */
+  /** The value to pass as random bits to a distribution to get its 75th percentile. */
   private static final long UPPER_QUARTILE = 3L << 62;
 
-  /** The number of clients in one wave of probes; each wave gets the whole bound. */
+  /**
+   * The number of clients that send probe writes together when not all can at once. Each such wave
+   * gets the whole time limit.
+   */
   private static final int WAVE = 4;
 
   private final Simulation simulation;
@@ -48,7 +63,10 @@ final class ProbeRecovery {
     this.core = core;
   }
 
-  /** Runs until all probes succeed or the bound passes; empty if the run was stopped first. */
+  /**
+   * Runs until every client's probe write has succeeded or the time limit has passed, and returns
+   * the liveness result; empty if the run was stopped first.
+   */
   Optional<Liveness> check(Workload workload, Recovery recovery) {
     long bound = bounds.forProbes(recovery, workload.ledger().begun());
     StallObserver last = probe(workload, recovery, bound);
@@ -139,8 +157,9 @@ final class ProbeRecovery {
   }
 
   /**
-   * Waits for the settling time, then for further periods of that length until one has no leader
-   * change. A single change is no violation, because a briefly slow leader may be replaced.
+   * Describes the leader churn if leaders keep changing after the settling time. It waits for that
+   * time, then for further periods of the same length until one has no leader change. A single
+   * change is no violation, because a briefly slow leader may be replaced.
    */
   private Optional<String> leaderChurn(Duration settling) {
     if (simulation.settings().clock().drift().partsPerBillion() > MAX_DRIFT_PPB) {

@@ -67,9 +67,9 @@ public interface Protocol<C extends Record> {
   default void check(C config) {}
 
   /**
-   * Adapts defaults to the settings that a scenario states, such as a lease to a longer heartbeat,
-   * so that {@link #check} refuses no value that the user never wrote. A default that is valid has
-   * to stay: stored scenarios leave it out.
+   * Adjusts default values to the settings that a scenario states, for example a longer lease for a
+   * longer heartbeat, so that {@link #check} rejects no value that the user never wrote. A valid
+   * default must be left unchanged, because stored scenarios rely on it.
    *
    * @param stated the paths of the settings that the scenario states
    */
@@ -82,7 +82,10 @@ public interface Protocol<C extends Record> {
     return List.of();
   }
 
-  /** Returns warnings about values that do not suit a run; only those about defaults are shown. */
+  /**
+   * Returns warnings about settings whose values do not suit a run. A warning is shown only if the
+   * scenario left that setting at its default.
+   */
   default List<Misfit> unsuitableDefaults(C config, RunSettings run) {
     return List.of();
   }
@@ -98,9 +101,9 @@ public interface Protocol<C extends Record> {
   Deployment<?> deploy(C config, List<NodeId> nodes, Optional<String> flaw);
 
   /**
-   * Deploys the correct system so that a run reports which flaws would have changed it: {@link
-   * FlawedVariants} evaluates the flawed variants of each rule too. A flaw that never differs gives
-   * an identical run, so a campaign can skip that run.
+   * Deploys the correct system in a mode that reports which flaws would have changed the run:
+   * {@link FlawedVariants} also evaluates the buggy versions of each rule. A flaw that never
+   * decides differently gives an identical run, so a campaign can skip that run.
    *
    * @param differs receives the ids of flaws that differ, in any order and possibly repeatedly
    * @return empty if the protocol does not support this; any flaw may then differ in any run

@@ -40,15 +40,18 @@ public record Recovery(
     Proof proof) {
   /** How a system shows that it works again. */
   public enum Proof {
-    /** The load ends, and each client completes a write within the bound. */
+    /** The load ends, and each client must complete a write within the time limit. */
     PROBES,
-    /** The load, network and disks stay as they are; goodput must recover within the bound. */
+    /** The load, network and disks stay as they are; goodput must recover within the time limit. */
     GOODPUT,
-    /** Like {@link #GOODPUT}, but the servers' backlog after the faults extends the bound. */
+    /**
+     * Like {@link #GOODPUT}, but the time limit is extended for the backlog that the servers have
+     * after the faults.
+     */
     GOODPUT_AFTER_BACKLOG
   }
 
-  /** Creates a recovery that is checked with probes. */
+  /** Creates a recovery in which each client must complete a probe write ({@link Proof#PROBES}). */
   public Recovery(
       Distribution latency,
       Distribution sync,
@@ -61,7 +64,7 @@ public record Recovery(
     this(latency, sync, bound, catchUp, turn, core, settling, rest, Proof.PROBES);
   }
 
-  /** Creates a recovery whose time to quiescence equals its progress bound. */
+  /** Creates a recovery that allows as much time to become quiescent as to make progress. */
   public Recovery(
       Distribution latency,
       Distribution sync,
@@ -73,7 +76,9 @@ public record Recovery(
     this(latency, sync, bound, catchUp, turn, core, settling, bound);
   }
 
-  /** Creates the recovery of a system that needs all faults to end. */
+  /**
+   * Creates the recovery settings of a system that makes progress only once all faults have ended.
+   */
   public Recovery(
       Distribution latency, Distribution sync, Duration bound, Duration catchUp, int core) {
     this(latency, sync, bound, catchUp, Duration.ZERO, core, Optional.empty());
@@ -99,30 +104,33 @@ public record Recovery(
     return new Recovery(latency, sync, bound, catchUp, time, core, settling, rest, proof);
   }
 
-  /** Returns a copy that needs only the core healed, with stable leaders after this time. */
+  /**
+   * Returns a copy for a system that needs only a quorum to be healed ({@link Healing#CORE}), and
+   * whose leaders must stop changing within this time.
+   */
   public Recovery settlingWithin(Duration time) {
     return new Recovery(latency, sync, bound, catchUp, turn, core, Optional.of(time), rest, proof);
   }
 
-  /** Returns a copy with this time to quiescence. */
+  /** Returns a copy that allows the system this time to become quiescent. */
   public Recovery restingWithin(Duration time) {
     return new Recovery(latency, sync, bound, catchUp, turn, core, settling, time, proof);
   }
 
-  /** Returns a copy whose progress bound is longer by this time. */
+  /** Returns a copy whose time limit for making progress is longer by this time. */
   public Recovery delayedBy(Duration time) {
     return new Recovery(
         latency, sync, bound.plus(time), catchUp, turn, core, settling, rest, proof);
   }
 
-  /** Returns a copy that is checked in another way. */
+  /** Returns a copy with another way to verify recovery: by probe writes or by goodput. */
   public Recovery provenBy(Proof other) {
     return new Recovery(latency, sync, bound, catchUp, turn, core, settling, rest, other);
   }
 
   /**
-   * Returns a copy with this network and these disks whose bounds suit both systems: the longer of
-   * each time, and the larger core.
+   * Returns a copy whose limits suit both systems: the longer of each time limit, and the larger
+   * number of servers that must be up. The network and disk settings stay those of this instance.
    */
   public Recovery orLater(Recovery other) {
     return new Recovery(

@@ -7,18 +7,33 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Computes recovery deadlines in virtual nanoseconds: the declared bounds plus allowances. */
+/**
+ * Computes the time limits of the recovery phase in virtual nanoseconds: the limits that the
+ * protocol declares, plus allowances for backlogs, slow clocks and the like.
+ */
 record RecoveryBounds(Simulation simulation) {
-  /** Caps the backlog allowance; repeated slowdowns can produce an arbitrarily long backlog. */
+  /**
+   * The maximum extra time allowed for draining a backlog; repeated slowdowns can produce an
+   * arbitrarily long backlog.
+   */
   private static final long MAX_BACKLOG = Duration.ofDays(1000).toNanos();
 
-  /** Valid settings can multiply to more than the 292 years that virtual time has. */
+  /**
+   * The cap on a recovery time limit. Valid settings can multiply to more than the 292 years that
+   * virtual time can represent.
+   */
   private static final Duration MAX_BOUND = Duration.ofDays(100 * 365);
 
-  /** Multiplies the backlog, because queued requests trigger responses and further requests. */
+  /**
+   * The factor on the time to drain a backlog, because queued requests trigger responses and
+   * further requests.
+   */
   private static final int ROUNDS = 3;
 
-  /** A healthy server needs at most this many times the arrival period to do its work. */
+  /**
+   * Caps the backlog that the wait for quiescence allows for, as a multiple of the run's time so
+   * far. A healthy server needs no longer than that for the work that arrived in this time.
+   */
   private static final int OVERLOAD = 10;
 
   /**
@@ -38,7 +53,10 @@ record RecoveryBounds(Simulation simulation) {
     return onSlowClock(nanos) + open + orderedInFlightNanos + gathered + ROUNDS * backlog();
   }
 
-  /** Returns the goodput deadline; an open operation may block its client until its timeout. */
+  /**
+   * Returns the time limit for goodput to recover. Unless the limit is strict, it allows for an
+   * open operation that blocks its client until its timeout.
+   */
   long forGoodput(Recovery recovery) {
     long open = simulation.settings().workload().orElseThrow().timeout().toNanos();
     return recovery.proof() == Recovery.Proof.GOODPUT
@@ -46,7 +64,10 @@ record RecoveryBounds(Simulation simulation) {
         : onSlowClock(recovery.bound().toNanos()) + open + orderedInFlightNanos();
   }
 
-  /** Returns the time allowed for quiescence; in-flight messages may start new work. */
+  /**
+   * Returns the time allowed for the system to become quiescent. It includes the time until
+   * in-flight messages arrive, because they may start new work.
+   */
   long forQuiescence(Recovery recovery, long operations) {
     long nanos = nanos(recovery.rest().plus(recovery.catchUp().multipliedBy(operations)));
     long now = simulation.engine().now();

@@ -11,13 +11,14 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * The network and the disks on which clients probe.
+ * The network latency and disk speed that apply while clients send their probe writes in the
+ * recovery phase.
  *
  * @param latency one way; nothing is lost, duplicated or corrupted
  * @param sync how long a disk takes to sync
  */
 record RecoveryEnvironment(Distribution latency, Distribution sync) {
-  /** The random bits that sample the median of a distribution. */
+  /** The value to pass as random bits to a distribution to get its median. */
   private static final long MEDIAN = 1L << 63;
 
   /**
@@ -37,7 +38,10 @@ record RecoveryEnvironment(Distribution latency, Distribution sync) {
         faster(declared.sync, settings.disk().sync()));
   }
 
-  /** Returns whether a timeout covers a median round trip and a sync queued behind another. */
+  /**
+   * Returns whether a timeout is longer than a median round trip plus two median disk syncs, since
+   * one sync may queue behind another.
+   */
   private boolean suits(Timeout timeout) {
     return timeout.longest().toNanos() > 2 * (latency.sample(MEDIAN) + sync.sample(MEDIAN));
   }

@@ -116,7 +116,10 @@ final class RunPhases {
     }
   }
 
-  /** Ignores the recovery phase, whose successes would hide a fault phase without any. */
+  /**
+   * Returns whether any operation of the fault phase succeeded. The recovery phase is ignored,
+   * because its successes would hide a fault phase without any.
+   */
   private static boolean anySucceeded(Ending ending) {
     return Traffic.of(ending).anySucceeded();
   }

@@ -72,7 +72,7 @@ public record RunResult(
   /** The reason in {@code undecided} for a run with a workload but no successful operation. */
   public static final String NOTHING_SUCCEEDED = "no operation succeeded";
 
-  /** A result without readings. */
+  /** Creates a result without {@link Readings}, the measurements taken during the run. */
   public RunResult(
       long seed,
       Verdict verdict,
@@ -154,7 +154,7 @@ public record RunResult(
         List.of());
   }
 
-  /** A result without idle faults, leaders and gauges. */
+  /** Creates a result that lists no ineffective faults, no leaders and no gauges. */
   public RunResult(
       long seed,
       Verdict verdict,

@@ -164,7 +164,10 @@ public record RunSettings(
         Retention.FULL);
   }
 
-  /** Returns settings without faults or clients, with default disks and accurate clocks. */
+  /**
+   * Returns the settings of a run without faults or clients, with default disks and accurate
+   * clocks.
+   */
   public static RunSettings calm(long seed, Duration duration, List<NodeId> nodes) {
     return new RunSettings(
         seed,
@@ -321,7 +324,7 @@ public record RunSettings(
         draft.semantics);
   }
 
-  /** A mutable copy of the components that the {@code with} methods replace. */
+  /** A mutable copy of the settings, in which a {@code with} method replaces one field. */
   private static final class Draft {
     private Chance chance;
     private List<NodeId> spares;

@@ -49,7 +49,10 @@ public final class Simulation {
   private final List<FactWatch> watches = new ArrayList<>();
   private @Nullable LongConsumer beforeEach;
 
-  /** The latest run {@linkplain #withoutFaults without faults}. */
+  /**
+   * The latest {@linkplain #withoutFaults fault-free rerun} of this simulation, with which its
+   * recovery is compared.
+   */
   private @Nullable Simulation baseline;
 
   /** A pending wait for a fact that matches a predicate. */
@@ -101,12 +104,18 @@ public final class Simulation {
 
   // Steps.
 
-  /** Runs the next entry of the queue; false when nothing is left or the run was stopped. */
+  /**
+   * Runs the next entry of the event queue; returns false when nothing is left or the run was
+   * stopped.
+   */
   public boolean step() {
     return !isStopped() && !engine.isIdle() && contract.thread().during(this::fireNext);
   }
 
-  /** Runs everything up to and including a moment after the start, and moves time there. */
+  /**
+   * Runs every event up to and including this time since the start, and advances virtual time to
+   * it.
+   */
   public void runUntil(Duration time) {
     runTo(time.toNanos());
     if (!isStopped() && engine.now() < time.toNanos()) {
@@ -151,7 +160,10 @@ public final class Simulation {
     return Optional.ofNullable(watch.found).map(type::cast);
   }
 
-  /** Runs every queue entry scheduled up to a time; the clock stays at the last of them. */
+  /**
+   * Runs every entry of the event queue that is scheduled up to this time; the clock stays at the
+   * time of the last entry.
+   */
   void runTo(long time) {
     contract.thread().during(() -> fireUntil(time));
   }
@@ -165,7 +177,7 @@ public final class Simulation {
     }
   }
 
-  /** Runs queue entries while the condition holds and the queue is not empty. */
+  /** Runs entries of the event queue while the condition holds and the queue is not empty. */
   void runWhile(BooleanSupplier condition) {
     contract
         .thread()
@@ -206,7 +218,10 @@ public final class Simulation {
     beforeEach = visitor;
   }
 
-  /** Enables or mutes the trace or tape set in the options; a muted one costs no time. */
+  /**
+   * Turns on or off the trace or event recorder ({@code Tape}) that the options set; while off it
+   * costs no time.
+   */
   public void trace(boolean on) {
     recorder.mute(!on);
   }
@@ -246,7 +261,10 @@ public final class Simulation {
     return flights;
   }
 
-  /** Returns the in-flight message whose arrival is the next queue entry, if it is one. */
+  /**
+   * Returns the message that the next entry of the event queue delivers; empty if that entry is not
+   * a message arrival.
+   */
   Optional<Flight> nextArrival() {
     Event event = engine.next();
     return event != null && Engine.receiverOf(event) == wiring.network

@@ -13,7 +13,7 @@ import java.util.TreeMap;
 
 /**
  * Records leader changes and recurring messages while a system fails to serve its clients. It
- * starts halfway to the recovery bound, so passing runs rarely pay for it.
+ * starts when half of the time limit for recovery has passed, so passing runs rarely pay for it.
  */
 final class StallObserver {
   /** With more leader changes than this, leadership counts as unstable. */

@@ -8,7 +8,8 @@ import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A kind of server that scenarios count by itself: {@code nodes: { servers: 100, balancers: 2 }}.
+ * A kind of server, such as balancers, whose number a scenario sets separately: {@code nodes: {
+ * servers: 100, balancers: 2 }}.
  *
  * @param name the plural name, a lower-case word
  * @param letter the prefix of the server names, which are numbered from 1; {@code c} is reserved

@@ -19,9 +19,9 @@ public record Timeout(
     String setting, Duration longest, Waiting waiting, int answers, String otherwise) {
   /** The nodes that wait for responses from servers. */
   public enum Waiting {
-    /** Each client. */
+    /** Every client uses the timeout. */
     CLIENTS,
-    /** Servers that are members from the start. */
+    /** The servers that are members from the start use the timeout. */
     SERVERS
   }
 }

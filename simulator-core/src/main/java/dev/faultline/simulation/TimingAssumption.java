@@ -23,7 +23,10 @@ import org.apiguardian.api.API;
 @API(status = API.Status.STABLE)
 public record TimingAssumption(
     Optional<Duration> delay, boolean connected, Optional<Duration> pause, boolean steadyClocks) {
-  /** Any delay, loss, partition, pause and jump is tolerated. */
+  /**
+   * No timing assumption: the system tolerates any message delay or loss, partition, pause and
+   * clock jump.
+   */
   public static final TimingAssumption NONE =
       new TimingAssumption(Optional.empty(), false, Optional.empty(), false);
 

@@ -4,13 +4,16 @@ import dev.faultline.history.Latencies;
 import dev.faultline.history.Operation;
 
 /**
- * The ages from which a cut-off operation counts against availability. They are learned from early
- * successes, because later latencies grow with the backlog that is to be detected. Times are
- * virtual nanoseconds.
+ * Decides how long an operation must have waited, when the end of the load or run cuts it off, to
+ * count against availability. The limits are learned from early successes, because later latencies
+ * grow with the very backlog that is to be detected. Times are virtual nanoseconds.
  */
 final class AgeLimits {
 
-  /** Caps the grace period for operations in progress at the end, which every run has. */
+  /**
+   * Caps the fixed part of the grace period for operations that are in progress when the run ends.
+   * Every run has such operations, and they should not count as lost.
+   */
   private static final long LONGEST_GRACE = 100_000_000;
 
   /** The minimum wait that counts as a backlog or a hang, however fast the system was. */
@@ -45,17 +48,23 @@ final class AgeLimits {
     }
   }
 
-  /** Returns the age below which a cut-off operation counts as merely in progress. */
+  /**
+   * Returns the waiting time below which an operation that is cut off at the end counts as merely
+   * in progress, instead of lost.
+   */
   long grace(boolean started) {
     return Math.max(usual(), Math.min(started ? LONGEST_GRACE : LONG_WAIT, end / 100));
   }
 
-  /** Returns the age from which a client's queue counts as a backlog. */
+  /**
+   * Returns how long a client's oldest operation must have waited for the client's queue to count
+   * as a backlog.
+   */
   long backlog() {
     return Math.max(LONG_WAIT, usual());
   }
 
-  /** Returns the age from which an operation has waited far longer than normal. */
+  /** Returns the waiting time from which an operation counts as overdue: far longer than normal. */
   long overdue() {
     return Math.max(LONG_WAIT, Math.max(2 * firstQuarter.percentile(99), least()));
   }
@@ -65,7 +74,10 @@ final class AgeLimits {
     return Math.max(least(), Math.min(early, end / 10));
   }
 
-  /** Returns a floor based on the fastest success, for runs too slow to have early successes. */
+  /**
+   * Returns a lower bound for the waiting-time limits, based on the fastest successful operation.
+   * It matters in runs that are too slow to have early successes.
+   */
   private long least() {
     return fastest == Long.MAX_VALUE ? 0 : fastest + Math.min(fastest, end / 10);
   }

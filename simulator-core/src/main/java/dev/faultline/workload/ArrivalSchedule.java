@@ -12,14 +12,17 @@ import java.util.stream.LongStream;
 /** Computes the scheduled times of one client's operations, in virtual nanoseconds. */
 interface ArrivalSchedule {
   /**
-   * Returns the next scheduled time; {@link OperationSource#NEVER} if there is none.
+   * Returns the scheduled time of the client's next operation; {@link OperationSource#NEVER} if
+   * there is none.
    *
    * @param last the previous scheduled time or, in a closed loop, completion; initially the start
-   * @param bits the random bits for this draw
+   * @param bits the random bits from which the time is sampled
    */
   long after(long last, long bits);
 
   /**
+   * Creates one client's schedule for a workload.
+   *
    * @param client the client's index, from 0
    * @param start when the operations begin
    */
@@ -60,7 +63,10 @@ interface ArrivalSchedule {
     return (last, bits) -> timeOfTurn.applyAsLong(turns.nextLong());
   }
 
-  /** Repeats the times cyclically from the first one, scaled to the given mean gap. */
+  /**
+   * Returns a function from an operation's number to its scheduled time. It repeats the listed
+   * arrival times in a cycle, scaled to the given mean gap.
+   */
   private static LongUnaryOperator repeated(List<Duration> times, double meanGap) {
     int count = times.size();
     long first = times.getFirst().toNanos();
@@ -71,7 +77,10 @@ interface ArrivalSchedule {
     };
   }
 
-  /** Returns Poisson arrivals on a clock that pauses between bursts. */
+  /**
+   * Returns a schedule with Poisson arrivals during bursts of length {@code on}, one burst per
+   * {@code period}, and no arrivals between them.
+   */
   private static ArrivalSchedule bursts(double meanGap, long on, long period) {
     ArrivalSchedule within = poisson(meanGap * on / period);
     return (last, bits) -> {

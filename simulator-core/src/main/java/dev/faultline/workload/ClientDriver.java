@@ -25,7 +25,10 @@ final class ClientDriver {
   /** The pause after a failure, so that a closed loop that fails at once still advances time. */
   private static final long PAUSE_AFTER_FAILURE = 1_000_000;
 
-  /** The gap between operations of a closed loop whose client crashed before any response. */
+  /**
+   * The time between the operations of a closed-loop client that crashed before it got any
+   * response, so that its usual pace is unknown.
+   */
   private static final long UNKNOWN_PACE = 100_000_000;
 
   private final Engine engine;
@@ -81,7 +84,10 @@ final class ClientDriver {
   private record Unstarted(
       Scheduled due, long droppedAt, long behind, long timeout, boolean clientDied) {}
 
-  /** A dequeued operation: both the handler that invokes it and the callback for its outcome. */
+  /**
+   * An operation that has left the client's queue. It is both the handler that invokes the
+   * operation and the callback for its outcome.
+   */
   private final class OpenOperation implements Runnable, Consumer<Outcome<Object>> {
     private final Scheduled due;
     private final long process = processes.acquire();
@@ -129,6 +135,8 @@ final class ClientDriver {
   }
 
   /**
+   * Creates the driver of one client.
+   *
    * @param index the client's index, from 0
    * @param probes creates the n-th probe operation, from 1
    */
@@ -286,9 +294,10 @@ final class ClientDriver {
   }
 
   /**
-   * Returns the closed loop's pause before its next operation. A replay runs an operation before a
-   * response of the same instant. A client limited to one operation still waits for that response;
-   * any other would not, so it pauses for a nanosecond.
+   * Returns how long a closed-loop client pauses before its next operation. A replay would start
+   * that operation before a response that arrives at the same instant. A client limited to one open
+   * operation still waits for the response; any other client would not, so it pauses for a
+   * nanosecond.
    */
   private long pauseAfter(Outcome<?> outcome) {
     if (isDead()) {
@@ -464,7 +473,10 @@ final class ClientDriver {
     unstarted.clear();
   }
 
-  /** Leftovers get their ids last and are not hashed, so they change no fingerprint. */
+  /**
+   * Records in the ledger an operation that was still queued when the load ended. Such operations
+   * get their ids last and are not hashed, so they do not change the run's fingerprint.
+   */
   private void enter(Unstarted dropped) {
     Scheduled due = dropped.due();
     long time = dropped.droppedAt();

@@ -7,7 +7,7 @@ import java.util.TreeMap;
 
 /** Counts operations and their outcomes by the time slot in which they were scheduled. */
 public final class Cohorts {
-  /** The length of a slot; the first begins with the run. */
+  /** The length of a time slot in nanoseconds; the first slot begins with the run. */
   public static final long SLOT_NANOS = 10_000_000;
 
   private static final Cohort NONE = new Cohort(0, 0, 0);
@@ -15,7 +15,10 @@ public final class Cohorts {
   private final long start;
   private final NavigableMap<Long, Cohort> bySlot = new TreeMap<>();
 
-  /** The counts of the operations that were scheduled in the same range of slots. */
+  /**
+   * How many operations were scheduled in a range of time slots, and how many of them have ended
+   * and succeeded.
+   */
   public record Cohort(long due, long ended, long succeeded) {
     private Cohort plus(Cohort other) {
       return new Cohort(due + other.due, ended + other.ended, succeeded + other.succeeded);
@@ -43,12 +46,15 @@ public final class Cohorts {
     }
   }
 
-  /** Returns the counts of one slot. */
+  /** Returns the counts of scheduled, ended and successful operations for one time slot. */
   public Cohort in(long slot) {
     return bySlot.getOrDefault(slot, NONE);
   }
 
-  /** Returns the counts of the slots in {@code [from, to)}; slots are numbered from 0. */
+  /**
+   * Returns the counts of scheduled, ended and successful operations for time slots {@code [from,
+   * to)}; slots are numbered from 0.
+   */
   public Cohort between(long from, long to) {
     return bySlot.subMap(from, to).values().stream().reduce(NONE, Cohort::plus);
   }

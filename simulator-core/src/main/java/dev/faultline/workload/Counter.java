@@ -15,7 +15,10 @@ public interface Counter {
    */
   void ended(Operation operation, boolean started);
 
-  /** Called when a classified operation has ended; runs call this overload. */
+  /**
+   * Called when an operation has ended, with the ledger entry that says how it is counted; runs
+   * call this overload.
+   */
   default void ended(LedgerEntry entry, boolean started) {
     ended(entry.operation(), started);
   }

@@ -14,15 +14,19 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Generates one client's operations from draws keyed by (client, i). They are independent of other
- * clients, and of earlier outcomes unless the service uses those.
+ * Generates one client's operations from random numbers that are keyed by the client and the
+ * operation's number. The operations are thus independent of other clients, and of earlier outcomes
+ * unless the service uses those.
  */
 final class GeneratedOperations implements OperationSource {
   private static final long WORK = -1;
   private static final long KEY = 0;
   private static final long KIND = 1;
 
-  /** The number offset for operations generated after the fault phase, to keep them distinct. */
+  /**
+   * The offset added to the numbers of operations generated after the fault phase, to keep them
+   * distinct from earlier ones.
+   */
   private static final long FIRST_LATE = 1_000_000_000_000L;
 
   private final NodeId client;
@@ -36,6 +40,8 @@ final class GeneratedOperations implements OperationSource {
   private long time;
 
   /**
+   * Creates the generator for one client.
+   *
    * @param index the client's index, from 0
    * @param start the earliest scheduled time, in virtual nanoseconds
    */
@@ -74,7 +80,7 @@ final class GeneratedOperations implements OperationSource {
     return operation;
   }
 
-  /** Draws the arguments of one operation lazily. */
+  /** Picks the random arguments of one operation, each when it is first asked for. */
   private final class Choice implements Chooser {
     private final Optional<Operation> last;
     private @Nullable String key;

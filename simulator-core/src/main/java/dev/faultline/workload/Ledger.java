@@ -24,7 +24,10 @@ import org.jspecify.annotations.Nullable;
  * is kept in the history or counted.
  */
 public final class Ledger {
-  /** A stall needs one in this many open operations to be overdue; a normal tail has fewer. */
+  /**
+   * The system counts as stalled if at least one in this many open operations is overdue; normal
+   * tail latency affects fewer.
+   */
   private static final int STALLED_ONE_IN = 4;
 
   private final SortedMap<Long, LedgerEntry> interrupted = new TreeMap<>();
@@ -45,6 +48,8 @@ public final class Ledger {
   private boolean stalled;
 
   /**
+   * Creates a ledger for a run without faults.
+   *
    * @param end of the fault phase, virtual nanoseconds
    * @param counter receives the operations; if it is present, no history is kept
    */
@@ -52,7 +57,10 @@ public final class Ledger {
     this(end, counter, counter.isEmpty(), new FaultTimes());
   }
 
-  /** Creates a ledger that knows the fault times, and may both count and keep operations. */
+  /**
+   * Creates a ledger that knows when faults begin and end, and that can pass operations to a
+   * counter and also keep them in a history.
+   */
   public Ledger(
       long end, Optional<? extends Counter> counter, boolean keepsHistory, FaultTimes faults) {
     this.end = end;
@@ -76,7 +84,7 @@ public final class Ledger {
     }
   }
 
-  /** Registers a dequeued operation and returns its id. */
+  /** Registers an operation that has left its client's queue, and returns its id. */
   long begin(NodeId client, long process, Record operation, long intended, long now) {
     if (keepsHistory) {
       history.start(client, process, operation, intended, now);
@@ -128,7 +136,10 @@ public final class Ledger {
     interrupt(LedgerEntry.of(operation, OperationClass.CLIENT_DIED), started);
   }
 
-  /** Records an operation ended by its client's crash; it counts as lost if already overdue. */
+  /**
+   * Records an operation that ended because its client crashed. It counts against availability only
+   * if it had already waited far longer than normal.
+   */
   void endAtCrash(Operation operation, boolean started) {
     boolean counted =
         operation.completed() - Math.max(operation.intended(), faults.first()) >= ages.overdue();
@@ -177,13 +188,17 @@ public final class Ledger {
     }
   }
 
-  /** By id, the entries of the history whose class does not follow from their outcome. */
+  /**
+   * Returns, by operation id, the entries whose {@link OperationClass} does not follow from their
+   * outcome, because a client crash or the end of a phase interrupted them.
+   */
   public SortedMap<Long, LedgerEntry> interrupted() {
     return Collections.unmodifiableSortedMap(interrupted);
   }
 
   /**
-   * Checks at the end of the run that the classes add up to the scheduled operations.
+   * Checks at the end of the run that the counts of succeeded, failed and all other operations add
+   * up to the number scheduled.
    *
    * @throws IllegalStateException when they do not, which is a bug of the simulator
    */
@@ -208,12 +223,15 @@ public final class Ledger {
     return due;
   }
 
-  /** Returns the number of operations dequeued so far. */
+  /** Returns the number of operations that have left their clients' queues so far. */
   public long begun() {
     return begun;
   }
 
-  /** Starts tracking cohorts from a time that has not passed, unless tracking has started. */
+  /**
+   * Starts counting operations per time slot from time {@code from}, which must not have passed,
+   * and returns the counts. If counting has already started, it returns the existing counts.
+   */
   public Cohorts follow(long from) {
     if (cohorts == null) {
       cohorts = new Cohorts(from);

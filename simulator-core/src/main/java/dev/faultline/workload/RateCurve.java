@@ -7,19 +7,22 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Poisson arrivals whose rate changes, by inversion: the next one comes when the area under the
- * curve has grown by an exponentially distributed amount. So each takes one random number, whatever
- * the curve.
+ * Schedules Poisson arrivals whose rate changes over time, by the inversion method: the next
+ * arrival comes when the area under the rate curve has grown by an exponentially distributed
+ * amount. Each arrival thus takes one random number, whatever the curve.
  */
 final class RateCurve implements ArrivalSchedule {
   private static final double NANOS_PER_SECOND = 1e9;
 
   private final List<Arrivals.Point> points;
 
-  /** The factor from the rate of a point to one client's rate per nanosecond. */
+  /**
+   * The factor that converts the rate at a point of the curve to one client's operations per
+   * nanosecond.
+   */
   private final double scale;
 
-  /** The index of the first point in the future. */
+  /** The index of the first point of the rate curve that is still in the future. */
   private int next;
 
   RateCurve(Arrivals.Curve curve, Optional<Rate> peak, int clients) {

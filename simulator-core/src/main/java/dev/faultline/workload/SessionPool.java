@@ -20,10 +20,10 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes a client that multiplexes out of clients that do not, as a connection pool does. Each
- * session is an instance of the protocol's client with an address of its own, because servers
- * deduplicate by address. The first has the name of the machine; another is opened when all are
- * busy, and lasts until the machine crashes.
+ * A pool of sessions that lets one client have many operations open although the protocol's client
+ * handles one at a time, like a connection pool. Each session is an instance of the protocol's
+ * client with its own address, because servers deduplicate by address. The first session has the
+ * name of the machine. Another is opened when all are busy, and lasts until the machine crashes.
  *
  * @param <M> the protocol's messages
  */
@@ -62,7 +62,10 @@ public final class SessionPool<M> implements Client<M, Object, Object>, SessionH
   private static final class Session<M> {
     private final Client<M, Object, Object> client;
 
-    /** The deadline of its open operation, virtual nanoseconds; in the past when it is idle. */
+    /**
+     * The deadline of this session's open operation, in virtual nanoseconds; in the past when the
+     * session is idle.
+     */
     private long busyUntil;
 
     private long invocations;
@@ -86,9 +89,12 @@ public final class SessionPool<M> implements Client<M, Object, Object>, SessionH
   }
 
   /**
+   * Creates the session pool of one client.
+   *
    * @param context of the client's machine
-   * @param programs makes the protocol's client
-   * @param now virtual time: the workload's timeouts do not drift with the machine's clock
+   * @param programs creates the protocol's client for each session
+   * @param now supplies virtual time, so that the workload's timeouts do not drift with the
+   *     machine's clock
    */
   public SessionPool(
       Context<M> context, Function<Context<M>, Client<M, ?, ?>> programs, LongSupplier now) {
@@ -129,7 +135,10 @@ public final class SessionPool<M> implements Client<M, Object, Object>, SessionH
     throw new UnsupportedOperationException("a pool needs the timeout to reuse a session");
   }
 
-  /** Uses the first idle session, so that a light load uses few sessions and keeps them warm. */
+  /**
+   * Starts an operation on the first idle session, so that a light load uses few sessions and keeps
+   * them warm.
+   */
   @Override
   public void invoke(Object operation, long timeoutNanos, Consumer<Outcome<Object>> done) {
     long time = now.getAsLong();
@@ -189,7 +198,10 @@ public final class SessionPool<M> implements Client<M, Object, Object>, SessionH
     sessions.forEach(session -> session.client.terminated(how));
   }
 
-  /** Returns only the first session's view, because a trace takes a view after every event. */
+  /**
+   * Returns a snapshot of the first session's state only, because a trace takes a snapshot after
+   * every event.
+   */
   @Override
   public Record view() {
     return sessions.getFirst().client.view();

@@ -30,10 +30,15 @@ public final class Workload {
   private final OperationMix mix;
   private final Ledger ledger;
 
-  /** The drivers in the current wave of probes. */
+  /**
+   * The drivers of the clients that are currently sending probe writes to show that the system has
+   * recovered.
+   */
   private List<ClientDriver> probing = drivers;
 
   /**
+   * Creates a workload that keeps its history.
+   *
    * @param machines the machines of the clients, in order
    * @param operations explicit operations instead of generated ones
    * @param end when the fault phase ends, virtual nanoseconds: nothing is scheduled later
@@ -160,7 +165,10 @@ public final class Workload {
     drivers.forEach(ClientDriver::endLoad);
   }
 
-  /** Returns the settings, with finite arrivals replaced by Poisson ones at their mean rate. */
+  /**
+   * Returns the workload settings for load after the fault phase: an arrival schedule that would
+   * run out is replaced by Poisson arrivals at its mean rate.
+   */
   private WorkloadSettings unboundedLoad() {
     boolean ends =
         switch (settings.arrivals().orElse(null)) {
@@ -196,7 +204,10 @@ public final class Workload {
     probing.forEach(driver -> driver.probe(timeoutNanos));
   }
 
-  /** Creates a probe; all clients write to one key, which exposes livelock between servers. */
+  /**
+   * Creates the write with which a client probes for recovery. All clients write to one key, which
+   * exposes livelock between servers.
+   */
   private Record probe(String client, long attempt) {
     String key = service.usesUpKeys() ? "probe-" + attempt : "k1";
     String value = client + "-probe-" + attempt;
@@ -242,7 +253,7 @@ public final class Workload {
     return ledger;
   }
 
-  /** Every operation so far; none where they are counted. */
+  /** Returns every operation so far; the history is empty if operations are only counted. */
   public History history() {
     return ledger.history();
   }
