@@ -107,10 +107,19 @@ public final class ScenarioLoader {
           case "" -> Optional.of(Scenario.class);
           case "checks" -> path.size() == 3 ? Optional.of(Check.class) : Optional.empty();
           case "system", "fuzz" ->
-              path.size() > 2 ? protocol.map(each -> each.defaults().getClass()) : Optional.empty();
+              path.size() > 2 ? protocol.flatMap(ScenarioLoader::configClass) : Optional.empty();
           default -> Optional.empty();
         };
     return owner.flatMap(type -> RenamedKeys.of(type).alias(path.getLast()));
+  }
+
+  /** Empty for a protocol without usable defaults, which the reader then refuses. */
+  private static Optional<Class<?>> configClass(Protocol<?> protocol) {
+    try {
+      return Optional.of(protocol.defaults().getClass());
+    } catch (IllegalArgumentException broken) {
+      return Optional.empty();
+    }
   }
 
   private Tree overridden(Tree original, List<String> overrides) {

@@ -80,7 +80,7 @@ public final class DeploymentSpec<M> {
     return this;
   }
 
-  /** Sets how disks are prepared before a run; see {@link Deployment#format}. */
+  /** Sets how disks are prepared before a run; see {@link DeclaredDeployment#format}. */
   public DeploymentSpec<M> format(BiConsumer<NodeId, Disk> action) {
     format = action;
     return this;
@@ -101,7 +101,7 @@ public final class DeploymentSpec<M> {
     return this;
   }
 
-  /** Declares that one server may get all the work; see {@link Deployment#spreadsWork}. */
+  /** Declares that one server may get all the work; see {@link DeclaredDeployment#spreadsWork}. */
   public DeploymentSpec<M> contended() {
     spreadsWork = false;
     return this;

@@ -152,7 +152,12 @@ class BreachTest {
   @Test
   void aProtocolWithoutDefaultsIsRefusedWhenItIsNamed() throws NoSuchMethodException {
     Method defaults = Protocol.class.getMethod("defaults");
+    ScenarioLoader loader = new ScenarioLoader(protocols(new Breach(defaults, true)));
+    List<String> overrides = List.of("system.config.x=1");
 
+    assertThatThrownBy(() -> loader.parse("system: { protocol: probe }", "test", overrides))
+        .isInstanceOf(ScenarioException.class)
+        .hasMessageContaining("defaults() returned null");
     assertThatThrownBy(() -> run(new Breach(defaults, true)))
         .isInstanceOf(ScenarioException.class)
         .hasMessageContaining("defaults() returned null");
