@@ -21,7 +21,10 @@ import org.jspecify.annotations.Nullable;
  * number of threads. When the campaign ends early, later seeds that have already run are discarded.
  */
 public final class Campaign {
-  /** Large enough to keep all threads busy, and small enough for strategies to learn early. */
+  /**
+   * The number of seeds that are submitted as one batch. It is large enough to keep all threads
+   * busy, and small enough for a search strategy to get results early.
+   */
   private static final int GENERATION = 128;
 
   private final CampaignSettings settings;
@@ -41,7 +44,7 @@ public final class Campaign {
   private boolean outOfMemory;
   private @Nullable CampaignEnd end;
 
-  /** A seed that was submitted and is not counted yet. */
+  /** A seed that was submitted to the worker pool, and whose result has not been counted yet. */
   private record Pending(long seed, Trial trial, Shift<SeedRun> shift) {}
 
   private Campaign(
@@ -142,8 +145,9 @@ public final class Campaign {
   }
 
   /**
-   * Ends the campaign when memory is exhausted. Waits for the runs in progress, so that none uses
-   * up the reserve, and counts the first run in which the system under test ran out of memory.
+   * Ends the campaign when memory is exhausted, and counts the first run in which the system under
+   * test ran out of memory. It waits for the runs in progress before it releases the memory
+   * reserve, so that they cannot use it up.
    */
   private void abortOutOfMemory(Collection<Pending> pending) {
     crew.dismiss();
@@ -165,7 +169,11 @@ public final class Campaign {
     }
   }
 
-  /** At the time limit, runs in progress still finish. After Ctrl-C, they are abandoned. */
+  /**
+   * Returns whether the user interrupted the campaign (Ctrl-C), which abandons the runs in
+   * progress. After an interruption or the time limit, it also keeps further seeds from starting;
+   * at the time limit, runs in progress still finish.
+   */
   private boolean isInterrupted() {
     boolean interrupted = watcher.interrupts();
     if (settings.isUp(began) || interrupted) {

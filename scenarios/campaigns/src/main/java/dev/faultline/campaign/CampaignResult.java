@@ -5,18 +5,18 @@ import java.util.List;
 
 /**
  * The result of a campaign. It does not depend on the number of threads, except for wall-clock
- * times and for an end caused by them.
+ * times and for where a wall-clock limit ends the campaign.
  *
- * @param end why it ended
- * @param counts the outcomes of the counted seeds, which are consecutive
- * @param groups the failures, grouped by signature, smallest first
- * @param coverage what the seeds reached
+ * @param end why the campaign ended
+ * @param counts the number of seeds with each outcome; the counted seeds are consecutive
+ * @param groups the failures, grouped by signature, the group with the shortest failing run first
+ * @param coverage the facts, coverage goals and checks that the seeds reached
  * @param sample a few runs, to be repeated in another JVM
- * @param events the total over all counted seeds
+ * @param events the number of simulated events over all counted seeds
  * @param simulatedNanos the total virtual time of all counted seeds
- * @param wallNanos how long it took on this machine
- * @param clientBusy the operations that never started because their clients were busy with
- *     operations that succeeded
+ * @param wallNanos how long the campaign took on this machine
+ * @param clientBusy the number of operations that never started because their clients were busy
+ *     with operations that succeeded
  */
 public record CampaignResult(
     CampaignEnd end,
@@ -33,20 +33,29 @@ public record CampaignResult(
     sample = List.copyOf(sample);
   }
 
-  /** Returns false if a thread may have been abandoned, or the machine is at its limits. */
+  /**
+   * Returns whether the campaign ran all its seeds, or stopped at its time limit or failure limit.
+   * After any other end, a thread may have been abandoned, or the machine may be at its limits.
+   */
   public boolean endedNormally() {
     return end instanceof CampaignEnd.AllSeeds
         || end instanceof CampaignEnd.TimeUp
         || end instanceof CampaignEnd.EnoughFailures;
   }
 
-  /** Returns whether a seed could not be run, unless the system under test exhausted the memory. */
+  /**
+   * Returns whether the campaign was aborted because a seed could not be run. It returns false if
+   * the cause was that the system under test exhausted the memory.
+   */
   public boolean hasInternalError() {
     return end instanceof CampaignEnd.Broke
         && groups.stream().noneMatch(group -> Reserve.isNeededAfter(group.smallest().result()));
   }
 
-  /** Creates a result in which no operation was lost to busy clients. */
+  /**
+   * Creates a result whose {@code clientBusy} count is 0: no operation was left unstarted because
+   * its client was busy.
+   */
   public CampaignResult(
       CampaignEnd end,
       SeedCounts counts,

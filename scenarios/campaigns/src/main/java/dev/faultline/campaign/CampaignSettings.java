@@ -31,7 +31,10 @@ public record CampaignSettings(
     return time.isPresent() && System.nanoTime() - began > time.get().toNanos();
   }
 
-  /** Returns a copy whose time limit is reduced by the time elapsed since {@code began}. */
+  /**
+   * Returns a copy whose time limit is reduced by the time elapsed since {@code began}, a value of
+   * {@link System#nanoTime}.
+   */
   public CampaignSettings since(long began) {
     return time.map(limit -> within(limit.minusNanos(System.nanoTime() - began))).orElse(this);
   }

@@ -8,8 +8,10 @@ import java.util.List;
 /**
  * The overall verdict of a campaign.
  *
- * @param verdict a pass only if the seeds together exercised every check
- * @param doubts the reasons against a pass, one sentence each, whatever the verdict
+ * @param verdict pass, violation or undecided; a pass requires that every check evaluated something
+ *     in at least one seed
+ * @param doubts the reasons why the campaign cannot pass, one sentence each; they are also listed
+ *     after a violation
  */
 public record CampaignVerdict(Verdict verdict, List<String> doubts) {
   public CampaignVerdict {
@@ -46,12 +48,15 @@ public record CampaignVerdict(Verdict verdict, List<String> doubts) {
     return doubts;
   }
 
-  /** Returns a copy that reports a violation which was found outside the seeds. */
+  /**
+   * Returns a copy whose verdict is a violation. It is used for a violation that no seed found,
+   * such as one in the regression corpus.
+   */
   public CampaignVerdict broken() {
     return new CampaignVerdict(Verdict.VIOLATION, doubts);
   }
 
-  /** Returns a copy with one more reason against a pass. */
+  /** Returns a copy with one more reason why the campaign cannot pass. A pass becomes undecided. */
   public CampaignVerdict doubting(String doubt) {
     List<String> more = new ArrayList<>(doubts);
     more.add(doubt);

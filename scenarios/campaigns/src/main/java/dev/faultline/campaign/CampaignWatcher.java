@@ -8,16 +8,17 @@ public interface CampaignWatcher {
   CampaignWatcher NONE = new CampaignWatcher() {};
 
   /**
-   * Is called after each seed is counted.
+   * Is called each time the result of a seed has been added to the campaign's totals.
    *
-   * @param counts so far
+   * @param counts the number of seeds with each outcome so far
    * @param groups the number of failure groups so far
-   * @param simulatedNanos virtual time so far
+   * @param simulatedNanos the total virtual time so far
    */
   default void counted(SeedCounts counts, int groups, long simulatedNanos) {}
 
   /**
-   * Is called when a failure group is new, or has a smaller failure than before.
+   * Is called when a seed fails with a new failure signature, or with a known one in fewer events
+   * than before.
    *
    * @throws IOException if the failure cannot be stored; the campaign then ends
    */

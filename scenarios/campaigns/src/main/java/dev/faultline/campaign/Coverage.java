@@ -8,9 +8,11 @@ import java.util.TreeMap;
 import org.apiguardian.api.API;
 
 /**
- * The coverage of a campaign: in how many seeds each fact, goal and check occurred.
+ * The coverage of a campaign: in how many seeds each kind of fact was reported, each coverage goal
+ * was reached, and each check evaluated something.
  *
- * @param facts the kinds of facts that the system can report, by name
+ * @param facts for each kind of fact that the system can report, the number of seeds that reported
+ *     it
  * @param signs the coverage goals, by name
  * @param checks for each check, the number of seeds in which it evaluated something
  */
@@ -18,7 +20,8 @@ import org.apiguardian.api.API;
 public record Coverage(
     SortedMap<String, Long> facts, SortedMap<String, Sign> signs, SortedMap<String, Long> checks) {
   /**
-   * A coverage goal: a situation that some seeds should reach.
+   * A coverage goal (a situation that some seeds should reach), with the number of seeds that
+   * reached it.
    *
    * @param required whether a campaign that never reaches it is undecided
    */

@@ -14,6 +14,8 @@ public final class CoverageCount {
   private final SortedMap<String, Long> checks = new TreeMap<>();
 
   /**
+   * Creates a counter that has seen no seeds.
+   *
    * @param kinds the kinds of facts that the system can report, as far as they are known
    */
   public CoverageCount(Collection<String> kinds) {

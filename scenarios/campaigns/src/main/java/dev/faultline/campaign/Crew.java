@@ -19,14 +19,18 @@ public final class Crew implements AutoCloseable {
   private volatile boolean dismissed;
 
   /**
-   * @param jobs how many threads; at least 1
+   * Creates a pool of worker threads.
+   *
+   * @param jobs the number of threads; at least 1
    */
   public Crew(int jobs) {
     this(jobs, ThreadProbe.OF_JVM);
   }
 
   /**
-   * @param probe inspects the worker threads
+   * Creates a pool of {@code jobs} worker threads.
+   *
+   * @param probe reads the CPU time and the state of the worker threads, to detect hangs
    */
   Crew(int jobs, ThreadProbe probe) {
     this.probe = probe;
@@ -44,7 +48,10 @@ public final class Crew implements AutoCloseable {
     };
   }
 
-  /** Submits a task, which must notify the given listener of each of its runs. */
+  /**
+   * Submits a task. The task must report each simulation that it runs to the {@link Vigil} that it
+   * is passed, so that hangs can be detected.
+   */
   public <T> Shift<T> submit(Function<Vigil, T> work) {
     Shift<T> shift = new Shift<>(work, probe);
     shift.submitted(

@@ -14,14 +14,14 @@ import java.util.List;
  */
 public record FailureGroup(
     Shape shape, long count, List<Long> seeds, SeedRun smallest, String fileName) {
-  /** The maximum number of seeds that a group lists. */
+  /** The maximum number of failing seeds that a failure group lists. */
   public static final int SHOWN = 10;
 
   public FailureGroup {
     seeds = List.copyOf(seeds);
   }
 
-  /** Creates a group with the default file name of its signature. */
+  /** Creates a failure group whose file name is derived from its failure signature alone. */
   public FailureGroup(Shape shape, long count, List<Long> seeds, SeedRun smallest) {
     this(shape, count, seeds, smallest, shape.fileName());
   }

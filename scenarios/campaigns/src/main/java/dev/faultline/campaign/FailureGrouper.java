@@ -8,9 +8,15 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Groups failures by signature. Its size is bounded, however many seeds fail. */
+/**
+ * Groups the failing runs of a campaign by failure signature. Its memory use is bounded, however
+ * many seeds fail.
+ */
 final class FailureGrouper {
-  /** Beyond this many groups, new signatures are merged by check: messages can vary endlessly. */
+  /**
+   * The number of failure groups after which failures with a new signature go into one catch-all
+   * group per check. Violation messages can vary endlessly, so the number of groups needs a limit.
+   */
   private static final int MAX_GROUPS = 100;
 
   private static final String OTHERS = "others";
@@ -28,7 +34,10 @@ final class FailureGrouper {
       this.smallest = first;
     }
 
-    /** Returns whether this is the smallest so far. */
+    /**
+     * Adds a failing run to the group, and returns whether it has the fewest events of the group's
+     * runs so far.
+     */
     boolean add(long seed, SeedRun run) {
       count++;
       if (seeds.size() < FailureGroup.SHOWN) {
@@ -46,7 +55,10 @@ final class FailureGrouper {
     }
   }
 
-  /** The group that a failure joined, and whether the failure is its smallest so far. */
+  /**
+   * The group to which a failing run was added, and whether that run has the fewest events in the
+   * group so far.
+   */
   record Added(FailureGroup group, boolean smallest) {}
 
   /**
@@ -66,14 +78,17 @@ final class FailureGrouper {
     return new Added(group.snapshot(shape), smallest);
   }
 
-  /** Adds a number if another signature has the same file name. */
+  /**
+   * Returns the file name for a failure signature, with a number appended if another signature has
+   * the same file name.
+   */
   private String uniqueName(Shape shape) {
     String name = shape.fileName();
     long alike = groups.keySet().stream().filter(other -> other.fileName().equals(name)).count();
     return alike == 0 ? name : name + "-" + (alike + 1);
   }
 
-  /** All groups, the one with the smallest failure first. */
+  /** Returns all failure groups, ordered by the number of events in their shortest failing run. */
   List<FailureGroup> all() {
     List<FailureGroup> all = new ArrayList<>();
     groups.forEach((shape, group) -> all.add(group.snapshot(shape)));

@@ -45,7 +45,10 @@ public record Hang(
     EXITS
   }
 
-  /** Creates a hang with the cause {@link Cause#WORKS}. */
+  /**
+   * Creates a hang whose code keeps using the processor, as in an endless loop ({@link
+   * Cause#WORKS}).
+   */
   public Hang(Scenario scenario, Code code, long event, Duration time, String stack) {
     this(scenario, code, Cause.WORKS, event, time, stack);
   }
@@ -80,7 +83,10 @@ public record Hang(
     };
   }
 
-  /** Creates a hang from a stack trace. The calling engine frame determines the kind of code. */
+  /**
+   * Creates a hang from the stack trace of the hung thread. The innermost frame of the simulator
+   * tells whether a handler, a check or other code hangs.
+   */
   static Hang of(
       Scenario scenario, Cause cause, long event, Duration time, List<StackTraceElement> stack) {
     Code code =

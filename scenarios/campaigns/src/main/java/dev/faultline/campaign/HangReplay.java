@@ -89,7 +89,10 @@ public final class HangReplay {
     private static final long serialVersionUID = 1;
   }
 
-  /** Ends the run when an event has been recorded, before its handler runs. */
+  /**
+   * A recording that aborts the run as soon as the given event has been recorded, before the
+   * handler of that event runs.
+   */
   private static final class UntilEvent extends Recording {
     private final long last;
 

@@ -15,7 +15,10 @@ public final class ProgramExit {
     return Thread.getAllStackTraces().values().stream().anyMatch(ProgramExit::isFromSimulation);
   }
 
-  /** Describes the run as a hang if its thread has called {@code System.exit}. */
+  /**
+   * Returns a {@link Hang} for the running scenario if its thread has called {@code System.exit};
+   * otherwise empty.
+   */
   public static Optional<Hang> of(Scenario running, Thread thread) {
     return callOn(thread)
         .map(stack -> Hang.of(running, Hang.Cause.EXITS, 0, Duration.ZERO, List.of(stack)));

@@ -4,7 +4,10 @@ import dev.faultline.execution.Progress;
 
 /** Receives the progress of long work, and can cancel it. */
 public interface ProgressMonitor {
-  /** One phase of the work. It is closed when the phase ends. */
+  /**
+   * Receives the progress of one phase of the work, such as shrinking. It is closed when the phase
+   * ends.
+   */
   interface Task extends Progress, AutoCloseable {
     @Override
     default void close() {}

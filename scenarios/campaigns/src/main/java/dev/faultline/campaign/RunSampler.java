@@ -14,7 +14,7 @@ final class RunSampler {
   private final NavigableMap<Long, Long> seedOfHash = new TreeMap<>();
   private final SortedMap<Long, SampledRun> runOfSeed = new TreeMap<>();
 
-  /** Offers a run. The sample keeps the seeds with the lowest hashes. */
+  /** Considers a run for the sample, which keeps the runs whose seeds have the lowest hashes. */
   void offer(long seed, SeedRun run) {
     seedOfHash.put(Hash.mix(seed), seed);
     runOfSeed.put(seed, new SampledRun(run.scenario(), run.result().fingerprint()));

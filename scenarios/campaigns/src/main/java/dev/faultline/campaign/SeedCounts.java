@@ -14,7 +14,7 @@ public record SeedCounts(long passed, long failed, long undecided, long idle) {
     return passed + failed + undecided + idle;
   }
 
-  /** Returns the sum of both counts. */
+  /** Returns the sum of these counts and the other ones, outcome by outcome. */
   public SeedCounts plus(SeedCounts other) {
     return new SeedCounts(
         passed + other.passed,

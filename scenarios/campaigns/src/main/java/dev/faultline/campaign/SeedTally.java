@@ -9,6 +9,8 @@ public final class SeedTally {
   private SeedCounts counts = SeedCounts.NONE;
 
   /**
+   * Creates a tally that has counted no seeds.
+   *
    * @param facts the kinds of facts that the system can report, as far as they are known
    */
   public SeedTally(Collection<String> facts) {

@@ -25,7 +25,7 @@ public record Seeds(long first, long count) {
     return first + count - 1;
   }
 
-  /** Returns up to {@code size} seeds, starting at the position {@code from}. */
+  /** Returns up to {@code size} seeds of this range, after skipping the first {@code from}. */
   LongStream slice(long from, long size) {
     long end = Math.min(count, from + size);
     return LongStream.range(from, end).map(position -> first + position);

@@ -11,23 +11,33 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * A failure signature, which violations with the same cause share. It consists of the check, the
- * message without run-specific values, and the kinds of the conflicting facts. For an exception it
- * has the type and the location; for a stall, the activity that continues.
+ * A failure signature: what violations with the same cause have in common. It consists of the
+ * check, the message without run-specific values, and the kinds of the conflicting facts. For an
+ * exception it has the type and the location. For a stall it has the activity that continues
+ * without progress.
  *
  * @param check the name of the violated check
  * @param text the rest of the signature, in one line
- * @param standstill the remaining activity of a system that makes no progress
+ * @param standstill what a stalled system still does; empty for other failures
  */
 public record Shape(String check, String text, Optional<Standstill> standstill) {
-  /** Matches words with a digit: terms, indexes, times, node names, keys and values. */
+  /**
+   * Matches the words of a violation message that contain a digit, and so vary between runs: terms,
+   * indexes, times, node names, keys and values.
+   */
   private static final Pattern VARIABLE_WORD =
       Pattern.compile("[^\\s,;()\\[\\]=]*[0-9][^\\s,;()\\[\\]=]*");
 
-  /** Matches a list of such words, whatever its length: {@code c1, c2 and c3}. */
+  /**
+   * Matches a list of run-specific words of any length, such as {@code c1, c2 and c3}, after each
+   * word has been replaced with {@code #}.
+   */
   private static final Pattern LISTS = Pattern.compile("#(,? (and )?#)+");
 
-  /** Matches the details of a non-linearizable history, which say little about the cause. */
+  /**
+   * Matches the part of a linearizability violation's message that details the history. Those
+   * details say little about the cause.
+   */
   private static final Pattern NON_LINEARIZABLE = Pattern.compile("(no order explains).*");
 
   private static final Pattern CLAUSES = Pattern.compile("[,;] (and )?(after that |then )?");
@@ -52,7 +62,9 @@ public record Shape(String check, String text, Optional<Standstill> standstill) 
         && standstill.flatMap(here -> other.standstill.map(here::isLike)).orElse(true);
   }
 
-  /** Returns the type of the exception and its innermost frame. */
+  /**
+   * Returns the exception type and the innermost frame of a stack trace; empty if it has no frame.
+   */
   private static Optional<String> ofStack(String stack) {
     Optional<String> place = stack.lines().map(String::strip).filter(Shape::isFrame).findFirst();
     String thrown = stack.lines().findFirst().orElse("").replaceFirst(":.*", "");
@@ -78,9 +90,9 @@ public record Shape(String check, String text, Optional<Standstill> standstill) 
   }
 
   /**
-   * Returns a file name: the check, and an eight-digit hash of the rest. For a stall, the hash only
-   * includes whether there is a leader, so the name of a known failure does not depend on which
-   * messages a campaign sees first.
+   * Returns a file name for this signature: the name of the check, and an eight-digit hash of the
+   * rest. Of a stalled system's activity, the hash includes only whether there is a leader. The
+   * name of a known failure therefore does not depend on which messages a campaign sees first.
    */
   public String fileName() {
     String leaderState = standstill.map(each -> "\n" + each.isLed()).orElse("");

@@ -12,7 +12,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A task of a {@link Crew}. It runs under a watchdog, because the system under test may hang.
+ * A task that was submitted to the worker pool ({@link Crew}), similar to a {@code Future}. It runs
+ * under a watchdog, because the system under test may hang.
  *
  * @param <T> the type of the result
  */

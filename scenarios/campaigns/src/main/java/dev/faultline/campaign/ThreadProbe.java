@@ -24,7 +24,10 @@ interface ThreadProbe {
           : System.nanoTime();
     }
 
-    /** Java reports a thread as runnable while it is blocked in a native call, such as a read. */
+    /**
+     * Returns whether the thread sleeps or is blocked. The thread's state alone does not tell: Java
+     * reports a thread as runnable while it is blocked in a native call, such as a read.
+     */
     @Override
     public boolean isBlocked(Thread thread) {
       if (thread.getState() != Thread.State.RUNNABLE) {

@@ -8,15 +8,21 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Detects a hung thread: the event number of its run stays the same while the thread works or waits
- * for longer than the timeout. It measures the thread's own time, so other load on the machine
- * causes no false alarms.
+ * Detects a hung thread: one whose simulation stays at the same event while the thread computes or
+ * waits for longer than the timeout. It counts only the time in which the thread uses the processor
+ * or is blocked, so other load on the machine causes no false alarms.
  */
 final class Watchdog {
-  /** Waiting time is counted in polls, so time in which the machine is suspended is ignored. */
+  /**
+   * The time between two checks of the watched thread. Waiting time is measured by counting these
+   * checks, so time in which the machine is suspended is ignored.
+   */
   static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 
-  /** Most slow events end within this many polls, so the thread is not inspected earlier. */
+  /**
+   * The maximum number of polls at one event before the watchdog starts to inspect the thread. Most
+   * slow events end sooner.
+   */
   private static final long GRACE_POLLS = 20;
 
   private final ThreadProbe probe;

@@ -40,7 +40,10 @@ public final class WatchedCall {
     };
   }
 
-  /** Throws an error; returns anything else as an unchecked exception. */
+  /**
+   * Returns the throwable as an unchecked exception, wrapping it if necessary. An {@link Error} is
+   * thrown instead.
+   */
   public static RuntimeException unchecked(Throwable thrown) {
     if (thrown instanceof Error error) {
       throw error;

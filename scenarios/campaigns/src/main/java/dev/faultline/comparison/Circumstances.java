@@ -28,7 +28,8 @@ public final class Circumstances {
   }
 
   /**
-   * Captures the conditions of a run.
+   * Captures the seed, duration, operations and faults of a run, so that other scenarios can be run
+   * under them.
    *
    * @param name of the run, for messages
    * @param version of this program
@@ -38,9 +39,10 @@ public final class Circumstances {
   }
 
   /**
-   * Applies these conditions to another scenario.
+   * Returns the other scenario with the seed, duration, clients, operations and faults of the first
+   * run.
    *
-   * @param label what it is called, for messages
+   * @param label the name of the other scenario, for messages
    * @throws ScenarioException if the scenario is incompatible with them
    */
   public Scenario around(Scenario other, String label, Protocols protocols) {
@@ -67,7 +69,10 @@ public final class Circumstances {
     return same;
   }
 
-  /** Keeps the scenario marked as a recording, but clears the fingerprint, which will differ. */
+  /**
+   * Clears the fingerprint in a scenario's recording marker, because another system will produce a
+   * different one. The scenario stays marked as a recording.
+   */
   private Recording withoutFingerprint(Recording mark) {
     return mark.withFingerprint(0);
   }
@@ -102,7 +107,10 @@ public final class Circumstances {
     }
   }
 
-  /** Returns the names of the sections, other than protocol and configuration, that differ. */
+  /**
+   * Returns the names of the sections, such as network or disk, in which the other scenario differs
+   * from the first run's. The protocol and its configuration are not compared.
+   */
   public List<String> ownSections(Scenario other) {
     List<String> sections = new ArrayList<>();
     addUnless(recording.system().nodes().equals(other.system().nodes()), "servers", sections);

@@ -31,6 +31,8 @@ public final class ComparedScenarios {
   private final Consumer<String> warn;
 
   /**
+   * Creates a loader for the scenarios of a comparison.
+   *
    * @param finder returns the file of a scenario, given its name as the user typed it
    * @param remarks receives the loader's notes on data files
    * @param warn receives warnings
@@ -47,13 +49,13 @@ public final class ComparedScenarios {
   }
 
   /**
-   * Loads the scenarios, and then the variants of the first one. Warns about settings that are
-   * dropped because a variant uses another protocol.
+   * Loads the named scenarios, and then one modified copy of the first for each {@code --with}
+   * option. Warns about settings that are dropped because a copy uses another protocol.
    *
-   * @param names as they were typed
-   * @param settings that replace those of all scenarios
-   * @param variants the settings of each variant, separated by spaces
-   * @throws ScenarioException when one cannot be used
+   * @param names the scenario names as they were typed
+   * @param settings overrides for all scenarios
+   * @param variants the overrides of each {@code --with} option, separated by spaces
+   * @throws ScenarioException when a scenario cannot be used
    */
   public SequencedMap<String, Scenario> load(
       List<String> names, List<String> settings, List<String> variants) {
@@ -110,7 +112,10 @@ public final class ComparedScenarios {
     }
   }
 
-  /** Attributes a load error to {@code --with}; the loader reports all overrides as --set. */
+  /**
+   * Rewrites the error from loading a modified scenario so that it names the {@code --with} option.
+   * The loader reports every override as {@code --set}.
+   */
   private static ScenarioException variantError(
       String variant, List<String> added, String message) {
     String problem =

@@ -14,15 +14,19 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The time per operation that a gauge accumulates, such as how long an order is visibly half done.
+ * The time that a gauge accumulates per successful write, such as how long a customer's order is
+ * visibly half done in a saga.
  *
  * @param level the name of the gauge
- * @param heading of its column
+ * @param heading the heading of its column in the comparison table
  * @param nanosPerOperation the gauge's integral over the fault phase, divided by the number of
  *     successful writes; empty if there were none
  */
 public record LevelMeasure(String level, String heading, Optional<Long> nanosPerOperation) {
-  /** Returns the measures of the gauges that are marked for comparison. */
+  /**
+   * Returns the time per successful write for each gauge that the protocol marks to be shown in
+   * comparisons.
+   */
   static List<LevelMeasure> of(CompletedRun run, Protocols protocols) {
     RunResult result = run.result();
     if (result.levels().stream().allMatch(level -> level.comparedAs().isEmpty())) {
@@ -38,7 +42,10 @@ public record LevelMeasure(String level, String heading, Optional<Long> nanosPer
         .toList();
   }
 
-  /** Repeats the run with a full history if needed, because a summary does not identify writes. */
+  /**
+   * Returns the run's result with its full operation history, repeating the run if it kept only a
+   * summary. A summary does not tell writes from reads.
+   */
   private static RunResult withHistory(CompletedRun run, Protocols protocols) {
     return run.result().hasHistory()
         ? run.result()

@@ -10,17 +10,17 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The metrics by which a run is compared. They cover its fault phase; latency and availability
- * exclude the warm-up.
+ * The metrics by which a run is compared with others. They cover its fault phase; latency and
+ * availability exclude the warm-up.
  *
  * @param latency of the operations that succeeded; empty when none did
  * @param availability of the scheduled operations
- * @param messages that were sent
- * @param syncs of disks that completed
+ * @param messages the number of messages sent
+ * @param syncs the number of completed disk syncs
  * @param clientLoad whether the clients kept up with their operations
  * @param levels the gauges that are marked for comparison
  * @param meanLatency nanoseconds; empty when no operation succeeded
- * @param succeeded the successful operations, including those of the warm-up
+ * @param succeeded the number of successful operations, including those of the warm-up
  */
 public record Measures(
     Optional<Latency> latency,
@@ -35,7 +35,7 @@ public record Measures(
     levels = List.copyOf(levels);
   }
 
-  /** Creates measures without a mean latency or a warm-up. */
+  /** Creates the metrics of a run that had no warm-up, leaving the mean latency empty. */
   public Measures(
       Optional<Latency> latency,
       Availability availability,
@@ -54,7 +54,7 @@ public record Measures(
         availability.succeeded());
   }
 
-  /** Creates measures without gauges. */
+  /** Creates the metrics of a run that has no gauges to compare. */
   public Measures(
       Optional<Latency> latency,
       Availability availability,
@@ -64,18 +64,18 @@ public record Measures(
     this(latency, availability, messages, syncs, clientLoad, List.of());
   }
 
-  /** Creates measures for clients that kept up with their operations. */
+  /** Creates the metrics of a run whose clients kept up with their operations. */
   public Measures(Optional<Latency> latency, Availability availability, long messages, long syncs) {
     this(latency, availability, messages, syncs, ClientLoad.of(List.of(), List.of(), 0));
   }
 
-  /** Measures a run, without its gauges. */
+  /** Computes the comparison metrics of a run, omitting its gauges. */
   public static Measures of(RunResult result) {
     return of(result, List.of());
   }
 
   /**
-   * Measures a run.
+   * Computes the comparison metrics of a run, including its gauges.
    *
    * @param protocols are used to tell writes from reads
    */
@@ -103,12 +103,12 @@ public record Measures(
         .orElse(0);
   }
 
-  /** Messages for each operation that succeeded; empty when none did. */
+  /** Returns the number of messages sent per successful operation; empty if none succeeded. */
   public Optional<Double> messagesPerOperation() {
     return perOperation(messages);
   }
 
-  /** Syncs for each operation that succeeded; empty when none did. */
+  /** Returns the number of disk syncs per successful operation; empty if none succeeded. */
   public Optional<Double> syncsPerOperation() {
     return perOperation(syncs);
   }

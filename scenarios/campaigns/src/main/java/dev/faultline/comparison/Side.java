@@ -8,20 +8,21 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * One of the runs that are compared.
+ * One of the runs in a comparison.
  *
  * @param name what it is called in tables and charts
- * @param measures what it is compared by
+ * @param measures the metrics by which it is compared
  */
 public record Side(String name, CompletedRun run, Measures measures) {
-  /** Creates a side that is compared without its gauges. */
+  /** Creates an entry of a comparison from a run, with metrics that omit the run's gauges. */
   public Side(String name, CompletedRun run) {
     this(name, run, Measures.of(run.result()));
   }
 
   /**
-   * Returns the node names of the first side, whose faults all sides share. A node that another
-   * side names differently keeps its id, because it has another role there.
+   * Returns the display names of nodes for describing the faults that all compared runs share. They
+   * are the names of the first run. A node that another run names differently is shown by its id,
+   * because it has another role there.
    */
   public static NodeNames commonNames(List<Side> sides) {
     Map<NodeId, String> names = new LinkedHashMap<>(sides.getFirst().run().names().byNode());

@@ -8,9 +8,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A determinism check. It runs scenarios in a second JVM with other settings and in reverse order,
- * while they also run in this one. Any dependency on the machine or on earlier runs changes the
- * fingerprints.
+ * A determinism check. It runs scenarios in a second JVM, with other JVM settings and in reverse
+ * order, while they also run in this one. If a run depends on the machine or on earlier runs, the
+ * fingerprints of the two JVMs differ.
  */
 public final class Canary implements AutoCloseable {
   private final SecondJvm second;
@@ -26,8 +26,8 @@ public final class Canary implements AutoCloseable {
    *
    * @param program the arguments that make this program run the scenario files that follow, and
    *     print the {@link #fingerprint} of each on its own line
-   * @param files in the order of the first JVM
-   * @throws IOException when it cannot be started
+   * @param files the scenario files, in the order in which this JVM runs them
+   * @throws IOException when the JVM cannot be started
    */
   public static Canary start(List<String> program, List<String> files) throws IOException {
     List<String> arguments = new ArrayList<>(program);
@@ -35,14 +35,18 @@ public final class Canary implements AutoCloseable {
     return new Canary(SecondJvm.start(arguments), files.size());
   }
 
-  /** Runs the scenario, and returns its fingerprint as text, including message contents. */
+  /**
+   * Runs the scenario, and returns its fingerprint as text. The fingerprint also covers the
+   * contents of messages.
+   */
   public static String fingerprint(Execution execution) {
     CompletedRun run = execution.run(RunRequest.withContents(), Progress.NONE);
     return Fingerprints.text(run.result().fingerprint());
   }
 
   /**
-   * Waits for the fingerprints of the second JVM, in the order of the first.
+   * Waits for the second JVM, and returns its fingerprints in the order in which the scenario files
+   * were given.
    *
    * @throws IOException if the second JVM failed
    */

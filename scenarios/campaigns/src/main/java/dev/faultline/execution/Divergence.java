@@ -5,18 +5,19 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The interval in which a repetition first differed from the original run. The same scenario and
- * seed must give the same run, so the system under test is nondeterministic.
+ * The interval of virtual time in which a repeated run first differed from the original. The same
+ * scenario and seed must give the same run, so a divergence means that the system under test is
+ * nondeterministic.
  *
  * @param same the last checkpoint at which both runs were equal
- * @param different a checkpoint of the first run by which they differed
+ * @param different a checkpoint of the original run by which they differed
  */
 public record Divergence(Checkpoint same, Checkpoint different) {
   /**
-   * Compares two runs of one scenario.
+   * Compares two runs of one scenario, and returns where they first differ.
    *
-   * @param again stops at its first violation, even if the first run went on
-   * @return empty when they are equal as far as both went
+   * @param again the repeated run, which stops at its first violation even if the first run went on
+   * @return empty when the runs are equal as far as both went
    */
   public static Optional<Divergence> between(CompletedRun first, CompletedRun again) {
     List<Checkpoint> expected = first.checkpoints();

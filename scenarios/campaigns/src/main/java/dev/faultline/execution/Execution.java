@@ -18,9 +18,15 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Runs a scenario to its end. Each call is an independent run with the same fingerprint. */
+/**
+ * Runs a scenario to its end. Each call starts a new, independent run, and all of them have the
+ * same fingerprint.
+ */
 public final class Execution {
-  /** The number of checkpoints per run. */
+  /**
+   * The number of times per run that the intermediate fingerprint is recorded as a {@link
+   * Checkpoint}.
+   */
   private static final int CHECKPOINTS = 500;
 
   private final Scenario scenario;
@@ -28,10 +34,13 @@ public final class Execution {
   private final boolean keepGoing;
   private final Vigil vigil;
 
-  /** A listener for every step of a run. */
+  /**
+   * A listener that receives every trace entry of a run, together with the run's fingerprint so
+   * far.
+   */
   public interface Witness {
     /**
-     * Receives one step.
+     * Receives one trace entry: an event, a fact, or a sent or lost message.
      *
      * @param fingerprint the hash of the run so far; 0 while the run is being set up
      */
@@ -39,6 +48,8 @@ public final class Execution {
   }
 
   /**
+   * Prepares to run a scenario.
+   *
    * @param protocols must include the scenario's protocol
    * @param keepGoing whether the run continues after a violation
    */
@@ -53,7 +64,10 @@ public final class Execution {
     this.vigil = vigil;
   }
 
-  /** Returns a copy that notifies the listener before each run. */
+  /**
+   * Returns a copy that reports each run to the given listener before it starts, so that a watchdog
+   * can detect hangs.
+   */
   public Execution watchedBy(Vigil other) {
     return new Execution(scenario, protocols, keepGoing, other);
   }
@@ -63,31 +77,38 @@ public final class Execution {
     return protocols;
   }
 
-  /** Runs the scenario, observed as the request says. */
+  /** Runs the scenario with the tracing and fingerprint options of the request. */
   public CompletedRun run(RunRequest request, Progress progress) {
     return execute(request, () -> false, progress).orElseThrow().run();
   }
 
-  /** Runs the scenario with {@link RunRequest#plain}. */
+  /** Runs the scenario without tracing or recording ({@link RunRequest#plain}). */
   public CompletedRun run(Progress progress) {
     return run(RunRequest.plain(), progress);
   }
 
-  /** Traces the run until its first violation, or until {@code enough} holds at a checkpoint. */
+  /**
+   * Runs the scenario and passes its steps to {@code trace}. It stops at the first violation, or
+   * once {@code enough} returns true, which is polled at each checkpoint.
+   */
   public void runUntil(BooleanSupplier enough, Consumer<TraceEntry> trace, Progress progress) {
     execute(RunRequest.tracedTo(trace), enough, progress);
   }
 
   /**
-   * Runs the scenario up to its first violation and records everything that happens. Of a run
-   * without a history only the end is recorded, which takes an additional run to find.
+   * Runs the scenario up to its first violation and records everything that happens. If the
+   * scenario keeps no operation history, only the last part of the run is recorded, and an
+   * additional run is needed first to find where it ends.
    */
   public RunRecording record(Progress progress) {
     return record(Optional.empty(), new Recording(), progress);
   }
 
   /**
-   * @param known the result of an earlier run, which saves the additional run
+   * Runs the scenario up to its first violation, and writes its events to the given recording.
+   *
+   * @param known the result of an earlier run; it saves the run that is otherwise needed to find
+   *     the end of a scenario without an operation history
    */
   RunRecording record(Optional<RunResult> known, Recording recording, Progress progress) {
     known
@@ -153,7 +174,10 @@ public final class Execution {
 
   private record PreparedResult(CompletedRun run, PreparedRun prepared) {}
 
-  /** Returns empty if the run was abandoned at a checkpoint. */
+  /**
+   * Runs the scenario while holding a memory reserve. Returns empty if {@code abandon} returned
+   * true at one of the run's checkpoints.
+   */
   private Optional<PreparedResult> execute(
       RunRequest request, BooleanSupplier abandon, Progress progress) {
     long began = System.nanoTime();
@@ -196,7 +220,10 @@ public final class Execution {
     return Optional.of(new PreparedResult(run, prepared));
   }
 
-  /** Passes each trace entry to a witness, together with the current fingerprint. */
+  /**
+   * Passes each trace entry to a {@link Witness} listener, together with the run's current
+   * fingerprint.
+   */
   private static final class WitnessAdapter implements Consumer<TraceEntry> {
     private final Witness witness;
     private @Nullable Simulation simulation;

@@ -2,17 +2,17 @@ package dev.faultline.execution;
 
 import java.util.Locale;
 
-/** Fingerprints in text: sixteen hexadecimal digits. */
+/** Converts fingerprints to and from text of sixteen hexadecimal digits. */
 public final class Fingerprints {
   private Fingerprints() {}
 
-  /** Writes a fingerprint. */
+  /** Formats a fingerprint as sixteen hexadecimal digits. */
   public static String text(long fingerprint) {
     return String.format(Locale.ROOT, "%016x", fingerprint);
   }
 
   /**
-   * Reads a fingerprint.
+   * Parses a fingerprint from hexadecimal digits.
    *
    * @throws NumberFormatException if the text is not a fingerprint
    */

@@ -6,12 +6,13 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * The outcome of running a completed run again to record it. The first run records nothing, which
- * keeps it fast.
+ * The outcome of running a scenario a second time to record its events. The first run records
+ * nothing, which keeps it fast.
  *
- * @param recording the first run with the events of the second; empty if memory ran out or the runs
- *     differ
- * @param traced whether the fallback trace holds the steps of the run
+ * @param recording the result of the first run with the events of the second; empty if memory ran
+ *     out or the runs differ
+ * @param traced whether the recording did not fit into memory, and the fallback trace received the
+ *     steps of the run instead
  * @param divergence where the second run differed from the first
  */
 public record Repetition(

@@ -32,7 +32,7 @@ public final class Reserve {
     memory.clear();
   }
 
-  /** Holds a reserve during the run, and releases it afterwards. */
+  /** Calls {@code run} while holding a memory reserve, and releases the reserve afterwards. */
   static <T> T during(Supplier<T> run) {
     Reserve reserve = new Reserve();
     try {

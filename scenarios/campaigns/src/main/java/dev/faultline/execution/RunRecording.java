@@ -13,7 +13,10 @@ import dev.faultline.scenario.Scenario;
  */
 public record RunRecording(
     CompletedRun run, Recording recording, PreparedRun prepared, Protocols protocols) {
-  /** Returns what a story needs to know about the run. */
+  /**
+   * Returns the data that is needed to explain the run step by step: its result, events, servers,
+   * invariants and service.
+   */
   public Account account() {
     Scenario scenario = run.scenario();
     return new Account(

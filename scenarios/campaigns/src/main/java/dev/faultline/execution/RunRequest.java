@@ -6,16 +6,18 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Says how {@link Execution#run(RunRequest, Progress)} observes a run.
+ * The options with which {@link Execution#run(RunRequest, Progress)} traces or records a run.
  *
- * @param options the trace or tape, and whether message contents enter the fingerprint
- * @param stopsAtViolation whether the run ends at its first violation, even if its execution
- *     otherwise keeps going
- * @param witness sees every step with the fingerprint so far; it replaces the trace
+ * @param options the trace listener or the recording, and whether the fingerprint covers message
+ *     contents
+ * @param stopsAtViolation whether the run ends at its first violation, even if the {@link
+ *     Execution} is set to keep going
+ * @param witness a listener that receives every step with the fingerprint so far; it replaces the
+ *     trace listener
  */
 public record RunRequest(
     Options options, boolean stopsAtViolation, Optional<Execution.Witness> witness) {
-  /** Requests a run that nothing observes. */
+  /** Requests a run without tracing or recording. */
   public static RunRequest plain() {
     return new RunRequest(Options.DEFAULT, false, Optional.empty());
   }
@@ -25,7 +27,10 @@ public record RunRequest(
     return new RunRequest(Options.DEFAULT.withContents(true), false, Optional.empty());
   }
 
-  /** Requests a run as {@link #withContents} does, and passes every step to a witness. */
+  /**
+   * Requests a run whose fingerprint covers message contents, as {@link #withContents} does, and
+   * which passes every step to the given listener.
+   */
   public static RunRequest witnessedBy(Execution.Witness witness) {
     return new RunRequest(Options.DEFAULT.withContents(true), false, Optional.of(witness));
   }

@@ -11,7 +11,7 @@ import java.util.Optional;
 
 /**
  * Turns a scenario into a simulation. Single runs, campaigns, the shrinker and the debugger all
- * start here. The checks hold state, so a setup starts one simulation only.
+ * start here. An instance can start only one simulation, because its checks hold state.
  */
 public final class RunSetup {
   private final Scenario scenario;
@@ -19,9 +19,10 @@ public final class RunSetup {
   private final PreparedRun prepared;
 
   /**
-   * Prepares the scenario.
+   * Prepares the deployment, the settings and the checks of the scenario.
    *
-   * @param vigil is notified before the preparation, and again when the simulation exists
+   * @param vigil the listener for hang detection; it is notified before the preparation, and again
+   *     when the simulation exists
    */
   public RunSetup(Scenario scenario, Protocols protocols, Vigil vigil) {
     this.scenario = scenario;
@@ -36,7 +37,7 @@ public final class RunSetup {
   }
 
   /**
-   * Creates the simulation with the scenario's checks, which starts its nodes.
+   * Creates the simulation with the scenario's checks. Creating it also starts the simulated nodes.
    *
    * @param observers see every fact, after the scenario's own observers
    */

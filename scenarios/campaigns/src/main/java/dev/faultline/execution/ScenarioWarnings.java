@@ -19,7 +19,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** Finds what deserves a warning before a scenario is run. */
+/** Finds problems in a scenario that the user should be warned about before it runs. */
 public final class ScenarioWarnings {
   private ScenarioWarnings() {}
 
@@ -60,7 +60,10 @@ public final class ScenarioWarnings {
         .toList();
   }
 
-  /** Returns whether this is a minimal scenario for a safety violation, which no outage excuses. */
+  /**
+   * Returns whether the scenario is the result of shrinking a safety violation. Such a violation is
+   * a bug even if the faults make the system unavailable.
+   */
   private static boolean isSafetyCounterexample(Scenario scenario) {
     return scenario
         .found()
@@ -69,7 +72,10 @@ public final class ScenarioWarnings {
         .isPresent();
   }
 
-  /** Returns the budgets for these members, or the initial ones if that system is invalid. */
+  /**
+   * Returns the fault budgets of the system when it has exactly these members. If the protocol
+   * rejects that membership, it returns those of the initial system.
+   */
   private static Budgets budgets(SystemSection system, List<NodeId> members, Protocols protocols) {
     try {
       return Budgets.of(protocols.deploy(system.withServers(members, List.of())));

@@ -17,8 +17,8 @@ import java.util.regex.Pattern;
  */
 public final class SecondJvm implements AutoCloseable {
   /**
-   * The main class of the command line. It is a string because that module depends on this one; the
-   * class is stable API, and the second JVM needs it on the class path.
+   * The name of the command line's main class, which the second JVM needs on its class path. It is
+   * a string because the command-line module depends on this one. The class is stable API.
    */
   public static final String MAIN = "dev.faultline.cli.Main";
 
@@ -35,7 +35,10 @@ public final class SecondJvm implements AutoCloseable {
           "-Duser.country=TR",
           "-Duser.timezone=Pacific/Chatham");
 
-  /** Environment variables with JVM options. A JVM refuses to start with two collectors. */
+  /**
+   * The environment variables that pass options to a JVM. Any choice of garbage collector is
+   * removed from them for the second JVM, because a JVM refuses to start with two collectors.
+   */
   private static final List<String> VARIABLES_WITH_OPTIONS =
       List.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS");
 

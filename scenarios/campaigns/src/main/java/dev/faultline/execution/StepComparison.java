@@ -28,7 +28,9 @@ final class StepComparison implements Execution.Witness {
   record Difference(long event, long time, String what, String here, String there) {}
 
   /**
-   * @param others the lines of {@link #line}, one for each step of the other run
+   * Creates a comparison with the printed steps of another run.
+   *
+   * @param others the steps of the other run, one per line, as {@link #line} formats them
    */
   StepComparison(BufferedReader others) {
     this.others = others;
@@ -86,7 +88,10 @@ final class StepComparison implements Execution.Witness {
     return end < 0 ? line : line.substring(0, end);
   }
 
-  /** Returns the first difference, including the case that the other run is longer. */
+  /**
+   * Returns the first difference between the two runs, if any. It is also a difference if the other
+   * run has further steps after this one has ended.
+   */
   Optional<Difference> difference(long end) {
     if (difference == null) {
       String there = next();

@@ -51,8 +51,10 @@ public final class Verification {
   }
 
   /**
-   * @param twin the arguments that make this program run the same scenario and write {@link
-   *     #report}
+   * Prepares to compare a run in this JVM with the same run in a second JVM.
+   *
+   * @param twin the command-line arguments that make the second JVM run the same scenario and print
+   *     its {@link #report}
    * @param result formats the result of a run, without the parts that may legitimately differ
    */
   public Verification(
@@ -62,14 +64,17 @@ public final class Verification {
     this.result = result;
   }
 
-  /** Returns the text that is compared first: one checkpoint per line, then the result. */
+  /**
+   * Returns the summary of a run that the two JVMs compare first: one intermediate fingerprint
+   * (checkpoint) per line, then the result.
+   */
   public static String report(CompletedRun run, String result) {
     return run.checkpoints().stream()
         .map(Verification::line)
         .collect(Collectors.joining("\n", "", "\n\n" + result));
   }
 
-  /** Returns a witness that prints every step as a line, for the other JVM to compare. */
+  /** Returns a listener that prints every step of a run as a line, for the other JVM to compare. */
   public static Execution.Witness teller(Consumer<String> lines) {
     return (entry, fingerprint) -> lines.accept(StepComparison.line(entry, fingerprint));
   }
@@ -83,7 +88,7 @@ public final class Verification {
   }
 
   /**
-   * Runs both sides and compares them.
+   * Runs the scenario in this JVM and in a second one, and compares the runs.
    *
    * @throws IOException if the second JVM cannot be started or fails
    */

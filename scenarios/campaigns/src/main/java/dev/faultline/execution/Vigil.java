@@ -4,7 +4,10 @@ import dev.faultline.scenario.Scenario;
 import dev.faultline.simulation.Simulation;
 import java.util.Optional;
 
-/** A run listener: it receives each run, so that a watchdog on another thread can monitor it. */
+/**
+ * A listener that is told about each simulation that a thread is about to run, so that a watchdog
+ * on another thread can detect hangs.
+ */
 public interface Vigil {
   /** Ignores all runs. */
   Vigil NONE = (scenario, simulation) -> {};

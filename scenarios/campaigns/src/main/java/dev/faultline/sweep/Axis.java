@@ -8,11 +8,11 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * A setting, and the values that a sweep gives it.
+ * One dimension of a parameter sweep: a scenario setting, and the values that the sweep gives it.
  *
- * @param values in YAML; ascending if they have an order, otherwise as they were given
- * @param isOrdered whether the values are several quantities of one kind, or ranges such as {@code
- *     150ms..300ms}
+ * @param values in YAML; ascending if they can be sorted, otherwise as they were given
+ * @param isOrdered whether the values can be sorted: they are several quantities of one kind, or
+ *     ranges such as {@code 150ms..300ms}
  * @param unit the standard unit of all values, if each is a single quantity
  */
 public record Axis(String path, List<String> values, boolean isOrdered, Optional<String> unit) {
@@ -48,7 +48,10 @@ public record Axis(String path, List<String> values, boolean isOrdered, Optional
     return ends(value).mapToDouble(end -> number(end).doubleValue()).average().orElseThrow();
   }
 
-  /** Converts a value to a number in the standard unit of its axis. */
+  /**
+   * Parses a value such as {@code 1.5s} to a number in the standard unit of its kind: milliseconds
+   * for a time, and per second for a rate.
+   */
   public static BigDecimal number(String value) {
     return Quantity.parse(value).orElseThrow().standard().number();
   }
@@ -58,7 +61,9 @@ public record Axis(String path, List<String> values, boolean isOrdered, Optional
     return Quantity.parse(value).map(quantity -> quantity.standard().toString()).orElse(value);
   }
 
-  /** Returns the last segment of the path, such as {@code rate}. */
+  /**
+   * Returns the last segment of the setting's path, such as {@code rate} for {@code workload.rate}.
+   */
   public String key() {
     return path.substring(path.lastIndexOf('.') + 1);
   }

@@ -13,14 +13,17 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * The Cartesian product of some axes. One ordered axis, preferably the load, is the x-axis; each
- * combination of the other axes forms a line along it.
+ * The grid of a parameter sweep: all combinations of the values of the varied settings (axes). One
+ * axis with sortable values, preferably the load, is the x-axis. Each combination of the other axes
+ * forms a line along the x-axis, as in a chart.
  */
 public final class Grid {
   private final List<Axis> axes = new ArrayList<>();
   private final Optional<Axis> along;
 
   /**
+   * Creates the grid from the {@code --vary} options.
+   *
    * @throws InputException if a setting or a value occurs twice, or a range is invalid
    */
   public Grid(List<Variation> variations) {
@@ -42,7 +45,10 @@ public final class Grid {
     along.ifPresent(axes::addLast);
   }
 
-  /** How many points a grid would have. */
+  /**
+   * Returns the number of value combinations in a grid with these {@code --vary} options, without
+   * building it.
+   */
   public static BigInteger size(List<Variation> variations) {
     return variations.stream().map(Variation::count).reduce(BigInteger.ONE, BigInteger::multiply);
   }
@@ -52,12 +58,18 @@ public final class Grid {
     return List.copyOf(axes);
   }
 
-  /** Returns the x-axis; empty if no axis is ordered, so that each line is a single point. */
+  /**
+   * Returns the x-axis. It is empty if no axis has sortable values; each line is then a single
+   * point.
+   */
   public Optional<Axis> along() {
     return along;
   }
 
-  /** Returns the axes whose values distinguish the lines. */
+  /**
+   * Returns all axes except the x-axis. Each combination of their values is one line of the sweep's
+   * chart.
+   */
   public List<Axis> across() {
     return axes().subList(0, axes.size() - (along.isPresent() ? 1 : 0));
   }
@@ -84,7 +96,10 @@ public final class Grid {
     return place;
   }
 
-  /** The values of each point, line by line. */
+  /**
+   * Returns all combinations of values, each with one value per axis. The value on the x-axis
+   * varies fastest.
+   */
   List<List<String>> combinations() {
     List<List<String>> all = List.of(List.of());
     for (Axis axis : axes) {
@@ -98,7 +113,10 @@ public final class Grid {
     return all;
   }
 
-  /** Returns the overrides of a point, with parents before the children they would overwrite. */
+  /**
+   * Returns the {@code path=value} overrides for one combination of values. Shorter paths come
+   * first, so that setting a whole section does not overwrite a setting inside it.
+   */
   List<String> overrides(List<String> values) {
     return IntStream.range(0, axes.size())
         .boxed()
@@ -107,14 +125,20 @@ public final class Grid {
         .toList();
   }
 
-  /** Returns the display name of an axis: its key, or its path if the key is ambiguous. */
+  /**
+   * Returns the display name of an axis: the last segment of its setting's path, or the whole path
+   * if another axis has the same last segment.
+   */
   public String name(Axis axis) {
     return axes.stream().filter(other -> other.key().equals(axis.key())).count() > 1
         ? axis.path()
         : axis.key();
   }
 
-  /** Returns the name of a point's line, such as {@code p2c, nodes 10}; empty for a single line. */
+  /**
+   * Returns the name of the chart line that a combination of values belongs to, such as {@code p2c,
+   * nodes 10}; empty if the sweep has a single line.
+   */
   String lineName(List<String> values) {
     return IntStream.range(0, across().size())
         .filter(i -> axes.get(i).values().size() > 1 || along.isEmpty())

@@ -4,11 +4,11 @@ import dev.faultline.scenario.Scenario;
 import java.util.List;
 
 /**
- * One combination of values of a grid.
+ * One point of a sweep's grid: a combination of values, with the scenario that results from it.
  *
  * @param values one for each axis
- * @param place the index along its line, from 0
- * @param overrides all overrides that turn the file into its scenario
+ * @param place the index on the x-axis, from 0
+ * @param overrides all overrides that turn the scenario file into the scenario of this point
  * @param digest a hash of everything but the seed that determines a run: scenario, data and code
  */
 public record Point(

@@ -13,13 +13,17 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The results of a point over its seeds. Its metrics require {@link #hasTraffic}.
+ * The results of one point of a sweep's grid, over all its seeds. Its metrics are defined only if
+ * {@link #hasTraffic} is true.
  *
  * @param runs the finished runs, in seed order
  * @param seeds the planned number of runs
  */
 public record PointResult(Point point, List<RunSummary> runs, long seeds) {
-  /** Ranks points without a violated invariant first, then by p99, then by availability. */
+  /**
+   * Compares two grid points, the better first: by whether an invariant was violated, then by p99
+   * latency, then by availability.
+   */
   static int rank(PointResult one, PointResult other) {
     return Comparator.comparing((PointResult each) -> each.standing() == Standing.BROKEN)
         .thenComparingDouble(each -> each.hasTraffic() ? each.latency(99).middle() : Double.NaN)
@@ -27,7 +31,7 @@ public record PointResult(Point point, List<RunSummary> runs, long seeds) {
         .compare(one, other);
   }
 
-  /** Returns the most severe status of its runs so far. */
+  /** Returns the most severe check status among the runs of this grid point so far. */
   public Standing standing() {
     return runs.stream()
         .map(RunSummary::standing)
@@ -50,7 +54,10 @@ public record PointResult(Point point, List<RunSummary> runs, long seeds) {
     return withTraffic().findAny().isPresent();
   }
 
-  /** See {@link RunSummary#percentile}. */
+  /**
+   * Returns a latency percentile as its median and range over the seeds. See {@link
+   * RunSummary#percentile}.
+   */
   public SeedSpread latency(double percent) {
     return SeedSpread.aroundMedian(withTraffic().mapToDouble(run -> run.percentile(percent)));
   }
@@ -70,7 +77,10 @@ public record PointResult(Point point, List<RunSummary> runs, long seeds) {
     return Harm.worst(runs.stream().map(RunSummary::harm).toList());
   }
 
-  /** Returns the value of a scoped gate under the worst seed, which decides the point's status. */
+  /**
+   * Returns the worst value over all seeds that a gate with {@code window} or {@code during}
+   * measured. That value decides whether this grid point passes the gate.
+   */
   public Optional<JudgedFigure> worst(String gate) {
     return judged(gate)
         .max(
@@ -80,7 +90,10 @@ public record PointResult(Point point, List<RunSummary> runs, long seeds) {
                     : -figure.span().value()));
   }
 
-  /** Returns the value of {@link #worst}, together with the range over all seeds. */
+  /**
+   * Returns the worst value that a gate measured (see {@link #worst}), together with its minimum
+   * and maximum over all seeds.
+   */
   public Optional<SeedSpread> aroundWorst(String gate) {
     DoubleSummaryStatistics all =
         judged(gate).mapToDouble(figure -> figure.span().value()).summaryStatistics();
@@ -96,7 +109,10 @@ public record PointResult(Point point, List<RunSummary> runs, long seeds) {
     return runs.stream().filter(run -> run.due() > 0);
   }
 
-  /** Its checks in a few words: {@code missed latency.p99 (2 of 5 seeds)}. */
+  /**
+   * Summarizes the check results of this grid point in a few words, such as {@code missed:
+   * latency.p99 (2 of 5 seeds)}.
+   */
   public String checks() {
     if (runs.isEmpty()) {
       return "not run";

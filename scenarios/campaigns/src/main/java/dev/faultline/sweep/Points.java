@@ -25,19 +25,26 @@ public final class Points {
   private final String code;
   private final ScenarioLoader loader;
 
-  /** Points share equal workloads, which may list a million arrivals. */
+  /**
+   * Interns workloads, so that grid points with equal workloads share one instance. A workload may
+   * list a million arrival times.
+   */
   private final Map<WorkloadSettings, WorkloadSettings> workloads = new HashMap<>();
 
   /**
-   * @param code a digest of the program and of the user's classes
+   * Creates a loader of grid points that ignores notes on data files.
+   *
+   * @param code a hash of the program and of the user's classes
    */
   public Points(Protocols protocols, String code) {
     this(protocols, code, remark -> {});
   }
 
   /**
-   * @param code a digest of the program and of the user's classes
-   * @param remarks gets what {@link ScenarioLoader} says about data files
+   * Creates a loader of grid points.
+   *
+   * @param code a hash of the program and of the user's classes
+   * @param remarks receives the notes of {@link ScenarioLoader} on data files
    */
   public Points(Protocols protocols, String code, Consumer<String> remarks) {
     this.loader = new ScenarioLoader(protocols, remarks);
@@ -46,10 +53,11 @@ public final class Points {
   }
 
   /**
-   * The points, line by line.
+   * Loads the scenario of every point of the grid, and returns the points with the x-axis varying
+   * fastest.
    *
-   * @param settings overrides for all of them
-   * @throws ScenarioException when one cannot be used
+   * @param settings overrides for all points
+   * @throws ScenarioException when the scenario of a point cannot be used
    */
   public List<Point> load(Path file, List<String> settings, Grid grid) {
     List<Point> points = new ArrayList<>();
@@ -92,7 +100,10 @@ public final class Points {
     return workloads.computeIfAbsent(workload, first -> first);
   }
 
-  /** Attributes a load error to its point; the loader reports all overrides as {@code --set}. */
+  /**
+   * Rewrites a scenario loading error so that it names the {@code --vary} values of the grid point.
+   * The loader reports every override as {@code --set}.
+   */
   private static String attributeToPoint(String message, List<String> varied) {
     List<String> shown =
         varied.stream().map(each -> each.replaceAll("[\\s\\p{Cntrl}]+", " ")).toList();

@@ -26,7 +26,10 @@ public record Quantity(BigDecimal number, String unit) {
         : Optional.empty();
   }
 
-  /** Converts to the unit that tables use for this kind: milliseconds, or per second. */
+  /**
+   * Converts a time to milliseconds and a rate to per second, the units that tables use. Other
+   * quantities are returned unchanged.
+   */
   public Quantity standard() {
     return switch (unit) {
       case "ns", "us", "µs", "s", "m", "h" -> in("ms");
@@ -39,7 +42,10 @@ public record Quantity(BigDecimal number, String unit) {
     return standard().unit.equals(other.standard().unit);
   }
 
-  /** Returns evenly spaced values from this one to {@code last}, in the smaller of their units. */
+  /**
+   * Returns {@code count} evenly spaced quantities from this one to {@code last}, in the smaller of
+   * the two units.
+   */
   List<Quantity> stepsTo(Quantity last, int count) {
     String common = size(unit) <= size(last.unit) ? unit : last.unit;
     BigDecimal from = in(common).number;

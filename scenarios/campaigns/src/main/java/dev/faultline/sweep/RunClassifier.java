@@ -10,9 +10,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Classifies a run, distinguishing missed thresholds from violated invariants. */
+/**
+ * Determines the check status of a run in a sweep, distinguishing missed performance thresholds
+ * from violated invariants.
+ */
 final class RunClassifier {
-  /** Is listed with the failed checks, because passing under part of the load proves nothing. */
+  /**
+   * The label that is listed among the failed checks if operations never started because all
+   * clients were busy. Passing under only part of the load proves nothing.
+   */
   private static final String TOO_FEW_CLIENTS = "too few clients";
 
   private static final String SATURATED = "saturated";
@@ -32,7 +38,11 @@ final class RunClassifier {
         .forEach(each -> (isOfThreshold(each) || isCollapse(each) ? missed : broken).add(each));
   }
 
-  /** Excludes stalls: a system that fails its probes without load may cause its own backlog. */
+  /**
+   * Returns whether a violation is an overload collapse, which a sweep counts as a missed
+   * threshold. A stall does not count: a system that fails its probe requests without load may have
+   * caused its own backlog.
+   */
   private static boolean isCollapse(Violation violation) {
     return violation.isOfOverload() && violation.standstill().isEmpty();
   }
@@ -62,7 +72,10 @@ final class RunClassifier {
     };
   }
 
-  /** Returns whether a name from {@link #failed} is a check, rather than a load limit. */
+  /**
+   * Returns whether an entry of {@link #failed} is the name of a check, rather than the label "too
+   * few clients" or "saturated".
+   */
   static boolean isCheck(String name) {
     return !name.equals(TOO_FEW_CLIENTS) && !name.equals(SATURATED);
   }

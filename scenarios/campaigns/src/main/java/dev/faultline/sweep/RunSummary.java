@@ -13,17 +13,19 @@ import java.util.Optional;
 /**
  * The data that a sweep keeps of a run. Times are virtual nanoseconds.
  *
- * @param isExpected whether its status is expected; a missed threshold always is
+ * @param isExpected whether the scenario expects the run's check status; a missed threshold always
+ *     counts as expected
  * @param failed the failed checks, invariants before thresholds
- * @param why the reason for the first failure or for being undecided; empty if all pass
- * @param due operations that count for availability
- * @param neverStarted those of them that never started
+ * @param why the reason for the first failure or for being undecided; empty if all checks pass
+ * @param due the number of scheduled operations that count for availability
+ * @param neverStarted how many of the scheduled operations never started
  * @param measured the time from the end of the warm-up to the end of the fault phase
  * @param latency of the operations that succeeded
- * @param tail the latency of all scheduled operations at those {@link #PERCENTILES} that succeeded
+ * @param tail the latency of all scheduled operations at each of the {@link #PERCENTILES}; it ends
+ *     before the first percentile that falls on an unsuccessful operation
  * @param outage the total outage time
- * @param servers empty if no server has workers
- * @param judged the values of the gates with {@code window} or {@code during}
+ * @param servers the load of the servers; empty if no server has workers
+ * @param judged the values that the gates with {@code window} or {@code during} measured
  */
 public record RunSummary(
     long seed,
@@ -51,7 +53,10 @@ public record RunSummary(
           10.0, 30.0, 50.0, 65.0, 80.0, 90.0, 95.0, 98.0, 99.0, 99.5, 99.8, 99.9, 99.95, 99.98,
           99.99);
 
-  /** The latency of the successful operations, which thresholds check. */
+  /**
+   * Latency statistics of the successful operations, in virtual nanoseconds. Latency thresholds are
+   * checked against these operations.
+   */
   public record Successes(long mean, long p50, long p90, long p99, long p999, long max) {
     private static Successes of(Latencies all) {
       return new Successes(
@@ -65,10 +70,10 @@ public record RunSummary(
   }
 
   /**
-   * The load of the servers that have workers.
+   * The utilisation and queue lengths of the servers that model worker threads.
    *
-   * @param utilisation of an average one, in [0, 1]
-   * @param busiest the highest utilisation
+   * @param utilisation the mean over these servers, in [0, 1]
+   * @param busiest the highest utilisation of any of them
    */
   public record Servers(
       int count, double utilisation, double busiest, double meanQueue, long longestQueue) {
@@ -85,7 +90,7 @@ public record RunSummary(
     judged = List.copyOf(Objects.requireNonNullElse(judged, List.of()));
   }
 
-  /** Creates the summary of a run without scoped gates. */
+  /** Creates the summary of a run that has no gates with {@code window} or {@code during}. */
   public RunSummary(
       long seed,
       long fingerprint,
@@ -193,7 +198,10 @@ public record RunSummary(
         JudgedFigure.of(result));
   }
 
-  /** Returns the value that the gate with this {@linkplain JudgedFigure#key key} checked. */
+  /**
+   * Returns the value that a gate with {@code window} or {@code during} measured in this run, given
+   * the gate's {@linkplain JudgedFigure#key key}.
+   */
   public Optional<JudgedFigure> judgedBy(String gate) {
     return judged.stream().filter(figure -> figure.key().equals(gate)).findFirst();
   }

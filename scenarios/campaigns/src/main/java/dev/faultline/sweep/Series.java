@@ -5,17 +5,21 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A line of a sweep: the points that differ only along one axis, ascending.
+ * One line in the chart of a sweep: the results of the grid points that differ only on the x-axis,
+ * in ascending order.
  *
- * @param name empty for the only one
+ * @param name the label of the line; empty if the sweep has only one
  */
 public record Series(String name, List<PointResult> points) {
-  /** The highest value at which all checks hold on all seeds. */
+  /** Returns the highest x-axis value at which all checks pass on all seeds. */
   public Optional<String> highestHolding() {
     return points.reversed().stream().filter(PointResult::holds).findFirst().map(Series::value);
   }
 
-  /** The lowest value from which all checks hold on all seeds up to the highest value tried. */
+  /**
+   * Returns the lowest x-axis value such that all checks pass on all seeds at that value and at
+   * every higher one tried.
+   */
   public Optional<String> holdsFrom() {
     return points.reversed().stream()
         .takeWhile(PointResult::holds)
@@ -23,7 +27,10 @@ public record Series(String name, List<PointResult> points) {
         .map(Series::value);
   }
 
-  /** Returns whether the checks pass at every value below one at which they pass. */
+  /**
+   * Returns whether the results along the x-axis never go from failing back to passing. Points that
+   * need more runs are ignored.
+   */
   public boolean isMonotone() {
     return points.stream()
         .filter(point -> !point.isOpen())
@@ -31,7 +38,7 @@ public record Series(String name, List<PointResult> points) {
         .noneMatch(PointResult::holds);
   }
 
-  /** Describes the values at which all checks pass, such as {@code up to 700/s}. */
+  /** Describes the x-axis values at which all checks pass, such as {@code up to 700/s}. */
   public String holding(Axis along) {
     if (points.stream().anyMatch(PointResult::isOpen)) {
       return highestHolding().isEmpty() ? "not known yet" : "so far " + passingRanges();
@@ -54,7 +61,11 @@ public record Series(String name, List<PointResult> points) {
     return passingRanges() + (along.isLoad() ? " (not monotone)" : "");
   }
 
-  /** Describes the lower limit. A passing value below a failing one may have passed by chance. */
+  /**
+   * Describes the lowest x-axis value from which on all checks pass, such as {@code with at least
+   * 11 servers}. Passing values below a failing one are mentioned separately, because they may have
+   * passed by chance.
+   */
   private String atLeast(Axis along) {
     int holding = (int) points.reversed().stream().takeWhile(PointResult::holds).count();
     List<PointResult> below = points.subList(0, points.size() - holding);

@@ -6,14 +6,18 @@ import java.util.Locale;
 public enum Standing {
   /** All checks pass. */
   HOLD,
-  /** None failed, but a bound was hit, a check gave up, or nothing happened. */
+  /**
+   * No check failed, but the run hit a resource limit, a check reached no verdict, or nothing
+   * happened.
+   */
   UNDECIDED,
   /**
-   * Only thresholds failed, overload kept the system from recovering, or clients were too few for
-   * the load: what a sweep is there to find.
+   * The run missed a performance target without violating an invariant: only thresholds failed,
+   * overload kept the system from recovering, or there were too few clients for the load. Sweeps
+   * exist to find these cases.
    */
   MISSED,
-  /** An invariant was violated, which no load or setting excuses. */
+  /** An invariant was violated, which is a bug under any load or setting. */
   BROKEN;
 
   /** Returns the name that tables show. */

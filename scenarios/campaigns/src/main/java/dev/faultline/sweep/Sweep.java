@@ -13,19 +13,23 @@ import java.util.stream.Stream;
 /**
  * A parameter sweep: every point of a grid, run under the same seeds.
  *
- * @param points line by line
- * @param at the {@link #focus}, once the user or the results have chosen it
+ * @param points the grid points, with the x-axis varying fastest
+ * @param at the x-axis index at which lines are ranked ({@link #focus}), once the user or the
+ *     results have chosen it
  */
 public record Sweep(Grid grid, List<Point> points, Seeds seeds, Optional<Integer> at) {
-  /** A point under one seed. */
+  /** One run of a sweep: a grid point and a seed. */
   public record Run(Point point, long seed) {
-    /** See {@link Point#key}. */
+    /** Returns the key under which the result of this run is cached. See {@link Point#key}. */
     public String key() {
       return point.key(seed);
     }
   }
 
-  /** Returns the index on the x-axis at which lines are ranked and shown in detail. */
+  /**
+   * Returns the index of the x-axis value at which the lines of the sweep are ranked and shown in
+   * detail. It defaults to the highest value.
+   */
   public int focus() {
     return at.orElse(grid.pointsPerLine() - 1);
   }
@@ -35,7 +39,10 @@ public record Sweep(Grid grid, List<Point> points, Seeds seeds, Optional<Integer
     return points.getFirst().scenario().name();
   }
 
-  /** Orders runs by seed and by distance from the focus, so a partial sweep has its ranking. */
+  /**
+   * Returns all runs in execution order: seed by seed, and for each seed the grid points nearest to
+   * {@link #focus} first. An interrupted sweep can then already rank its lines.
+   */
   public List<Run> runs() {
     List<Point> urgent =
         points.stream()
@@ -49,13 +56,18 @@ public record Sweep(Grid grid, List<Point> points, Seeds seeds, Optional<Integer
     return points.size() * seeds.count();
   }
 
-  /** Returns whether there is only one line, whose points are compared with each other. */
+  /**
+   * Returns whether the sweep varies only its x-axis. Its points are then compared with each other,
+   * instead of its lines.
+   */
   public boolean isOneLine() {
     return grid.along().isPresent() && points.size() == grid.pointsPerLine();
   }
 
   /**
-   * @param done the runs so far by their keys, in whichever order they ended
+   * Assembles the results of the sweep from the runs that have finished.
+   *
+   * @param done the finished runs by their cache keys, in any order
    */
   public SweepResult result(Map<String, RunSummary> done) {
     List<Series> lines = new ArrayList<>();

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 
 /** The results of a possibly incomplete sweep, in grid order. */
 public record SweepResult(Sweep sweep, List<Series> lines) {
-  /** A finished run. */
+  /** A finished run of a sweep, with its grid point. */
   public record Row(Point point, RunSummary run) {
     /** Returns whether the run ended as expected, counting a missed threshold as a violation. */
     public boolean meetsExpectation() {
@@ -26,14 +26,20 @@ public record SweepResult(Sweep sweep, List<Series> lines) {
     }
   }
 
-  /** Counts the decided runs that contradict their expectation, including missed thresholds. */
+  /**
+   * Counts the runs that did not end as their scenario expects. A missed threshold counts as a
+   * violation, and undecided runs are ignored.
+   */
   public long failures() {
     return rows()
         .filter(row -> row.run().standing() != Standing.UNDECIDED && !row.meetsExpectation())
         .count();
   }
 
-  /** The gates with {@code window} or {@code during} of any point, each key once. */
+  /**
+   * Returns the distinct gates with {@code window} or {@code during} in the scenarios of all grid
+   * points.
+   */
   public List<SweepView.Gate> gates() {
     Map<String, SweepView.Gate> gates = new LinkedHashMap<>();
     for (Point point : sweep.points()) {
@@ -56,8 +62,9 @@ public record SweepResult(Sweep sweep, List<Series> lines) {
   }
 
   /**
-   * Returns the sweep with its focus, unless it has one, at the highest value that any line
-   * sustains. A ranking at a value that overloads all lines would be meaningless.
+   * Returns the sweep with the x-axis value chosen at which its lines are ranked, unless it already
+   * has one. That is the highest value that any line sustains, because a ranking at a value that
+   * overloads all lines would be meaningless.
    */
   public Sweep focused() {
     if (sweep.at().isPresent() || sweep.isOneLine()) {
@@ -73,12 +80,15 @@ public record SweepResult(Sweep sweep, List<Series> lines) {
     return new Sweep(sweep.grid(), sweep.points(), sweep.seeds(), highest);
   }
 
-  /** The point of a line by which it is ranked. */
+  /** Returns the result of a line at the x-axis value at which lines are ranked. */
   public PointResult focus(Series line) {
     return line.points().get(sweep.focus());
   }
 
-  /** Names the focus, such as {@code rate 900/s}; empty if the lines are single points. */
+  /**
+   * Names the x-axis value at which lines are ranked, such as {@code rate 900/s}; empty if the
+   * sweep has no x-axis.
+   */
   public Optional<String> focusName() {
     return sweep
         .grid()
@@ -86,7 +96,9 @@ public record SweepResult(Sweep sweep, List<Series> lines) {
         .map(axis -> sweep.grid().name(axis) + " " + axis.values().get(sweep.focus()));
   }
 
-  /** The lines, the best first. */
+  /**
+   * Returns the lines of the sweep, the best first, ranked by their results at {@link Sweep#focus}.
+   */
   public List<Series> ranking() {
     return lines.stream().sorted(Comparator.comparing(this::focus, PointResult::rank)).toList();
   }
@@ -96,7 +108,10 @@ public record SweepResult(Sweep sweep, List<Series> lines) {
     return rows().map(Row::run).anyMatch(run -> run.standing() == standing && !run.isExpected());
   }
 
-  /** Returns one run for each status other than a pass, most severe first, at its lowest value. */
+  /**
+   * Returns one example run for each check status other than a pass, the most severe status first.
+   * It prefers unexpected runs, and then the lowest x-axis value.
+   */
   public List<Row> examples() {
     Comparator<Row> telling =
         Comparator.comparing((Row row) -> row.run().isExpected())

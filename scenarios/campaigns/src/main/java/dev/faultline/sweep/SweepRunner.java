@@ -111,7 +111,10 @@ public final class SweepRunner {
     }
   }
 
-  /** Runs continue after a violation, so that all are measured over the same period. */
+  /**
+   * Returns the task that executes and stores one run of the sweep. The run continues after a
+   * violation, so that all runs are measured over the same period.
+   */
   private Function<Vigil, RunSummary> task(Sweep sweep, Sweep.Run run) {
     return vigil -> {
       Execution execution =
@@ -151,7 +154,7 @@ public final class SweepRunner {
     return reused;
   }
 
-  /** The first run that never ended. */
+  /** Returns the first run that hung, if any. */
   public Optional<Unended> unended() {
     return unended.stream().findFirst();
   }

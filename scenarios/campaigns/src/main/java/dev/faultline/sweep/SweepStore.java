@@ -6,7 +6,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Stores the runs of a sweep, so that an interrupted sweep can resume. The defaults store nothing.
+ * Stores the runs of a sweep, so that an interrupted sweep can resume. The default methods store
+ * nothing.
  */
 public interface SweepStore {
   /** Stores nothing. */

@@ -24,7 +24,9 @@ public final class Variation {
   private final List<String> items;
 
   /**
-   * @throws InputException when the text has another form
+   * Parses the text of a {@code --vary} option.
+   *
+   * @throws InputException when the text does not have the form {@code PATH=a,b,c}
    */
   public Variation(String text) {
     int equals = text.indexOf('=');
@@ -57,7 +59,10 @@ public final class Variation {
     return new BigInteger(count);
   }
 
-  /** Expands all ranges. The caller must have checked that {@link #count()} is moderate. */
+  /**
+   * Returns the sweep axis for this option, with all ranges expanded to single values. The caller
+   * must have checked that {@link #count()} is not too large.
+   */
   Axis axis() {
     List<String> values = items.stream().flatMap(this::values).toList();
     Set<String> seen = new HashSet<>();
@@ -111,7 +116,10 @@ public final class Variation {
     return parts;
   }
 
-  /** Skips one character or a whole quoted string. As in YAML, a quote inside a word is literal. */
+  /**
+   * Returns the index after the character at {@code at}, or after the whole quoted string that
+   * starts there. As in YAML, a quote inside a word is an ordinary character.
+   */
   private int next(String values, int at) {
     char quote = values.charAt(at);
     boolean inWord = at > 0 && Character.isLetterOrDigit(values.charAt(at - 1));

@@ -23,7 +23,10 @@ public final class CampaignBudget {
     this.campaigns = campaigns;
   }
 
-  /** The settings of the next campaign: it gets a fair share of the time that is left. */
+  /**
+   * Returns the settings of the next campaign. Its time limit is the remaining time divided by the
+   * number of remaining campaigns.
+   */
   public CampaignSettings settings() {
     CampaignSettings settings = each;
     if (each.stopAfter().isPresent()) {

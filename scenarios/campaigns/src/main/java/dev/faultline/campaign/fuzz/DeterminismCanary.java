@@ -21,9 +21,9 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * Checks determinism by repeating a sample of a campaign's runs in this JVM and in a second one. It
- * compares the two, and compares isolated runs with those in the campaign, where other seeds ran
- * before and concurrently.
+ * Checks determinism by repeating a sample of a campaign's runs in this JVM and in a second one,
+ * and comparing their fingerprints. It also compares each run on its own with the same run in the
+ * campaign, where other seeds ran before it and concurrently.
  */
 public final class DeterminismCanary {
   private final Protocols protocols;
@@ -32,11 +32,13 @@ public final class DeterminismCanary {
   private final Function<CompletedRun, String> resultText;
 
   /**
+   * Creates a determinism check that starts a second JVM with the given command-line arguments.
+   *
    * @param fingerprintArguments make the second JVM print the fingerprint of each scenario file
    *     that follows them; see {@link Canary#start}
-   * @param twinArguments make it repeat the scenario file that follows them; see {@link
+   * @param twinArguments make the second JVM repeat the scenario file that follows them; see {@link
    *     Verification}
-   * @param resultText prints the result of a run as the second JVM does
+   * @param resultText formats the result of a run as the second JVM prints it
    */
   public DeterminismCanary(
       Protocols protocols,

@@ -97,7 +97,11 @@ public final class FuzzCampaign {
         scenarios);
   }
 
-  /** Checks only one seed: all seeds share the pinned sections, and drawn faults are tolerated. */
+  /**
+   * Returns whether the sections that the scenario keeps fixed are within the protocol's fault
+   * budget, and warns if not. Checking one seed is enough: all seeds share those sections, and
+   * randomly drawn faults are always within the budget.
+   */
   private boolean isWithinBudget(Swarm swarm) {
     boolean within =
         Tolerance.permits(swarm.draw(scenario, plan.settings().seeds().first()), protocols);
@@ -112,7 +116,10 @@ public final class FuzzCampaign {
     return within;
   }
 
-  /** Gives the warnings of a single run if some seeds keep the scenario's faults or workload. */
+  /**
+   * Reports the warnings that running the scenario once would give, if some seeds run the
+   * scenario's own faults or workload instead of random ones.
+   */
   private void warnOfOwnFaults(Swarm swarm) {
     if (AsWritten.applies(scenario)) {
       warnAsRun(swarm.scenario(scenario, AsWritten.next(plan.settings().seeds().first())));

@@ -16,13 +16,15 @@ public interface FuzzListener extends CampaignWatcher, ProgressMonitor {
   /** Receives a warning about the plan, before the search starts. */
   default void warning(String warning) {}
 
-  /** Receives a sentence that belongs into the report but does not affect the verdict. */
+  /**
+   * Receives an informational sentence for the campaign's report. It does not affect the verdict.
+   */
   default void note(String note) {}
 
   /**
    * Is called when the first seed is about to run.
    *
-   * @param settings with the time that the regression corpus has left over
+   * @param settings the campaign's limits, minus the time that the regression corpus took
    */
   default void searchStarted(CampaignSettings settings) {}
 
@@ -30,16 +32,18 @@ public interface FuzzListener extends CampaignWatcher, ProgressMonitor {
   default void searchEnded() {}
 
   /**
-   * Receives the failures in their final form, before the determinism canary runs.
+   * Receives the failures after any shrinking, before runs are repeated in a second JVM to check
+   * determinism.
    *
-   * @param hangs the candidates that hung during shrinking
+   * @param hangs the hangs that occurred in candidate scenarios during shrinking
    */
   default void failuresReady(CampaignResult search, List<FuzzFailure> failures, List<Hang> hangs) {}
 
   /**
    * Receives a seed that ran differently when it was repeated.
    *
-   * @throws IOException if it cannot be stored; the canary then counts as failed
+   * @throws IOException if the finding cannot be stored; the determinism check then counts as
+   *     failed
    */
   default void nondeterminism(Nondeterminism found) throws IOException {}
 

@@ -34,15 +34,18 @@ public record FuzzPlan(
     List<Path> corpus,
     Optional<Shrinking> shrinking,
     Optional<DeterminismCanary> canary) {
-  /** The default of {@link #maxUndecided}. */
+  /**
+   * The default share of a campaign's seeds that may be undecided in a pass; see {@link
+   * #maxUndecided}.
+   */
   public static final Share DEFAULT_MAX_UNDECIDED = Share.parse("1%");
 
   /**
-   * The limits of shrinking.
+   * The limits for shrinking the failures of a campaign.
    *
-   * @param version of this program, which minimal scenarios record
-   * @param effort the limit for each failure
-   * @param budget the limit for all failures, which several campaigns may share
+   * @param version the version of this program, which is written into minimal scenarios
+   * @param effort the run limit and the CPU time limit for each failure
+   * @param budget the CPU time for all failures, which several campaigns may share
    */
   public record Shrinking(String version, Effort effort, ShrinkBudget budget) {}
 
@@ -50,13 +53,19 @@ public record FuzzPlan(
     corpus = List.copyOf(corpus);
   }
 
-  /** Returns the seeds that a campaign must run to give one seed the same scenario again. */
+  /**
+   * Returns the seeds that must be rerun to reproduce the scenario of this seed. That is the seed
+   * alone, or all seeds up to it if the search strategy learns from earlier runs.
+   */
   public Seeds seedsLeadingTo(long seed) {
     long first = strategy.learns() ? settings.seeds().first() : seed;
     return new Seeds(first, seed - first + 1);
   }
 
-  /** Describes what the first seeds keep, draw and check: sentences by their labels. */
+  /**
+   * Describes the campaign's first {@code seeds} seeds for users: which parts of the scenario stay
+   * fixed, which are drawn at random, and what is checked. The result maps labels to sentences.
+   */
   public SequencedMap<String, String> describe(long seeds) {
     SequencedMap<String, String> text =
         CampaignPlan.of(scenario, protocols, settings.seeds().first(), seeds);

@@ -8,10 +8,11 @@ import java.util.Optional;
 /**
  * The output of a {@link FuzzCampaign}.
  *
- * @param search the counts and the coverage of the seeds, and why the search ended
- * @param failures one for each group of the search, in the same order
+ * @param search the outcomes and the coverage of the seeds, and why the search ended
+ * @param failures one for each failure group of the search, in the same order
  * @param regressions the scenarios of the regression corpus that still fail
- * @param asExpected whether the campaign worked and ended as its scenario expects
+ * @param asExpected whether the campaign ran without errors or nondeterminism, and ended as its
+ *     scenario expects
  */
 public record FuzzResult(
     CampaignResult search,

@@ -41,7 +41,10 @@ final class GroupShrinker {
 
   private static final Duration FIRST_TIME = Duration.ofSeconds(15);
 
-  /** A shorter attempt would achieve nothing. */
+  /**
+   * The least CPU time for which an attempt to shrink a failure is started; a shorter one would
+   * achieve nothing.
+   */
   private static final Duration MIN_TIME = Duration.ofSeconds(1);
 
   /** Shrinks one failure. */
@@ -56,7 +59,9 @@ final class GroupShrinker {
   private final CancellableTasks tasks;
   private final List<Hang> hangs = new ArrayList<>();
 
-  /** The smallest scenario of each group so far. */
+  /**
+   * The smallest failing scenario found so far for each failure group, by the index of the group.
+   */
   private final SortedMap<Integer, Minimal> minimals = new TreeMap<>();
 
   private final Set<Integer> givenUp = new TreeSet<>();
@@ -79,7 +84,10 @@ final class GroupShrinker {
             CancellableTasks.LONG_GRACE);
   }
 
-  /** Shrinks the groups, and returns a failure for each one. */
+  /**
+   * Shrinks one failing run of each failure group, and returns the groups with their minimal
+   * scenarios, in order.
+   */
   List<FuzzFailure> shrink(List<FailureGroup> groups) {
     budget.next();
     if (!groups.isEmpty()) {
@@ -123,7 +131,10 @@ final class GroupShrinker {
     return one.compareTo(other) < 0 ? one : other;
   }
 
-  /** Returns the groups to shrink further in the remaining time, those with most steps first. */
+  /**
+   * Returns the indexes of the failure groups whose shrinking was cut short and can continue in the
+   * remaining time. Groups whose scenario has the most steps come first.
+   */
   private List<Integer> unfinished() {
     List<Integer> unfinished =
         minimals.entrySet().stream()
@@ -178,7 +189,10 @@ final class GroupShrinker {
     };
   }
 
-  /** Records the outcome of a task. If it failed, the group keeps its previous result. */
+  /**
+   * Records the outcome of shrinking one failure group. If the task did not complete, the group
+   * keeps its previous result.
+   */
   private void recordOutcome(int group, String name, Shift.End<Optional<Minimal>> end) {
     switch (end) {
       case Shift.End.Done<Optional<Minimal>>(Optional<Minimal> minimal) ->

@@ -55,7 +55,11 @@ final class RegressionCorpusRun {
     }
   }
 
-  /** At the time limit, runs in progress still finish. After Ctrl-C, they are abandoned. */
+  /**
+   * Returns whether the user cancelled the campaign (Ctrl-C), which abandons the runs in progress.
+   * After the time limit it keeps further scenarios from starting, but runs in progress still
+   * finish.
+   */
   private boolean isInterrupted(Crew crew, CampaignSettings settings, long began) {
     if (settings.isUp(began)) {
       crew.dismiss();

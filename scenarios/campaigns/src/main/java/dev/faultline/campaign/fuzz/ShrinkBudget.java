@@ -19,12 +19,17 @@ public final class ShrinkBudget {
     this.campaigns = campaigns;
   }
 
-  /** Assigns the next campaign its share of the remaining time. */
+  /**
+   * Starts the next campaign's shrinking, and allots it an equal share of the remaining CPU time.
+   */
   void next() {
     share.set(left.get() / Math.max(1, campaigns--));
   }
 
-  /** Divides the remaining time of the current campaign evenly among the failures. */
+  /**
+   * Returns the CPU time for shrinking each failure: the current campaign's remaining time, divided
+   * by the number of failures.
+   */
   Duration among(int failures) {
     return Duration.ofNanos(Math.max(0, share.get()) / failures);
   }

@@ -11,17 +11,18 @@ import java.util.SequencedMap;
 /**
  * The report of a finished campaign.
  *
- * @param scenario its name
+ * @param scenario the name of the scenario
  * @param version of this program
  * @param strategy the name of the search strategy
  * @param seeds the requested seeds
  * @param result the outcomes of the seeds
  * @param verdict the overall verdict
- * @param asExpected whether it ended as the scenario expects
+ * @param asExpected whether the campaign ended as the scenario expects
  * @param findings all problems, the most severe first
  * @param notes further information for the user, one sentence each
  * @param rerun the command that runs the campaign again
- * @param plan what the campaign kept, drew and checked: sentences by their labels
+ * @param plan labelled sentences that say which parts of the scenario stayed fixed, which were
+ *     drawn at random, and what was checked
  */
 public record CampaignReport(
     String scenario,
@@ -41,7 +42,10 @@ public record CampaignReport(
     plan = Collections.unmodifiableSequencedMap(new LinkedHashMap<>(plan));
   }
 
-  /** Creates a report without a plan. */
+  /**
+   * Creates a report without the description of what the campaign varied and checked ({@code
+   * plan}).
+   */
   public CampaignReport(
       String scenario,
       String version,

@@ -35,7 +35,7 @@ public record Finding(
     String replay,
     Optional<String> goOn,
     String headline) {
-  /** How something was found. */
+  /** The way in which a campaign found a problem. */
   public enum Kind {
     /** Seeds of the campaign failed. */
     FAILURE,

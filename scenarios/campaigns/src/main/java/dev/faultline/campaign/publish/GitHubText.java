@@ -10,10 +10,16 @@ import java.util.List;
  * Markdown. Source: GitHub Docs, "Workflow commands for GitHub Actions".
  */
 public final class GitHubText {
-  /** GitHub shows at most this many annotations per step. */
+  /**
+   * The maximum number of annotations that are printed, because GitHub shows no more per workflow
+   * step.
+   */
   private static final int MAX_ANNOTATIONS = 10;
 
-  /** GitHub limits a job summary to one megabyte. */
+  /**
+   * The maximum number of findings per campaign that a job summary shows in detail, because GitHub
+   * limits a summary to one megabyte.
+   */
   private static final int MAX_DETAILS = 20;
 
   private GitHubText() {}

@@ -12,7 +12,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.apiguardian.api.API;
 
-/** Fact counts: counts the facts of a run by kind, and records the coverage goals it reaches. */
+/** Counts the facts of a run by kind, and records which coverage goals the run reaches. */
 @API(status = API.Status.STABLE)
 public final class Census implements FactObserver {
   private final List<FactCounter> kinds = new ArrayList<>();
@@ -60,7 +60,9 @@ public final class Census implements FactObserver {
   public record Sign(String name, boolean required, boolean happened) {}
 
   /**
-   * @param sometimes new instances of the coverage goals
+   * Creates the fact counter for one run.
+   *
+   * @param sometimes new instances of the coverage goals to track
    */
   public Census(List<Sometimes> sometimes) {
     goals = sometimes.stream().map(GoalTracker::new).toList();

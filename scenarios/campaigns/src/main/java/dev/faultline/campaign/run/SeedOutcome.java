@@ -9,7 +9,7 @@ public enum SeedOutcome {
   PASSED,
   /** A check was violated. */
   FAILED,
-  /** A bound was hit, or a check gave up. */
+  /** The run hit one of its resource limits, or a check could not reach a verdict. */
   UNDECIDED,
   /** No operation succeeded before the recovery phase, so the run tested little. */
   IDLE

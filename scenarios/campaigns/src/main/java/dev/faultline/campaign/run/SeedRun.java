@@ -11,8 +11,8 @@ import org.apiguardian.api.API;
 /**
  * One run of a campaign: its scenario and its result.
  *
- * @param scenario as it was run: concrete, with its seed
- * @param census which facts were seen, and how often
+ * @param scenario the scenario exactly as it was run, with its seed
+ * @param census how often each kind of fact was reported, and which coverage goals were reached
  */
 @API(status = API.Status.STABLE)
 public record SeedRun(Scenario scenario, RunResult result, Census census) {

@@ -24,7 +24,10 @@ public final class SeedRunner {
     this.vigil = vigil;
   }
 
-  /** Returns a copy that notifies the listener before each run. */
+  /**
+   * Returns a copy that reports each run to the given listener before it starts, so that a watchdog
+   * can detect hangs.
+   */
   public SeedRunner watchedBy(Vigil other) {
     return new SeedRunner(protocols, other);
   }

@@ -14,10 +14,11 @@ import java.util.TreeMap;
 import java.util.function.LongFunction;
 
 /**
- * The results of runs of the correct protocol, and the seeds that each flaw would affect.
+ * The results of running the protocol without flaws, and for each flaw the seeds whose run it would
+ * change.
  *
- * @param counts of the seeds
- * @param alarms the failures, which are false alarms
+ * @param counts the number of seeds with each outcome
+ * @param alarms the failing runs, which are false alarms
  * @param differing by flaw id, the seeds whose run the flaw would change, in order
  */
 record BaselineRuns(
@@ -27,7 +28,8 @@ record BaselineRuns(
   }
 
   /**
-   * Runs some seeds.
+   * Runs the protocol without flaws under consecutive seeds, and records which flaws would have
+   * changed each run.
    *
    * @param drawn gives the scenario of a seed
    */

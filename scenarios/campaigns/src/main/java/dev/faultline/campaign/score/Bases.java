@@ -9,11 +9,12 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
- * The base scenarios from which the campaigns of a score draw.
+ * The base scenarios from which the {@code score} command generates random scenarios.
  *
- * @param plain a scenario with the correct protocol that leaves everything to be drawn
- * @param profiles by flaw id, scenarios that pin the conditions which a flaw needs
- * @param tolerated tests whether the correct protocol tolerates a scenario
+ * @param plain a scenario that only names the protocol, so that everything else is drawn at random
+ * @param profiles by flaw id, the flaw's profile: a scenario that fixes the conditions which
+ *     trigger the flaw
+ * @param tolerated tests whether a scenario is within the fault budget of the correct protocol
  */
 public record Bases(
     Scenario plain, SortedMap<String, Scenario> profiles, Predicate<Scenario> tolerated) {
@@ -27,7 +28,10 @@ public record Bases(
     return base.edited(draft -> draft.system = draft.system.withFlaw(Optional.of(flaw.id())));
   }
 
-  /** Returns the flaw's profile with the correct protocol, if the protocol tolerates it. */
+  /**
+   * Returns the scenario that sets up the conditions for a flaw, but with the flaw disabled. It is
+   * empty if there is no such scenario, or if it exceeds the protocol's fault budget.
+   */
   Optional<Scenario> correct(Flaw flaw) {
     return profile(flaw)
         .map(profile ->
@@ -35,7 +39,10 @@ public record Bases(
         .filter(tolerated);
   }
 
-  /** Returns the scenario that pins the conditions which a flaw needs, if there is one. */
+  /**
+   * Returns the flaw's profile, if it has one: the scenario that fixes the conditions which trigger
+   * the flaw.
+   */
   public Optional<Scenario> profile(Flaw flaw) {
     return Optional.ofNullable(profiles.get(flaw.id()));
   }

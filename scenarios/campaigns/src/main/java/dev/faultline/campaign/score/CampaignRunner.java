@@ -20,14 +20,17 @@ import java.util.function.BooleanSupplier;
 
 /** Runs single-threaded campaigns, as {@code fuzz} does. */
 final class CampaignRunner {
-  /** A handler that takes longer counts as hanging. */
+  /** How long a handler may run before it counts as hanging. */
   private static final Duration HANG_TIMEOUT = Duration.ofSeconds(60);
 
   private final SeedRunner runner;
   private final CampaignWatcher watcher;
 
   /**
-   * @param interruption ends a campaign with a {@link CancellationException}
+   * Creates a runner of campaigns that can be cancelled.
+   *
+   * @param interruption is polled; when it returns true, the campaign ends with a {@link
+   *     CancellationException}
    */
   CampaignRunner(SeedRunner runner, BooleanSupplier interruption) {
     this.runner = runner;

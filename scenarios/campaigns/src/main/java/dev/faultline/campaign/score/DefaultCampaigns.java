@@ -15,15 +15,19 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
- * Scores the default campaign: {@code fuzz} with a scenario that leaves everything to be drawn. The
- * correct protocol runs once per seed and reports which flaws would have changed the run. A flaw
- * runs only under those seeds; under the others its run would be identical and pass.
+ * Measures how quickly the default campaign finds each flaw. The default campaign is {@code fuzz}
+ * on a scenario in which everything is drawn at random. The correct protocol runs once per seed and
+ * reports which flaws would have changed the run. Each flaw is then run only under the seeds that
+ * it changes; under the others its run would be identical and pass.
  */
 public final class DefaultCampaigns {
-  /** The number of seeds per task. */
+  /** The number of seeds that one task of the thread pool runs. */
   private static final int BATCH_SIZE = 50;
 
-  /** At least this many seeds that a flaw affects are run, even if it is found earlier. */
+  /**
+   * The minimum number of runs with a flaw per campaign, even if an earlier run finds the flaw.
+   * Only seeds whose run the flaw changes are run, so there may be fewer.
+   */
   private static final int MIN_AFFECTED_RUNS = 10;
 
   private final DefaultPlan plan;
@@ -32,8 +36,10 @@ public final class DefaultCampaigns {
   private final BooleanSupplier interruption;
 
   /**
-   * @param swarm draws the scenario of a seed: complete, and with that seed
-   * @param interruption returns true when the caller wants the partial result
+   * Prepares the default campaigns of a plan.
+   *
+   * @param swarm generates the complete scenario for a seed from a base scenario
+   * @param interruption returns true when the caller wants to stop and take the partial result
    */
   public DefaultCampaigns(
       DefaultPlan plan,
@@ -85,7 +91,10 @@ public final class DefaultCampaigns {
     return swarm.apply(plan.ordinary().scenario(), seed);
   }
 
-  /** Merges the batches into one result per campaign. */
+  /**
+   * Merges the results of batches of seeds into one result per campaign. Each campaign consists of
+   * {@code ofCampaign} consecutive batches.
+   */
   private List<BaselineRuns> surveys(List<BaselineRuns> batches, int ofCampaign) {
     List<BaselineRuns> surveys = new ArrayList<>();
     for (int from = 0; from < batches.size(); from += ofCampaign) {
@@ -130,7 +139,10 @@ public final class DefaultCampaigns {
         Math.toIntExact(failed) + (hunt.isCaught() ? 1 : 0));
   }
 
-  /** Groups the results by flaw. They must be in the order of {@link #encounters}. */
+  /**
+   * Groups the results of single campaigns by flaw. The results must be in the order in which
+   * {@link #encounters} creates their tasks.
+   */
   private List<DefaultTally> tallies(List<Encounter> encounters) {
     List<DefaultTally> tallies = new ArrayList<>();
     for (Flaw flaw : plan.flaws().subList(0, encounters.size() / plan.campaigns())) {

@@ -3,7 +3,10 @@ package dev.faultline.campaign.score;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The score of the default campaign as JSON, with every campaign. */
+/**
+ * Formats as JSON how quickly {@code fuzz} with default settings finds each flaw, including the
+ * result of every single campaign.
+ */
 final class DefaultJson {
   private DefaultJson() {}
 

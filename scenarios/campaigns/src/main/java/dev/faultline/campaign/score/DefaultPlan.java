@@ -7,14 +7,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The parameters for scoring the default campaign.
+ * The parameters for measuring how quickly {@code fuzz} with default settings finds each flaw.
  *
  * @param flaws the flaws to find
- * @param ordinary what campaigns start from
+ * @param ordinary the base scenario of the campaigns
  * @param campaigns the number of campaigns, each with different seeds
  * @param seeds the number of seeds per campaign
  * @param baseSeed the first seed of the first campaign
- * @param jobs how many runs at once
+ * @param jobs how many runs execute in parallel
  */
 public record DefaultPlan(
     Protocol<?> protocol,

@@ -7,10 +7,10 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * The results of the default campaign for each flaw and for the correct protocol.
+ * The results of {@code fuzz} with default settings, for each flaw and for the correct protocol.
  *
- * @param tallies by flaw
- * @param correct the seeds of the correct protocol
+ * @param tallies the results for each flaw
+ * @param correct the number of seeds with each outcome under the correct protocol
  * @param alarms the failures of the correct protocol, which are false alarms
  */
 public record DefaultScore(
@@ -36,7 +36,10 @@ public record DefaultScore(
     return tallies.stream().filter(tally -> tally.hunts().isCaught()).count();
   }
 
-  /** Returns the median over all flaws of each flaw's median seed count; 0 for no flaws. */
+  /**
+   * Returns how many seeds it typically takes to find a flaw: the median over each flaw's
+   * campaigns, and then the median over all flaws. It is 0 if there are no flaws.
+   */
   int medianSeeds() {
     List<Integer> medians =
         tallies.stream().map(tally -> tally.hunts().seedsAt(0.5)).sorted().toList();

@@ -4,7 +4,7 @@ import dev.faultline.campaign.SeedCounts;
 import dev.faultline.campaign.run.SeedRun;
 import java.util.Locale;
 
-/** The score of the default campaign as Markdown. */
+/** Formats as Markdown how quickly {@code fuzz} with default settings finds each flaw. */
 final class DefaultTable {
   private final DefaultScore score;
   private final DefaultPlan plan;

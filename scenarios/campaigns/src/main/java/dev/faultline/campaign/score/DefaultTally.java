@@ -25,7 +25,10 @@ public record DefaultTally(Flaw flaw, List<Encounter> encounters) {
     return (double) sum(Encounter::differing) / seeds;
   }
 
-  /** Returns the share of the changed runs that fail, in [0, 1]; 0 if there are none. */
+  /**
+   * Returns the share of runs that fail among those that the flaw changes, in [0, 1]; 0 if there
+   * are no such runs.
+   */
   double fails() {
     return (double) sum(Encounter::failed) / Math.max(1, sum(Encounter::tried));
   }

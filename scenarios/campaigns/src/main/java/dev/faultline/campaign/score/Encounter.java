@@ -1,12 +1,12 @@
 package dev.faultline.campaign.score;
 
 /**
- * The result of one default campaign for one flaw.
+ * The result of one campaign with default settings that searched for one flaw.
  *
- * @param hunt the search up to the first failure; it also counts seeds that the flaw does not
- *     affect
+ * @param hunt the search up to the first failure; its seed count includes seeds that the flaw does
+ *     not affect
  * @param differing the number of seeds whose run the flaw changes
- * @param tried how many of these were run
- * @param failed how many of those failed
+ * @param tried how many of the changed seeds were run with the flaw
+ * @param failed how many of these runs failed
  */
 public record Encounter(Hunt hunt, int differing, int tried, int failed) {}

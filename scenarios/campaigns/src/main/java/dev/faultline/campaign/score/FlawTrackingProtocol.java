@@ -17,7 +17,10 @@ final class FlawTrackingProtocol<C extends Record> implements Protocol<C> {
     this.protocol = protocol;
   }
 
-  /** Returns the ids of the flaws that would have changed any run of this instance. */
+  /**
+   * Returns the ids of the flaws that would have changed at least one run made with this protocol
+   * wrapper.
+   */
   List<String> differing() {
     return List.copyOf(differing);
   }

@@ -13,11 +13,11 @@ import java.util.Optional;
  */
 public record Hunt(int seeds, Optional<Caught> caught, long events, long wallNanos) {
   /**
-   * The first failure.
+   * The first failing run of a campaign that searched for a flaw.
    *
-   * @param check that was violated first
-   * @param scenario as it was run
-   * @param events of that run
+   * @param check the name of the check that was violated first
+   * @param scenario the scenario as it was run
+   * @param events the number of events in the run
    */
   public record Caught(String check, Scenario scenario, long events) {}
 

@@ -8,13 +8,14 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * A baseline result: the outcome of a campaign against the correct protocol.
+ * The result of a control campaign, which runs the protocol without flaws to detect false alarms.
  *
- * @param profile the name of the flaw profile from which the seeds were drawn, if any
- * @param counts of the seeds
+ * @param profile the name of the flaw-specific base scenario from which the runs were generated, if
+ *     any
+ * @param counts the number of seeds with each outcome
  * @param alarms the failure groups, which are false alarms
- * @param events of all runs
- * @param wallNanos how long one thread took
+ * @param events the number of events in all runs
+ * @param wallNanos how long the runs took on one thread
  */
 public record Patrol(
     Search search,
@@ -27,7 +28,10 @@ public record Patrol(
     alarms = List.copyOf(alarms);
   }
 
-  /** Merges two results, keeping the strategy and the profile of this one. */
+  /**
+   * Adds the seed counts, false alarms, events and time of another control campaign to those of
+   * this one. The result keeps the search strategy and the base scenario name of this one.
+   */
   Patrol and(Patrol next) {
     return new Patrol(
         search,

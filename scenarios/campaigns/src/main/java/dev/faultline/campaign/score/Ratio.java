@@ -6,13 +6,14 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * The speedup of a strategy over random search: the mean seed count of random campaigns divided by
- * that of the strategy. For several flaws it is the geometric mean of the ratios. A value above 1
- * means that the strategy is better.
+ * How many times faster a search strategy finds flaws than random search. It is the mean number of
+ * seeds that random search needed, divided by the mean number that the strategy needed. For several
+ * flaws it is the geometric mean of the ratios. A value above 1 means that the strategy is better.
  *
- * <p>A campaign that found nothing counts with the seeds that it had, which favours the strategy
- * that missed. The interval is a bootstrap over campaigns (Efron 1979, percentile method);
- * campaigns are paired, because the k-th of every strategy has the same seeds.
+ * <p>A campaign that found nothing counts as having needed all its seeds, which favours the
+ * strategy that missed the flaw. The confidence interval is a bootstrap over campaigns (Efron 1979,
+ * percentile method). Campaigns are paired, because the k-th campaign of every strategy has the
+ * same seeds.
  *
  * @param low the lower end of the 95 % confidence interval
  * @param high its upper end
@@ -62,12 +63,18 @@ public record Ratio(double value, double low, double high) {
     return seeds;
   }
 
-  /** Returns whether the whole confidence interval is above 1. */
+  /**
+   * Returns whether the strategy is significantly faster than random search: the whole confidence
+   * interval is above 1.
+   */
   public boolean isBetter() {
     return low > 1;
   }
 
-  /** Returns whether the whole confidence interval is below 1. */
+  /**
+   * Returns whether the strategy is significantly slower than random search: the whole confidence
+   * interval is below 1.
+   */
   public boolean isWorse() {
     return high < 1;
   }

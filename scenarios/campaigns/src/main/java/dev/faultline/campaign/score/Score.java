@@ -10,10 +10,12 @@ import java.util.SortedMap;
 /**
  * How quickly campaigns find the flaws of a protocol, and whether they raise false alarms.
  *
- * @param tallies by flaw, and for each flaw by strategy
- * @param patrols the results of the correct protocol, by strategy and then by base, plain first
- * @param shrunk by the flaw's id, the failures of the check that found it most often; absent where
- *     nothing was found
+ * @param tallies the results for each flaw and search strategy, ordered by flaw and then by
+ *     strategy
+ * @param patrols the results of the correct protocol, ordered by strategy and then by base
+ *     scenario, the plain one first
+ * @param shrunk by flaw id, the sizes of the shrunk failures of the check that found the flaw most
+ *     often; absent for a flaw that was not found
  */
 public record Score(
     ScorePlan plan,
@@ -26,8 +28,8 @@ public record Score(
   }
 
   /**
-   * Returns whether the first strategy missed a flaw, or the correct protocol had a false alarm or
-   * no passing seed.
+   * Returns whether the score is a failure: a campaign of the first search strategy missed a flaw,
+   * or the correct protocol had a false alarm or no passing seed.
    */
   public boolean isWanting() {
     return of(plan.searches().getFirst()).stream().anyMatch(tally -> !tally.isCaught())
@@ -35,24 +37,33 @@ public record Score(
         || patrols.stream().anyMatch(patrol -> patrol.counts().passed() == 0);
   }
 
-  /** Returns the median of the shrunk failures of a flaw, in the given order. */
+  /**
+   * Returns the median of a flaw's shrunk failures when they are sorted by the comparator; empty if
+   * none was shrunk.
+   */
   Optional<Shrunk> medianShrunk(Flaw flaw, Comparator<Shrunk> order) {
     List<Shrunk> sorted = shrunk.getOrDefault(flaw.id(), List.of()).stream().sorted(order).toList();
     return sorted.isEmpty() ? Optional.empty() : Optional.of(sorted.get((sorted.size() - 1) / 2));
   }
 
-  /** The tallies of a strategy, by flaw. */
+  /** Returns the results of one search strategy, one entry per flaw. */
   public List<Tally> of(Search search) {
     return tallies.stream().filter(tally -> tally.search() == search).toList();
   }
 
-  /** How a strategy compares with plain random over all flaws; empty when random did not run. */
+  /**
+   * Returns the speedup of a search strategy over random search, across all flaws; empty if random
+   * search did not run.
+   */
   public Optional<Ratio> overall(Search search) {
     List<Tally> random = of(Search.RANDOM);
     return random.isEmpty() ? Optional.empty() : Optional.of(Ratio.of(random, of(search)));
   }
 
-  /** How a tally compares with plain random; empty when random did not run. */
+  /**
+   * Returns the speedup of one search strategy over random search for one flaw; empty if random
+   * search did not run.
+   */
   public Optional<Ratio> ratio(Tally tally) {
     return of(Search.RANDOM).stream()
         .filter(random -> random.flaw().equals(tally.flaw()))

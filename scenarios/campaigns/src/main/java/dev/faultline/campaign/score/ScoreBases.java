@@ -14,11 +14,15 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Finds the base scenarios for a score. If the library scenario of a flaw has a {@code fuzz}
- * section, it becomes the flaw's profile, because it pins conditions that the flaw needs.
+ * Finds the base scenarios for the {@code score} command in the scenario library. A library
+ * scenario that enables a flaw and has a {@code fuzz} section becomes the flaw's profile: the base
+ * scenario that fixes the conditions which trigger the flaw.
  */
 public final class ScoreBases {
-  /** The scenarios that users try first, by their names in a protocol's folder. */
+  /**
+   * The names of the library scenarios that users try first, relative to the library folder of a
+   * protocol.
+   */
   private static final List<String> ORDINARY = List.of("minority-partition", "calm");
 
   private final Map<String, Path> library;
@@ -26,6 +30,8 @@ public final class ScoreBases {
   private final Protocols protocols;
 
   /**
+   * Creates a finder of base scenarios.
+   *
    * @param library the files of the scenario library by their names
    */
   public ScoreBases(Map<String, Path> library, Protocols protocols) {
@@ -35,9 +41,10 @@ public final class ScoreBases {
   }
 
   /**
-   * Returns the base scenarios of a protocol.
+   * Returns the base scenarios for scoring a protocol: one with all defaults, and one for each flaw
+   * that needs special conditions.
    *
-   * @throws ScenarioException if one flaw has two profiles
+   * @throws ScenarioException if the library has two such scenarios for one flaw
    */
   public Bases of(String protocol) {
     SortedMap<String, Scenario> profiles = new TreeMap<>();
@@ -48,7 +55,10 @@ public final class ScoreBases {
     return new Bases(plain(protocol), profiles, scenario -> Tolerance.permits(scenario, protocols));
   }
 
-  /** Returns an ordinary scenario of the library, or one with all defaults if there is none. */
+  /**
+   * Returns the library scenario that a user would fuzz first for this protocol, or a scenario with
+   * all defaults if the library has none.
+   */
   public Ordinary ordinary(String protocol) {
 
     return ORDINARY.stream()

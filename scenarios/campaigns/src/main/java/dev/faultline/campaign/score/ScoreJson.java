@@ -23,16 +23,19 @@ public final class ScoreJson {
     this.score = score;
   }
 
-  /** Returns the JSON object without the results of the default campaign. */
+  /**
+   * Returns the score as a JSON object, without the section on what {@code fuzz} finds with default
+   * settings.
+   */
   public static String of(Score score, String version, String command, String machine) {
     return of(Optional.empty(), score, version, command, machine);
   }
 
   /**
-   * Writes one object, with a newline at the end.
+   * Returns the score as one JSON object, with a newline at the end.
    *
-   * @param first what the default campaign finds
-   * @param score the results under special conditions
+   * @param first what {@code fuzz} finds with default settings
+   * @param score the results under the special conditions that each flaw needs
    * @param version of this program
    * @param command the command that reproduces the score
    * @param machine that wall times were measured on
@@ -77,7 +80,10 @@ public final class ScoreJson {
     }
   }
 
-  /** Returns the name of the flaw's profile; null if it has none. */
+  /**
+   * Returns the name of the scenario that sets up the conditions for this flaw; null if there is
+   * none.
+   */
   private @Nullable String profile(Flaw flaw) {
     return score.plan().bases().profile(flaw).map(Scenario::name).orElse(null);
   }

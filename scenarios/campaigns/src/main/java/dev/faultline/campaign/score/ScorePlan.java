@@ -6,17 +6,17 @@ import dev.faultline.simulation.Flaw;
 import java.util.List;
 
 /**
- * The parameters of a score.
+ * The parameters for measuring how quickly each search strategy finds the flaws of a protocol.
  *
- * @param protocol its name
+ * @param protocol the name of the protocol
  * @param flaws the flaws to find
- * @param bases what campaigns draw from
+ * @param bases the base scenarios from which campaigns generate their runs
  * @param searches the strategies; the first decides the verdict, and its failures are shrunk
  * @param campaigns the number of campaigns per strategy and flaw
  * @param seeds the seed limit of a campaign, which ends at its first failure
  * @param cleanSeeds the number of seeds per strategy that the correct protocol must pass; 0 for
- *     none. Half are drawn from the flaw profiles that it tolerates, if there are any
- * @param baseSeed the first seed of the first campaign; all strategies and flaws use the same ones
+ *     none. Half of them use the flaw-specific base scenarios that it tolerates, if there are any
+ * @param baseSeed the first seed of the first campaign; all strategies and flaws use the same seeds
  * @param jobs how many campaigns run at once
  */
 public record ScorePlan(
@@ -29,7 +29,10 @@ public record ScorePlan(
     int cleanSeeds,
     long baseSeed,
     int jobs) {
-  /** Lower seeds were used to tune the swarm and the strategies, so reported scores avoid them. */
+  /**
+   * The lowest seed to use for published scores. Lower seeds were used to tune the scenario
+   * generator and the search strategies.
+   */
   public static final long FIRST_REPORTED_SEED = 1_000_000;
 
   public ScorePlan {
@@ -37,27 +40,43 @@ public record ScorePlan(
     searches = List.copyOf(searches);
   }
 
-  /** Returns whether the plan includes seeds that were used for tuning. */
+  /**
+   * Returns whether the plan includes seeds that were used to tune the fuzzer: those below {@link
+   * #FIRST_REPORTED_SEED}.
+   */
   public boolean usesTuningSeeds() {
     return baseSeed < FIRST_REPORTED_SEED;
   }
 
-  /** Returns the flaw profiles that the correct protocol tolerates, with the flaw disabled. */
+  /**
+   * Returns the flaw-specific base scenarios with their flaws disabled, omitting those that exceed
+   * the protocol's fault budget.
+   */
   List<Scenario> profiles() {
     return flaws.stream().flatMap(flaw -> bases.correct(flaw).stream()).toList();
   }
 
-  /** Of the clean seeds, how many are drawn from the plain base. */
+  /**
+   * Returns how many of the seeds that test the correct protocol use the base scenario with all
+   * defaults.
+   */
   int plainSeeds() {
     return cleanSeeds - seedsOfProfile() * profiles().size();
   }
 
-  /** Of the clean seeds, how many are drawn from each profile. */
+  /**
+   * Returns how many of the seeds that test the correct protocol use each flaw-specific base
+   * scenario.
+   */
   int seedsOfProfile() {
     return cleanSeeds / 2 / Math.max(1, profiles().size());
   }
 
-  /** Avoids the seeds of the default campaign, which would draw the same scenarios again. */
+  /**
+   * Returns the first seed for testing the correct protocol on the base scenario with all defaults.
+   * It is far from the seeds of the default campaign, which would generate the same scenarios
+   * again.
+   */
   long firstPlainSeed() {
     return baseSeed + FIRST_REPORTED_SEED / 2;
   }

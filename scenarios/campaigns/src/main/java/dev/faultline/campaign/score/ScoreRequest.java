@@ -18,13 +18,13 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a user asks to have scored. It supplies the defaults of the numbers that are null, and turns
- * into plans.
+ * The options of the {@code score} command. It converts them to plans, using defaults for the
+ * numbers that are null.
  *
  * @param flaws the ids of the flaws to look for; empty for all
- * @param strategies the strategies that look for them; empty for the default
- * @param brief whether the defaults are small enough for every build, and nothing is shrunk
- * @param defaultOnly whether only the default campaign runs
+ * @param strategies the search strategies that look for them; empty for the default
+ * @param brief whether the defaults are small enough to run in every build, and nothing is shrunk
+ * @param defaultOnly whether only the campaign with default settings runs
  */
 public record ScoreRequest(
     String protocol,
@@ -65,7 +65,10 @@ public record ScoreRequest(
             .findFirst();
   }
 
-  /** Plans the default campaign, which starts from an ordinary scenario. */
+  /**
+   * Returns the plan for measuring what {@code fuzz} finds with default settings, starting from a
+   * scenario that a user would try first.
+   */
   public DefaultPlan defaultPlan(Protocol<?> scored, Ordinary ordinary) {
     return new DefaultPlan(
         scored,
@@ -102,7 +105,10 @@ public record ScoreRequest(
         jobs);
   }
 
-  /** Selects the flaws. A brief score takes only those with a profile, unless given strategies. */
+  /**
+   * Selects the flaws to search for under special conditions. A brief score takes only the flaws
+   * that have their own base scenario, unless the user named search strategies.
+   */
   private List<Flaw> selectFlaws(Protocol<?> scored, Bases bases) {
     if (defaultOnly) {
       return List.of();

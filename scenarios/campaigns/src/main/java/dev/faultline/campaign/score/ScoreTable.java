@@ -11,7 +11,7 @@ import java.util.Locale;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** A score as Markdown. */
+/** Formats the results of the {@code score} command as Markdown tables. */
 public final class ScoreTable {
   private final Score score;
   private final ScorePlan plan;
@@ -22,16 +22,19 @@ public final class ScoreTable {
     this.plan = score.plan();
   }
 
-  /** Returns the tables without the results of the default campaign. */
+  /**
+   * Returns the score as Markdown tables, without the section on what {@code fuzz} finds with
+   * default settings.
+   */
   public static String of(Score score, String version, String command, String machine) {
     return of("", score, version, command, machine);
   }
 
   /**
-   * Writes the tables.
+   * Returns the score as Markdown tables.
    *
-   * @param first what the default campaign finds
-   * @param score the results under special conditions
+   * @param first what {@code fuzz} finds with default settings
+   * @param score the results under the special conditions that each flaw needs
    * @param version of this program
    * @param command the command that reproduces the tables
    * @param machine that wall times were measured on

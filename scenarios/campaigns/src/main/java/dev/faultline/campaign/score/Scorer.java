@@ -18,8 +18,9 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * Scores a protocol. Campaigns are independent of each other, so apart from wall times nothing
- * depends on how many run at once.
+ * Measures how quickly each search strategy finds the flaws of a protocol, and whether it raises
+ * false alarms. Campaigns are independent of each other, so only wall-clock times depend on how
+ * many run at once.
  */
 public final class Scorer {
   private final ScorePlan plan;
@@ -38,9 +39,12 @@ public final class Scorer {
   }
 
   /**
-   * @param swarm draws the scenario of a seed: complete, and with that seed
-   * @param shrink makes a failing scenario minimal and counts its significant steps
-   * @param interruption returns true when the caller wants the partial result
+   * Creates a scorer that can be interrupted.
+   *
+   * @param swarm generates the complete scenario for a seed from a base scenario
+   * @param shrink shrinks a failing scenario, and returns the number of steps that the failure
+   *     requires
+   * @param interruption returns true when the caller wants to stop and take the partial result
    */
   public Scorer(
       ScorePlan plan,
@@ -85,7 +89,10 @@ public final class Scorer {
     return hunts;
   }
 
-  /** Groups the results by flaw and strategy. They must be in the order of {@link #hunts}. */
+  /**
+   * Groups the results of single campaigns by flaw and search strategy. The results must be in the
+   * order in which {@link #hunts} creates their tasks.
+   */
   private List<Tally> tallies(List<Hunt> hunts) {
     List<Tally> tallies = new ArrayList<>();
     int done = hunts.size() / (plan.searches().size() * plan.campaigns());
@@ -110,7 +117,11 @@ public final class Scorer {
     return patrols;
   }
 
-  /** Splits the seeds into campaigns as long as those for flaws, so strategies learn as much. */
+  /**
+   * Returns the tasks that run the correct protocol under {@code all} seeds. The seeds are split
+   * into campaigns of the same length as those that search for flaws, so that a strategy learns
+   * equally much in both.
+   */
   private List<Supplier<Patrol>> patrols(
       Search search, Optional<String> profile, Scenario base, int all) {
     List<Supplier<Patrol>> patrols = new ArrayList<>();
@@ -123,7 +134,10 @@ public final class Scorer {
     return patrols;
   }
 
-  /** Merges adjacent results with the same strategy and base scenario. */
+  /**
+   * Merges adjacent results of the correct protocol that have the same search strategy and base
+   * scenario.
+   */
   private static List<Patrol> merged(List<Patrol> patrols) {
     List<Patrol> merged = new ArrayList<>();
     for (Patrol patrol : patrols) {
@@ -169,7 +183,7 @@ public final class Scorer {
         : Optional.empty();
   }
 
-  /** The failures of the check that found the flaw most often. */
+  /** Returns the failing scenarios that violated the check which detected the flaw most often. */
   private static List<Scenario> failuresOfMostFrequentCheck(Tally tally) {
     String check = tally.checks().getFirst().getKey();
     return tally.hunts().stream()

@@ -9,9 +9,9 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * The results of one strategy for one flaw.
+ * The results of one search strategy for one flaw.
  *
- * @param hunts its campaigns, in order
+ * @param hunts the result of each campaign, in order
  */
 public record Tally(Flaw flaw, Search search, List<Hunt> hunts) {
   public Tally {
@@ -29,8 +29,9 @@ public record Tally(Flaw flaw, Search search, List<Hunt> hunts) {
   }
 
   /**
-   * Returns a quantile of the number of seeds that the campaigns needed. A campaign that found
-   * nothing counts as its seeds plus one, so the result exceeds the limit if too few succeeded.
+   * Returns a quantile of the number of seeds that the campaigns needed to find the flaw. A
+   * campaign that found nothing counts as its number of seeds plus one, so the result exceeds the
+   * seed limit if too few campaigns succeeded.
    *
    * @param share in [0, 1]: 0.5 for the median
    */
@@ -62,7 +63,10 @@ public record Tally(Flaw flaw, Search search, List<Hunt> hunts) {
         .toList();
   }
 
-  /** Formats {@link #checks}: {@code "linearizable 4×, raft/log-matching 1×"}. */
+  /**
+   * Formats how often each check found the flaw ({@link #checks}), for example {@code "linearizable
+   * 4×, raft/log-matching 1×"}.
+   */
   String foundBy() {
     return checks().stream()
         .map(check -> check.getKey() + " " + check.getValue() + "×")

@@ -21,8 +21,10 @@ final class TaskPool implements AutoCloseable {
   private int done;
 
   /**
-   * @param total the number of tasks that will be run, for the progress
-   * @param interruption returns true when the caller wants the partial result
+   * Creates a pool of {@code jobs} threads.
+   *
+   * @param total the number of tasks that will be run, from which the progress is computed
+   * @param interruption returns true when the caller wants to stop and take the partial result
    */
   TaskPool(int jobs, int total, Progress progress, BooleanSupplier interruption) {
     this.threads = Executors.newFixedThreadPool(jobs);

@@ -13,15 +13,22 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /**
- * Coverage-guided search. It keeps a corpus of scenarios that reached new combinations of facts,
- * and mutates them. Those with the rarest combinations are mutated most often, as in AFLFast
- * (Böhme, Pham and Roychoudhury, CCS 2016). Half of the seeds draw a new scenario.
+ * Coverage-guided search. It keeps a corpus of scenarios that reached new coverage, and mutates
+ * them. A coverage point is a pair of consecutive fact kinds together with how often it occurred;
+ * see {@link FactPaths}. Scenarios with the rarest points are mutated most often, as in AFLFast
+ * (Böhme, Pham and Roychoudhury, CCS 2016). Half of the seeds draw a new scenario instead.
  */
 final class CoverageStrategy implements Strategy {
-  /** The size limit of the corpus. The entry with the most common combinations is evicted. */
+  /**
+   * The maximum number of scenarios in the corpus. Beyond it, the scenario whose coverage is least
+   * rare is evicted.
+   */
   private static final int MAX_CORPUS_SIZE = 256;
 
-  /** The tournament size: the rarest of this many random entries is mutated. */
+  /**
+   * The number of random corpus scenarios that compete to be mutated; the one with the rarest
+   * coverage wins.
+   */
   private static final int TOURNAMENT_SIZE = 4;
 
   private static final long RANDOM_KEY = Hash.of("coverage");
@@ -30,13 +37,16 @@ final class CoverageStrategy implements Strategy {
   private final Predicate<Scenario> permitted;
   private final List<CorpusEntry> corpus = new ArrayList<>();
 
-  /** How many runs reached each combination. */
+  /** For each coverage point of {@link FactPaths}, the number of runs that reached it. */
   private final int[] reached = new int[FactPaths.COMBINATIONS];
 
   private record CorpusEntry(Scenario scenario, BitSet combinations) {}
 
   /**
-   * @param permitted tests whether a mutated scenario may run; it may exceed the fault budget
+   * Creates a strategy with an empty corpus.
+   *
+   * @param permitted tests whether a mutated scenario may run, because a mutation may exceed the
+   *     fault budget
    */
   CoverageStrategy(LongFunction<Scenario> swarm, Predicate<Scenario> permitted) {
     this.swarm = swarm;
@@ -63,7 +73,10 @@ final class CoverageStrategy implements Strategy {
     return best.scenario();
   }
 
-  /** How many runs reached the rarest of the combinations. */
+  /**
+   * Returns how many runs reached the rarest coverage point of this corpus scenario; lower means
+   * rarer.
+   */
   private int rarity(CorpusEntry one) {
     return one.combinations().stream().map(combination -> reached[combination]).min().orElse(0);
   }

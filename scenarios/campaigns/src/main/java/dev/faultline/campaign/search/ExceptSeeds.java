@@ -9,9 +9,10 @@ import java.util.function.LongFunction;
 import java.util.function.LongPredicate;
 
 /**
- * A strategy that some seeds bypass: they run their scenario unchanged, and teach it nothing.
+ * Wraps a search strategy so that selected seeds bypass it. Those seeds run their scenario
+ * unchanged, and the strategy does not see their results.
  *
- * @param scenarios gives the scenario of such a seed
+ * @param scenarios gives the scenario of a seed that bypasses the strategy
  */
 public record ExceptSeeds(
     Strategy strategy, LongPredicate bypasses, LongFunction<Scenario> scenarios)
@@ -30,7 +31,10 @@ public record ExceptSeeds(
     }
   }
 
-  /** Marks a trial that bypassed the strategy; a changed scenario may have any seed. */
+  /**
+   * A no-op observer that marks a run which bypassed the search strategy. The seed cannot serve as
+   * the mark, because a mutated scenario may have any seed.
+   */
   private enum Unobserved implements FactObserver {
     TRIAL;
 

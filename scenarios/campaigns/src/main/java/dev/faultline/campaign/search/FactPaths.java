@@ -16,18 +16,30 @@ import java.util.Map;
 final class FactPaths implements FactObserver {
   private static final int SLOTS = 1 << 12;
 
-  /** The number of count buckets: one for each power of two in an int. */
+  /**
+   * The number of buckets for how often a pair of fact kinds occurred: one for each power of two in
+   * an int.
+   */
   private static final int BUCKETS = 32;
 
-  /** The number of distinguishable combinations. */
+  /**
+   * The number of possible coverage points. A point combines the hash slot of a pair of fact kinds
+   * with the bucket of how often the pair occurred.
+   */
   static final int COMBINATIONS = SLOTS * BUCKETS;
 
   private final int[] counts = new int[SLOTS];
 
-  /** The hash of each fact class; never iterated. */
+  /**
+   * Caches the hash of each fact's class name. The map is never iterated, so its order cannot
+   * affect determinism.
+   */
   private final Map<Class<?>, Long> kinds = new HashMap<>();
 
-  /** The last fact that each node reported; never iterated. */
+  /**
+   * The hashed kind of the last fact that each node reported. The map is never iterated, so its
+   * order cannot affect determinism.
+   */
   private final Map<NodeId, Long> lastOfNode = new HashMap<>();
 
   private long last;
@@ -45,7 +57,10 @@ final class FactPaths implements FactObserver {
     counts[(int) Hash.mix(combination) & (SLOTS - 1)]++;
   }
 
-  /** Returns the combinations that the run reached. Equal runs give equal sets. */
+  /**
+   * Returns the coverage points that the run reached: one bit for each pair of consecutive fact
+   * kinds and its bucketed count. Equal runs give equal sets.
+   */
   BitSet combinations() {
     BitSet combinations = new BitSet(COMBINATIONS);
     for (int slot = 0; slot < SLOTS; slot++) {

@@ -15,7 +15,10 @@ final class Mutation {
   private enum Change {
     /** Replaces the seed, and so all random draws. */
     SEED,
-    /** Changes the random draws from some moment on. */
+    /**
+     * Reseeds the run from a random time on, so that it is the same before that time and differs
+     * afterwards.
+     */
     FUTURE,
     NETWORK,
     DISK,
@@ -33,7 +36,8 @@ final class Mutation {
   /**
    * Returns a scenario that differs from its parent in one aspect.
    *
-   * @param other supplies the seed, or a section if it has the same servers and client count
+   * @param other supplies the new seed; if it has the same servers and client count as the parent,
+   *     it may instead supply the network, disks, clocks or faults
    */
   static Scenario of(Scenario parent, Scenario other, KeyedRandom random) {
     List<Change> changes = haveSameNodes(parent, other) ? FOR_SAME_NODES : FOR_ANY_NODES;
@@ -67,7 +71,10 @@ final class Mutation {
     return scenario.workload().map(WorkloadSettings::clients).orElse(0);
   }
 
-  /** Adds a salt at a random moment, and drops later salts, whose effect it invalidates. */
+  /**
+   * Reseeds the parent's random draws from a random time on, by adding a salt at that time. Later
+   * salts are dropped, because the run that they led to no longer happens.
+   */
   private static Chance reseedFromRandomTime(Scenario parent, KeyedRandom random) {
     Chance chance = parent.chance().orElse(Chance.PLAIN);
     Duration from = Duration.ofNanos(random.nextLong(parent.duration().toNanos()));

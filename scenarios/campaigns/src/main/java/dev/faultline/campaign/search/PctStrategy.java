@@ -12,7 +12,8 @@ import java.util.function.LongFunction;
 import java.util.stream.Stream;
 
 /**
- * Gives the delays of each run random priorities with few change points.
+ * Probabilistic concurrency testing (PCT): the delays in each run follow random priorities, which
+ * change at a few random times (change points).
  *
  * <p>Source: Burckhardt, Kothari, Musuvathi and Nagarakatte, "A Randomized Scheduler with
  * Probabilistic Guarantees of Finding Bugs", ASPLOS 2010. A bug of depth d needs d - 1 change

@@ -4,7 +4,10 @@ import dev.faultline.campaign.run.SeedRun;
 import dev.faultline.scenario.Scenario;
 import java.util.function.LongFunction;
 
-/** Draws the scenario of each seed and learns nothing. */
+/**
+ * Random search: draws an independent scenario for each seed, and ignores the results of earlier
+ * runs.
+ */
 final class RandomStrategy implements Strategy {
   private final LongFunction<Scenario> swarm;
 

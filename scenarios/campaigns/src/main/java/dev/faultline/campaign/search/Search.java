@@ -14,7 +14,10 @@ public enum Search {
       return new RandomStrategy(swarm);
     }
   },
-  /** Probabilistic concurrency testing: delays follow priorities with a few change points. */
+  /**
+   * Probabilistic concurrency testing: delays follow random priorities, which change at a few
+   * random times in each run.
+   */
   PCT {
     @Override
     public Strategy over(LongFunction<Scenario> swarm, Predicate<Scenario> permitted) {
@@ -57,7 +60,7 @@ public enum Search {
   /**
    * Creates a strategy for one campaign.
    *
-   * @param swarm draws the scenario of a seed: complete, and with that seed
+   * @param swarm generates the complete scenario for a seed
    * @param permitted tests whether a mutated scenario may run
    */
   public abstract Strategy over(LongFunction<Scenario> swarm, Predicate<Scenario> permitted);

@@ -5,19 +5,21 @@ import dev.faultline.check.FactObserver;
 import dev.faultline.scenario.Scenario;
 
 /**
- * Chooses the scenario that a campaign runs for each seed. A campaign requests the scenarios of a
- * generation in seed order, runs them in parallel, and reports the results in seed order. A
- * strategy can therefore learn without depending on the number of threads. It is called by one
- * thread at a time.
+ * Chooses the scenario that a campaign runs for each seed. A campaign requests the scenarios for a
+ * batch of seeds in seed order, runs them in parallel, and reports the results in seed order. A
+ * strategy can therefore learn from results without depending on the number of threads. It is
+ * called by one thread at a time.
  *
  * <p>Every scenario is self-contained, and runs identically outside the campaign. Its seed may
  * differ from the requested one: a mutated scenario keeps the seed of its parent, so that both runs
- * share a prefix.
+ * start the same way.
  */
 public interface Strategy {
   /** A scenario to run, and the observer that collects feedback for the strategy. */
   record Trial(Scenario scenario, FactObserver observer) {
-    /** Creates a trial that collects no feedback. */
+    /**
+     * Wraps a scenario with an observer that does nothing, for a strategy that needs no feedback.
+     */
     public static Trial of(Scenario scenario) {
       return new Trial(scenario, (fact, node, time, event) -> {});
     }
@@ -26,6 +28,9 @@ public interface Strategy {
   /** The scenario of the next seed. */
   Trial next(long seed);
 
-  /** Receives the result of a trial of the current generation. */
+  /**
+   * Receives the result of running a scenario that this strategy chose for the current batch of
+   * seeds.
+   */
   void learn(Trial trial, SeedRun run);
 }

@@ -16,12 +16,18 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
-/** Runs candidates within the effort limits, and accepts those that fail like the original. */
+/**
+ * Runs the candidate scenarios that shrinking proposes, within a run limit and a CPU time limit. It
+ * accepts a candidate if it fails in the same way as the original.
+ */
 final class CandidateRunner {
-  /** This many runs, or a quarter of all if that is fewer, are reserved for finishing. */
+  /**
+   * The maximum number of runs that are reserved for the last phase of shrinking, which tidies the
+   * scenario and lists its required steps. At most a quarter of all runs is reserved.
+   */
   private static final long MAX_RESERVED_RUNS = 5_000;
 
-  /** After an interruption, finishing may take this much wall-clock time. */
+  /** The wall-clock time that the last phase of shrinking may still take after an interruption. */
   private static final long GRACE_NANOS = TimeUnit.SECONDS.toNanos(2);
 
   private final Protocols protocols;
@@ -33,10 +39,13 @@ final class CandidateRunner {
   private final BooleanSupplier interruption;
   private final long began = ProcessorTime.ofThread();
 
-  /** The candidates that passed since the last one that failed; never iterated. */
+  /**
+   * The candidate scenarios that did not reproduce the failure since the last one that did, so that
+   * they are not run again. The set is never iterated, so its order cannot affect determinism.
+   */
   private final Set<Scenario> passed = new HashSet<>();
 
-  /** The run limit and the CPU deadline of the current phase. */
+  /** The run limit of the current phase of shrinking; the next field is its CPU deadline. */
   private long limit;
 
   private long deadline;
@@ -47,8 +56,10 @@ final class CandidateRunner {
   private long interruptedAt;
 
   /**
+   * Creates a runner for the candidate scenarios of one failure.
+   *
    * @param permitted which scenarios may be run: those within the fault budget
-   * @param interruption returns true when the caller wants the partial result
+   * @param interruption returns true when the caller wants to stop and take the partial result
    */
   CandidateRunner(
       Protocols protocols,
@@ -69,7 +80,11 @@ final class CandidateRunner {
     this.deadline = began + effort.time().toNanos() / 4 * 3;
   }
 
-  /** Runs a candidate; empty if it is invalid, fails differently, passes, or a limit is hit. */
+  /**
+   * Runs a candidate scenario, and returns it with its result if it reproduces the failure. Returns
+   * empty if the candidate is invalid, passes or fails differently, or if a limit of shrinking is
+   * reached.
+   */
   Optional<Sample> attempt(Scenario candidate) {
     if (isExhausted()
         || passed.contains(candidate)
@@ -92,7 +107,10 @@ final class CandidateRunner {
     return failed;
   }
 
-  /** Checks that everything starts before the end, and that a checked history has clients. */
+  /**
+   * Returns whether all faults and operations start before the run ends, and the scenario has
+   * clients if it checks linearizability.
+   */
   private static boolean isConsistent(Scenario scenario) {
     long end = scenario.duration().toNanos();
     return ScenarioEdits.times(scenario).stream().allMatch(time -> time < end)
@@ -108,7 +126,7 @@ final class CandidateRunner {
     }
   }
 
-  /** Returns empty if the parts of the scenario are inconsistent. */
+  /** Creates the simulation of a scenario; empty if its settings contradict each other. */
   private Optional<Simulation> simulation(Scenario scenario, Options options) {
     try {
       return Optional.of(new RunSetup(scenario, protocols, vigil).start(options));
@@ -122,7 +140,10 @@ final class CandidateRunner {
     return simulation(scenario, options).orElseThrow().run();
   }
 
-  /** How much of the effort is used up. */
+  /**
+   * Returns the progress of shrinking in [0, 1]: the used share of the run limit or of the CPU time
+   * limit, whichever is greater.
+   */
   private double share() {
     double ofTime = (double) (ProcessorTime.ofThread() - began) / effort.time().toNanos();
     return Math.min(1, Math.max(ofTime, (double) runs / limit));
@@ -143,7 +164,10 @@ final class CandidateRunner {
     return outOfTime || runs >= limit;
   }
 
-  /** Ends the search phase, and releases the runs and the time reserved for finishing. */
+  /**
+   * Ends the search for smaller scenarios, and makes the reserved runs and time available to the
+   * last phase, which tidies the result.
+   */
   void finish() {
     limit = effort.runs();
     deadline = began + effort.time().toNanos();

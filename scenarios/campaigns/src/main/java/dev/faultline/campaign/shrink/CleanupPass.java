@@ -9,7 +9,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
-/** Tidies a shrunk scenario: restores its recovery mode, sorts it by time and renumbers ids. */
+/**
+ * Tidies a shrunk scenario: restores the original {@code recovery} setting, sorts faults and
+ * operations by time, and renumbers the fault ids.
+ */
 final class CleanupPass implements Pass {
   private static final String SUFFIX = "-minimal";
 

@@ -26,7 +26,10 @@ final class Cost {
   private static final long SETTING = 50;
   private static final long NOISE = 300;
 
-  /** A violation that occurs only in the recovery phase takes longer to understand. */
+  /**
+   * The cost penalty for a safety violation that occurs only in the recovery phase, because it
+   * takes longer to understand.
+   */
   private static final long LATE_VIOLATION = 300;
 
   private static final long EVENT = 3;
@@ -36,6 +39,8 @@ final class Cost {
   private final Scenario defaults;
 
   /**
+   * Creates a cost function that charges for each setting that differs from its default.
+   *
    * @param defaults a scenario with the same protocol and all defaults
    */
   Cost(Scenario defaults) {
@@ -70,7 +75,10 @@ final class Cost {
             * SettingsReset.differences(scenario.system().config(), defaults.system().config());
   }
 
-  /** Charges extra for an even or non-default number of servers. */
+  /**
+   * Returns the cost points for this number of servers, with a surcharge if the number is even or
+   * not the default.
+   */
   private long servers(int servers) {
     return SERVER * servers
         + (servers == defaults.system().nodes().size() ? 0 : SERVER)

@@ -14,12 +14,13 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * Drops every message that the violation does not depend on, which leaves the required steps. It
- * starts with the last messages, whose loss changes the least. It drops growing batches while that
- * succeeds, so a long run takes little longer than a short one.
+ * Finds the steps that a violation requires, by dropping every message that it does not depend on.
+ * It starts with the last messages, whose loss changes the run least. It doubles the number of
+ * messages dropped at once while the violation persists, so a long run takes little longer than a
+ * short one.
  */
 final class DeliveryPruner {
-  /** The id prefix of the faults that drop these messages. */
+  /** The id prefix of the faults that drop the messages which the violation does not need. */
   static final String LOST = "not-needed-";
 
   /** Matches times in violation messages, which differ from run to run. */
@@ -47,7 +48,10 @@ final class DeliveryPruner {
     this.story = StepList.of(sample, runner);
   }
 
-  /** Returns the required steps of a sample's run. */
+  /**
+   * Returns the steps of a failing run that remain after all messages that the violation does not
+   * need are dropped.
+   */
   static StepList needed(Sample sample, CandidateRunner runner) {
     DeliveryPruner deliveries = new DeliveryPruner(sample, runner);
     boolean lost = true;
@@ -76,7 +80,10 @@ final class DeliveryPruner {
     return any;
   }
 
-  /** Returns the last deliveries that are not yet known to be necessary. */
+  /**
+   * Returns the last {@code count} delivered messages that are not yet known to be necessary for
+   * the violation, the latest first.
+   */
   private List<Message> last(int count) {
     return story.deliveries().reversed().stream()
         .filter(message -> !needed.contains(Key.of(message)))

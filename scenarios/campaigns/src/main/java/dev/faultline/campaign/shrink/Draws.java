@@ -4,7 +4,7 @@ import dev.faultline.random.KeyedRandom;
 import java.time.Duration;
 import java.util.List;
 
-/** Random draws for generating candidates. */
+/** Helpers that pick random items and durations for the candidate scenarios of shrinking. */
 final class Draws {
   private Draws() {}
 

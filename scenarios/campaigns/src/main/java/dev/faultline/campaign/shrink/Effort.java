@@ -18,7 +18,10 @@ public record Effort(long runs, Duration time) {
     }
   }
 
-  /** Returns {@link #time}, under the name it had as a wall-clock limit. */
+  /**
+   * Returns the CPU time limit, as {@link #time} does. The name dates from when the limit was
+   * wall-clock time.
+   */
   public Duration wall() {
     return time;
   }

@@ -7,11 +7,17 @@ import dev.faultline.scenario.Scenario;
 import java.time.Duration;
 import java.util.List;
 
-/** Draws environments that are no noisier than that of a scenario. */
+/**
+ * Draws the network, disk, clock and protocol settings of a shrinking candidate. They are never
+ * noisier than those of the failing scenario.
+ */
 final class EnvironmentDraw {
   private static final Duration FASTEST = Duration.ofMillis(1);
 
-  /** A latency that is long enough for two servers to act before they hear from each other. */
+  /**
+   * The longest message latency that is drawn. It is long enough for two servers to act before they
+   * hear from each other.
+   */
   private static final Duration SLOWEST = Duration.ofMillis(30);
 
   private final SettingsReset settings;
@@ -20,7 +26,10 @@ final class EnvironmentDraw {
     this.settings = settings;
   }
 
-  /** Draws default settings most often, and otherwise the scenario's own with at most one reset. */
+  /**
+   * Returns the scenario with randomly simplified settings. Most often they are reset to the
+   * defaults; otherwise they stay as they are, or one section or value is reset.
+   */
   Scenario drawn(Scenario scenario, KeyedRandom random) {
     return switch (random.nextInt(6)) {
       case 0, 1 -> settings.plain(scenario);
@@ -36,7 +45,10 @@ final class EnvironmentDraw {
     return simpler.isEmpty() ? List.of(scenario) : simpler;
   }
 
-  /** Usually gives all messages one random, constant latency. */
+  /**
+   * Three times out of four, returns a copy in which all messages have the same random latency;
+   * otherwise the scenario itself.
+   */
   private static Scenario withLatency(Scenario scenario, KeyedRandom random) {
     if (random.nextInt(4) == 0) {
       return scenario;

@@ -12,21 +12,28 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Turns a run that failed into the scenario that shrinking starts from. */
+/**
+ * Turns a failed run into the scenario that shrinking starts from, in which every fault and
+ * operation is listed explicitly.
+ */
 final class ExplicitRun {
   /** How long a run continues after a violation, so that the violation falls within it. */
   private static final Duration MARGIN = Duration.ofMillis(1);
 
   private ExplicitRun() {}
 
-  /** Returns the smallest explicit form of the run that still fails. */
+  /**
+   * Rewrites a failed run as a scenario that lists its faults and operations, and returns the
+   * smallest such version that still fails.
+   */
   static Optional<Sample> start(Sample run, TargetFailure failure, CandidateRunner runner) {
     return forms(run, failure).flatMap(form -> runner.attempt(form).stream()).findFirst();
   }
 
   /**
-   * Returns explicit forms of the run, smallest first: with only the violated check, cut off after
-   * the violation, and without the recovery phase.
+   * Returns versions of a failed run that list its faults and operations, smallest first. The
+   * smaller ones have only the violated check, end right after the violation, or omit the recovery
+   * phase.
    */
   static Stream<Scenario> forms(Sample run, TargetFailure failure) {
     Scenario all = recording(run);
@@ -41,8 +48,9 @@ final class ExplicitRun {
   }
 
   /**
-   * Replaces triggers with the times at which the faults started. A fault that followed a sync is
-   * tried both one nanosecond later and at the same instant.
+   * Returns versions of the scenario in which each fault starts at the time it did in the run,
+   * instead of on a trigger. A fault that followed a disk sync is tried both one nanosecond after
+   * the sync and at the same instant.
    */
   private static Stream<Scenario> withFixedTimes(Scenario scenario, RunResult result) {
     return Stream.of(withFixedTimes(scenario, result, 1), withFixedTimes(scenario, result, 0))
@@ -69,7 +77,10 @@ final class ExplicitRun {
     return action.anchor() instanceof Anchor.OnDisk disk && disk.point() == DiskPoint.AFTER_SYNC;
   }
 
-  /** Replaces triggers and roles with actual times and servers, and cuts at the violation. */
+  /**
+   * Rewrites a failed run so that its faults have fixed times and named servers instead of triggers
+   * and roles, and it ends at the violation. Returns empty if it then no longer fails.
+   */
   static Optional<Sample> makeExplicit(Sample run, CandidateRunner runner) {
     Scenario cut = cut(recording(run), run.shows());
     return Stream.concat(withFixedTimes(cut, run.result()), Stream.of(cut))

@@ -4,12 +4,16 @@ import java.util.List;
 import java.util.stream.LongStream;
 
 /**
- * A failing run and its required steps.
+ * A failing run, and the steps that its violation requires.
  *
- * @param complete whether every delivery was tested for necessity
+ * @param complete whether every delivered message was tested for being necessary before shrinking
+ *     reached a limit
  */
 record FailureWithSteps(Sample sample, List<Step> steps, boolean complete) {
-  /** The number of other seeds that are tried, and of failing ones whose steps are counted. */
+  /**
+   * The number of other seeds under which the scenario is tried. The next constant limits how many
+   * of the failing ones have their steps counted.
+   */
   private static final long SEEDS = 1_000;
 
   private static final int MAX_EXAMINED = 10;

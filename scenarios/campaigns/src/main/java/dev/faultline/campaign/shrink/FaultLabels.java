@@ -37,7 +37,10 @@ final class FaultLabels {
     return span.from() == event.time() && span.kind().equals(event.type());
   }
 
-  /** Describes the fault that an event starts; empty for skipped faults and pruned messages. */
+  /**
+   * Describes the fault that an event starts. Returns empty for a skipped fault, and for one that
+   * shrinking added to drop an unneeded message.
+   */
   Optional<String> words(Handled event) {
     return Optional.ofNullable(spans.get(event.id()))
         .filter(span -> !span.id().startsWith(DeliveryPruner.LOST))

@@ -23,7 +23,9 @@ final class FewKeysChooser implements Chooser {
   private int latest;
 
   /**
-   * @param number of the operation, from 1
+   * Creates the chooser for the arguments of one operation.
+   *
+   * @param number the position of the operation among those generated, from 1
    */
   FewKeysChooser(Kind kind, int number, KeyedRandom random) {
     this.number = number;
@@ -37,7 +39,10 @@ final class FewKeysChooser implements Chooser {
     return keys.size() > 1 || keys.stream().anyMatch(field -> field.type() == List.class);
   }
 
-  /** Returns a time that is at least about the default latency of a message. */
+  /**
+   * Returns the work time of an operation: a constant 10 ms, which is no shorter than the default
+   * latency of a message.
+   */
   @Override
   public Duration work() {
     return Duration.ofMillis(10);

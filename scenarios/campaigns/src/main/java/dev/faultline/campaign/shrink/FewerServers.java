@@ -20,7 +20,10 @@ import java.util.TreeSet;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Generates candidates with fewer servers. The remaining servers are renumbered. */
+/**
+ * Generates shrinking candidates: copies of a scenario with fewer servers. The remaining servers
+ * are renumbered.
+ */
 final class FewerServers {
   private FewerServers() {}
 
@@ -32,7 +35,10 @@ final class FewerServers {
         .toList();
   }
 
-  /** Returns the scenario with a random subset of its members, in random order. */
+  /**
+   * Returns the scenario reduced to {@code size} randomly chosen servers of its first tier, which
+   * are renumbered in random order.
+   */
   static Scenario drawn(Scenario scenario, int size, KeyedRandom random) {
     List<NodeId> left = new ArrayList<>(scenario.system().firstTier());
     SortedMap<NodeId, NodeId> names = new TreeMap<>();
@@ -42,7 +48,10 @@ final class FewerServers {
     return of(scenario, names, scenario.system().spares());
   }
 
-  /** Returns a few counts below the current one, smallest first. */
+  /**
+   * Returns a few smaller numbers of servers or clients to try, in the range [least, present),
+   * smallest first.
+   */
   static Stream<Integer> counts(int least, int present) {
     return Stream.of(least, 1, 2, present / 10, present / 2, present * 3 / 4)
         .filter(count -> count >= least && count < present)
@@ -55,7 +64,10 @@ final class FewerServers {
     return protocols.guarded(scenario.system().protocol()).tiers().stream().skip(1);
   }
 
-  /** Returns candidates in which one later tier is smaller, but never empty. */
+  /**
+   * Returns copies of the scenario in which one tier other than the first, such as the load
+   * balancers, has fewer servers, but at least one.
+   */
   static Stream<Scenario> fewerInOtherTiers(Scenario scenario, Protocols protocols) {
     return otherTiers(scenario, protocols)
         .flatMap(tier -> {
@@ -65,7 +77,10 @@ final class FewerServers {
         });
   }
 
-  /** Shrinks a tier to the given count, preferring the servers that explicit faults name. */
+  /**
+   * Returns a copy in which a tier has only {@code count} servers. Servers that explicit faults
+   * name are kept in preference to others.
+   */
   static Scenario keeping(Scenario scenario, List<NodeId> tier, int count) {
     NavigableMap<NodeId, NodeId> names = new TreeMap<>();
     named(scenario).forEach(node -> names.put(node, node));
@@ -93,7 +108,10 @@ final class FewerServers {
     return all;
   }
 
-  /** Returns candidates without the spares, or without the upgrade, that no fault uses. */
+  /**
+   * Returns up to two simpler copies of the scenario: one without the spare servers that no fault
+   * names, and one without the upgrade settings if no fault performs an upgrade.
+   */
   static List<Scenario> withoutIdle(Scenario scenario) {
     boolean upgrades =
         ScenarioEdits.actions(scenario).stream()
@@ -120,10 +138,10 @@ final class FewerServers {
   }
 
   /**
-   * The scenario on some of its servers.
+   * Returns the scenario reduced to some of its servers.
    *
-   * @param names each member of the first tier that stays, and its new name: n1, n2, …
-   * @param spares those that stay; their new names come after the members'
+   * @param names maps each remaining server of the first tier to its new name: n1, n2, …
+   * @param spares the remaining spares, which are numbered after the members
    */
   private static Scenario of(
       Scenario scenario, SortedMap<NodeId, NodeId> names, List<NodeId> spares) {

@@ -2,7 +2,7 @@ package dev.faultline.campaign.shrink;
 
 import java.util.List;
 
-/** Repeats a sequence of passes until none of them makes progress. */
+/** Repeats a sequence of shrinking passes until none of them changes the scenario. */
 record FixedPointPass(List<Pass> passes) implements Pass {
   FixedPointPass {
     passes = List.copyOf(passes);

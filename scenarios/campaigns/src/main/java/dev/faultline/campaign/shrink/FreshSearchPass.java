@@ -32,7 +32,10 @@ final class FreshSearchPass implements Pass {
   private static final long MIN_TRIALS = 2_000;
   private static final long MAX_TRIALS = 10_000;
 
-  /** An easily reproduced bug shows within this many trials. */
+  /**
+   * The number of random scenarios that the brief search tries, which is enough for an easily
+   * reproduced bug.
+   */
   private static final long BRIEF_TRIALS = 300;
 
   private static final int SEEDS = 1_000;
@@ -42,7 +45,10 @@ final class FreshSearchPass implements Pass {
   private static final Activity BUSY =
       new Activity(List.of(1, 2, 3, 6, 12, 20), List.of(0, 1, 3, 6, 12, 20), Duration.ofSeconds(2));
 
-  /** Operation counts if linearizability is checked: higher, so that some are well timed. */
+  /**
+   * The possible numbers of operations in a low-activity candidate if linearizability is checked.
+   * They are higher than usual, so that some operations fall at the right time.
+   */
   private static final List<Integer> CHECKED_OPERATIONS = List.of(2, 2, 3, 6, 10);
 
   private static final Duration MILLISECOND = Duration.ofMillis(1);
@@ -51,7 +57,7 @@ final class FreshSearchPass implements Pass {
   private static final int MAX_OCCURRENCES = 4;
 
   /**
-   * The amount of activity in a generated candidate.
+   * How many faults and operations a generated scenario has, and when they start.
    *
    * @param faults the possible numbers of faults
    * @param operations the possible numbers of operations
@@ -79,16 +85,20 @@ final class FreshSearchPass implements Pass {
   }
 
   /**
-   * Creates a long search, whose trials follow those of the brief search.
+   * Creates a pass that tries thousands of random scenarios, different from those that {@link
+   * #brief} tries.
    *
-   * @param enough a sample with at most this cost is left unchanged
+   * @param enough a failing scenario with at most this {@link Cost} is left unchanged
    * @param trial the number of the first trial, which seeds the random draws
    */
   static FreshSearchPass thorough(SettingsReset settings, Cost cost, long enough, long trial) {
     return new FreshSearchPass(settings, cost, enough, false, trial + BRIEF_TRIALS);
   }
 
-  /** Creates a short search, which is worth running however large the failure still is. */
+  /**
+   * Creates a pass that tries only a few hundred random scenarios, so that it is worth running
+   * however large the failing scenario still is.
+   */
   static FreshSearchPass brief(SettingsReset settings, Cost cost, long trial) {
     return new FreshSearchPass(settings, cost, 0, true, trial);
   }

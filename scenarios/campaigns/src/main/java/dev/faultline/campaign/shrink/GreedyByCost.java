@@ -6,8 +6,8 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * Moves greedily to the first simpler candidate that still fails and costs less. The number of runs
- * is limited, so that other passes get their turn.
+ * A greedy shrinking pass: it repeatedly takes the first candidate scenario that still fails and
+ * has a lower {@link Cost}. The number of runs is limited, so that other passes get their turn.
  *
  * @param neighbours generates the candidates for a scenario, simplest first
  */

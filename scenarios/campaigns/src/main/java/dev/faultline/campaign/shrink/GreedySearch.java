@@ -13,7 +13,8 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Moves greedily to the first candidate that still fails and can be loaded, ignoring cost.
+ * A greedy shrinking pass: it repeatedly takes the first candidate scenario that is valid and still
+ * fails, regardless of its {@link Cost}.
  *
  * @param neighbours generates strictly smaller candidates, smallest first, so the search ends
  */
@@ -34,7 +35,10 @@ record GreedySearch(Function<Scenario, Stream<Scenario>> neighbours) implements 
     return smallest;
   }
 
-  /** Validates a candidate, which may refer to a removed node or to a time after the end. */
+  /**
+   * Returns whether a candidate scenario can be written as a file and loaded again. Shrinking may
+   * have left it referring to a removed node or to a time after the end.
+   */
   private static boolean loads(Scenario scenario, Protocols protocols) {
     // Long lists are slow to parse and cannot be the invalid part, so they are left out.
     Scenario brief =

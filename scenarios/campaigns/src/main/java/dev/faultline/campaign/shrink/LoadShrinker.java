@@ -8,14 +8,20 @@ import dev.faultline.simulation.Retention;
 import java.util.Optional;
 
 /**
- * Shrinks a failure under heavy load, and finds out whether it needs only a few requests, which can
- * be listed, or the load itself.
+ * Shrinks a failure that was found under heavy load. If a few requests are enough to cause it, they
+ * are listed; if it needs the load itself, the generated workload is reduced.
  */
 record LoadShrinker(TargetFailure failure, CandidateRunner runner) {
-  /** The maximum number of explicit operations, because each candidate copies the list. */
+  /**
+   * The maximum number of operations that a run may have to be rewritten with an explicit operation
+   * list. It is limited because each candidate scenario copies the list.
+   */
   private static final int MAX_RECORDED = 20_000;
 
-  /** A longer list of operations is harder to read than its generator. */
+  /**
+   * The maximum number of operations that a shrunk scenario lists. A longer list is harder to read
+   * than the workload settings that generate it.
+   */
   private static final int MAX_LISTED = 50;
 
   private static final int CHUNKS = 16;
@@ -33,7 +39,10 @@ record LoadShrinker(TargetFailure failure, CandidateRunner runner) {
     return usual.retention() == Retention.SUMMARY ? usual : usual.keeping(Retention.SUMMARY);
   }
 
-  /** Shrinks the failure to a short list of operations, or else to a smaller generator. */
+  /**
+   * Shrinks the failing scenario to a short list of operations if possible, and otherwise to a
+   * lighter generated workload.
+   */
   Sample reduce(Sample failing) {
     return listed(failing)
         .orElseGet(() -> {
@@ -53,7 +62,10 @@ record LoadShrinker(TargetFailure failure, CandidateRunner runner) {
         .filter(thin -> length(thin) <= MAX_LISTED);
   }
 
-  /** Removes large chunks of a long list while each round removes at least a quarter. */
+  /**
+   * Removes large chunks from a long list of operations, and repeats for as long as each round
+   * removes at least a quarter of them.
+   */
   private Sample removeChunks(Sample listed) {
     if (length(listed) <= MAX_LISTED) {
       return listed;

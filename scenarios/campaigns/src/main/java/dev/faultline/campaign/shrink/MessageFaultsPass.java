@@ -17,7 +17,10 @@ import java.util.stream.Stream;
  * its own fault, and the network becomes reliable. Unnecessary faults are then removed.
  */
 final class MessageFaultsPass implements Pass {
-  /** A message gets a delay fault if it exceeds the base latency by more than the threshold. */
+  /**
+   * The thresholds to try, largest first, for turning a slow message into an explicit delay fault.
+   * A message gets such a fault if its latency exceeds the base latency by more than the threshold.
+   */
   private static final List<Duration> DELAY_THRESHOLDS =
       List.of(Duration.ofMillis(50), Duration.ofMillis(10), Duration.ofMillis(3), Duration.ZERO);
 
@@ -31,7 +34,9 @@ final class MessageFaultsPass implements Pass {
   private final Cost cost;
 
   /**
-   * @param fewer the pass that removes faults
+   * Creates the pass that makes network noise explicit.
+   *
+   * @param fewer the pass that afterwards removes unnecessary faults
    */
   MessageFaultsPass(Scenario defaults, Pass fewer, Cost cost) {
     this.defaults = defaults;
@@ -54,9 +59,9 @@ final class MessageFaultsPass implements Pass {
   }
 
   /**
-   * Returns the scenario on reliable networks, simplest first: the default network with only long
-   * delays made explicit, and finally one with the lowest observed latency, in which the faults
-   * reproduce the noisy network exactly.
+   * Returns copies of the scenario with a reliable network and explicit message faults, simplest
+   * first. The first use the default network, and have delay faults only for long delays. The last
+   * uses the lowest observed latency, so that its faults reproduce the noisy network exactly.
    */
   private Stream<Scenario> candidates(Scenario scenario, RunTrace trace) {
     long fastest = trace.messages().stream().mapToLong(Message::latency).min().orElse(0);
@@ -101,7 +106,10 @@ final class MessageFaultsPass implements Pass {
     return new FaultAction("message-" + number, sent, Optional.empty(), effect);
   }
 
-  /** Returns the fault that reproduces a message's fate. An undelivered message is dropped. */
+  /**
+   * Returns the fault that reproduces what happened to a message: a drop if it was never delivered,
+   * a duplication, or a delay. It is empty if the message arrived once and on time.
+   */
   private static Optional<Fate> fate(Message message, long latency, long threshold) {
     List<Long> arrivals = message.arrivals();
     if (arrivals.isEmpty()) {

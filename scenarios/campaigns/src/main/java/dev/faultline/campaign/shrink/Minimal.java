@@ -6,14 +6,15 @@ import dev.faultline.simulation.RunResult;
 import java.util.List;
 
 /**
- * The smallest scenario that was found to fail in the same way.
+ * The result of shrinking: the smallest scenario that was found to fail in the same way as the
+ * original.
  *
  * @param before how large the failure was when it was found
  * @param after how large it is now
  * @param scenario the minimal scenario, with its {@code found} section
- * @param result of its run
- * @param steps the required steps of the run; all other messages can be lost. Empty if it {@link
- *     #keepsLoad}
+ * @param result the result of running the minimal scenario
+ * @param steps the steps that the violation requires; all other messages can be lost. Empty if the
+ *     scenario {@link #keepsLoad}
  * @param runs how many scenarios were run
  * @param end why shrinking stopped
  */
@@ -34,12 +35,18 @@ public record Minimal(
     return result.violations().getFirst();
   }
 
-  /** Returns whether the operations are still generated, so that no steps are listed. */
+  /**
+   * Returns whether the minimal scenario still generates its operations from a workload instead of
+   * listing them. No required steps are listed in that case.
+   */
   public boolean keepsLoad() {
     return steps.isEmpty() && scenario.workload().isPresent() && scenario.drawsOperations();
   }
 
-  /** Combines this result with that of a continued search, keeping the smaller scenario. */
+  /**
+   * Combines this result with the result of shrinking it further. It keeps the smaller scenario and
+   * adds up the runs.
+   */
   Minimal followedBy(Minimal next) {
     Minimal best = keepsLoad() || next.steps.size() <= steps.size() ? next : this;
     return new Minimal(
@@ -48,7 +55,7 @@ public record Minimal(
 
   /** Why the search ended. */
   public enum End {
-    /** No smaller candidate that was tried fails. */
+    /** Shrinking finished: none of the smaller scenarios that were tried reproduces the failure. */
     SMALLEST,
     /** The run limit was reached. */
     OUT_OF_RUNS,

@@ -12,9 +12,12 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Finds and replaces the nodes that an effect names, in nested records and lists. */
+/**
+ * Finds and renames the nodes that a fault's {@code Effect} refers to, including those in nested
+ * records and lists.
+ */
 final class NodeRenamer {
-  /** Each node that stays, and its new name. */
+  /** Maps each node that remains in the scenario to its new name. */
   private final Map<NodeId, NodeId> names;
 
   private NodeRenamer(Map<NodeId, NodeId> names) {
@@ -26,10 +29,10 @@ final class NodeRenamer {
   }
 
   /**
-   * Returns the effect with its nodes renamed or removed.
+   * Returns the fault's effect with its nodes renamed, and without the nodes that have no new name.
    *
-   * @param names each node that stays, and its new name
-   * @return empty if a list would become empty, or a required node is removed
+   * @param names maps each remaining node to its new name
+   * @return empty if a list of nodes would become empty, or a required node is removed
    */
   static Optional<Effect> renamed(Effect effect, Map<NodeId, NodeId> names) {
     return new NodeRenamer(names).rewritten(effect).map(Effect.class::cast);
@@ -52,7 +55,10 @@ final class NodeRenamer {
     };
   }
 
-  /** Drops removed items, but rejects a list that becomes empty: that often means all nodes. */
+  /**
+   * Renames the nodes in a list, and drops the removed ones. Returns empty if that would empty the
+   * list, because an empty list often means all nodes.
+   */
   private Optional<Object> list(List<?> list) {
     List<Object> items = new ArrayList<>();
     list.forEach(item -> rewritten(item).ifPresent(items::add));

@@ -2,6 +2,9 @@ package dev.faultline.campaign.shrink;
 
 /** One strategy for shrinking a failing scenario. */
 interface Pass {
-  /** Returns the smallest sample that this pass finds; the given one if it finds none. */
+  /**
+   * Returns the smallest failing scenario that this pass finds, with its result; the given one if
+   * it finds none smaller.
+   */
   Sample shrink(Sample sample, CandidateRunner runner);
 }

@@ -23,7 +23,10 @@ import java.util.TreeMap;
 final class RandomVariationPass implements Pass {
   private static final long RANDOM_KEY = Hash.of("redraw");
 
-  /** The search gives up after this many trials without a gain; a costly sample gets more. */
+  /**
+   * The minimum number of random variations that are tried before the pass gives up. A scenario
+   * with a higher {@link Cost} gets more.
+   */
   private static final long MIN_TRIALS = 1_500;
 
   private static final long LATEST_BEGIN = Duration.ofMillis(600).toNanos();
@@ -43,7 +46,9 @@ final class RandomVariationPass implements Pass {
   private long trial;
 
   /**
-   * @param trial the number of the first trial, which seeds the random draws
+   * Creates a pass that tries random variations of a failing scenario.
+   *
+   * @param trial the number of the first variation, which seeds the random draws
    */
   RandomVariationPass(SettingsReset settings, Cost cost, long trial) {
     this.environments = new EnvironmentDraw(settings);
@@ -169,7 +174,10 @@ final class RandomVariationPass implements Pass {
       return new Timeline(times, first, longestGap, scale);
     }
 
-    /** Facts before this moment of the old run have no counterpart in the new one. */
+    /**
+     * Returns the time in the original run that corresponds to the start of the new one, in virtual
+     * nanoseconds. Earlier facts have no counterpart in the new run.
+     */
     long begin() {
       return begin;
     }
@@ -182,7 +190,10 @@ final class RandomVariationPass implements Pass {
           : Duration.ofNanos(before.getValue() + (long) ((nanos - before.getKey()) * scale));
     }
 
-    /** Draws the end of the run; half of the time it is soon after the last scheduled item. */
+    /**
+     * Draws the end of the new run. It is the mapped time of the violation ({@code shows}), or half
+     * of the time shortly after the last fault or operation if that is earlier.
+     */
     Duration end(long shows, KeyedRandom random) {
       long last = moments.isEmpty() ? 0 : moments.lastEntry().getValue();
       Duration end = moved(Duration.ofNanos(shows));

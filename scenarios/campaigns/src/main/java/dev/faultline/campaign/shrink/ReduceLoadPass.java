@@ -14,14 +14,20 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Shrinks a scenario whose operations are generated, without listing them. */
+/**
+ * Shrinks a scenario whose operations are generated from a workload. It reduces the duration,
+ * servers, load, faults and settings, and keeps the operations generated.
+ */
 final class ReduceLoadPass {
   private static final List<Integer> DIVISORS = List.of(100, 10, 2);
   private static final Duration SHORTEST = Duration.ofMillis(100);
 
   private ReduceLoadPass() {}
 
-  /** Returns all such passes, starting with those that shorten the run. */
+  /**
+   * Returns a pass that repeats all reductions of a scenario with a generated workload until none
+   * helps. Those that shorten the run come first.
+   */
   static Pass passes(SettingsReset settings, Protocols protocols) {
     return FixedPointPass.of(
         new GreedySearch(ReduceLoadPass::shorter),
@@ -37,7 +43,10 @@ final class ReduceLoadPass {
     return scenario.edited(draft -> draft.faults = faults);
   }
 
-  /** Returns shorter runs, with the faults either unchanged or scaled in proportion. */
+  /**
+   * Returns copies of the scenario with a shorter duration. The times of the faults are either
+   * unchanged or scaled in proportion.
+   */
   private static Stream<Scenario> shorter(Scenario scenario) {
     return DIVISORS.stream()
         .filter(by -> scenario.duration().dividedBy(by).compareTo(SHORTEST) >= 0)
@@ -85,7 +94,10 @@ final class ReduceLoadPass {
     });
   }
 
-  /** Removes servers and scales the rate with them, so that no new overload arises. */
+  /**
+   * Returns copies with fewer servers and a proportionally lower request rate, so that no new
+   * overload arises.
+   */
   private static Stream<Scenario> fewerServers(Scenario scenario) {
     List<NodeId> servers = scenario.system().firstTier();
     WorkloadSettings load = scenario.workload().orElseThrow();
@@ -107,7 +119,10 @@ final class ReduceLoadPass {
         .map(other -> with(scenario, other));
   }
 
-  /** Returns random arrivals at the same mean rate, and shorter lists of arrival times. */
+  /**
+   * Returns workloads with simpler request arrivals: random arrivals at the same mean rate, or a
+   * shorter list of arrival times.
+   */
   private static Stream<WorkloadSettings> simplerArrivals(WorkloadSettings load, Duration end) {
     Stream<WorkloadSettings> random =
         load.rate().stream().map(rate -> at(load, rate, Optional.empty()));

@@ -14,13 +14,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 
-/** The events, facts and messages of a sample's run. */
+/** The events, facts and messages of one run, collected for shrinking. */
 final class RunTrace implements Consumer<TraceEntry> {
   private final List<Handled> events = new ArrayList<>();
   private final List<Reported> facts = new ArrayList<>();
   private final List<Message> messages = new ArrayList<>();
 
-  /** The messages by sending event, endpoints and content; never iterated. */
+  /**
+   * The sent messages by sending event, sender, receiver, type and content, for matching deliveries
+   * to them. The map is never iterated, so its order cannot affect determinism.
+   */
   private final Map<Key, Message> latest = new HashMap<>();
 
   private record Key(long event, NodeId from, NodeId to, String type, String content) {}
@@ -66,7 +69,7 @@ final class RunTrace implements Consumer<TraceEntry> {
 
   private RunTrace() {}
 
-  /** Runs a sample again and traces it. */
+  /** Runs an already tested scenario again, and collects its events, facts and messages. */
   static RunTrace of(Sample sample, CandidateRunner runner) {
     RunTrace trace = new RunTrace();
     runner.run(sample.scenario(), Options.DEFAULT.tracing(trace));

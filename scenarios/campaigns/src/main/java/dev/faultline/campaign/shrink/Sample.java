@@ -22,8 +22,9 @@ record Sample(Scenario scenario, RunResult result) {
 
   /**
    * Returns the time of the last step that can contribute to the violation, in virtual nanoseconds.
-   * A wrong response during the recovery phase depends on steps of that phase. A stall or a wrong
-   * quiescent state does not: its causes all precede the recovery phase.
+   * That is normally the time of the violation, even for a wrong response in the recovery phase.
+   * For a stall or a wrong quiescent state it is the end of the fault phase, because all causes
+   * precede the recovery phase.
    */
   long stepsEnd() {
     return violation().needsRecovery() ? scenario.duration().toNanos() - 1 : shows();

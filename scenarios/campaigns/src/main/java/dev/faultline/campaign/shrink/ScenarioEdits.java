@@ -19,7 +19,9 @@ import java.util.stream.Stream;
 final class ScenarioEdits {
   private ScenarioEdits() {}
 
-  /** The explicit faults. */
+  /**
+   * Returns the scenario's explicit faults: those that occur once, as opposed to recurring ones.
+   */
   static List<FaultAction> actions(Scenario scenario) {
     return scenario.faults().stream()
         .flatMap(fault -> fault instanceof Fault.Once once ? Stream.of(once.action()) : Stream.of())
@@ -34,7 +36,7 @@ final class ScenarioEdits {
 
   /**
    * Returns a copy with these operations. An empty list also removes the clients, which would
-   * otherwise generate their own.
+   * otherwise generate their own operations.
    */
   static Scenario withOperations(Scenario scenario, List<PlannedOperation> operations) {
     return scenario.edited(draft -> {
@@ -76,7 +78,8 @@ final class ScenarioEdits {
   }
 
   /**
-   * Returns a default workload with the clients that the operations name; empty without any.
+   * Returns a default workload with just enough clients for the scenario's listed operations; empty
+   * if it lists none.
    *
    * @param defaults supplies the default client settings
    */

@@ -24,11 +24,16 @@ final class SettingsReset {
 
   private final Scenario defaults;
 
-  /** A part of a scenario that is a record. */
+  /**
+   * A getter and a setter for one section of a scenario's settings, such as the network or the
+   * disks.
+   */
   private record Section(
       Function<Scenario, Record> get, BiFunction<Scenario, Record, Scenario> set) {}
 
   /**
+   * Creates a helper that resets settings to those of {@code defaults}.
+   *
    * @param defaults a scenario with the same protocol and all defaults
    */
   SettingsReset(Scenario defaults) {
@@ -50,12 +55,18 @@ final class SettingsReset {
         });
   }
 
-  /** Resets the workload to default clients for the listed operations. */
+  /**
+   * Replaces the workload settings with the defaults, keeping just enough clients for the listed
+   * operations.
+   */
   private Scenario withoutWorkload(Scenario scenario) {
     return scenario.edited(draft -> draft.workload = ScenarioEdits.clients(scenario, defaults));
   }
 
-  /** Returns all candidates with one more section or value reset, largest changes first. */
+  /**
+   * Returns copies of the scenario in which a section or a single value is reset to its default,
+   * the largest changes first.
+   */
   List<Scenario> simpler(Scenario scenario) {
     List<Scenario> simpler = new ArrayList<>(List.of(plain(scenario), withoutWorkload(scenario)));
     for (Section section : SECTIONS) {
@@ -80,7 +91,10 @@ final class SettingsReset {
         .toList();
   }
 
-  /** Resets each differing value: a nested section first as a whole, then value by value. */
+  /**
+   * Returns copies of a settings record, each with one non-default value reset to its default. A
+   * nested section is first reset as a whole, then value by value.
+   */
   private static List<Record> withOneDefault(Record present, Record usual) {
     RecordShape shape = RecordShape.of(present.getClass());
     List<Record> simpler = new ArrayList<>();

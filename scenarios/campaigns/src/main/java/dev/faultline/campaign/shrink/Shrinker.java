@@ -24,20 +24,33 @@ import java.util.stream.LongStream;
  * <p>The result depends only on the scenario and the run limit, unless the time runs out.
  */
 public final class Shrinker {
-  /** A scenario with at most this cost has one or two relevant lines and a short run. */
+  /**
+   * The {@link Cost} at or below which a scenario is small enough to skip the thorough search from
+   * scratch. Such a scenario has one or two relevant lines and a short run.
+   */
   private static final long TARGET_COST = 400;
 
-  /** While runs are long, only coarse chunks are removed before other passes shorten them. */
+  /**
+   * The approximate maximum number of chunks into which the lists of faults and operations are
+   * split in early shrinking. Runs are still long then, so single items are removed only after
+   * other passes have shortened the run.
+   */
   private static final int COARSE_CHUNKS = 32;
 
   private static final long SEEDS = 60;
 
-  /** A local minimum that costs more than this justifies another search. */
+  /**
+   * The {@link Cost} above which a shrunk scenario is treated as a poor local minimum, so that
+   * shrinking restarts with other random choices.
+   */
   private static final long RESTART_COST = 900;
 
   private static final int SEARCHES = 3;
 
-  /** The offset between the trial numbers of two searches; no search uses that many. */
+  /**
+   * The offset between the trial numbers, which seed the random choices, of two shrinking attempts.
+   * No attempt uses that many trials, so attempts never repeat each other.
+   */
   private static final long TRIAL_OFFSET = 1_000_000;
 
   private final Protocols protocols;
@@ -47,6 +60,8 @@ public final class Shrinker {
   private final BooleanSupplier interruption;
 
   /**
+   * Creates a shrinker with the given run and time limits.
+   *
    * @param version the program version, which the minimal scenario records
    */
   public Shrinker(Protocols protocols, String version, Effort effort) {
@@ -66,7 +81,10 @@ public final class Shrinker {
     this.interruption = interruption;
   }
 
-  /** Returns a copy that notifies the listener before each run. */
+  /**
+   * Returns a copy that reports each run to the given listener before it starts, so that a watchdog
+   * can detect hangs.
+   */
   public Shrinker watchedBy(Vigil other) {
     return new Shrinker(protocols, version, effort, other, interruption);
   }
@@ -76,7 +94,10 @@ public final class Shrinker {
     return new Shrinker(protocols, version, other, vigil, interruption);
   }
 
-  /** Returns a copy that polls the condition, and returns its best result soon after it holds. */
+  /**
+   * Returns a copy that can be cancelled. Soon after the condition becomes true, it stops shrinking
+   * and returns the best result so far.
+   */
   public Shrinker until(BooleanSupplier other) {
     return new Shrinker(protocols, version, effort, vigil, other);
   }
@@ -91,8 +112,8 @@ public final class Shrinker {
   }
 
   /**
-   * Shrinks a scenario. If a minimal scenario no longer fails, its failure is first searched for
-   * under other seeds and timings.
+   * Shrinks a scenario. If it is an earlier result of shrinking that no longer fails, the shrinker
+   * first tries to reproduce its failure under other seeds and timings.
    *
    * @return empty if the scenario violates no check
    */
@@ -124,7 +145,10 @@ public final class Shrinker {
     return scenario.retention() == Retention.FULL ? scenario : scenario.keeping(Retention.FULL);
   }
 
-  /** Returns the first trial number. A scenario that was already shrunk gets new trials. */
+  /**
+   * Returns the number that seeds the first random variation of a scenario. It is 0, except for an
+   * already shrunk scenario, which gets a different number so that new variations are tried.
+   */
   private long firstTrial(Scenario scenario) {
     if (scenario.found().isEmpty()) {
       return 0;
@@ -135,7 +159,7 @@ public final class Shrinker {
   }
 
   /**
-   * Continues a search that was cut short, with new random trials.
+   * Continues shrinking a result that was cut short by a limit, with new random variations.
    *
    * @return a result with no more steps than before
    */
@@ -183,7 +207,10 @@ public final class Shrinker {
     return minimal(failing, finishing.shrink(smallest, runner), searched, runner);
   }
 
-  /** Keeps candidates within the fault budget, unless the original already exceeds it. */
+  /**
+   * Returns the test for which candidate scenarios may run: those within the protocol's fault
+   * budget, or all if the failing scenario already exceeds it.
+   */
   private Predicate<Scenario> permitted(Scenario failing) {
     return Tolerance.permits(failing, protocols)
         ? scenario -> Tolerance.permits(scenario, protocols)
@@ -191,8 +218,8 @@ public final class Shrinker {
   }
 
   /**
-   * Restarts the search while the result is large, because other random trials may escape the local
-   * minimum.
+   * Runs the shrinking passes, and returns the smallest result. While that is still large, it
+   * starts over a few times, because other random choices may escape the local minimum.
    */
   private static Sample search(
       Sample start, Scenario defaults, CandidateRunner runner, long trial) {
@@ -210,8 +237,8 @@ public final class Shrinker {
   }
 
   /**
-   * Orders the passes. A brief fresh search comes first and a thorough one last, because it is
-   * expensive while runs are long.
+   * Builds the sequence of shrinking passes. A brief search from scratch comes early. The thorough
+   * one comes last, because it is expensive while runs are long.
    */
   private static Pass passes(Scenario defaults, Protocols protocols, Cost cost, long trial) {
     SettingsReset settings = new SettingsReset(defaults);
@@ -261,8 +288,11 @@ public final class Shrinker {
   }
 
   /**
-   * @param searched why the main search ended; if it ended normally, the end of the search for
-   *     unnecessary deliveries is reported instead
+   * Builds the result of shrinking: lists the required steps of the smallest scenario, and adds its
+   * {@code found} section.
+   *
+   * @param searched why the search for smaller scenarios ended; if it hit no limit, the result
+   *     instead reports why the search for unnecessary messages ended
    */
   private Minimal minimal(
       Sample failing, Sample smallest, Minimal.End searched, CandidateRunner runner) {
@@ -284,8 +314,9 @@ public final class Shrinker {
   }
 
   /**
-   * Builds the result for a scenario that keeps its generator, and so has too many steps to list.
-   * If it is too large for a scenario file, it becomes a recording.
+   * Builds the result of shrinking for a scenario that still generates its operations, and so has
+   * too many steps to list. A scenario that is too large for a scenario file is turned into a
+   * recording.
    */
   private Minimal withGenerator(Sample failing, Sample smallest, CandidateRunner runner) {
     Found found =

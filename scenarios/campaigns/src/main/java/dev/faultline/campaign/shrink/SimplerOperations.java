@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 final class SimplerOperations {
   private SimplerOperations() {}
 
-  /** Returns all candidates with simpler operations, simplest first. */
+  /** Returns copies of the scenario with simpler operations or fewer clients, simplest first. */
   static List<Scenario> simpler(Scenario scenario, Protocols protocols) {
     return scenario.operations().isEmpty()
         ? List.of()
@@ -93,7 +93,10 @@ final class SimplerOperations {
     return names;
   }
 
-  /** Returns candidates with the clients renumbered, or with one merged into the first. */
+  /**
+   * Returns copies of the scenario in which the clients are renumbered, or one client's operations
+   * are moved to the first client.
+   */
   private static Stream<Scenario> fewerClients(Scenario scenario) {
     Map<NodeId, NodeId> first = firstClients(scenario);
     List<Scenario> fewer = new ArrayList<>(List.of(withClients(scenario, first)));
@@ -132,7 +135,9 @@ final class SimplerOperations {
         action.effect().aimedAt(new Target.Named(others)));
   }
 
-  /** Returns the candidates in which exactly one operation is simpler. */
+  /**
+   * Returns copies of the scenario in which exactly one operation is replaced with a simpler one.
+   */
   private static Stream<Scenario> simplerOperations(Scenario scenario, Service service) {
     return scenario.operations().stream()
         .flatMap(operation ->

@@ -26,13 +26,15 @@ final class SimplerTimes {
 
   private static final long FINEST_DELAY = Duration.ofMillis(5).toNanos();
 
-  /** How long a run may continue after its last fault or operation. */
+  /**
+   * The durations to try for the time between the last fault or operation and the end of the run.
+   */
   private static final List<Duration> TAILS =
       Stream.of(20, 50, 100, 200, 500, 1000, 2000, 5000).map(Duration::ofMillis).toList();
 
   private SimplerTimes() {}
 
-  /** Returns all candidates that end sooner after the last fault or operation. */
+  /** Returns copies of the scenario that end sooner after the last fault or operation. */
   static List<Scenario> shorter(Scenario scenario) {
     long last = ScenarioEdits.times(scenario).stream().mapToLong(time -> time).max().orElse(0);
     return TAILS.stream()
@@ -42,7 +44,10 @@ final class SimplerTimes {
         .toList();
   }
 
-  /** Returns all candidates in which one gap is shorter, so that everything after it moves up. */
+  /**
+   * Returns copies of the scenario in which the gap before one fault or operation is shorter, so
+   * that it and everything after it happen earlier.
+   */
   static List<Scenario> sooner(Scenario scenario) {
     List<Long> times = ScenarioEdits.times(scenario);
     List<Scenario> sooner = new ArrayList<>();
@@ -58,7 +63,10 @@ final class SimplerTimes {
     return sooner;
   }
 
-  /** Returns all candidates with one operation delayed, since an early one may have no effect. */
+  /**
+   * Returns copies of the scenario in which one operation starts later, because an operation that
+   * starts too early may have no effect.
+   */
   static List<Scenario> later(Scenario scenario) {
     return withOperationsAt(
         scenario,
@@ -69,7 +77,10 @@ final class SimplerTimes {
                 .filter(time -> time.compareTo(scenario.duration()) < 0));
   }
 
-  /** Returns all candidates with one fault shortened, shortest first. */
+  /**
+   * Returns copies of the scenario in which one fault is shorter, for each fault the shortest
+   * first.
+   */
   static List<Scenario> shorterFaults(Scenario scenario) {
     return WeakenFaults.replaced(
         scenario,
@@ -83,7 +94,10 @@ final class SimplerTimes {
     return Stream.of(10, 4, 2).map(length::dividedBy).filter(part -> part.toNanos() > 0);
   }
 
-  /** Returns all candidates with one time rounded, roundest first. */
+  /**
+   * Returns copies of the scenario in which one time or duration is rounded, for each the roundest
+   * first.
+   */
   static List<Scenario> rounder(Scenario scenario) {
     List<Scenario> rounder = new ArrayList<>();
     rounder.addAll(WeakenFaults.replaced(scenario, SimplerTimes::rounder));
@@ -131,7 +145,7 @@ final class SimplerTimes {
     };
   }
 
-  /** Returns the candidates in which one operation is moved to another time. */
+  /** Returns copies of the scenario in which one operation is moved to another time. */
   private static List<Scenario> withOperationsAt(
       Scenario scenario, Function<Duration, Stream<Duration>> times) {
     List<PlannedOperation> operations = scenario.operations();

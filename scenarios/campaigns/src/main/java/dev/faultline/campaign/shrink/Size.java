@@ -11,10 +11,10 @@ import java.util.SequencedMap;
 /**
  * How large a failing run is.
  *
- * @param faults the number of injected faults, whether explicit or drawn
+ * @param faults the number of injected faults, whether explicit or random
  * @param operations the number of operations
- * @param servers how many, of the first tier
- * @param otherTiers how many there are in each further tier, by its name
+ * @param servers the number of servers in the first tier
+ * @param otherTiers the number of servers in each further tier, by tier name
  * @param shows the time of the violation
  */
 public record Size(
@@ -23,7 +23,7 @@ public record Size(
     int servers,
     SequencedMap<String, Integer> otherTiers,
     Duration shows) {
-  /** Creates the size of a system with one tier. */
+  /** Creates the size of a failing run whose system has only one tier of servers. */
   public Size(int faults, int operations, int servers, Duration shows) {
     this(faults, operations, servers, Collections.emptyNavigableMap(), shows);
   }

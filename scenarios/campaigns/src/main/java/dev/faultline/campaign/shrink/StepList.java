@@ -30,17 +30,26 @@ final class StepList {
   private final RunTrace trace;
   private final long end;
 
-  /** The facts of each event, and the events that had consequences; never iterated. */
+  /**
+   * The facts that each event reported, as text; the next field has the events that led to a fact
+   * or a delivered message. Neither is iterated, so hash order cannot affect determinism.
+   */
   private final Map<Long, List<String>> facts = new HashMap<>();
 
   private final Set<Long> consequential = new HashSet<>();
 
-  /** The syncs that each event caused, and the operations of each client; never iterated. */
+  /**
+   * The disk syncs that each event caused; the next field has the operations of each client.
+   * Neither is iterated, so hash order cannot affect determinism.
+   */
   private final Map<Long, List<Handled>> syncs = new HashMap<>();
 
   private final Map<NodeId, List<Operation>> history = new HashMap<>();
 
-  /** The syncs that are steps of their own. */
+  /**
+   * The event ids of the disk syncs that are listed as separate steps, instead of with the step
+   * that wrote the data.
+   */
   private final Set<Long> lateSyncs = new HashSet<>();
 
   private final FaultLabels faults;
@@ -69,7 +78,7 @@ final class StepList {
     trace.events().stream().filter(this::isStep).map(this::step).forEach(steps::add);
   }
 
-  /** Runs a sample again and lists its steps. */
+  /** Runs a failing scenario again, and lists its steps up to the violation. */
   static StepList of(Sample sample, CandidateRunner runner) {
     return new StepList(
         sample, runner.protocols().service(sample.scenario()), RunTrace.of(sample, runner));
@@ -80,8 +89,9 @@ final class StepList {
   }
 
   /**
-   * Returns the messages between nodes that were delivered before the end, in sending order.
-   * Messages of the recovery phase are omitted, because faults cannot affect them.
+   * Returns the messages between nodes that were delivered early enough to contribute to the
+   * violation, in sending order. Messages of the recovery phase are omitted, because faults cannot
+   * affect them.
    */
   List<Message> deliveries() {
     return trace.messages().stream()
@@ -91,7 +101,11 @@ final class StepList {
         .toList();
   }
 
-  /** Marks the cause of a delivery, or of a sync that had consequences, as consequential. */
+  /**
+   * Records which events had consequences and so are worth listing. An event had consequences if it
+   * reported a fact, sent a message that was delivered, or started a disk sync that had
+   * consequences.
+   */
   private void markCause(Handled event) {
     if (facts.containsKey(event.id())) {
       consequential.add(event.id());
@@ -103,7 +117,10 @@ final class StepList {
     }
   }
 
-  /** Finds syncs that follow another step of their node. The others are listed with the write. */
+  /**
+   * Finds the disk syncs that need a step of their own, because their node took another step
+   * between the write and the sync. Other syncs are listed with the step that wrote the data.
+   */
   private void findLateSyncs() {
     Map<NodeId, Long> last = new HashMap<>();
     for (Handled event : trace.events()) {
@@ -156,7 +173,10 @@ final class StepList {
     };
   }
 
-  /** Returns the facts of the event and of its syncs, and the responses that it delivered. */
+  /**
+   * Returns, as text, the facts that the event and its disk syncs reported, and the client
+   * responses that it delivered.
+   */
   private List<String> consequences(Handled event) {
     Stream<String> synced =
         syncs.getOrDefault(event.id(), List.of()).stream()

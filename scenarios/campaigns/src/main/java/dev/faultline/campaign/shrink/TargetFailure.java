@@ -15,12 +15,12 @@ import java.util.Optional;
  * distinguish different bugs with the same check.
  *
  * @param shape the text of the failure signature; empty to match any
- * @param standstill the remaining activity during a stall; empty to match any
+ * @param standstill what the system still does during a stall; empty to match any
  * @param needsRecovery whether the failure is detected in the recovery phase
  */
 record TargetFailure(
     String check, String shape, Optional<Standstill> standstill, boolean needsRecovery) {
-  /** The check that clients make progress after the faults. */
+  /** The name of the check that requires clients to make progress after the faults end. */
   static final String LIVENESS = "liveness";
 
   /** Returns the failure of a run; empty if it has no violation. */
@@ -33,7 +33,11 @@ record TargetFailure(
         violation.check(), shape(violation), violation.standstill(), violation.needsRecovery());
   }
 
-  /** Without a stack or evidence, as for a non-linearizable history, any signature matches. */
+  /**
+   * Returns the text of the violation's failure signature. It is empty, which matches any
+   * signature, if the violation has neither a stack trace nor conflicting facts, as for a
+   * non-linearizable history.
+   */
   private static String shape(Violation violation) {
     return violation.stack().isEmpty() && violation.evidence().isEmpty()
         ? ""

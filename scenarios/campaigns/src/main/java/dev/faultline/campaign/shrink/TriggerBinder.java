@@ -15,9 +15,9 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * Rebinds the faults of a recorded run to what preceded them: to a fact instead of a time, and to
- * the leader instead of a named server. They can then be injected in the same situation of another
- * run.
+ * Rewrites the faults of a recorded run in relative terms: a fixed time becomes a trigger on a
+ * preceding fact, and a named server becomes "the leader". The faults can then be injected in the
+ * same situation of another run.
  */
 final class TriggerBinder {
   private final RunTrace trace;
@@ -28,13 +28,13 @@ final class TriggerBinder {
     this.facts = trace.facts();
   }
 
-  /** The kind of event that triggers a rebound fault. */
+  /** The kind of event that replaces a fault's fixed start time as its trigger. */
   enum TriggerKind {
-    /** The last fact of the fault's target servers. */
+    /** The last fact that one of the fault's target servers reported before the fault. */
     OWN_FACT,
-    /** The last fact of any node. */
+    /** The last fact that any node reported before the fault. */
     ANY_FACT,
-    /** The last time that a node became leader. */
+    /** The last time before the fault that a node became leader. */
     LEADERSHIP,
     /** The next disk sync of a target server. */
     SYNC
@@ -105,7 +105,10 @@ final class TriggerBinder {
         kind, Optional.of(fact.node()), (int) earlier + 1, Duration.ofNanos(time - fact.time()));
   }
 
-  /** Randomly moves the fault to the same or an earlier occurrence of its trigger. */
+  /**
+   * Half of the time, moves a fault that starts at the n-th occurrence of its trigger to a random
+   * occurrence from 1 to n. Otherwise returns the fault unchanged.
+   */
   static FaultAction atSomeOccurrence(FaultAction action, KeyedRandom random) {
     if (random.nextBoolean()) {
       return action;

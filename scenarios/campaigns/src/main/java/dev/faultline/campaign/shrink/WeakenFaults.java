@@ -18,8 +18,8 @@ final class WeakenFaults {
   private WeakenFaults() {}
 
   /**
-   * Returns all candidates with one fault weaker or simpler. A fault that targets servers is never
-   * changed to target clients.
+   * Returns copies of the scenario in which one fault is weaker or simpler. A fault that targets
+   * servers is never changed to target clients.
    */
   static List<Scenario> neighbours(Scenario scenario) {
     List<NodeId> servers = scenario.system().servers();
@@ -34,7 +34,10 @@ final class WeakenFaults {
                     new FaultAction(action.id(), action.anchor(), action.lasts(), effect)));
   }
 
-  /** Returns one candidate for each fault and each of its replacements. */
+  /**
+   * Returns copies of the scenario in which one fault is replaced: one copy for each replacement
+   * that the function offers for each fault.
+   */
   static List<Scenario> replaced(
       Scenario scenario, Function<FaultAction, Stream<FaultAction>> replacements) {
     List<FaultAction> actions = ScenarioEdits.actions(scenario);

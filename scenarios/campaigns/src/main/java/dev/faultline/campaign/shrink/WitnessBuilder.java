@@ -14,9 +14,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Builds the witness of a failure: the leader elections that precede it, and then the conflicting
- * facts, or the check's message if there are none. Elections between the conflicting facts are
- * omitted: the bug may cause them, so a regression test cannot require them.
+ * Builds the witness of a failure: the facts that a shrunk scenario must reach to still test its
+ * bug. They are the leader elections that precede the failure, and then the conflicting facts, or
+ * the check's message if there are none. Elections between the conflicting facts are omitted: the
+ * bug may cause them, so a regression test cannot require them.
  */
 final class WitnessBuilder {
   private final Sample sample;
@@ -28,8 +29,9 @@ final class WitnessBuilder {
   }
 
   /**
-   * Returns the witness in order; its last item is what must not happen. For a violation in the
-   * quiescent state that is the check's message, because each single fact may legitimately occur.
+   * Returns the facts that lead to the violation, as text and in order. The last item is what must
+   * not happen. For a violation in the quiescent state that item is the check's message, because
+   * each single fact may legitimately occur.
    */
   List<String> words() {
     Violation violation = sample.violation();
@@ -45,14 +47,20 @@ final class WitnessBuilder {
     return Stream.concat(lead.stream(), Stream.of(last)).toList();
   }
 
-  /** Returns the last item of the witness: what must not happen. */
+  /**
+   * Returns the text of what must not happen: the last conflicting fact, or the check's message if
+   * there is none or the violation needs the recovery phase.
+   */
   static String last(Violation violation) {
     return violation.evidence().isEmpty() || violation.needsRecovery()
         ? violation.claim()
         : words(violation.evidence().getLast().node(), violation.evidence().getLast().fact());
   }
 
-  /** Returns the words that also occur in {@code reached}, in the same order. */
+  /**
+   * Returns those fact descriptions in {@code words} that also occur in {@code reached} in the same
+   * order.
+   */
   static List<String> inOrder(List<String> words, List<String> reached) {
     List<String> found = new ArrayList<>();
     int next = 0;
@@ -77,8 +85,8 @@ final class WitnessBuilder {
   }
 
   /**
-   * Returns the facts of the same run with the flaw disabled, if there is a flaw. A regression test
-   * can require only those facts once the bug is fixed.
+   * Runs the scenario with its flaw disabled, and returns the reported facts as text; empty if it
+   * has no flaw. Once the bug is fixed, a regression test can require only those facts.
    */
   private Optional<List<String>> reachedWithoutFlaw() {
     SystemSection system = sample.scenario().system();

@@ -9,22 +9,32 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Selects the seeds of a campaign that run the scenario unchanged, because its faults depend on its
- * own servers, settings, load and times. The selection depends only on the seed's value, so one
- * seed can be rerun without the others.
+ * Selects the seeds of a campaign that run the user's scenario as written instead of a random one.
+ * The scenario is run unchanged because its faults depend on its own servers, settings, load and
+ * times. The selection depends only on the seed's value, so one seed can be rerun without the
+ * others.
  */
 public final class AsWritten {
-  /** One seed in this many is selected: a written scenario often runs ten times as long. */
+  /**
+   * One seed in this many runs the scenario as written. The share is small because a hand-written
+   * scenario often runs ten times as long as a generated one.
+   */
   static final int ONE_IN = 20;
 
   private AsWritten() {}
 
-  /** Returns the first selected seed at or after this one. It wraps around on overflow. */
+  /**
+   * Returns the first seed at or after this one that is selected to run the scenario as written. It
+   * wraps around on overflow.
+   */
   public static long next(long seed) {
     return seed + Math.floorMod(1 - Math.floorMod(seed, ONE_IN), ONE_IN);
   }
 
-  /** Returns whether the scenario has faults or a workload that drawn seeds replace. */
+  /**
+   * Returns whether some seeds should run the scenario as written: it has faults or a workload that
+   * random scenarios would replace.
+   */
   public static boolean applies(Scenario base) {
     PinnedSections pinned = PinnedSections.of(base);
     return (!base.faults().isEmpty() && !pinned.includes(Kept.FAULTS))
@@ -37,8 +47,9 @@ public final class AsWritten {
   }
 
   /**
-   * Returns the scenario under this seed. Thresholds are dropped unless the checks are pinned: they
-   * may hold only for the original seed, and missing one is not a protocol bug.
+   * Returns the scenario as written, with this seed. Its gates are dropped unless {@code fuzz.keep}
+   * lists the checks: a gate may hold only for the original seed, and missing one is not a protocol
+   * bug.
    */
   static Scenario of(Scenario base, long seed, boolean beyondBudget) {
     return base.edited(draft -> {

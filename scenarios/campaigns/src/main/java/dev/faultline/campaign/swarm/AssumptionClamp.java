@@ -20,17 +20,24 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Clamps drawn values to the system's assumptions about messages, pauses and wall clocks. Without
- * such assumptions, it changes nothing.
+ * Limits randomly drawn settings and faults to what the system assumes about message delays, pauses
+ * and wall clocks. Without such assumptions, it changes nothing.
  *
- * <p>Delays that would add up come from one source: with a latency bound only the network delays
- * messages, and with a pause bound only one fault pauses servers.
+ * <p>Each kind of delay gets a single source, so that delays cannot add up beyond a bound. If
+ * latency is bounded, only the network delays messages. If pauses are bounded, only one fault
+ * pauses servers.
  */
 final class AssumptionClamp {
-  /** A sync may take the pause bound divided by this, because one sync may wait for another. */
+  /**
+   * The longest tolerated pause is divided by this to get the longest disk sync. A sync gets only a
+   * fraction, because it may have to wait for another sync.
+   */
   private static final int SYNCS_PER_PAUSE = 8;
 
-  /** The median among the unsigned 64-bit quantiles of a distribution. */
+  /**
+   * The input for which {@code Distribution.sample} returns the median: the middle of the unsigned
+   * 64-bit range.
+   */
   private static final long MEDIAN_QUANTILE = Long.MIN_VALUE;
 
   private final Budgets budgets;
@@ -41,7 +48,10 @@ final class AssumptionClamp {
     this.timingBounds = budgets.timing();
   }
 
-  /** Removes the service time under a pause bound, because queueing delay is unbounded. */
+  /**
+   * Removes the servers' per-message service time if the system assumes bounded pauses, because
+   * queueing delay has no bound.
+   */
   SystemSection system(SystemSection drawn) {
     return timingBounds.pause().isPresent() ? drawn.withServiceTime(Optional.empty()) : drawn;
   }
@@ -59,7 +69,10 @@ final class AssumptionClamp {
   }
 
   /**
-   * @param slowest whether latencies may reach the bound that the system tolerates
+   * Limits a drawn network to the longest message delay that the system tolerates, if it has such a
+   * bound.
+   *
+   * @param slowest whether to replace the drawn latency with one that is uniform up to that bound
    */
   NetworkSection network(NetworkSection drawn, boolean slowest) {
     return timingBounds
@@ -68,7 +81,10 @@ final class AssumptionClamp {
         .orElse(drawn);
   }
 
-  /** Bounds the latency. Placement stays, but distances and bandwidth limits are removed. */
+  /**
+   * Returns the network with all latencies limited to {@code most}. Nodes stay in their regions,
+   * zones and racks, but the delays between those and the bandwidth limits are removed.
+   */
   private static NetworkSection withBoundedLatency(
       NetworkSection drawn, Distribution latency, Duration most) {
     return new NetworkSection(
@@ -107,7 +123,10 @@ final class AssumptionClamp {
     return new Distribution.Uniform(new DurationRange(Duration.ZERO, most));
   }
 
-  /** Keeps the faults that the system tolerates, and one pause fault shortened to its bound. */
+  /**
+   * Keeps the drawn faults that the system tolerates. Of the pause faults that it does not
+   * tolerate, the first is kept, shortened to the tolerated length.
+   */
   List<Fault> faults(List<Fault> drawn) {
     List<Fault> tolerated = new ArrayList<>();
     boolean pauses = false;
@@ -122,7 +141,10 @@ final class AssumptionClamp {
     return tolerated;
   }
 
-  /** Shortens a pause fault, leaving part of the pause bound for syncs. */
+  /**
+   * Shortens a recurring pause fault to less than the longest tolerated pause, leaving the rest of
+   * that time for disk syncs.
+   */
   private static Fault shortened(Fault fault, Duration longest) {
     if (!(fault instanceof Fault.Repeated(FaultRule rule))) {
       throw new IllegalArgumentException("pauses are drawn as rules, got " + fault);

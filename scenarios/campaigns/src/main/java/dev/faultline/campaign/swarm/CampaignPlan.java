@@ -16,12 +16,15 @@ import java.util.SequencedMap;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 
-/** Describes what a campaign keeps of its scenario, what it draws, and what it checks. */
+/**
+ * Describes a campaign for users: which parts of its scenario stay fixed, which are drawn at
+ * random, and what is checked.
+ */
 public final class CampaignPlan {
   private CampaignPlan() {}
 
   /**
-   * Returns the description as sentences by their labels, in display order.
+   * Returns the description of the campaign as a map from labels to sentences, in display order.
    *
    * @param first the first seed that was run
    * @param count the number of seeds that were run

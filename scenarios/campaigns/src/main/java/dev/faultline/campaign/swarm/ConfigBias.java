@@ -4,14 +4,14 @@ import dev.faultline.random.Luck;
 import java.util.List;
 
 /**
- * A bias for all settings of one seed. Independent draws would rarely give the default
- * configuration or enable all safeguards, and some bugs need that.
+ * How the protocol settings of one seed are drawn as a whole. Drawing each setting independently
+ * would rarely give the default configuration or enable all safeguards, and some bugs need that.
  */
 enum ConfigBias {
-  /** Switches, choices and counts keep the scenario's values; timeouts still change. */
+  /** Boolean, enum and integer settings keep the scenario's values; timeouts still change. */
   PLAIN,
 
-  /** Every switch and optional section is enabled. */
+  /** Every boolean setting is true, and every optional section is enabled. */
   GUARDED,
 
   /** Each setting is drawn independently. */

@@ -15,13 +15,17 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The ranges for values that a scenario leaves open. They favour few servers, short runs and light
- * load, so that many runs fit. Times are scaled to the protocol's time scale.
+ * The default ranges from which fuzzing draws the values that a scenario's {@code fuzz} section
+ * does not specify. They favour few servers, short runs and light load, so that a campaign can make
+ * many runs. Times are multiples of the protocol's time scale.
  *
  * @param timeScaleNanos the time scale: the longest timeout in the protocol's configuration
  */
 record DefaultRanges(double timeScaleNanos) {
-  /** The time scale of a configuration without timeouts, and the bounds for all others. */
+  /**
+   * The time scale (normally the protocol's longest timeout) for a configuration without timeouts.
+   * The next two constants bound the time scale of other configurations.
+   */
   private static final Duration DEFAULT_TIME_SCALE = Duration.ofMillis(100);
 
   private static final Duration SHORTEST = Duration.ofMillis(1);
@@ -30,10 +34,13 @@ record DefaultRanges(double timeScaleNanos) {
   /** The number of messages that a server may have to handle for one request. */
   private static final int MESSAGES_PER_REQUEST = 15;
 
-  /** Three servers are the most likely, and a single server is possible. */
+  /**
+   * The cluster sizes to draw from. Three servers are the most likely, and a single server is
+   * possible.
+   */
   static final Possible<Integer> NODES = new OneOf<>(List.of(1, 1, 2, 3, 3, 3, 3, 4, 4, 5, 5, 7));
 
-  /** The numbers of spares, for a system that accepts admin commands. */
+  /** The numbers of spare servers to draw from, for a system that accepts admin commands. */
   static final Possible<Integer> SPARES = new OneOf<>(List.of(0, 0, 1, 1, 2));
 
   static final Possible<Integer> LINKS = new Between<>(0, 3);
@@ -49,7 +56,7 @@ record DefaultRanges(double timeScaleNanos) {
   static final Possible<Boolean> HOLES = new OneOf<>(List.of(false, true));
   static final Possible<Drift> DRIFT = new Between<>(Drift.NONE, Drift.parse("10%"));
 
-  /** Returns the ranges for the time scale of a configuration. */
+  /** Returns the default ranges, scaled to the longest timeout in a protocol configuration. */
   static DefaultRanges of(Record config) {
     Duration longest = Duration.ZERO;
     RecordShape shape = RecordShape.of(config.getClass());
@@ -72,12 +79,15 @@ record DefaultRanges(double timeScaleNanos) {
     };
   }
 
-  /** Returns a multiple of the time scale. */
+  /** Returns the time scale (the protocol's longest timeout) multiplied by the factor. */
   Duration times(double factor) {
     return ValueDraw.duration(timeScaleNanos * factor);
   }
 
-  /** Draws a multiple of the time scale, log-uniformly between the two factors. */
+  /**
+   * Draws a duration between {@code least} and {@code most} times the protocol's longest timeout,
+   * from a log-uniform distribution.
+   */
   Duration drawn(double least, double most, Luck luck) {
     return times(luck.magnitude(least, most));
   }
@@ -87,7 +97,8 @@ record DefaultRanges(double timeScaleNanos) {
   }
 
   /**
-   * Returns service times that are short enough for retries not to overload servers forever.
+   * Returns the range of the time that a server takes per message. It is short enough that client
+   * retries cannot overload servers forever.
    *
    * @param clientTimeout the retry timeout of clients, if they retry
    */

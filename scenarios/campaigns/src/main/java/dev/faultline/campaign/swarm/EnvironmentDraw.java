@@ -16,7 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Draws the network, the disks and the clocks. */
+/** Draws random network, disk and clock settings for a fuzzed scenario. */
 final class EnvironmentDraw {
   /** The probability of a network that never loses, duplicates or corrupts messages. */
   private static final double RELIABLE_PROBABILITY = 0.3;
@@ -83,7 +83,10 @@ final class EnvironmentDraw {
     return present ? Optional.of(bursts(luck)) : Optional.empty();
   }
 
-  /** Draws loss bursts that last from single messages to several protocol timeouts. */
+  /**
+   * Draws settings for bursts of message loss, which last from a single message to several protocol
+   * timeouts.
+   */
   BurstLoss bursts(Luck luck) {
     return new BurstLoss(
         usual.drawn(0.1, 30, luck.at("good")),

@@ -24,7 +24,10 @@ import java.util.Optional;
 
 /** Draws the faults of a scenario: which kinds occur, how often, and for how long. */
 final class FaultDraw {
-  /** The probability that a fault kind is enabled. It varies by seed, from none to many kinds. */
+  /**
+   * The possible probabilities with which each fault kind is enabled. Each seed picks one, so that
+   * runs range from no fault kinds to many.
+   */
   private static final List<Double> KIND_PROBABILITIES =
       List.of(0.0, 0.1, 0.1, 0.2, 0.2, 0.3, 0.3, 0.5);
 
@@ -45,10 +48,11 @@ final class FaultDraw {
   }
 
   /**
-   * Draws faults of some of these kinds. Disk wipes are dropped if a fault reduces the membership,
-   * because a cluster of two cannot lose a disk.
+   * Draws faults of a random subset of these kinds. Disk wipes are dropped if a fault reduces the
+   * membership, because a cluster of two cannot tolerate a lost disk.
    *
-   * @param kinds their order does not affect what is drawn for each
+   * @param kinds the allowed fault kinds; their order in the list does not affect what is drawn for
+   *     each
    */
   List<Fault> draw(List<FaultKind> kinds, Luck luck) {
     double intensity = luck.at("mood").pick(KIND_PROBABILITIES);
@@ -82,7 +86,10 @@ final class FaultDraw {
     return faults;
   }
 
-  /** Draws a fault-free start: long enough for the system to work, and at most half the run. */
+  /**
+   * Draws the length of the fault-free period at the start of a run: long enough for the system to
+   * do some work, and at most half the run.
+   */
   private Duration quietStart(Luck luck) {
     Duration half = scene.duration().dividedBy(2);
     Duration drawn = usual.drawn(2, 8, luck);
@@ -90,8 +97,8 @@ final class FaultDraw {
   }
 
   /**
-   * Draws a partial partition that lasts to the end of the fault phase, and beyond it if only a
-   * core heals.
+   * Usually draws a partial partition that lasts to the end of the fault phase. It continues into
+   * the recovery phase if only a core of the servers is healed then.
    */
   List<Fault> lastingPartition(List<FaultKind> kinds, Luck luck) {
     if (!kinds.contains(FaultKind.PARTITION) || luck.at("none").chance(0.2)) {
@@ -105,8 +112,9 @@ final class FaultDraw {
   }
 
   /**
-   * Draws the worst drift that a system tolerates: one clock is slow and all others are fast. This
-   * maximizes how long a leader trusts its lease, and minimizes how long the others do.
+   * Draws the worst clock drift that a system tolerates: one clock is slow and all others are fast.
+   * A leader with the slow clock then trusts its lease for as long as possible, while the others
+   * consider it expired as early as possible.
    */
   List<Fault> worstCaseDrift(Drift most, Luck luck) {
     NodeId slow = luck.at("slow").pick(scene.servers());
@@ -152,8 +160,9 @@ final class FaultDraw {
   }
 
   /**
-   * Raises the probability of crashes and partitions, which other faults build on, and of upgrades,
-   * which few systems support.
+   * Returns the probability that a fault kind is enabled in a run. It is higher than {@code
+   * intensity} for crashes and partitions, which other faults build on, and for upgrades, which few
+   * systems support.
    */
   private static double chance(FaultKind kind, double intensity) {
     return kind.traits().isFrequent() ? Math.min(0.8, 2.5 * intensity) : intensity;
@@ -174,7 +183,10 @@ final class FaultDraw {
     return DurationRange.of(usual.drawn(1, 30, luck.at("patience")));
   }
 
-  /** Removes a member and adds it back later, so the cluster never stays smaller. */
+  /**
+   * Draws two admin commands that remove a member and later add it back, so that the cluster does
+   * not stay smaller. Returns none if the second would come after the fault phase.
+   */
   private List<Fault> removal(int number, Luck luck) {
     Target member = new Target.Named(List.of(luck.at("member").pick(scene.members())));
     Duration leaves = randomTime(luck.at("at"));
@@ -201,7 +213,10 @@ final class FaultDraw {
     return ValueDraw.duration(luck.unit() * scene.duration().toNanos() * 0.95);
   }
 
-  /** Always wipes the same server, because a budget that allows wipes allows only one. */
+  /**
+   * Draws a crash that wipes a server's disk. All wipes of a run hit the same server, because a
+   * fault budget that allows wipes allows only one lost disk.
+   */
   private Fault wipe(String id, Luck who, Luck luck) {
     Target target = new Target.Named(List.of(who.pick(scene.losable())));
     Anchor anchor = new Anchor.At(randomTime(luck.at("at")));

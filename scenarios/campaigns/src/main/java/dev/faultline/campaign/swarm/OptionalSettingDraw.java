@@ -18,9 +18,9 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
- * Draws optional settings that are off by default, based on their types: probabilities in list
- * elements, such as how often a step refuses; timeouts of sections; per-server shares and weights;
- * and unlimited capacities.
+ * Draws values for optional protocol settings that are off by default, based on their types. These
+ * are probabilities in list elements (such as how often a saga step refuses), timeouts in nested
+ * sections, per-server shares and weights, and limits for unlimited capacities.
  */
 final class OptionalSettingDraw {
   private static final List<Share> SHARES =
@@ -33,7 +33,10 @@ final class OptionalSettingDraw {
   private final DefaultRanges pace;
 
   /**
-   * @param pace the time scale of the clients' timeout, which is at least twice as long
+   * Creates a generator of optional settings for these servers.
+   *
+   * @param pace the time scale for drawn timeouts; the clients' timeout is at least twice this
+   *     scale
    */
   OptionalSettingDraw(List<NodeId> servers, DefaultRanges pace) {
     this.servers = servers;
@@ -53,7 +56,8 @@ final class OptionalSettingDraw {
   }
 
   /**
-   * Returns the value of one setting with some of its omitted parts filled in.
+   * Returns the value of one protocol setting, with random values for some of the optional parts
+   * that it leaves unset.
    *
    * @param isValid tests whether the protocol accepts a value; it is called for each change
    */

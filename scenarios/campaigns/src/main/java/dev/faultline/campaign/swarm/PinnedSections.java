@@ -6,8 +6,9 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The sections of a scenario that are not drawn: those in {@code fuzz.keep}, and those that they
- * refer to. Faults, links and operations refer to servers, clients and times.
+ * The sections of a scenario that fuzzing keeps as written: those in {@code fuzz.keep}, and those
+ * that they refer to. For example, kept faults, links and operations refer to servers, clients and
+ * times.
  */
 record PinnedSections(Scenario base, List<Kept> listed) {
   PinnedSections {

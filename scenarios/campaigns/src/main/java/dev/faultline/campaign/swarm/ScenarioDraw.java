@@ -35,7 +35,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
-/** Draws one scenario, section by section. */
+/** Generates the random scenario for one seed, section by section. */
 final class ScenarioDraw {
   /** The probability that clients of a lock-like service work for about as long as a lease. */
   private static final double LONG_WORK_PROBABILITY = 0.25;
@@ -49,8 +49,10 @@ final class ScenarioDraw {
   private final Luck luck;
 
   /**
+   * Creates the generator for the scenario of one seed.
+   *
    * @param beyondBudget whether more servers may stop permanently than the protocol tolerates
-   * @param luck the random draws of the seed
+   * @param luck the source of random values for the seed
    */
   ScenarioDraw(Protocols protocols, boolean beyondBudget, PinnedSections pinned, Luck luck) {
     this.protocols = protocols;
@@ -102,7 +104,10 @@ final class ScenarioDraw {
     draft.faults.addAll(clamp.faults(faults(draft, world, deployment)));
   }
 
-  /** Chooses the recovery mode. Where possible, half of the seeds heal only a core. */
+  /**
+   * Chooses what is healed in the recovery phase: nothing, everything, or only a core of the
+   * servers. Where a core is enough for progress, half of the seeds heal only that.
+   */
   private Healing recovery(SystemSection system) {
     if (beyondBudget || base.recovery() == Healing.NONE) {
       return Healing.NONE;
@@ -190,7 +195,10 @@ final class ScenarioDraw {
         placement.sites().stream().filter(site -> !site.servers().isEmpty()).toList());
   }
 
-  /** Returns the servers that may lose their disk: those in no group that needs every disk. */
+  /**
+   * Returns the servers whose disks may be wiped: all except those in a group whose fault budget
+   * allows no lost disk.
+   */
   private static List<NodeId> losable(List<NodeId> servers, Deployment<?> deployment) {
     List<NodeId> losable = new ArrayList<>(servers);
     deployment
@@ -226,7 +234,10 @@ final class ScenarioDraw {
     return faults;
   }
 
-  /** Half of the systems that rely on clocks get the worst drift that they tolerate. */
+  /**
+   * For half of the seeds, returns faults with the worst clock drift that the system tolerates, if
+   * it assumes bounded drift. Returns none if the scenario's clocks or faults are kept as written.
+   */
   private List<Fault> worstCaseDrift(FaultDraw draw, ClockAssumption assumed) {
     Luck own = luck.at("wrongClocks");
     boolean kept = pinned.includes(Kept.CLOCKS) || pinned.includes(Kept.FAULTS);
@@ -235,7 +246,10 @@ final class ScenarioDraw {
         : List.of();
   }
 
-  /** Draws the faults, and redraws without removals if those could remove the last voter. */
+  /**
+   * Draws the faults of a run. If they could remove the last voting member of the cluster, it draws
+   * them again without {@code remove} commands.
+   */
   private List<Fault> drawn(FaultDraw draw, List<FaultKind> kinds, Scene scene) {
     List<Fault> drawn = draw.draw(kinds, luck.at("faults"));
     if (LastVoter.removal(scene.members(), drawn).isEmpty()) {
@@ -253,7 +267,10 @@ final class ScenarioDraw {
         .toList();
   }
 
-  /** Pinned faults that remove members may leave too few to tolerate a lost disk. */
+  /**
+   * Returns whether the scenario's own faults are kept and can remove cluster members. Too few
+   * members may then remain to tolerate a lost disk.
+   */
   private boolean keepsFaultsThatRemoveMembers() {
     return pinned.includes(Kept.FAULTS)
         && base.faults().stream()

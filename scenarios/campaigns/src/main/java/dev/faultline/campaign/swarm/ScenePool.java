@@ -13,9 +13,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Draws the targets and the magnitudes of faults, scaled to the protocol.
+ * Draws the targets of faults, and their magnitudes, such as delays, which are scaled to the
+ * protocol's timeouts.
  *
- * @param reported whether the fault has a trigger, whose reporting server can be the target
+ * @param reported whether the fault starts on a trigger, so that the server that set off the
+ *     trigger can be its target
  */
 record ScenePool(Scene scene, EnvironmentDraw world, DefaultRanges usual, boolean reported)
     implements Pool {
@@ -23,7 +25,10 @@ record ScenePool(Scene scene, EnvironmentDraw world, DefaultRanges usual, boolea
   private static final double CLIENT_PROBABILITY = 0.15;
   private static final double SITE_PROBABILITY = 0.4;
 
-  /** Sometimes targets clients, if the system has groups of servers with different roles. */
+  /**
+   * Draws the target of a fault that may also hit clients. Clients are chosen only occasionally,
+   * and only if the system has groups of servers with different roles.
+   */
   @Override
   public Target anybody(Luck luck) {
     boolean client =
@@ -66,7 +71,10 @@ record ScenePool(Scene scene, EnvironmentDraw world, DefaultRanges usual, boolea
     return luck.at("target").pick(targets);
   }
 
-  /** Draws a whole region, zone or rack: a fixed one, or a random one of the same level. */
+  /**
+   * Draws a fault target that is a whole region, zone or rack. The target is either one fixed site,
+   * or a random one of the same kind at each injection.
+   */
   private Target site(Luck luck) {
     Site site = luck.at("site").pick(scene.sites());
     if (luck.at("same").chance(0.3)) {

@@ -20,25 +20,38 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Draws the schedule and the duration of a fault. Short faults are frequent, long ones rare. */
+/**
+ * Draws when a recurring fault is injected and how long it lasts. Short faults are frequent, and
+ * long ones rare.
+ */
 final class ScheduleDraw {
   private static final double MIN_BRIEF_NANOS = 1e4;
   private static final double MAX_BRIEF_NANOS = 5e6;
   private static final List<Integer> WIDTHS = List.of(1, 2, 10);
 
-  /** Intervals range from 20 ms, or less for a faster protocol, to longer than the run. */
+  /**
+   * The shortest interval between injections of a fault that is drawn: 20 ms, or less for a
+   * protocol with short timeouts. The longest interval exceeds the run.
+   */
   private static final double MIN_INTERVAL_NANOS = 2e7;
 
   private static final double MAX_BRIEF_INTERVAL_NANOS = 1e9;
 
-  /** Above this trigger probability, a stable period between injections is always enforced. */
+  /**
+   * If a trigger injects its fault with a higher probability than this, a fault-free period between
+   * injections is always enforced.
+   */
   private static final double NEARLY_ALWAYS = 0.2;
 
-  /** The maximum number of injections per rule and run; more are slow and find little. */
+  /**
+   * The maximum number of times that one recurring fault is injected in a run. More injections make
+   * runs slow and find few more bugs.
+   */
   private static final int MAX_INJECTIONS = 400;
 
   /**
-   * Limits the restarts of a rule times the run's length in nanoseconds, to 100 restarts in 50 s,
+   * The upper limit on the number of restarts that one recurring fault causes, multiplied by the
+   * run's length in nanoseconds: 100 restarts in a run of 50 s. Longer runs get fewer restarts,
    * because each restart replays a log that grows with the run.
    */
   private static final double MAX_REPLAY_COST = 5e12;
@@ -56,8 +69,10 @@ final class ScheduleDraw {
   private final boolean restarts;
 
   /**
+   * Creates the generator for the schedule of one recurring fault.
+   *
    * @param from the earliest start of the fault
-   * @param luck the random draws of this fault
+   * @param luck the source of random values for this fault
    */
   ScheduleDraw(Scene scene, DefaultRanges usual, Duration from, FaultKind kind, Luck luck) {
     this.scene = scene;
@@ -128,8 +143,9 @@ final class ScheduleDraw {
   }
 
   /**
-   * Restricts half of the triggers to one server. A fault that hits every participant of an
-   * exchange leaves none with a conflicting view.
+   * Draws the only server whose events may trigger the fault; half of the time it is empty, which
+   * means any server. A fault that hits every participant of a message exchange would leave no
+   * server with a conflicting view.
    */
   private Optional<NodeId> triggerServer() {
     return luck.at("anyone").chance(0.5)

@@ -12,9 +12,10 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
- * Draws a new value for a protocol setting, based only on its type. Counts are biased towards 1 and
- * other small values. Timeouts are scaled together, and ranges are narrowed to provoke collisions.
- * Server lists get a subset, and a {@code Varied} type supplies its own variants.
+ * Draws a new value for a protocol setting, based only on its type. Integers are biased towards 1
+ * and other small values. All timeouts are scaled by one factor, and timeout ranges are narrowed so
+ * that timers collide. A list of servers gets a random subset, and a type that implements {@code
+ * Varied} supplies its own alternative values.
  */
 final class SettingDraw {
   private static final double UNCHANGED_PROBABILITY = 0.5;
@@ -33,8 +34,10 @@ final class SettingDraw {
   private final List<NodeId> servers;
 
   /**
-   * @param servers of the system, at least one
-   * @param luck the random draws shared by all settings
+   * Creates the generator for the protocol settings of one seed.
+   *
+   * @param servers the servers of the system, at least one
+   * @param luck the source of the random choices that all settings share
    */
   SettingDraw(List<NodeId> servers, Luck luck) {
     this.servers = servers;
@@ -63,14 +66,20 @@ final class SettingDraw {
     };
   }
 
-  /** For an omitted section, draws a variant of its defaults about half of the time. */
+  /**
+   * Draws a value for an optional configuration section that the scenario omits. About half of the
+   * time it is one of the alternatives that the section's type offers, and otherwise empty.
+   */
   Optional<?> drawSection(Varied defaults, Luck luck) {
     List<? extends Varied> variants = defaults.variants(servers);
     boolean absent = variants.isEmpty() || (bias != ConfigBias.GUARDED && isUnchanged(luck));
     return absent ? Optional.empty() : Optional.of(luck.pick(variants));
   }
 
-  /** For a list of servers, draws a subset of all servers about half of the time. */
+  /**
+   * Draws a value for a setting that lists servers. About half of the time it is a random subset of
+   * all servers, and otherwise the configured list.
+   */
   Object drawServers(Object listed, Luck luck) {
     if (isUnchanged(luck)) {
       return listed;

@@ -26,7 +26,7 @@ public final class Swarm {
   private final Protocols protocols;
   private final boolean beyondBudget;
 
-  /** Creates a swarm for scenarios that use these protocols. */
+  /** Creates a generator of random scenarios that use these protocols. */
   public Swarm(Protocols protocols) {
     this(protocols, false);
   }
@@ -37,14 +37,17 @@ public final class Swarm {
   }
 
   /**
-   * Returns a swarm whose faults permanently stop more servers than the protocol tolerates.
-   * Liveness is then not checked, but safety still is.
+   * Returns a scenario generator whose faults permanently stop more servers than the protocol
+   * tolerates. Liveness is then not checked, but safety still is.
    */
   public Swarm beyondBudget() {
     return new Swarm(protocols, true);
   }
 
-  /** Explains, in one sentence each, which fault kinds in {@code fuzz} can never be drawn. */
+  /**
+   * Returns one explanatory sentence for each fault kind that the {@code fuzz} section lists but
+   * that can never be injected into this system.
+   */
   public List<String> neverDrawn(Scenario base) {
     List<String> named = base.fuzz().flatMap(FuzzSection::faults).orElse(List.of());
     Deployment<?> system = protocols.deploy(base.system());
@@ -69,7 +72,10 @@ public final class Swarm {
         : scenario;
   }
 
-  /** Removes invariants that detect the cause and would end the run before the expected one. */
+  /**
+   * Removes the invariants that would detect the expected bug earlier, at its cause. They would end
+   * the run before the check that the scenario expects to fail is violated.
+   */
   private Scenario withoutCauses(Scenario scenario, Expectation.Broken expected) {
     List<Invariant> active = scenario.prepare(protocols).invariants();
     if (active.stream().noneMatch(expected::isForestalledBy)) {
@@ -91,8 +97,8 @@ public final class Swarm {
   }
 
   /**
-   * The scenario of a seed: concrete, without a section {@code fuzz}, and the same for the same
-   * arguments.
+   * Generates the random scenario of a seed. The result has fixed values and no {@code fuzz}
+   * section, and is the same for the same arguments.
    *
    * @param base says what may be drawn, and what stays as it is
    */

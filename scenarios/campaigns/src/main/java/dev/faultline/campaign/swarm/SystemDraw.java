@@ -21,13 +21,16 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Draws the servers and their settings. A value that the protocol rejects is redrawn a few times,
- * and then keeps the scenario's value.
+ * Draws the number of servers and their protocol settings. If the protocol rejects a value, it is
+ * retried a few times, and then the scenario's own value is kept.
  */
 final class SystemDraw {
   private static final int ATTEMPTS = 8;
 
-  /** A timeout must exceed this many round trips, which leaves time to serve the request. */
+  /**
+   * The number of network round trips that a drawn timeout must exceed, so that there is time to
+   * serve the request.
+   */
   private static final int MIN_ROUND_TRIPS = 2;
 
   /** The probability that a seed has an upgrade with different settings. */
@@ -52,7 +55,10 @@ final class SystemDraw {
     return withServiceTime(withUpgrade(filled, luck.at("upgrade")), luck.at("serviceTime"));
   }
 
-  /** For most seeds, draws some optional settings that scenarios rarely state. */
+  /**
+   * For most seeds, fills in random values for some optional protocol settings that the scenario
+   * leaves unset.
+   */
   private SystemSection withOmitted(SystemSection base, DefaultRanges pace, Luck luck) {
     if (!luck.chance(FILL_PROBABILITY)) {
       return base;
@@ -79,9 +85,9 @@ final class SystemDraw {
   }
 
   /**
-   * For some seeds, draws an upgrade, so that servers temporarily run with different settings.
-   * Timeouts do not change, because liveness assumes that all servers share them. Nor do sections,
-   * which contain timeouts.
+   * For some seeds, draws new protocol settings for a rolling upgrade, so that servers temporarily
+   * run with different settings. Timeouts do not change, because the liveness check assumes that
+   * all servers share them. Nested sections do not change either, because they contain timeouts.
    */
   private SystemSection withUpgrade(SystemSection base, Luck luck) {
     if (base.upgrade().isPresent()
@@ -101,7 +107,10 @@ final class SystemDraw {
     return drawn.upgrade().equals(Optional.of(base.config())) ? base : drawn;
   }
 
-  /** The system with one setting of upgraded servers changed; empty when the protocol refuses. */
+  /**
+   * Returns the system with one setting changed in the configuration that servers get when they are
+   * upgraded; empty if the protocol rejects the value.
+   */
   private Optional<SystemSection> upgraded(SystemSection system, int setting, Object value) {
     Record config = system.upgrade().orElseThrow();
     return RecordShape.of(config.getClass())

@@ -11,13 +11,19 @@ import java.time.Duration;
 
 /** Draws a value from a list or a range of possible values. */
 final class ValueDraw {
-  /** Two significant digits are easy to read, and finer differences find no more bugs. */
+  /**
+   * The precision to which drawn values are rounded. Two significant digits are easy to read, and
+   * finer differences find no more bugs.
+   */
   private static final MathContext DIGITS = new MathContext(2);
 
   /** The probability that a range which starts at zero yields exactly zero. */
   private static final double ZERO_PROBABILITY = 0.5;
 
-  /** Otherwise such a range starts at its upper bound divided by this factor. */
+  /**
+   * For a range that starts at zero, the smallest non-zero value that is drawn is its upper bound
+   * divided by this factor.
+   */
   private static final double RANGE_RATIO = 100;
 
   private ValueDraw() {}
@@ -52,7 +58,10 @@ final class ValueDraw {
         : luck.magnitude(high / RANGE_RATIO, high);
   }
 
-  /** Draws an integer {@code n} with weight {@code 1 / n}, shifted so the lowest is at least 1. */
+  /**
+   * Draws an integer in [low, high], favouring small values: {@code n} has a weight of about {@code
+   * 1 / n}. A range that starts below 1 is shifted to start at 1 for the weighting.
+   */
   private static double drawInteger(double low, double high, Luck luck) {
     double shift = Math.min(0, low - 1);
     double size = luck.magnitude(low - shift, high - shift + 1);

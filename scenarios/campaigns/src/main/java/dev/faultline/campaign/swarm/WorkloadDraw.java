@@ -28,7 +28,10 @@ final class WorkloadDraw {
   private static final List<Capacity> OPEN =
       List.of(Capacity.UNLIMITED, Capacity.UNLIMITED, new Capacity(4), Capacity.ONE);
 
-  /** At least this many consecutive operations must fit into the clients' timeout. */
+  /**
+   * The clients' timeout is divided by this to limit the typical work time of an operation, so that
+   * this many consecutive operations fit into the timeout.
+   */
   private static final int WORKS_PER_TIMEOUT = 20;
 
   private final FuzzSection fuzz;
@@ -40,8 +43,11 @@ final class WorkloadDraw {
   }
 
   /**
+   * Draws a workload: the number of clients, the request rate, the keys, the operation mix and the
+   * timeout.
+   *
    * @param duration how long clients issue operations
-   * @param base says which kinds of operation there may be
+   * @param base the scenario whose operation mix limits which kinds of operation may be drawn
    */
   WorkloadSettings draw(Service service, Scenario base, Duration duration, Luck luck) {
     Rate rate = ValueDraw.draw(fuzz.rate().orElseGet(usual::rate), luck.at("rate"));
@@ -69,7 +75,10 @@ final class WorkloadDraw {
     return drawn.withOpen(luck.at("open").pick(OPEN)).withArrivals(drawn.rate(), arrivals);
   }
 
-  /** Draws work per operation that single-worker servers can normally keep up with. */
+  /**
+   * Returns the workload with a random processing time per operation. It is short enough that this
+   * many servers with one worker each can normally keep up.
+   */
   static WorkloadSettings withWork(WorkloadSettings drawn, int servers, Luck luck) {
     double carried = luck.magnitude(0.05, 0.6) * servers * drawn.rate().orElseThrow().meanNanos();
     double awaited = (double) drawn.timeout().toNanos() / WORKS_PER_TIMEOUT;
@@ -78,8 +87,8 @@ final class WorkloadDraw {
   }
 
   /**
-   * Draws few keys, so that operations conflict. If operations consume keys, it draws enough to
-   * last for the run.
+   * Draws the number of keys. It is small, so that operations conflict. If each operation uses up a
+   * key, the number is instead scaled to the number of operations in the run.
    */
   private int keys(Service service, double operations, Luck luck) {
     if (fuzz.keys().isPresent() || !service.usesUpKeys()) {
@@ -89,8 +98,8 @@ final class WorkloadDraw {
   }
 
   /**
-   * The kinds of operation that may be drawn: those of the scenario's mix, or all of the service
-   * where the scenario has the service's default.
+   * Returns the kinds of operation that may be drawn: those in the scenario's operation mix, or all
+   * that the service offers if the scenario uses the default mix.
    */
   static List<String> kinds(Service service, Scenario base) {
     Optional<Map<String, Share>> stated = statedMix(service, base);
@@ -108,8 +117,8 @@ final class WorkloadDraw {
   }
 
   /**
-   * Draws work that lasts up to the system's longest timeout, such as a lease, and a rate that is
-   * low enough for most operations to get their turn.
+   * Returns the workload with long operations, whose work takes up to the system's longest timeout,
+   * such as a lease. The rate is low enough for most operations to get their turn.
    */
   static WorkloadSettings withLongWork(WorkloadSettings drawn, DefaultRanges pace, Luck luck) {
     Duration work = pace.times(0.2 + 0.8 * luck.at("length").unit());
@@ -140,7 +149,10 @@ final class WorkloadDraw {
         : new TreeMap<>(statedMix(service, base).orElseGet(service::defaultMix));
   }
 
-  /** Shares in proportion to weights, in whole percent; the last takes what rounding leaves. */
+  /**
+   * Converts weights to shares in whole percent. The last entry gets the remainder of rounding, so
+   * the shares sum to 100 %.
+   */
   private static SortedMap<String, Share> percent(SortedMap<String, Integer> weights) {
     int total = weights.values().stream().mapToInt(weight -> weight).sum();
     List<Map.Entry<String, Integer>> present = new ArrayList<>(weights.entrySet());

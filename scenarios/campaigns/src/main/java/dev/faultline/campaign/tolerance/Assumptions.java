@@ -22,7 +22,10 @@ final class Assumptions {
   /** The downtime of a server that loses its disk, if the trial is long enough. */
   private static final Duration WIPE_DOWNTIME = Duration.ofMillis(200);
 
-  /** A bound is multiplied by this to exceed it clearly, and divided to stay well within it. */
+  /**
+   * The factor by which a time bound of the fault budget is multiplied to test clearly beyond it,
+   * or divided to stay well within it.
+   */
   private static final int BOUND_FACTOR = 10;
 
   private final Budgets budgets;
@@ -41,9 +44,10 @@ final class Assumptions {
   }
 
   /**
-   * Returns all assumptions of a system with these servers.
+   * Returns all fault budget assumptions of a system with these servers, each with its test
+   * conditions.
    *
-   * @param duration of a trial
+   * @param duration the length of one test run
    */
   static List<Assumption> of(Budgets budgets, List<NodeId> servers, Duration duration) {
     Assumptions assumptions = new Assumptions(budgets, servers, duration);
@@ -54,7 +58,10 @@ final class Assumptions {
     return assumptions.all.stream().map(assumptions::withBoundedLatency).toList();
   }
 
-  /** Keeps the otherwise unbounded network well within the latency bound, if there is one. */
+  /**
+   * If the protocol assumes a bound on message delay, adds a network latency well below that bound
+   * to both conditions of the assumption. The latency of the test network is otherwise unbounded.
+   */
   private Assumption withBoundedLatency(Assumption assumption) {
     return timingBounds
         .delay()
@@ -78,13 +85,16 @@ final class Assumptions {
       return Math.min(servers.size(), budget.wiped());
     }
 
-    /** Returns the YAML of a target with this many random servers of the set. */
+    /** Returns the YAML for a fault target of {@code count} random servers from this set. */
     String drawn(int count) {
       return "{ random: " + count + drawnFrom + " }";
     }
   }
 
-  /** Returns one set per group if any group has its own budget, and otherwise all servers. */
+  /**
+   * Returns the sets of servers to test separately: one per server group if any group has its own
+   * fault budget, and otherwise a single set of all servers.
+   */
   private List<ServerSet> serverSets() {
     FaultBudget whole = budgets.whole();
     boolean alike =
@@ -101,7 +111,11 @@ final class Assumptions {
     return serverSets;
   }
 
-  /** Adds the server faults. A freeze exceeds any pause bound, and an isolation cuts links. */
+  /**
+   * Adds the assumptions about how many of these servers may crash, freeze, be cut off or lose
+   * their disk, and how long they may pause. No freeze is tolerated if pauses are bounded, and no
+   * isolation if links may not be cut.
+   */
   private void addServers(ServerSet kind) {
     Optional<Duration> pause = kind.budget().timing().pause();
     upTo(kind, "crash for good", kind.stopped(), n -> at("1s", "crash: " + target(kind, n)));
@@ -140,7 +154,10 @@ final class Assumptions {
     return "{ at: " + time + ", " + effect + " }";
   }
 
-  /** Wipes servers one at a time, early enough for the last loss to have an effect. */
+  /**
+   * Returns the YAML for faults that wipe the disks of {@code count} servers, one at a time. The
+   * last wipe is early enough to affect the run.
+   */
   private String wipes(ServerSet kind, int count) {
     Duration first = duration.dividedBy(10);
     Duration apart = duration.multipliedBy(8).dividedBy(10L * count);
@@ -153,7 +170,10 @@ final class Assumptions {
         .collect(Collectors.joining(", "));
   }
 
-  /** Adds an assumption that tolerates {@code most} affected servers, but not one more. */
+  /**
+   * Adds the assumption that a fault may affect up to {@code most} servers. It is tested with that
+   * many servers and with one more.
+   */
   private void upTo(ServerSet kind, String what, int most, IntFunction<String> faults) {
     Optional<Condition> inside =
         most == 0 ? Optional.empty() : Optional.of(affecting(kind, most, faults));
@@ -209,7 +229,8 @@ final class Assumptions {
   }
 
   /**
-   * Adds an assumption that bounds a duration.
+   * Adds the assumption that a pause or a delay stays below a bound. It is tested at the bound and
+   * well beyond it.
    *
    * @param most the tolerated bound; empty if any duration is tolerated
    * @param usual the duration to test if there is no bound

@@ -10,12 +10,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The results of the trials of one condition.
+ * The results of running a protocol under one fault condition with several seeds: one cell of the
+ * tolerance table.
  *
- * @param seeds the number of trials
- * @param unsafe the number of trials that violated safety
- * @param unserved the number of trials that violated only availability or liveness
- * @param undecided the number of trials in which a bound was hit or a check gave up
+ * @param seeds the number of runs
+ * @param unsafe the number of runs that violated safety
+ * @param unserved the number of runs that violated only availability or liveness
+ * @param undecided the number of runs that hit a resource limit, or in which a check reached no
+ *     verdict
  * @param availability the mean share of operations that succeeded, in [0, 1]
  * @param counterexample the first failed run, preferring one that violated safety
  */
@@ -27,7 +29,7 @@ public record Cell(
     long undecided,
     double availability,
     Optional<SeedRun> counterexample) {
-  /** The availability and liveness checks. All others are safety checks. */
+  /** The names of the availability and liveness checks. All other checks are safety checks. */
   private static final List<String> LIVENESS_CHECKS = List.of("availability", "liveness");
 
   static Cell of(Condition condition, List<SeedRun> runs) {
@@ -44,7 +46,10 @@ public record Cell(
         example);
   }
 
-  /** Considers all violations: a system that lost data may be reported as stalled first. */
+  /**
+   * Returns whether the run violated any safety check. It looks beyond the first violation, because
+   * a system that lost data may be reported as stalled first.
+   */
   private static boolean isUnsafe(SeedRun run) {
     return unsafe(run).isPresent();
   }
@@ -70,8 +75,9 @@ public record Cell(
   }
 
   /**
-   * Returns the scenario of the counterexample with {@link #violation} as its first violation.
-   * Availability and liveness checks are removed if one of them would fail first.
+   * Returns the scenario of the counterexample, adjusted so that {@link #violation} is the first
+   * violation of its run. Availability and liveness checks are removed if one of them would fail
+   * first.
    */
   public Optional<Scenario> showing() {
     return counterexample.map(run ->
@@ -88,7 +94,7 @@ public record Cell(
     });
   }
 
-  /** Returns whether any trial had a violation. */
+  /** Returns whether any run under this condition violated a check. */
   public boolean isBroken() {
     return unsafe + unserved > 0;
   }

@@ -4,10 +4,10 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The faults and settings that a system is subjected to in a trial.
+ * The faults and settings under which a protocol's fault tolerance is tested.
  *
- * @param words a short label: {@code 2 of 5}
- * @param settings the overrides that apply it to a fault-free scenario
+ * @param words a short label, such as {@code 2 of 5}
+ * @param settings the scenario overrides that apply the condition to a fault-free scenario
  * @param served whether clients are expected to be served throughout
  */
 public record Condition(String words, List<String> settings, boolean served) {
@@ -15,7 +15,10 @@ public record Condition(String words, List<String> settings, boolean served) {
     settings = List.copyOf(settings);
   }
 
-  /** Returns a copy with one more override in front, which the existing ones may replace. */
+  /**
+   * Returns a copy with one more scenario override. It is applied first, so the existing overrides
+   * take precedence over it.
+   */
   Condition after(String setting) {
     return new Condition(
         words, Stream.concat(Stream.of(setting), settings.stream()).toList(), served);

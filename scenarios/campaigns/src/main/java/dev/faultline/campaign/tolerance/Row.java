@@ -4,13 +4,16 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The results for one assumption.
+ * The test results for one assumption of a fault budget: one row of the tolerance table.
  *
- * @param inside the trials inside the bound, if there is an inside
- * @param beyond the trials just beyond it, if there is a beyond
+ * @param inside the results under the worst tolerated condition, if there is one
+ * @param beyond the results under the mildest condition that is not tolerated, if there is one
  */
 public record Row(Assumption assumption, Optional<Cell> inside, Optional<Cell> beyond) {
-  /** Returns the cells that are present. */
+  /**
+   * Returns the results inside and beyond the assumption's limit, omitting a side that was not
+   * tested.
+   */
   public Stream<Cell> cells() {
     return Stream.concat(inside.stream(), beyond.stream());
   }

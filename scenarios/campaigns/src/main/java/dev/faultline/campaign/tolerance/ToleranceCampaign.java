@@ -19,18 +19,21 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** Runs the conditions of a fault budget in parallel, and shrinks the scenarios that fail. */
+/**
+ * Tests a protocol's fault budget: runs it under conditions just inside and just beyond each limit,
+ * in parallel, and shrinks the scenarios that fail.
+ */
 public final class ToleranceCampaign {
   private final ProgressMonitor monitor;
   private final int jobs;
   private final Duration hangTimeout;
 
   /**
-   * A scenario that demonstrates a violation under a condition.
+   * A scenario that demonstrates a violation under one fault condition.
    *
    * @param title the condition in words
-   * @param trial the scenario as it was tried
-   * @param broken the violation in the trial
+   * @param trial the scenario as it was run, before shrinking
+   * @param broken the violation in that run
    * @param minimal the result of shrinking, if it was shrunk
    */
   public record Example(String title, Scenario trial, Violation broken, Optional<Minimal> minimal) {
@@ -43,7 +46,9 @@ public final class ToleranceCampaign {
       return new Example(title, trial, broken, smaller);
     }
 
-    /** Returns the violation of the minimal scenario, or else that of the trial. */
+    /**
+     * Returns the violation of the shrunk scenario, or of the original one if it was not shrunk.
+     */
     public Violation violation() {
       return minimal.map(Minimal::violation).orElse(broken);
     }
@@ -56,9 +61,9 @@ public final class ToleranceCampaign {
   }
 
   /**
-   * Runs the trials of all assumptions.
+   * Runs the protocol under the test conditions of every assumption in its fault budget.
    *
-   * @return the results by assumption, without those that were interrupted
+   * @return one row per assumption, omitting those whose runs were interrupted
    * @throws HangException when a run never ends
    */
   public List<Row> rows(Trials trials) {
@@ -87,9 +92,10 @@ public final class ToleranceCampaign {
   }
 
   /**
-   * Returns a shrunk scenario for each cell with a violation. Availability and liveness failures
-   * are not shrunk: the trial has only the faults of its condition, and shrinking would end at one
-   * early operation that fails even without faults. An interrupted search also keeps the trial.
+   * Returns an example scenario for each condition under which a check was violated. Safety
+   * violations are shrunk, unless shrinking is interrupted. Availability and liveness failures are
+   * not: their scenario has only the faults of its condition, and shrinking would end at one early
+   * operation that fails even without faults.
    */
   public List<Example> examples(
       List<Row> rows, Protocols protocols, String version, Effort effort) {

@@ -20,7 +20,10 @@ public final class Trials {
   /** The minimum availability at which clients count as served. */
   private static final String MIN_AVAILABILITY = "50%";
 
-  /** If operations consume keys, nearly every operation needs its own. */
+  /**
+   * The workload setting that provides 10 000 keys. It is used if operations use up keys, because
+   * nearly every operation then needs its own.
+   */
   private static final String MANY_KEYS = ", keys: { count: 10000 }";
 
   private final String protocol;
@@ -30,7 +33,9 @@ public final class Trials {
   private final int seeds;
 
   /**
-   * @param settings overrides for the system
+   * Creates the fault tolerance tests for a protocol with this number of servers.
+   *
+   * @param settings scenario overrides that apply to all runs
    * @param seeds the number of seeds per condition, starting at seed 1
    */
   public Trials(
@@ -62,7 +67,7 @@ public final class Trials {
     return load(List.of());
   }
 
-  /** Runs the trials of one condition. */
+  /** Runs the protocol under one fault condition, once per seed, and summarizes the results. */
   public Cell attempt(Condition condition, Vigil vigil) {
     SeedRunner runner = new SeedRunner(protocols).watchedBy(vigil);
     Scenario scenario = scenario(condition);
