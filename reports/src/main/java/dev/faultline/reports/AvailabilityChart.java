@@ -19,8 +19,8 @@ import org.jfree.chart.plot.XYPlot;
 import org.jfree.chart.ui.RectangleEdge;
 
 /**
- * Charts the success rate and the outages per window, and the throughput below. Under load it adds
- * the offered load and the attempts that reached servers.
+ * Charts a run's success rate and outages per time window, with its throughput below. For a run
+ * under load, it also shows the offered load and the attempts that reached servers.
  */
 final class AvailabilityChart {
   private static final double NANOS_PER_SECOND = 1e9;
@@ -98,7 +98,10 @@ final class AvailabilityChart {
     return isUnderLoad() ? flow() : throughput();
   }
 
-  /** Stacks the business outcomes, which add up to the offered load. */
+  /**
+   * Plots the rate of each outcome of business transactions as stacked areas, which add up to the
+   * offered load.
+   */
   private XYPlot business() {
     TimeWindows due = new TimeWindows(result.availability().windows(), result.measured());
     int windows = due.windows().count();
@@ -184,7 +187,10 @@ final class AvailabilityChart {
     return Ticks.linear(name, 0, top, ticks);
   }
 
-  /** Returns successes per second, or NaN for a window under half its length: that is noise. */
+  /**
+   * Returns the successful operations per second in a time window. Returns NaN if the window was
+   * cut to less than half its length, because its rate would be too noisy.
+   */
   private double rate(int window) {
     long length = timeline.end(window) - timeline.windows().start(window);
     return length < timeline.windows().length() / 2.0

@@ -22,12 +22,15 @@ import org.jfree.chart.ui.HorizontalAlignment;
 import org.jfree.chart.ui.RectangleEdge;
 import org.jfree.chart.ui.RectangleInsets;
 
-/** Lays out a chart over time: title, lanes, stacked plots, time axis and legend. */
+/**
+ * Lays out a chart with a time axis: the title, the rows of annotations ({@link Lanes}), the
+ * stacked plots and the legend.
+ */
 final class ChartLayout {
-  /** Replaces the figures of a run that ended before anything was measured. */
+  /** The text that is shown instead of measurements if a run ended before anything was measured. */
   static final String UNMEASURED = "stopped in the warm-up";
 
-  /** The total height of the plots, in pixels; the rest is text. */
+  /** The total height of a chart's plots, in pixels; the rest of the image is text. */
   private static final int PLOTS_HEIGHT = 460;
 
   /** The height of the titles and the time axis, in pixels. */
@@ -86,7 +89,7 @@ final class ChartLayout {
   /** A plot, and its height in pixels. */
   record Panel(XYPlot plot, int height) {}
 
-  /** Builds a chart of panels without a legend or background annotations. */
+  /** Builds a chart of vertically stacked plots, without a legend or background annotations. */
   SizedChart stack(String numbers, List<Panel> panels) {
     return chart(numbers, panels, GAP, new LegendItemCollection(), heightOfStack(panels));
   }
@@ -102,12 +105,18 @@ final class ChartLayout {
             .orElse("");
   }
 
-  /** Returns the height in pixels at which the lanes take a quarter of the non-text area. */
+  /**
+   * Returns the minimum image height in pixels, at which the annotation lanes take a quarter of the
+   * area that is not text.
+   */
   int minHeight() {
     return Style.HEIGHT - PLOTS_HEIGHT + 4 * (lanesHeight() + GAP);
   }
 
-  /** Joins the name and the finding; the name is shortened if both do not fit. */
+  /**
+   * Builds a chart title of the form {@code name: finding}. The name is shortened if the title
+   * would be too wide.
+   */
   static String joinTitle(String name, String finding) {
     ToDoubleFunction<String> width = text -> Labels.width(text, Style.TITLE_FONT);
     double room = Style.PLOT_WIDTH - width.applyAsDouble(": " + finding);

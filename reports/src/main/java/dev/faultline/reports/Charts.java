@@ -99,8 +99,9 @@ public final class Charts {
   }
 
   /**
-   * Fails with a clear message on a machine without fonts. Many errors can mean this, because the
-   * fonts, the library that finds them or the one that reads them may be missing.
+   * Runs a probe that uses fonts, and throws a {@link ReportException} with a clear message if the
+   * machine has none. It catches many kinds of error, because the fonts, the library that finds
+   * them or the library that reads them may be missing.
    */
   static void requireFonts(Runnable probe) {
     try {

@@ -9,14 +9,17 @@ import java.util.function.IntToDoubleFunction;
 import org.jfree.chart.axis.NumberAxis;
 
 /**
- * A gauge that runs are compared by, such as incomplete orders, averaged per window.
+ * A gauge, such as the number of incomplete orders, that a comparison chart plots for each run as
+ * an average per time window.
  *
  * @param heading the axis label
  */
 record ComparedGauge(String heading, Windows windows) {
   private static final int MAX_TICKS = 4;
 
-  /** Returns the comparable gauges that any of the runs reported. */
+  /**
+   * Returns the gauges that any of the runs reported and that are marked for use in comparisons.
+   */
   static List<ComparedGauge> of(List<Subject> subjects, Windows windows) {
     return subjects.stream()
         .flatMap(subject -> subject.result().levels().stream())
@@ -26,7 +29,10 @@ record ComparedGauge(String heading, Windows windows) {
         .toList();
   }
 
-  /** Returns a run's average per window, or {@code NaN} if the run lacks this gauge. */
+  /**
+   * Returns this gauge's average in each time window of a run, or {@code NaN} if the run lacks the
+   * gauge.
+   */
   IntToDoubleFunction averages(Subject subject) {
     Optional<LevelCurve> curve =
         subject.result().levels().stream()

@@ -21,7 +21,9 @@ import org.jfree.chart.plot.XYPlot;
  * faults. Each run has its own colour and line width, so overlapping lines stay visible.
  */
 final class ComparisonChart {
-  /** The size of the colour-blind-safe palette. */
+  /**
+   * The maximum number of runs in the chart, which is the size of the colour-blind-safe palette.
+   */
   static final int MAX_RUNS = 6;
 
   private static final List<Color> COLORS =
@@ -134,7 +136,7 @@ final class ComparisonChart {
     return plot;
   }
 
-  /** Draws the first run at the back, with the widest line. */
+  /** Plots one line per run. The first run is drawn at the back, with the widest line. */
   private XYPlot plot(ValueAxis axis, Function<Subject, IntToDoubleFunction> values) {
     StepSeries steps = new StepSeries(timeline, scale);
     List<StepRenderer.SeriesStyle> styles = new ArrayList<>();

@@ -10,19 +10,24 @@ import java.util.function.ToDoubleFunction;
 import java.util.function.ToLongFunction;
 
 /**
- * Summarizes a comparison in one sentence. Each side ran one seed, so a winner is named only if
- * another seed is unlikely to reverse the result: by availability, then p99, then p50.
+ * Summarizes a comparison of runs in one sentence. It ranks the runs by availability, then p99
+ * latency, then p50 latency. Each run used only one seed, so a winner is named only if another seed
+ * is unlikely to reverse the result.
  */
 final class ComparisonHeadline {
   private static final double STANDARD_ERRORS = 3;
 
   /**
-   * Failures come in bursts and slow operations in groups, so sampling error understates the noise.
-   * The worse value must also be this many times the better one.
+   * The factor by which a failure rate or a latency must exceed that of another run to count as
+   * worse. Sampling error alone understates the noise, because failures and slow operations come in
+   * bursts.
    */
   private static final double MIN_RATIO = 1.25;
 
-  /** The factor for a quantile that fewer than {@link #MIN_TAIL_SAMPLES} operations exceed. */
+  /**
+   * Replaces {@link #MIN_RATIO} for a latency quantile that fewer than {@link #MIN_TAIL_SAMPLES}
+   * operations exceed.
+   */
   private static final double MIN_RATIO_FEW_SAMPLES = 2;
 
   private static final int MIN_TAIL_SAMPLES = 10;
@@ -63,7 +68,11 @@ final class ComparisonHeadline {
                 + times(served, Latency::p99));
   }
 
-  /** Applies a pooled two-proportion z-test, and requires a margin on the failure rate. */
+  /**
+   * Returns whether one run's availability is significantly lower than another's. The difference
+   * must pass a pooled two-proportion z-test, and the failure rates must differ by more than the
+   * factor {@link #MIN_RATIO}.
+   */
   private static boolean isClearlyBelow(Availability worse, Availability better) {
     double pooled =
         (double) (worse.succeeded() + better.succeeded()) / (double) (worse.due() + better.due());
@@ -110,7 +119,10 @@ final class ComparisonHeadline {
     return least.equals(most) ? least : least + " to " + most;
   }
 
-  /** If all names are variants of one setting, the setting is printed once to save room. */
+  /**
+   * Joins the names of the runs with commas. If all names start with the same {@code setting=},
+   * that prefix is printed only once to save room.
+   */
   private static String names(List<Subject> subjects) {
     List<String> names = subjects.stream().map(Subject::name).toList();
     String setting = names.getFirst().substring(0, names.getFirst().lastIndexOf('=') + 1);

@@ -8,7 +8,10 @@ import java.util.function.DoubleUnaryOperator;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
-/** A table with one row per compared sweep point, drawn column by column. */
+/**
+ * A table in a sweep chart, with one row for each point (combination of settings) that is compared.
+ * It is drawn column by column.
+ */
 record EntryTable(Pen pen, List<Entry> entries) {
 
   private static final int HEAD = 28;
@@ -63,7 +66,7 @@ record EntryTable(Pen pen, List<Entry> entries) {
     each((entry, y) -> textPen.before(cell.apply(entry.point()), right, y));
   }
 
-  /** Draws the last column, wrapping long texts onto a second line. */
+  /** Draws the last column, which holds the check results; long texts wrap onto a second line. */
   void checks(String heading, double left) {
     double room = SweepLayout.RIGHT - left;
     pen.muted().text(heading, left, headY());

@@ -6,7 +6,7 @@ import java.util.List;
 
 /** Computes the background bands that show when faults were active, at pixel resolution. */
 final class FaultBands {
-  /** More concurrent faults than this all get the same shade. */
+  /** The number of concurrent faults that gets the darkest shade; higher numbers look the same. */
   static final int MAX_DEPTH = 3;
 
   /**

@@ -31,10 +31,13 @@ public record Flow(
     List<Double> attempts,
     List<Double> goodput,
     List<Tally.Span> faults) {
-  /** One in this many windows may have more attempts than the chart can show. */
+  /**
+   * Limits how much the chart clips peaks in the attempt rate: at most one in this many time
+   * windows may exceed the top of the axis.
+   */
   private static final int WINDOWS_PER_CLIPPED_PEAK = 30;
 
-  /** The three lines, from back to front. */
+  /** The three plotted request rates, in drawing order from back to front. */
   enum Line {
     ATTEMPTS,
     OFFERED,
@@ -53,7 +56,7 @@ public record Flow(
     }
   }
 
-  /** Returns the rates of a run, in its configured windows. */
+  /** Returns the request rates of a run, in the time windows that the run was configured with. */
   public static Flow of(RunResult result) {
     Period period = result.readings().period();
     TimeWindows timeline = timeline(period.window(), result.measured());

@@ -19,8 +19,10 @@ import java.util.stream.IntStream;
 public record HeatGrid(
     LoadMeasure measure, List<Row> rows, int serversPerRow, long window, long until) {
   /**
+   * One row of the heat map, for one server or several adjacent ones.
+   *
    * @param name the name of the row's first server
-   * @param values one per window
+   * @param values one per time window
    * @param down the windows during most of which all of the row's servers were down
    */
   public record Row(String name, List<Double> values, List<Integer> down) {
@@ -43,7 +45,10 @@ public record HeatGrid(
         measure, List.copyOf(rows), each, result.readings().period().window(), result.measured());
   }
 
-  /** Takes the maximum queue, which a mean would hide, but the mean of the other measures. */
+  /**
+   * Combines several servers into one row. It takes the maximum of their queue lengths, because a
+   * mean would hide a long queue, and the mean of any other measure.
+   */
   private static Row row(List<ServerLoad> servers, LoadMeasure measure, RunResult result) {
     double[] row = new double[servers.getFirst().overTime().size()];
     for (ServerLoad server : servers) {

@@ -22,7 +22,10 @@ record HeatMap(HeatGrid grid, HeatScale scale) {
   private static final int NAME_HEIGHT = 13;
   private static final Color DOWN = new Color(0x9A9A9A);
 
-  /** Describes the rows, and the grey cells that the colour key does not cover. */
+  /**
+   * Returns the heat map's caption, which says what a row shows and, if there are grey cells, that
+   * grey means down.
+   */
   String caption() {
     boolean allUp = grid.rows().stream().allMatch(row -> row.down().isEmpty());
     return grid.caption() + (allUp ? "" : Units.DOT + "grey: down");

@@ -28,7 +28,10 @@ public record HeatScale(LoadMeasure measure, List<Double> bounds) {
         });
   }
 
-  /** The mean request rate gets a middle shade, so that both higher and lower rates show. */
+  /**
+   * Returns the mean of all cells in the grids. The scale for request rates reaches at least twice
+   * this mean, so that both higher and lower rates stand out.
+   */
   private static double mean(List<HeatGrid> grids) {
     return grids.stream().flatMapToDouble(HeatGrid::values).average().orElse(0);
   }
@@ -40,7 +43,10 @@ public record HeatScale(LoadMeasure measure, List<Double> bounds) {
         .toList();
   }
 
-  /** Queue lengths span decades. The scale reaches at least 20, so short queues stay light. */
+  /**
+   * Returns logarithmically spaced shade boundaries for queue lengths, which span orders of
+   * magnitude. The scale reaches at least 20, so that short queues get light shades.
+   */
   private static List<Double> logarithmic(double greatest) {
     List<Integer> factors =
         greatest <= 500 ? List.of(1, 2, 5) : greatest <= 10_000 ? List.of(1, 3) : List.of(1);
@@ -66,7 +72,7 @@ public record HeatScale(LoadMeasure measure, List<Double> bounds) {
     return shade;
   }
 
-  /** Returns the bounds, formatted for display. */
+  /** Returns the boundaries between the shades, formatted for display. */
   public List<String> labels() {
     return bounds.stream().map(measure::print).toList();
   }

@@ -9,12 +9,16 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The worst value that a gate with {@code window} or {@code during} measured in a run.
+ * The worst measurement that a gate with {@code window} or {@code during} saw in a run, such as the
+ * p99 latency in the worst 10 s.
  *
  * @param key the name of the check, with a number appended if an earlier check has the same name
  */
 public record JudgedFigure(String key, WorstSpan span) {
-  /** Returns the figures of a run, in the order of its checks. */
+  /**
+   * Returns the worst measurement of each gate with {@code window} or {@code during}, in the order
+   * of the run's checks.
+   */
   public static List<JudgedFigure> of(RunResult result) {
     List<String> keys = keys(result.checks().stream().map(CheckResult::name).toList());
     List<JudgedFigure> figures = new ArrayList<>();
@@ -25,7 +29,10 @@ public record JudgedFigure(String key, WorstSpan span) {
     return figures;
   }
 
-  /** Makes check names unique, for example for two gates with different window lengths. */
+  /**
+   * Makes check names unique by appending a number to repeated ones. Names repeat if, for example,
+   * two gates differ only in their window length.
+   */
   public static List<String> keys(List<String> checks) {
     Map<String, Integer> seen = new HashMap<>();
     List<String> keys = new ArrayList<>();

@@ -12,8 +12,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Lays out the lanes above the plots, which label faults, the recovery phase, leaders, outages and
- * violations without covering the data or each other.
+ * Lays out the lanes of a chart: narrow rows above the plots that label faults, the recovery phase,
+ * leaders, outages and violations without covering the data or each other.
  *
  * <p>Each fault has its own label if all fit into a few lanes. Otherwise each kind of fault gets
  * one lane, named with the kind and a count. Positions are in pixels from the left edge of the
@@ -31,13 +31,21 @@ record Lanes(List<String> names, List<Bar> bars, List<Gauge> levels, List<Captio
   /** The minimum width of a bar. */
   static final double MIN_WIDTH = 3;
 
-  /** The lanes per gauge: one text line for its name and one for its maximum. */
+  /**
+   * The number of lanes that a gauge occupies: one text line for its name and one for its maximum.
+   */
   static final int LANES_PER_GAUGE = 2;
 
-  /** The most gauges that leave room for the plots at the default chart height. */
+  /**
+   * The maximum number of gauges shown, so that the plots still have room at the default chart
+   * height.
+   */
   static final int MAX_GAUGES = 5;
 
-  /** This many lanes take a quarter of the default chart height. */
+  /**
+   * The maximum number of lanes before gauges are drawn compactly. This many lanes take a quarter
+   * of the default chart height.
+   */
   static final int MAX_ROOMY_LANES = 6;
 
   /** The distance between the two lines of a gauge's label, in lanes. */
@@ -96,7 +104,8 @@ record Lanes(List<String> names, List<Bar> bars, List<Gauge> levels, List<Captio
   record Caption(int lane, String text) {}
 
   /**
-   * Places the spans, with faults at the top and violations next to the plots.
+   * Arranges time spans in lanes, with faults at the top and violations at the bottom, next to the
+   * plots.
    *
    * @param spans in order of time
    * @param widthOf the width of a label in pixels
@@ -106,8 +115,9 @@ record Lanes(List<String> names, List<Bar> bars, List<Gauge> levels, List<Captio
   }
 
   /**
-   * Also places gauges, between the leaders and the outages. They are compact if there would
-   * otherwise be more than {@link #MAX_ROOMY_LANES} lanes.
+   * Arranges time spans and gauge curves in lanes, with the gauges between the leaders and the
+   * outages. Each gauge gets only one lane if there would otherwise be more than {@link
+   * #MAX_ROOMY_LANES} lanes.
    */
   static Lanes of(
       List<Span> spans, List<GaugeLane> curves, int maxGauges, ToDoubleFunction<String> widthOf) {
@@ -200,7 +210,10 @@ record Lanes(List<String> names, List<Bar> bars, List<Gauge> levels, List<Captio
     }
   }
 
-  /** Prints the maximum below the name, where it covers nothing. */
+  /**
+   * Adds two lanes for each gauge. The gauge's maximum is printed below its name, where it does not
+   * cover the curve.
+   */
   private static List<Gauge> addGauges(
       List<GaugeLane> curves,
       List<String> names,
@@ -218,7 +231,10 @@ record Lanes(List<String> names, List<Bar> bars, List<Gauge> levels, List<Captio
     return levels;
   }
 
-  /** Gauges share a caption as long as it fits and their names are distinct. */
+  /**
+   * Adds one lane for each gauge, with its maximum in a caption above. Adjacent gauges share a
+   * caption as long as the text fits and their names are distinct.
+   */
   private static List<Gauge> addCompactGauges(
       List<GaugeLane> curves,
       List<String> names,
@@ -286,7 +302,10 @@ record Lanes(List<String> names, List<Bar> bars, List<Gauge> levels, List<Captio
     }
   }
 
-  /** Merges bars that touch, because without labels they are indistinguishable. */
+  /**
+   * Adds one lane for all faults of one kind. Bars that touch are merged, because they have no
+   * labels to tell them apart.
+   */
   private static void addKind(
       String kind,
       List<Span> faults,
@@ -371,7 +390,10 @@ record Lanes(List<String> names, List<Bar> bars, List<Gauge> levels, List<Captio
       return false;
     }
 
-    /** Reserves the place of every bar before any label, so that no bar covers one. */
+    /**
+     * Puts all spans into one lane, and labels those that have room. Space is reserved for all bars
+     * before any label is placed, so that no bar covers a label.
+     */
     private void squeeze(List<Span> spans) {
       spans.forEach(span -> take(0, span.from(), span.to()));
       for (Span span : spans) {

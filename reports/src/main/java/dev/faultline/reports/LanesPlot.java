@@ -51,7 +51,10 @@ final class LanesPlot {
     }
   }
 
-  /** Draws the curve as a single shape, because it may have a step for every pixel. */
+  /**
+   * Draws a gauge's curve. It is filled as a single shape, because it may have a step for every
+   * pixel.
+   */
   private static void draw(Graphics2D g2, GaugeLane curve, double left, double top, double height) {
     Path2D area = new Path2D.Double();
     for (GaugeLane.Step step : curve.steps()) {

@@ -29,7 +29,7 @@ import org.jfree.data.xy.XYDataset;
  * window, and puts a cross at the top if some did not succeed.
  */
 final class LatencyChart {
-  /** The plot's data sets in drawing order, so that failures end up on top. */
+  /** The indexes of the plot's data sets, in drawing order, so that failures are drawn on top. */
   static final int SUCCESSES = 0;
 
   static final int QUANTILES = 1;
@@ -41,7 +41,10 @@ final class LatencyChart {
           new Quantile("p95", Latency::p95, new StepRenderer.SeriesStyle(Style.BLUE, 1.6f, false)),
           new Quantile("p99", Latency::p99, new StepRenderer.SeriesStyle(Style.PURPLE, 3f, false)));
 
-  /** The operation classes as they are plotted; two of them are merged into {@code CUT_OFF}. */
+  /**
+   * The outcomes of operations that the chart distinguishes. Each matches one {@link
+   * OperationClass}, except {@code CUT_OFF}, which covers two.
+   */
   private enum PlottedOutcome {
     OK,
     REFUSED,
@@ -90,7 +93,7 @@ final class LatencyChart {
           PlottedOutcome.REFUSED,
           PlottedOutcome.CUT_OFF);
 
-  /** A quantile of a window. */
+  /** A latency quantile, such as p99, that is plotted as a line with one value per time window. */
   private record Quantile(
       String label, ToLongFunction<Latency> value, StepRenderer.SeriesStyle style) {
     /** Returns the value in nanoseconds, but at least the axis minimum. */

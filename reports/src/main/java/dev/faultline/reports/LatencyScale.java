@@ -10,7 +10,10 @@ import java.util.List;
  * @param to nanoseconds
  */
 record LatencyScale(double from, double to) {
-  /** Shorter latencies, such as immediate failures, are drawn here: 0 has no logarithm. */
+  /**
+   * The lowest latency on the axis. Shorter ones, such as immediate failures, are drawn at this
+   * value because 0 has no logarithm.
+   */
   static final long MIN_NANOS = 1_000;
 
   private static final LatencyScale EMPTY = new LatencyScale(1e6, 1e9);

@@ -32,7 +32,7 @@ final class LinePanel {
   private final MeasureScale scale;
   private final boolean isToScale;
 
-  /** A data point; {@code place} is the index of its stop on the x axis. */
+  /** A data point of a curve; {@code place} is the index of its value on the x axis. */
   record Dot(int place, SeedSpread value, boolean isFilled) {}
 
   record Curve(LineStyle style, List<Dot> dots) {
@@ -63,7 +63,10 @@ final class LinePanel {
     this.isToScale = isToScale(along.stops());
   }
 
-  /** Values such as 1, 10, 100, 1000 would bunch up at one end, so they are spaced evenly. */
+  /**
+   * Returns whether the x values are drawn to scale. Values such as 1, 10, 100, 1000 would bunch up
+   * at one end, so they are spaced evenly instead.
+   */
   private static boolean isToScale(List<Stop> stops) {
     double span = stops.getLast().position() - stops.getFirst().position();
     return stops.get(stops.size() / 2).position() - stops.getFirst().position() > span / 6;
@@ -100,7 +103,7 @@ final class LinePanel {
     }
   }
 
-  /** Shades one stop of the x axis. Call it before drawing anything else. */
+  /** Shades the background at one value of the x axis. Call it before drawing anything else. */
   void highlight(int place) {
     pen.in(Style.band(0)).box(x(place) - 16, area.getY(), 32, area.getHeight());
   }

@@ -9,9 +9,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * One load measure of a server group over time: the total request rate, or the mean per server.
+ * The load on a group of servers over time: their total request rate, or their mean queue length or
+ * utilisation.
  *
- * @param values one per window
+ * @param values one per time window
  * @param worst the curve of a server whose load was far above the mean, if there is one
  */
 public record LoadCurve(
@@ -24,7 +25,7 @@ public record LoadCurve(
   /** A mean queue length or a utilisation below this value is not worth showing. */
   private static final double MIN_NOTABLE = 0.5;
 
-  /** Returns the curves of all servers as one group; empty if no server has workers. */
+  /** Returns the load curves of all servers taken as one group; empty if no server has workers. */
   public static List<LoadCurve> ofAll(RunResult result) {
     List<ServerLoad> servers = result.readings().servers();
     return servers.isEmpty()
@@ -32,7 +33,10 @@ public record LoadCurve(
         : of(ServerLoad.together("servers", servers), servers, result);
   }
 
-  /** Returns the curves of all servers, followed by those of the first few subgroups. */
+  /**
+   * Returns the load curves of all servers taken together, followed by those of the first few
+   * server groups.
+   */
   public static List<LoadCurve> ofGroups(RunResult result) {
     return Stream.concat(
             ofAll(result).stream(),

@@ -43,7 +43,11 @@ public enum LoadMeasure {
     };
   }
 
-  /** Returns a rate per second. A short last window is noisy, so it includes the previous one. */
+  /**
+   * Converts the count of the time window at index {@code place} to a rate per second. A last
+   * window of less than half the usual length is combined with the previous one, because it would
+   * be noisy on its own.
+   */
   static double rate(IntToLongFunction count, int place, long window, long until) {
     long nanos = Math.clamp(until - place * window, 1, window);
     long arrived = count.applyAsLong(place);

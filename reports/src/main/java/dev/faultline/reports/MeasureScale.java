@@ -11,7 +11,7 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
- * An axis for a measure of a sweep.
+ * A chart axis for one quantity that a sweep measures, such as latency or availability.
  *
  * @param place maps a value to its position, from 0 at the start of the axis to 1 at its end
  * @param hasFailures whether the end of the axis stands for operations that never succeeded
@@ -49,7 +49,10 @@ record MeasureScale(DoubleUnaryOperator place, List<Ticks.Tick> ticks, boolean h
         fails);
   }
 
-  /** Fits the range tightly to separate the lines, but spans a factor of 4 for two ticks. */
+  /**
+   * Returns a latency range that fits the finite values tightly, to keep the lines apart. It spans
+   * at least a factor of 4, so that the axis has two ticks.
+   */
   private static LatencyScale range(List<Double> values) {
     DoubleSummaryStatistics finite =
         values.stream()

@@ -14,13 +14,19 @@ import java.util.stream.DoubleStream;
 record NinesScale(int first, int last) {
   private static final int MAX_NINES = 7;
 
-  /** The distance from the last nine to 100 %, in nines. */
+  /**
+   * The length of the axis segment from the last tick, such as 99.9 %, to 100 %. The unit is the
+   * distance between two nines.
+   */
   private static final double LAST_SEGMENT = 0.6;
 
-  /** Keeps 99.9 % at three nines despite rounding. */
+  /** A tolerance for floating-point error, so that 99.9 % counts as exactly three nines. */
   private static final double EPSILON = 1e-6;
 
-  /** Returns whether a limit or all values are so near 100 % that a linear scale hides them. */
+  /**
+   * Returns whether to use a scale in nines: if a limit, or every value, is so near 100 % that a
+   * linear scale would hide it.
+   */
   static boolean isPreferable(double least, List<Double> limits) {
     return limits.stream().anyMatch(limit -> limit >= 0.99) || (least >= 0.9 && least < 1);
   }

@@ -18,13 +18,13 @@ public final class OutcomeCurves {
   private OutcomeCurves() {}
 
   /**
-   * The counts of one outcome.
+   * The number of business transactions with one outcome, per time window.
    *
    * @param key the key of a {@link BusinessOutcome}, or {@code unanswered}
    * @param counts one per availability window
    */
   public record Curve(String key, String label, List<Long> counts) {
-    /** Returns the count for the whole run. */
+    /** Returns how many transactions had this outcome in the whole run. */
     public long total() {
       return counts.stream().mapToLong(Long::longValue).sum();
     }
@@ -60,7 +60,10 @@ public final class OutcomeCurves {
     return curves.stream().filter(curve -> curve.total() > 0).toList();
   }
 
-  /** Names the operation classes as the summary does: {@code timed out or never started}. */
+  /**
+   * Returns the label for transactions that have no business outcome. It names what happened to
+   * them in the words of the run's summary: {@code timed out or never started}.
+   */
   private static String withoutOutcome(ClassCounts counts) {
     String classes =
         Arrays.stream(OperationClass.values())

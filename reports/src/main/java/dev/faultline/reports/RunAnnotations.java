@@ -87,13 +87,19 @@ final class RunAnnotations {
     this.names = names;
   }
 
-  /** Shows only the faults, which the compared runs share, up to the end of the longest run. */
+  /**
+   * Returns the annotations for a comparison of runs: only the faults, which all the runs share, up
+   * to the end of the longest run.
+   */
   static RunAnnotations common(RunResult one, TimeScale scale, NodeNames names) {
     return new RunAnnotations(
         one, names, List.of(), scale.end(), scale, List.of(), List.of(), List.of(), 0);
   }
 
-  /** Shows the faults and the load per server group, for a chart that grows with its lanes. */
+  /**
+   * Returns annotations that show the faults and the load per server group, for a chart whose
+   * height grows with the number of lanes.
+   */
   static RunAnnotations ofGroups(RunResult result, TimeScale scale, NodeNames names) {
     List<GaugeLane> loads =
         LoadCurve.ofGroups(result).stream()
@@ -208,7 +214,10 @@ final class RunAnnotations {
             fault.from());
   }
 
-  /** A second leader in the same term, which is a protocol bug, gets a separate lane. */
+  /**
+   * Returns a time span for each period of leadership. A second leader in the same term, which is a
+   * protocol bug, is marked so that it gets a separate lane.
+   */
   private List<Lanes.Span> leaders() {
     List<Lanes.Span> spans = new ArrayList<>();
     Map<Long, NodeId> first = new HashMap<>();

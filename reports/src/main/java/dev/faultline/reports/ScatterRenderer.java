@@ -85,7 +85,10 @@ final class ScatterRenderer extends AbstractXYItemRenderer {
       super(info);
     }
 
-    /** Returns the points of the current series, and starts a new set at its first item. */
+    /**
+     * Returns the collector for the points of the series being drawn. A new collector is created at
+     * the first item of each series.
+     */
     Points points(Rectangle2D area, int count, int item) {
       if (item == 0) {
         points = new Points(area, count);

@@ -9,7 +9,10 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jfree.chart.plot.XYPlot;
 
-/** Charts server load: lanes for the server groups, and a heat map per measure. */
+/**
+ * Charts server load over time: a small curve per server group, and a heat map each for queue
+ * length, utilisation and request rate.
+ */
 final class ServersChart {
   private static final int MAX_ROWS = 100;
 
@@ -22,7 +25,7 @@ final class ServersChart {
   private final ChartLayout frame;
   private final List<ChartLayout.Panel> panels = new ArrayList<>();
 
-  /** Requires a run whose servers have workers. */
+  /** Creates the chart for a run, whose servers must have workers. */
   ServersChart(RunResult result, String scenario, NodeNames names) {
     TimeScale scale = TimeScale.until(result.measured());
     this.result = result;

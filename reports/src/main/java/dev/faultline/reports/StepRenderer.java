@@ -37,7 +37,10 @@ final class StepRenderer extends AbstractXYItemRenderer {
     this.styles = styles;
   }
 
-  /** The first pass draws fills and halos, so that they cover no other line. */
+  /**
+   * Returns 2, the number of drawing passes. The first pass draws the filled areas and the halos
+   * around lines, so that these cover no other line.
+   */
   @Override
   public int getPassCount() {
     return 2;

@@ -40,7 +40,10 @@ record SuccessRateAxis(Optional<NinesScale> nines) {
     return 100 * nines.map(scale -> scale.at(share)).orElse(share);
   }
 
-  /** Leaves a little room above 100 %, so that a line there is not clipped. */
+  /**
+   * Returns the chart axis. It extends a little above 100 %, so that a line at 100 % is not
+   * clipped.
+   */
   NumberAxis axis() {
     return Ticks.linear(nines.isPresent() ? "success (nines)" : "success share", 0, 103, ticks());
   }

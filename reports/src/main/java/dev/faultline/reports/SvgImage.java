@@ -18,7 +18,10 @@ import org.w3c.dom.Node;
 final class SvgImage {
   private static final String NAMESPACE = "http://www.w3.org/2000/svg";
 
-  /** Verdana has the widths of DejaVu Sans, with which the labels were placed. */
+  /**
+   * The font families of the SVG. Labels are positioned for DejaVu Sans; the fallback Verdana has
+   * the same character widths.
+   */
   private static final String FONTS = "DejaVu Sans,Verdana,sans-serif";
 
   private SvgImage() {}
@@ -51,7 +54,10 @@ final class SvgImage {
     return text.append('\n').toString();
   }
 
-  /** Uses fractional font metrics, so that labels have the same positions as in the PNG. */
+  /**
+   * A graphics context that records drawing as SVG. It uses fractional font metrics, so that labels
+   * have the same positions as in the PNG.
+   */
   private static final class Recorder extends SVGGraphics2D {
     Recorder(SVGGeneratorContext context) {
       super(context, false);
@@ -71,7 +77,10 @@ final class SvgImage {
     }
   }
 
-  /** Replaces Batik's writer, which uses the system's line separator and adds a needless DTD. */
+  /**
+   * Serializes an SVG node as XML. Batik's own writer is not used, because it uses the system's
+   * line separator and adds a needless DTD.
+   */
   private static void write(Node node, StringBuilder text) {
     if (!(node instanceof Element element)) {
       text.append(escaped(node.getNodeValue()));

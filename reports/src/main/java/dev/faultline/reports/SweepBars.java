@@ -14,10 +14,16 @@ record SweepBars(SweepView view) {
   /** Bars longer than this multiple of the shortest are clipped, to keep the others readable. */
   private static final int OUTLIER = 25;
 
-  /** The scale extends past the limit, so that a clipped bar visibly crosses it. */
+  /**
+   * The factor by which the latency scale extends past a check's limit, so that a clipped bar
+   * visibly crosses the limit line.
+   */
   private static final double PAST_LIMIT = 1.2;
 
-  /** Ranks the points by p99, with the other measures beside it. */
+  /**
+   * Returns a chart that ranks the sweep's points by p99 latency, with their other measurements
+   * beside the bars.
+   */
   SweepLayout ranking() {
     return new SweepLayout(
         view,

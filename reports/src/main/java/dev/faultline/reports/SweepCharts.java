@@ -8,7 +8,10 @@ import java.util.Optional;
 
 /** Draws the charts of a sweep. Works without a display. */
 public final class SweepCharts {
-  /** The most lines that stay distinguishable and whose legend fits beside the chart. */
+  /**
+   * The maximum number of lines in a chart, so that they stay distinguishable and their legend fits
+   * beside it.
+   */
   public static final int MOST_LINES = 12;
 
   /** The names of all charts that a sweep may have; the first shows the main result. */

@@ -11,13 +11,19 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Plots the latency distributions of the compared points, with equal room for each nine. */
+/**
+ * Plots the latency distribution of each compared point of a sweep. The percentile axis puts 90, 99
+ * and 99.9 equally far apart.
+ */
 final class SweepDistribution {
   private static final int HEIGHT = 480;
   private static final int NUMBER = 64;
   private static final List<Double> LABELLED = List.of(10.0, 50.0, 90.0, 99.0, 99.9, 99.99);
 
-  /** A percentile that fewer operations exceed is too noisy to plot. */
+  /**
+   * The minimum number of operations above a high percentile for it to be plotted; with fewer it is
+   * too noisy.
+   */
   private static final int MIN_TAIL_SAMPLES = 3;
 
   private final SweepView view;

@@ -22,7 +22,9 @@ final class SweepGoodput {
   private final MeasureScale scale;
   private final int columns;
 
-  /** Requires a view in which at least one point has a {@link Flow}. */
+  /**
+   * Creates the chart. At least one point of the sweep must have request rates (a {@link Flow}).
+   */
   SweepGoodput(SweepView view) {
     this.view = view;
     this.entries =

@@ -5,10 +5,13 @@ import java.util.List;
 
 /** Summarizes a sweep in one sentence, without claiming more than the runs show. */
 final class SweepHeadline {
-  /** A p99 within this factor of the lowest counts as a tie. */
+  /** A p99 latency within this factor of the lowest one counts as a tie. */
   private static final double TIE_FACTOR = 1.05;
 
-  /** One seed shows no variance, so a difference needs a wider margin. */
+  /**
+   * Replaces {@link #TIE_FACTOR} for a sweep with one seed. It is larger because a single seed does
+   * not show how much results vary.
+   */
   private static final double TIE_FACTOR_ONE_SEED = 1.25;
 
   private SweepHeadline() {}
@@ -51,7 +54,10 @@ final class SweepHeadline {
         + (best.point().holds() ? describeTies(close) : ", but not all its checks hold");
   }
 
-  /** Summarizes a sweep over one setting, given the range in which its checks pass. */
+  /**
+   * Returns the headline for a sweep over one setting; {@code holding} describes the values of the
+   * setting at which all checks pass.
+   */
   static String ofLine(String setting, String holding) {
     // A lower bound already names its setting; the remark after it is left to the tables.
     if (holding.startsWith("with ")) {

@@ -31,7 +31,10 @@ record SweepLayout(
         + seedsFootnote(view, "Median", spread);
   }
 
-  /** Returns the footnote for latency beside availability, which aggregate seeds differently. */
+  /**
+   * Returns the footnote for a chart that shows both latency and availability. It says how each of
+   * them is aggregated over seeds, since the two differ.
+   */
   static String combinedFootnote(
       SweepView view, SweepMeasure latency, SweepMeasure availability, String spread) {
     String failed =

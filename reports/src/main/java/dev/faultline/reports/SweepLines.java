@@ -23,7 +23,10 @@ record SweepLines(SweepView view, Along along) {
   private static final int LEGEND_ROW = 20;
   private static final String HOLLOW = " Hollow: not all checks hold.";
 
-  /** The main chart: each line's p99 beside a ranking, or beside availability for one line. */
+  /**
+   * Returns the sweep's main chart: the p99 latency against the swept setting. Beside it is a
+   * ranking of the lines or, if there is only one line, its availability.
+   */
   SweepLayout overview() {
     return new SweepLayout(
         view,
@@ -75,7 +78,11 @@ record SweepLines(SweepView view, Along along) {
     table.checks("all checks hold", checks);
   }
 
-  /** Plots three percentiles on one scale, and a scoped gate's figure if it is the limiting one. */
+  /**
+   * Returns a chart of three latency percentiles on one scale. If a gate with {@code window} or
+   * {@code during} has the latency limit that is missed most often, its measurement gets a further
+   * panel.
+   */
   SweepLayout latency() {
     SweepMeasure judged = SweepMeasure.latency(view);
     List<SweepMeasure> measures =

@@ -12,7 +12,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * The measure that a panel or a bar of a sweep shows.
+ * The quantity that a panel or a bar of a sweep chart shows, such as p99 latency or availability.
  *
  * @param isScoped whether it comes from a gate with {@code window} or {@code during}
  */
@@ -32,12 +32,15 @@ record SweepMeasure(
         false);
   }
 
-  /** Returns the latency measure whose limit the most points miss; by default the p99. */
+  /**
+   * Returns the latency measure whose limit is violated at the most points of the sweep; by default
+   * the p99.
+   */
   static SweepMeasure latency(SweepView view) {
     return mostMissed(view, percentile(view, 99));
   }
 
-  /** Returns the availability measure whose limit the most points miss. */
+  /** Returns the availability measure whose limit is violated at the most points of the sweep. */
   static SweepMeasure availability(SweepView view) {
     Optional<Double> limit = view.availabilityLimit();
     String heading = limit.isPresent() ? "availability" : "operations that succeeded";
@@ -46,7 +49,10 @@ record SweepMeasure(
         new SweepMeasure(Measure.AVAILABILITY, heading, Measured::availability, limit, false));
   }
 
-  /** Returns the measure whose limit the most points miss; the first one on a tie. */
+  /**
+   * Chooses among the gates of the same kind and the whole-run measure {@code whole}. Returns the
+   * one whose limit is violated at the most points of the sweep; the first on a tie.
+   */
   private static SweepMeasure mostMissed(SweepView view, SweepMeasure whole) {
     List<Measured> points =
         view.lines().isEmpty()
@@ -88,7 +94,10 @@ record SweepMeasure(
             it, measure == Measure.LATENCY ? MeasureScale.time(it) : NinesScale.label(it)));
   }
 
-  /** Names the statistic that summarizes the seeds, in lower case. */
+  /**
+   * Returns the name of the statistic that summarizes this measure over seeds: {@code worst},
+   * {@code median} or {@code mean}.
+   */
   String middle() {
     if (isScoped) {
       return "worst";

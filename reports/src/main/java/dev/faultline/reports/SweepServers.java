@@ -22,7 +22,7 @@ final class SweepServers {
   private final int columns;
   private final int height;
 
-  /** Requires a view in which at least one point has server load. */
+  /** Creates the chart. At least one point of the sweep must have measurements of server load. */
   SweepServers(SweepView view) {
     this.view = view;
     this.entries = view.compared().stream().filter(entry -> entry.load().isPresent()).toList();

@@ -12,16 +12,17 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * The data that the charts of a sweep show. Times are virtual nanoseconds.
+ * The data that the charts of a sweep show. A point is one combination of settings, and a line
+ * joins points that differ only in the setting on the x axis. Times are virtual nanoseconds.
  *
  * @param facts short descriptions of what all runs have in common
  * @param along the setting on the x axis; empty if there are only points
  * @param lines sorted best first; empty without {@code along}
- * @param compared each line's point at one value, best first; or the points of the only line
- * @param at that value with its setting, or the server utilisation at all points
+ * @param compared each line's point at one x value, best first; or the points of the only line
+ * @param at that x value with its setting, or the server utilisation at all points
  * @param limits the latency limits of the checks, by percentile
  * @param availabilityLimit the minimum availability that the checks allow
- * @param gates the scoped gates for which every point has a figure
+ * @param gates the gates with {@code window} or {@code during} that were measured at every point
  */
 public record SweepView(
     String scenario,
@@ -35,7 +36,7 @@ public record SweepView(
     Optional<Double> availabilityLimit,
     List<Gate> gates) {
 
-  /** Creates a view without scoped gates. */
+  /** Creates a view without any gate that has {@code window} or {@code during}. */
   public SweepView(
       String scenario,
       List<String> facts,
@@ -63,7 +64,8 @@ public record SweepView(
   }
 
   /**
-   * A gate with {@code window} or {@code during}.
+   * A gate that limits a measurement in part of a run, selected by {@code window} or {@code
+   * during}.
    *
    * @param key see {@link JudgedFigure#key}
    * @param heading for example {@code p99 in the worst 10 s}
@@ -82,13 +84,16 @@ public record SweepView(
   public record Stop(double position, String label, String remark) {}
 
   /**
+   * One line of a sweep chart: the points that differ only in the setting on the x axis.
+   *
    * @param number selects colour and symbol; less than {@link SweepCharts#MOST_LINES}
-   * @param holding describes the range in which its checks pass
+   * @param holding describes the range of x values in which the line's checks pass
    */
   public record Line(String name, int number, List<Measured> points, String holding) {}
 
   /**
-   * A named point.
+   * A point of the sweep (one combination of settings), with the name under which charts compare it
+   * with others.
    *
    * @param number selects colour and symbol, as for a line
    * @param checks describes the results of its checks
@@ -109,15 +114,16 @@ public record SweepView(
   }
 
   /**
-   * The measurements at one point.
+   * The measurements at one point of a sweep, over all its seeds.
    *
-   * @param place the index of its stop on the x axis
+   * @param place the index of the point's value on the x axis
    * @param latency by percentile of all operations, including 50, 99 and 99.9; infinite if the
    *     operation at that rank failed
    * @param operations the smallest number of operations in any of its runs
    * @param holds whether no check failed or stayed undecided
    * @param isBroken whether a check other than a threshold failed
-   * @param judged each gate's figure by its key, with the worst seed as the centre
+   * @param judged each gate's measurement by the gate's key, with the worst seed as the central
+   *     value
    */
   public record Measured(
       int place,
@@ -128,7 +134,10 @@ public record SweepView(
       boolean holds,
       boolean isBroken,
       Map<String, SeedSpread> judged) {
-    /** Creates measurements without scoped gates. */
+    /**
+     * Creates the measurements for a sweep without any gate that has {@code window} or {@code
+     * during}.
+     */
     public Measured(
         int place,
         SortedMap<Double, SeedSpread> latency,
@@ -145,12 +154,17 @@ public record SweepView(
     }
   }
 
-  /** Returns whether the compared points are the points of a single line, in its order. */
+  /**
+   * Returns whether the compared points all belong to a single line, in the order of the x axis.
+   */
   boolean isOneLine() {
     return along.isPresent() && at.isEmpty();
   }
 
-  /** Returns a heading suffix that locates the compared points: "at …" or "by …". */
+  /**
+   * Returns the end of a heading that says where the points are compared: "at" one value, or "by"
+   * the setting on the x axis.
+   */
   String where() {
     return at.map(value -> " at " + value)
         .or(() -> along.map(axis -> " by " + axis.name()))
@@ -166,8 +180,9 @@ public record SweepView(
   }
 
   /**
-   * Formats the range for a title: {@code from 12 ms to 3 s}, or the single value of all points. A
-   * percentile is infinite if too few operations succeeded to reach it.
+   * Formats the range of a measurement over the given points, for a title: {@code from 12 ms to 3
+   * s}, or one value if all points agree. A percentile is infinite if too few operations succeeded
+   * to reach it.
    */
   static String range(
       Stream<Measured> points,

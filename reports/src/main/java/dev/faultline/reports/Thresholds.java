@@ -120,9 +120,15 @@ public record Thresholds(List<Line> availability, List<Line> latency) {
                 .thenComparing(each -> each.figure().isEmpty()));
   }
 
-  /** A limit, the verdict of its check and, for a scoped gate, its worst figure. */
+  /**
+   * A limit with the verdict of its check and, for a gate with {@code window} or {@code during},
+   * the worst measurement.
+   */
   record CheckedLimit(Line line, Verdict verdict, Optional<JudgedFigure> figure) {
-    /** Returns {@code p99 526 ms in the worst 10 s, limit 250 ms missed}; empty if unscoped. */
+    /**
+     * Describes the worst measurement against the limit: {@code p99 526 ms in the worst 10 s, limit
+     * 250 ms missed}. Empty unless the gate has {@code window} or {@code during}.
+     */
     Optional<String> ofWorstSpan() {
       String limit = line.label().replaceFirst(".*?(limit .*) (in any .*|during faults)", "$1");
       return figure.map(it -> it.inWords() + ", " + limit + " " + word(verdict));

@@ -21,13 +21,19 @@ record TimeScale(String unit, long nanosPerUnit, long end) {
   private static final long MINUTES = 60 * SECONDS;
   private static final int MAX_STEPS = 12;
 
-  /** The axis extends past the last event by its time divided by this, to keep it visible. */
+  /**
+   * Sets the margin that keeps the last event visible: the axis extends past that event by the
+   * event's time divided by this number.
+   */
   private static final int MARGIN_DIVISOR = 50;
 
-  /** An idle tail is drawn only if it is no longer than the time before it divided by this. */
+  /**
+   * Limits the idle period that is drawn at the end of a run. It is left out if it is longer than
+   * the active period divided by this number.
+   */
   private static final int IDLE_DIVISOR = 2;
 
-  /** Returns the axis for a run, without an idle tail that would take up much of it. */
+  /** Returns the time axis for a run, leaving out a long idle period at its end. */
   static TimeScale of(RunResult result) {
     long visibleEnd = visibleEnd(result);
     long last = lastActivity(result);
@@ -36,8 +42,9 @@ record TimeScale(String unit, long nanosPerUnit, long end) {
   }
 
   /**
-   * Under load, the recovery phase may be many times as long as the fault phase, so only its start
-   * is shown. A run without a history has no values for it and shows just a sliver.
+   * Returns the latest time that the axis may show. Under load, the recovery phase may be many
+   * times as long as the fault phase, so only its start is shown. A run without an operation
+   * history has no data for the recovery phase, and shows just a sliver of it.
    */
   private static long visibleEnd(RunResult result) {
     if (result.hasHistory() && result.readings().servers().isEmpty()) {
@@ -47,7 +54,10 @@ record TimeScale(String unit, long nanosPerUnit, long end) {
     return Math.min(beforeCutOff(result), result.duration() + recovery);
   }
 
-  /** Stops before the operations that the end of the run cut off; they look like failures. */
+  /**
+   * Returns the time just before the first recovery-phase operation that was still open when the
+   * run ended, or else the run's end. Such operations would look like failures in a chart.
+   */
   private static long beforeCutOff(RunResult result) {
     return result.history().stream()
         .filter(operation -> operation.intended() >= result.duration())

@@ -10,8 +10,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The time windows into which a chart aggregates operations. A history allows any windows; a
- * summary has only those in which it was counted, which end with the fault phase.
+ * The time windows into which a chart aggregates operations. A run that kept its operation history
+ * can use any windows. A run that kept only a summary must use the summary's windows, which end
+ * with the fault phase.
  *
  * @param until the end of the last window, in virtual nanoseconds
  */
@@ -51,7 +52,9 @@ record TimeWindows(Windows windows, long until) {
         : padded(result.availability().perWindow(), new Availability.Counts(0, 0, 0));
   }
 
-  /** Pads the list, because one run may have stopped before the others. */
+  /**
+   * Pads a list to one value per time window, because one run may have stopped before the others.
+   */
   private <T> List<T> padded(List<T> values, T padding) {
     return Stream.concat(values.stream(), Stream.generate(() -> padding))
         .limit(windows.count())

@@ -8,7 +8,10 @@ import org.jfree.chart.LegendItem;
 import org.jfree.chart.plot.XYPlot;
 import org.jfree.chart.ui.RectangleEdge;
 
-/** Marks a gate's worst span with a horizontal bar at the measured value. */
+/**
+ * Marks the time interval in which a gate's measurement was worst, with a horizontal bar at the
+ * measured value.
+ */
 final class WorstSpanMarker {
   private static final float WIDTH = 3;
   private static final int END = 6;
@@ -16,7 +19,9 @@ final class WorstSpanMarker {
   private WorstSpanMarker() {}
 
   /**
-   * @param onAxis converts the figure to a value on the plot's axis
+   * Adds the marker to a plot.
+   *
+   * @param onAxis converts the measured value to a value on the plot's axis
    */
   static void add(XYPlot plot, JudgedFigure figure, TimeScale scale, DoubleUnaryOperator onAxis) {
     WorstSpan span = figure.span();

@@ -54,7 +54,7 @@ public final class NodeClock implements InstantSource {
     return baseTrue + whole * BILLION + (rest * BILLION + rate - 1) / rate;
   }
 
-  /** Changes the speed from now on. Pending timers have to be armed again. */
+  /** Changes the clock's speed from now on. The caller has to reschedule pending timers. */
   public void drift(Drift drift) {
     baseElapsed = elapsed();
     baseTrue = engine.now();

@@ -7,7 +7,9 @@ final class JournalStore<R> extends Store implements Journal<R> {
   private final SimulatedDisk disk;
   private final RecordRange<R> visible = new RecordRange<>();
 
-  /** An empty slot is a hole: a record that never reached the disk. */
+  /**
+   * The records that are durable. An empty slot is a hole: a record that never reached the disk.
+   */
   private final RecordRange<R> durable = new RecordRange<>();
 
   JournalStore(String name, SimulatedDisk disk) {

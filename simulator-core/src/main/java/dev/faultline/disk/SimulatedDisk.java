@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * one (group commit), which covers everything written before the last of them was issued.
  */
 public final class SimulatedDisk implements Disk, Receiver {
-  /** The values of {@link Event#code} in this disk's queue entries. */
+  /** The values of {@link Event#code} that distinguish the events which this disk schedules. */
   private static final byte SYNC_ENDS = 0;
 
   private static final byte NOTIFY_NEXT = 1;
@@ -52,7 +52,7 @@ public final class SimulatedDisk implements Disk, Receiver {
 
   private boolean busy;
 
-  /** The queue entry that ends the sync in progress. */
+  /** The scheduled event that completes the sync in progress. */
   private @Nullable Event running;
 
   private long syncEndTime;
@@ -182,7 +182,10 @@ public final class SimulatedDisk implements Disk, Receiver {
     notifyNext();
   }
 
-  /** Queues the result for all waiters of the sync; each after the first gets its own event. */
+  /**
+   * Queues the result of a sync for every caller that waits for it. Each caller after the first is
+   * notified in a separate event.
+   */
   private void queueResults(boolean success) {
     for (int i = 0; i < currentWaiters.size(); i++) {
       results.add(new SyncResult(currentWaiters.get(i), success));
@@ -225,7 +228,9 @@ public final class SimulatedDisk implements Disk, Receiver {
     return true;
   }
 
-  /** Makes the covered writes durable or, if the sync failed, a random subset of them. */
+  /**
+   * Makes the writes that a sync covers durable or, if the sync failed, a random subset of them.
+   */
   private void persistCovered(List<Write> writes, boolean succeeds) {
     if (succeeds) {
       writes.forEach(write -> write.store().persist(write));
@@ -288,8 +293,9 @@ public final class SimulatedDisk implements Disk, Receiver {
   }
 
   /**
-   * Persists a random prefix of each store's writes, and may tear the next one. With {@code holes},
-   * it persists a random subset of a journal's writes instead.
+   * Simulates what a failure leaves on disk. For each cell and journal, it persists a random prefix
+   * of the writes and may tear the next one. With {@code holes}, it persists a random subset of a
+   * journal's writes instead.
    *
    * @return the number of writes that survive
    */
@@ -413,7 +419,10 @@ public final class SimulatedDisk implements Disk, Receiver {
     full--;
   }
 
-  /** Changes the duration of syncs. The sync in progress ends no later than a new one would. */
+  /**
+   * Changes the distribution of sync durations. A sync in progress is shortened if a sync that
+   * started now would finish earlier.
+   */
   public void syncsTake(Sampler time) {
     syncTime = time;
     if (busy && running != null) {

@@ -1,14 +1,17 @@
 package dev.faultline.engine;
 
 /**
- * A {@link Heap} with a short sorted buffer for its earliest pairs. Most new entries are messages
- * that precede all pending timers. In a heap they would sift up to the root; in the buffer they
- * only pass a few neighbours.
+ * A priority queue of (time, rank) pairs: a {@link Heap} with a short sorted buffer for the
+ * earliest pairs. Most new entries are messages that are due before all pending timers. In a heap
+ * they would sift up to the root; in the buffer they only pass a few neighbours.
  */
 final class BufferedHeap {
   private static final int CAPACITY = 32;
 
-  /** Sorted with the earliest pair last. It precedes the heap, and is empty only if the heap is. */
+  /**
+   * The earliest (time, rank) pairs, sorted with the very first at the end. They all precede the
+   * pairs in the heap, and the buffer is empty only if the heap is.
+   */
   private final long[] buffer = new long[2 * CAPACITY];
 
   private final Heap heap = new Heap();
@@ -18,7 +21,10 @@ final class BufferedHeap {
     return buffered == 0;
   }
 
-  /** Requires a non-empty queue, as do {@link #firstRank} and {@link #removeFirst}. */
+  /**
+   * Returns the time of the earliest entry. The queue must not be empty, here and in {@link
+   * #firstRank} and {@link #removeFirst}.
+   */
   long firstTime() {
     return buffer[2 * buffered - 2];
   }
@@ -50,7 +56,7 @@ final class BufferedHeap {
     }
   }
 
-  /** Visits every pair, in no particular order. */
+  /** Visits every (time, rank) pair, in no particular order. */
   void forEach(TimeRankPairs.Visitor visitor) {
     TimeRankPairs.visit(buffer, 0, buffered, visitor);
     heap.forEach(visitor);

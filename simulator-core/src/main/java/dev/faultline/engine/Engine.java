@@ -4,12 +4,12 @@ import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The event loop: virtual time and the queue of what will happen.
+ * The simulation's event loop, which holds virtual time and the queue of pending events.
  *
- * <p>Entries run in the order of (time, sequence). At one instant the ends of faults come first,
- * then the beginnings of faults, then the operations of clients, then everything else in the order
- * in which it was scheduled; so a run from a recorded list has the same order as the run that
- * generated the list.
+ * <p>Events run in the order of (time, sequence number). At one instant, faults end first, then
+ * faults begin, then client operations start, and then everything else runs in the order in which
+ * it was scheduled. A replay of recorded faults and operations therefore runs in the same order as
+ * the run that generated them.
  */
 @API(status = API.Status.STABLE)
 public final class Engine {
@@ -59,17 +59,23 @@ public final class Engine {
     return event;
   }
 
-  /** Schedules the end of a fault: before everything else of its instant. */
+  /** Schedules the end of a fault. It runs before all other events at the same time. */
   public Event scheduleFaultEnd(long time, Receiver receiver) {
     return schedule(time, nextFaultEnd++, receiver);
   }
 
-  /** Schedules the beginning of a fault: before everything of its instant but ends of faults. */
+  /**
+   * Schedules the beginning of a fault. It runs before all other events at the same time, except
+   * for the ends of faults.
+   */
   public Event scheduleFault(long time, Receiver receiver) {
     return schedule(time, nextFault++, receiver);
   }
 
-  /** Schedules a client's operation: after the faults of its instant, in the order of clients. */
+  /**
+   * Schedules a client's operation. It runs after faults at the same time; simultaneous operations
+   * run in the order of their client numbers.
+   */
   public Event scheduleOperation(long time, int client, Receiver receiver) {
     return schedule(time, FIRST_OPERATION + client, receiver);
   }
@@ -88,7 +94,10 @@ public final class Engine {
     return event;
   }
 
-  /** Recycles an entry that was kept and is not in the queue. */
+  /**
+   * Returns an event to the pool after {@link Event#keep} retained it. The event must not be in the
+   * queue.
+   */
   public void release(Event event) {
     queue.release(event);
   }

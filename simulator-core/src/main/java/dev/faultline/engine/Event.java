@@ -29,10 +29,13 @@ public final class Event {
   /** The final destination, if it is not the receiver itself. */
   public @Nullable Object destination;
 
-  /** Identifies the incarnations that the entry belongs to; the receiver defines how. */
+  /**
+   * Identifies the node incarnations that this event belongs to. The event's {@link Receiver}
+   * defines the encoding.
+   */
   public int life;
 
-  /** The number of the event that caused it; 0 for what the scenario itself caused. */
+  /** The number of the event that caused this one; 0 if the scenario itself caused it. */
   public long cause;
 
   /** A sequence number that the receiver assigns, such as the number of a message. */
@@ -45,12 +48,18 @@ public final class Event {
     this.slot = slot;
   }
 
-  /** Takes the entry out of recycling; give it back with {@link Engine#release}. */
+  /**
+   * Prevents this event from being returned to the pool after it fires. Return it later with {@link
+   * Engine#release}.
+   */
   public void keep() {
     kept = true;
   }
 
-  /** Loads both ends of this object, which may span two cache lines, and its references. */
+  /**
+   * Loads this event and the objects that it refers to into the CPU cache. It reads fields at both
+   * ends of the event, which may span two cache lines.
+   */
   int prefetch() {
     return slot
         + Prefetchable.touch(subject)

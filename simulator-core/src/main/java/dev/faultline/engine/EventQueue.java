@@ -15,16 +15,27 @@ final class EventQueue {
   private static final int SLOT_BITS = 24;
   private static final int SLOT_MASK = (1 << SLOT_BITS) - 1;
 
-  /** For shorter queues the heap alone is faster. */
+  /**
+   * The queue length from which the timing wheel is used; for shorter queues the heap alone is
+   * faster.
+   */
   private static final int WHEEL_THRESHOLD = 64;
 
-  /** Shorter queues stay in the cache by themselves. */
+  /**
+   * The queue length from which events are prefetched; shorter queues stay in the CPU cache anyway.
+   */
   private static final int PREFETCH_THRESHOLD = 2048;
 
-  /** From this queue size on, it also pays to prefetch what each destination refers to. */
+  /**
+   * The queue length from which it pays to also prefetch the objects that each event's destination
+   * refers to.
+   */
   private static final int DEEP_PREFETCH_THRESHOLD = 8192;
 
-  /** The load is measured over this many entries, or over the queue size if that is larger. */
+  /**
+   * The number of events over which the queue's load is measured to size the timing wheel. The
+   * queue length is used instead if it is larger.
+   */
   private static final int SAMPLE = 4096;
 
   private final BufferedHeap heap = new BufferedHeap();
@@ -155,8 +166,9 @@ final class EventQueue {
   }
 
   /**
-   * Prefetches a whole bucket. With thousands of nodes nearly every entry and its node miss the
-   * cache; reading them in a tight loop lets the misses overlap.
+   * Loads the events of the timing wheel's current bucket into the CPU cache. With thousands of
+   * nodes, nearly every event and its node miss the cache; reading them in a tight loop lets the
+   * misses overlap.
    */
   private void prefetch(TimingWheel from) {
     int seen = 0;

@@ -3,9 +3,9 @@ package dev.faultline.engine;
 import java.util.Arrays;
 
 /**
- * A binary heap of pairs (time, rank). Removing the least goes down along the smaller children
- * without branching on the comparison and then up again with the last pair ("bottom-up heapsort",
- * Wegener 1993).
+ * A binary min-heap of (time, rank) pairs, where the rank breaks ties. To remove the minimum, it
+ * descends along the smaller children without branching on the comparison, and then sifts the last
+ * pair up ("bottom-up heapsort", Wegener 1993).
  */
 final class Heap {
   private long[] pairs = new long[2 * 64];
@@ -16,7 +16,10 @@ final class Heap {
     return size;
   }
 
-  /** Requires a non-empty heap, as do {@link #firstRank} and {@link #removeFirst}. */
+  /**
+   * Returns the time of the earliest entry. The heap must not be empty, here and in {@link
+   * #firstRank} and {@link #removeFirst}.
+   */
   long firstTime() {
     return pairs[0];
   }
@@ -50,7 +53,7 @@ final class Heap {
     siftUp(hole, h[2 * last], h[2 * last + 1]);
   }
 
-  /** Visits every pair, in no particular order. */
+  /** Visits every (time, rank) pair, in no particular order. */
   void forEach(TimeRankPairs.Visitor visitor) {
     TimeRankPairs.visit(pairs, 0, size, visitor);
   }

@@ -7,10 +7,13 @@ import org.jspecify.annotations.Nullable;
  * instruction, so the memory is read and the result stored to keep the JIT from removing the read.
  */
 public interface Prefetchable {
-  /** Reads what firing an entry will read, and changes nothing. The result has no meaning. */
+  /**
+   * Loads the memory that handling an event will need into the CPU cache, and changes nothing. The
+   * result has no meaning.
+   */
   int prefetch();
 
-  /** Reads the header of an object. */
+  /** Reads an object's header, to load the object into the CPU cache. */
   static int touch(@Nullable Object object) {
     return object instanceof Event ? 1 : 0;
   }

@@ -4,7 +4,7 @@ package dev.faultline.engine;
 final class TimeRankPairs {
   private TimeRankPairs() {}
 
-  /** A visitor of pairs. */
+  /** A callback that receives (time, rank) pairs. */
   interface Visitor {
     void visit(long time, long rank);
   }

@@ -4,12 +4,16 @@ import java.util.Arrays;
 import java.util.BitSet;
 
 /**
- * A timing wheel of (time, rank) pairs: a ring of equally wide buckets, each sorted when it becomes
- * the first. It rejects pairs that it cannot insert in constant time: those for the open bucket,
- * for a full bucket, or beyond the ring.
+ * A timing wheel of (time, rank) pairs: a ring of buckets that cover equal time intervals. A bucket
+ * is sorted when it becomes the earliest, and is then called open. The wheel rejects pairs that it
+ * cannot insert in constant time: those for the open bucket, for a full bucket, or for a time
+ * beyond the ring.
  */
 final class TimingWheel {
-  /** The bucket size is no power of two, so that buckets do not compete for the same cache sets. */
+  /**
+   * The maximum number of entries in a bucket. It is not a power of two, so that buckets do not
+   * compete for the same CPU cache sets.
+   */
   private static final int CAPACITY = 68;
 
   /** Buckets are sized to hold between this many pairs and twice as many, on average. */
@@ -23,19 +27,27 @@ final class TimingWheel {
   private final byte[] counts;
   private final BitSet occupied = new BitSet();
 
-  /** The open bucket, sorted; what is left of it lies from {@link #next} to {@link #end}. */
+  /**
+   * The sorted entries of the earliest (open) bucket; those not yet removed lie from {@link #next}
+   * to {@link #end}.
+   */
   private final long[] open = new long[2 * CAPACITY];
 
   private final int[] digitStarts = new int[1 << DIGIT_BITS];
   private int next;
   private int end;
 
-  /** The absolute number of the open bucket: its time divided by the bucket width. */
+  /**
+   * The number of the earliest (open) bucket, counted from time 0: its time divided by the bucket
+   * width.
+   */
   private long tick;
 
   /**
-   * @param gapNanos the mean time from one pair to the next
-   * @param pending how many pairs wait at a time
+   * Creates a wheel that is sized for the given load.
+   *
+   * @param gapNanos the mean time between two consecutive entries
+   * @param pending the number of entries that are queued at a time
    */
   TimingWheel(long gapNanos, int pending) {
     widthBits = widthBits(gapNanos);
@@ -47,7 +59,10 @@ final class TimingWheel {
     return Math.max(DIGIT_BITS, Long.SIZE - Long.numberOfLeadingZeros(gapNanos * FILL));
   }
 
-  /** By Little's law the ring then spans at least twice the mean time that a pair waits. */
+  /**
+   * Returns the number of buckets for the given number of queued entries. By Little's law, the ring
+   * then spans at least twice the mean time that an entry waits.
+   */
   private static int bucketCount(int pending) {
     return Math.clamp(Integer.highestOneBit(4 * pending / FILL), 64, MAX_BUCKETS);
   }
@@ -63,17 +78,22 @@ final class TimingWheel {
     return next == end;
   }
 
-  /** Requires a non-empty wheel, as do {@link #rank} and {@link #removeFirst}. */
+  /**
+   * Returns the time of the earliest entry. The wheel must not be empty, here and in {@link #rank}
+   * and {@link #removeFirst}.
+   */
   long firstTime() {
     return open[2 * next];
   }
 
-  /** Returns the number of pairs left in the open bucket, which are already sorted. */
+  /** Returns the number of entries left in the earliest bucket, which is already sorted. */
   int sorted() {
     return end - next;
   }
 
-  /** Returns the rank of a pair in the open bucket; index 0 is the earliest. */
+  /**
+   * Returns the rank (tie-breaker) of an entry in the earliest bucket; index 0 is the first entry.
+   */
   long rank(int index) {
     return open[2 * (next + index) + 1];
   }
@@ -102,13 +122,13 @@ final class TimingWheel {
     return true;
   }
 
-  /** Removes the first pair, and returns whether that opened another bucket. */
+  /** Removes the earliest entry, and returns whether the wheel advanced to another bucket. */
   boolean removeFirst() {
     next++;
     return openIfDrained();
   }
 
-  /** Visits every pair, in no particular order. */
+  /** Visits every (time, rank) pair, in no particular order. */
   void forEach(TimeRankPairs.Visitor visitor) {
     TimeRankPairs.visit(open, next, end, visitor);
     for (int bucket = 0; bucket < counts.length; bucket++) {
@@ -139,7 +159,10 @@ final class TimingWheel {
     tick = firstTime() >> widthBits;
   }
 
-  /** Presorts a bucket by the leading bits of the time within it, without comparisons. */
+  /**
+   * Roughly sorts a bucket with a counting sort, keyed by the leading bits of each entry's time
+   * offset within the bucket.
+   */
   private void countingSort(int from) {
     Arrays.fill(digitStarts, 0);
     for (int i = from; i < from + end; i++) {

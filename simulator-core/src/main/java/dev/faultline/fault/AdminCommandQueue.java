@@ -73,7 +73,10 @@ final class AdminCommandQueue {
         });
   }
 
-  /** Schedules the action as a separate handler, because the caller may be inside another one. */
+  /**
+   * Schedules an action to run as a separate handler on the administrator node, because the caller
+   * may be inside another handler.
+   */
   private void call(TypeName type, @Nullable Object content, Consumer<Administrator<?>> action) {
     Machine<?> machine = cluster.administrator();
     engine.schedule(

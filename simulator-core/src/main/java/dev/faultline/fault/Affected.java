@@ -6,10 +6,12 @@ import java.util.stream.Stream;
 import org.apiguardian.api.API;
 
 /**
- * The nodes that a fault may cause others to suspect: its targets, or the ends of its links.
+ * The nodes that failure detectors may suspect because of a fault: the fault's targets, or the
+ * endpoints of the links that it affects.
  *
  * @param nodes empty if any node may be suspected
- * @param isolated whether all their links are affected, so that they may suspect any other node
+ * @param isolated whether all links of these nodes are affected, so that they may themselves
+ *     suspect any other node
  */
 @API(status = API.Status.STABLE)
 public record Affected(List<NodeId> nodes, boolean isolated) {
@@ -30,7 +32,10 @@ public record Affected(List<NodeId> nodes, boolean isolated) {
     };
   }
 
-  /** An empty side stands for all nodes. */
+  /**
+   * Returns the nodes affected by a fault on the links from one list of nodes to another. An empty
+   * list stands for all nodes.
+   */
   private static Affected between(List<NodeId> from, List<NodeId> to) {
     return new Affected(
         Stream.concat(from.stream(), to.stream()).distinct().toList(),

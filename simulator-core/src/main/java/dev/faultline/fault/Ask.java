@@ -8,7 +8,10 @@ import java.util.Set;
 import java.util.function.Function;
 import org.apiguardian.api.API;
 
-/** An admin request: the kind of admin command that an effect issues, without its targets. */
+/**
+ * The kind of admin command that a fault issues, such as adding or removing a member, without the
+ * servers that it applies to.
+ */
 @API(status = API.Status.STABLE)
 public sealed interface Ask {
   /** Adds the servers as voting members, or as non-voting learners. */

@@ -142,7 +142,10 @@ public final class Cluster {
     return members;
   }
 
-  /** Returns the number of members that are up, excluding those that {@link #needsRejoin}. */
+  /**
+   * Returns the number of members that are up, excluding those that lost their disk and have not
+   * been added back; see {@link #needsRejoin}.
+   */
   long membersUp() {
     return countUp(members);
   }
@@ -197,7 +200,7 @@ public final class Cluster {
   /**
    * Returns how many members are needed for a quorum.
    *
-   * @param initial the result if the membership has never changed
+   * @param initial the number to return if the membership has never changed
    */
   int core(int initial) {
     return membersSince == Long.MIN_VALUE ? initial : newCore;

@@ -8,10 +8,11 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * Selects the core for a partial recovery: members that will be up and fully connected. It prefers
- * those that need the least healing, so that most faults stay in place around them. It greedily
- * takes the member with the fewest blocked links to those already selected, breaking ties by
- * connectivity and then by name. The minimum of each group is selected first.
+ * Selects the core for a partial recovery: the members that will be up and fully connected while
+ * faults continue elsewhere. It prefers members that need the least healing, so that most faults
+ * stay in place. It greedily takes the member with the fewest blocked links to those already
+ * selected, breaking ties by connectivity and then by name. It first selects as many servers from
+ * each group as that group needs to make progress.
  */
 final class CoreSelector {
   private final Cluster cluster;
@@ -43,7 +44,10 @@ final class CoreSelector {
           .thenComparingInt(candidate -> -candidate.connections)
           .thenComparing(candidate -> candidate.id);
 
-  /** Returns a sorted core of this size, or all members if there are fewer. */
+  /**
+   * Selects {@code size} members to heal, or all members if there are fewer, and returns them
+   * sorted.
+   */
   List<NodeId> of(int size) {
     List<Candidate> remaining = candidates();
     List<NodeId> core = new ArrayList<>();
@@ -59,7 +63,10 @@ final class CoreSelector {
     return core.stream().sorted().toList();
   }
 
-  /** Moves up to {@code count} of the best candidates into the core. */
+  /**
+   * Selects up to {@code count} more servers from the candidates, preferring those that need the
+   * least healing.
+   */
   private void choose(
       long count, Predicate<Candidate> wanted, List<Candidate> remaining, List<NodeId> core) {
     for (long i = 0; i < count; i++) {

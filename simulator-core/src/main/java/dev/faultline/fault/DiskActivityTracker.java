@@ -4,7 +4,10 @@ import dev.faultline.disk.SimulatedDisk;
 import java.util.List;
 import java.util.function.ToLongFunction;
 
-/** Tracks whether a fault's disks performed any affected operation while the fault lasted. */
+/**
+ * Tracks whether a disk fault affected any disk operation while it lasted, to detect faults that
+ * had no effect.
+ */
 final class DiskActivityTracker {
   private final List<SimulatedDisk> disks;
   private final ToLongFunction<SimulatedDisk> disturbed;
@@ -13,6 +16,8 @@ final class DiskActivityTracker {
   private boolean touched;
 
   /**
+   * Starts tracking the given disks.
+   *
    * @param disturbed counts the disk operations that the fault affects
    */
   DiskActivityTracker(List<SimulatedDisk> disks, ToLongFunction<SimulatedDisk> disturbed) {

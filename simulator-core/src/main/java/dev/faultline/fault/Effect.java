@@ -18,10 +18,16 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.apiguardian.api.API;
 
-/** What a fault does until it ends. Each effect defines its own name and how it is applied. */
+/**
+ * What a fault does while it lasts, such as crashing nodes or cutting links. Each implementation
+ * defines its own name and how it is applied.
+ */
 @API(status = API.Status.STABLE)
 public sealed interface Effect {
-  /** Returns whether this effect has the given target. Effects on named links have no target. */
+  /**
+   * Returns whether this fault is aimed at the given target. Faults that list their links
+   * explicitly have no target.
+   */
   default boolean isAimedAt(Target target) {
     return aim().filter(target::equals).isPresent();
   }
@@ -53,7 +59,10 @@ public sealed interface Effect {
     return kind() + " " + names;
   }
 
-  /** Returns whether the effect lasts until it is ended. Instant ones can repeat without an end. */
+  /**
+   * Returns whether the fault stays active until it is ended. An instantaneous fault does not, so
+   * it can be repeated without being ended first.
+   */
   default boolean isLasting() {
     return true;
   }
@@ -174,8 +183,9 @@ public sealed interface Effect {
   }
 
   /**
-   * Restarts nodes in batches. Each turn is injected and recorded as a separate fault; the end of
-   * the action only prevents further turns from starting.
+   * Restarts nodes in batches; the restart of one batch is called a turn. Each turn is injected and
+   * recorded as a separate fault, so ending the rolling restart only prevents further turns from
+   * starting.
    *
    * @param each a crash, kill or stop that targets all the nodes; each turn applies it to one batch
    * @param down the time from the start of a turn until its nodes restart
@@ -215,7 +225,10 @@ public sealed interface Effect {
           .toList();
     }
 
-    /** One turn of a rolling restart; its times are offsets from the start of the first turn. */
+    /**
+     * The restart of one batch of nodes in a rolling restart. Its times are offsets from the start
+     * of the first batch's restart.
+     */
     public record Turn(Duration start, Duration end, List<NodeId> nodes) {
       public Turn {
         nodes = List.copyOf(nodes);
@@ -223,9 +236,9 @@ public sealed interface Effect {
     }
 
     /**
-     * Returns the schedule of turns, which is empty only if there are no nodes.
+     * Returns when each batch of nodes is restarted; the list is empty only if there are no nodes.
      *
-     * @param lasts turns after the first are left out unless they start within this time
+     * @param lasts batches after the first are left out unless they start within this time
      */
     public List<Turn> turns(List<NodeId> nodes, Optional<Duration> lasts) {
       List<List<NodeId>> batches = batches(nodes);
@@ -316,7 +329,7 @@ public sealed interface Effect {
     }
   }
 
-  /** Every sync that completes while it lasts fails. */
+  /** Makes every disk sync fail that completes while the fault lasts. */
   record FailSyncs(Target target) implements Effect {
     @Override
     public String kind() {
@@ -341,7 +354,9 @@ public sealed interface Effect {
     }
   }
 
-  /** The disk takes no more bytes: syncs that cover a write made while it lasts fail. */
+  /**
+   * Simulates a full disk: a sync fails if it covers a write that was made while the fault lasted.
+   */
   record FullDisk(Target target) implements Effect {
     @Override
     public String kind() {
@@ -407,7 +422,7 @@ public sealed interface Effect {
     }
   }
 
-  /** Moves wall clocks, forward or back; the end moves them back again. */
+  /** Makes wall clocks jump forward or back. The jump is reversed when the fault ends. */
   record ClockJump(Target target, Duration by) implements Effect {
     @Override
     public String kind() {
@@ -435,8 +450,8 @@ public sealed interface Effect {
   }
 
   /**
-   * Issues admin commands, and ends when they have completed. If the action ends first, the
-   * unfinished commands are abandoned.
+   * Issues admin commands, and ends when they have completed. If the fault's duration runs out
+   * first, the unfinished commands are abandoned.
    */
   record Order(Ask ask, Target target) implements Effect {
     public Order {
@@ -461,7 +476,7 @@ public sealed interface Effect {
     }
   }
 
-  /** Stops servers; at the end they start again with the configuration of the upgrade. */
+  /** Stops servers. When the fault ends, they restart with the upgraded configuration. */
   record Upgrade(Target target) implements Effect {
     @Override
     public String kind() {
@@ -474,7 +489,10 @@ public sealed interface Effect {
     }
   }
 
-  /** Degrades links: each value that is present overrides the links' own setting. */
+  /**
+   * Degrades network links, for example with latency or loss. Each value that is present overrides
+   * the links' own setting.
+   */
   record Noise(
       List<NodeId> from,
       List<NodeId> to,
@@ -599,7 +617,7 @@ public sealed interface Effect {
       }
     }
 
-    /** One of the message's components is altered. */
+    /** One field of the message is altered. */
     record Corrupt() implements Fate {
       @Override
       public String kind() {

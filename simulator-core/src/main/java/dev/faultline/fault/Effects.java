@@ -21,7 +21,10 @@ import java.util.function.ObjLongConsumer;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 
-/** The operations that effects apply to the simulated world. Each returns a way to undo it. */
+/**
+ * The operations that faults perform on the simulated machines, disks and network. Each returns a
+ * way to undo it.
+ */
 final class Effects {
   private final Cluster cluster;
   private final Network network;
@@ -29,13 +32,19 @@ final class Effects {
   private final PartitionFilters shapes;
   private final AdminCommandQueue administration;
 
-  /** The number of faults that hold each node down; it restarts when the last one ends. */
+  /**
+   * For each node, the number of active faults that keep it down. The node restarts when the last
+   * of them ends.
+   */
   private final Map<NodeId, Integer> heldDown = new TreeMap<>();
 
-  /** The stack of drifts of each node's clock: its own first, and the newest fault's last. */
+  /**
+   * For each node, a stack of clock drifts: the clock's original drift first, and the drift set by
+   * the newest fault last.
+   */
   private final Map<NodeId, List<DriftEntry>> drifts = new TreeMap<>();
 
-  /** The actions that end the crashes and pauses that {@link #keepOutside} preserved. */
+  /** Callbacks that end the crashes and pauses which {@link #keepOutside} prolonged. */
   private final List<Runnable> kept = new ArrayList<>();
 
   /** Wraps a drift to give it an identity, because two faults may set the same value. */
@@ -55,7 +64,7 @@ final class Effects {
     this.shapes = new PartitionFilters(cluster);
   }
 
-  /** Ends an effect. */
+  /** A handle that ends an active fault. */
   interface Undo {
     /** Reverts the effect; {@code cause} is the number of the event that ends it. */
     void run(long cause);
@@ -65,7 +74,10 @@ final class Effects {
       return "";
     }
 
-    /** Returns the virtual time from which the effect has no impact, even if it has not ended. */
+    /**
+     * Returns the virtual time from which the fault has no further impact although it has not
+     * ended, or {@link Long#MAX_VALUE} if there is no such time.
+     */
     default long spent() {
       return Long.MAX_VALUE;
     }
@@ -78,7 +90,8 @@ final class Effects {
   }
 
   /**
-   * Wraps the undo of a disk fault so that it reports whether the fault had any impact.
+   * Wraps the handle that ends a disk fault, so that it also reports whether the fault had any
+   * impact.
    *
    * @param disturbed counts the disk operations that the fault affects
    * @param idle the reason to report if there were none
@@ -137,7 +150,7 @@ final class Effects {
     };
   }
 
-  /** Submits admin commands; the undo abandons those that have not completed. */
+  /** Submits admin commands, and returns a handle that abandons those that have not completed. */
   Undo order(List<Order> orders, Consumer<String> whenOver) {
     AdminCommandQueue.Batch batch =
         administration.submit(
@@ -168,7 +181,7 @@ final class Effects {
         });
   }
 
-  /** Stops nodes with the given action, and keeps them down until the undo. */
+  /** Stops nodes with the given action, and keeps them down until the returned handle is run. */
   Undo holdDown(List<NodeId> nodes, Consumer<Machine<?>> end) {
     for (NodeId node : nodes) {
       end.accept(cluster.get(node));
@@ -191,9 +204,9 @@ final class Effects {
   }
 
   /**
-   * Preserves cuts, clogs, crashes and pauses outside a core, even after their faults end: among
-   * the other servers, and between them and the core. Links within the core and those of clients
-   * heal as usual.
+   * Prepares a partial recovery in which only the servers in {@code core} are healed. The other
+   * servers stay crashed or paused, and their links to any server stay cut or clogged, even after
+   * those faults end. Links within the core and links of clients heal as usual.
    */
   void keepOutside(List<NodeId> core) {
     BitSet inside = shapes.indexes(core);
@@ -220,7 +233,7 @@ final class Effects {
     }
   }
 
-  /** Ends everything that {@link #keepOutside} preserved. */
+  /** Ends the crashes, pauses and link faults that {@link #keepOutside} prolonged. */
   void healOutside() {
     network.keep((a, b) -> false);
     kept.forEach(Runnable::run);
@@ -235,7 +248,10 @@ final class Effects {
     }
   }
 
-  /** Sets the drift of clocks. The newest fault wins; when all have ended, the original returns. */
+  /**
+   * Sets the drift of the nodes' clocks. If such faults overlap, the newest applies; when all have
+   * ended, the original drift is restored.
+   */
   Undo drift(List<NodeId> nodes, Drift drift) {
     DriftEntry entry = new DriftEntry(drift);
     for (NodeId node : nodes) {

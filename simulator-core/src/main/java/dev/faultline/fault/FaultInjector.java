@@ -58,7 +58,7 @@ public final class FaultInjector {
     }
   }
 
-  /** An action that targets the leader, and waits until there is one. */
+  /** A fault that targets the leader, and is waiting until there is a leader. */
   private record AwaitingLeader(FaultAction action, long until, Runnable whenOver) {}
 
   /** The record of a fault that was injected or skipped, for the report at the end of the run. */
@@ -94,7 +94,10 @@ public final class FaultInjector {
   }
 
   /**
-   * @param end when the fault phase ends, virtual nanoseconds: nothing begins or lasts longer
+   * Creates the injector for one run.
+   *
+   * @param end when the fault phase ends, in virtual nanoseconds; no fault begins later or lasts
+   *     beyond it
    */
   public FaultInjector(
       Cluster cluster,
@@ -114,7 +117,7 @@ public final class FaultInjector {
   }
 
   /**
-   * Schedules explicit actions.
+   * Schedules the faults that a scenario lists individually.
    *
    * @throws IllegalArgumentException when one names a node that does not exist
    */
@@ -149,7 +152,7 @@ public final class FaultInjector {
     }
   }
 
-  /** Registers a rule, so that it is reported if it never has an effect. */
+  /** Registers a recurring fault, so that it is reported if it never has an effect. */
   void expect(FaultRule rule) {
     unusedFaults.rule(rule);
   }
@@ -167,8 +170,9 @@ public final class FaultInjector {
   }
 
   /**
-   * Binds a {@link Target.Reporter} target to the node that triggered the action. This applies to
-   * servers; in a system with groups, clients can also be stopped or paused.
+   * Replaces a fault's {@link Target.Reporter} target with the node that triggered the fault. This
+   * is done if that node is a server. In a system with server groups, it is also done for a client
+   * if the fault stops or pauses it.
    */
   FaultAction bindReporter(FaultAction action, NodeId reporter) {
     boolean stops =
@@ -201,16 +205,16 @@ public final class FaultInjector {
     }
   }
 
-  /** Begins an action now. For tests and debuggers; scheduled actions begin by themselves. */
+  /** Injects a fault now. For tests and debuggers; scheduled faults begin by themselves. */
   public void apply(FaultAction action) {
     begin(action, 0, null);
   }
 
   /**
-   * Begins an action if its target can be resolved.
+   * Injects a fault if its target can be resolved to nodes.
    *
    * @param leaderTimeout how long to wait for a leader if there is none, in nanoseconds
-   * @param whenOver called when the action has ended or was skipped
+   * @param whenOver called when the fault has ended or was skipped
    */
   void begin(FaultAction action, long leaderTimeout, @Nullable Runnable whenOver) {
     Runnable over = whenOver == null ? () -> {} : whenOver;
@@ -231,7 +235,10 @@ public final class FaultInjector {
     }
   }
 
-  /** Schedules the turns of a rolling restart. The action is over when its last turn is. */
+  /**
+   * Schedules the restart of each batch of nodes in a rolling restart. The rolling restart is over
+   * when its last batch is.
+   */
   private void scheduleRollingRestart(
       FaultAction action, Effect.RollingRestart rolling, List<NodeId> nodes, Runnable over) {
     // Start 1 ns after a sync trigger: a replay would run a fault of that instant before the sync.
@@ -250,7 +257,10 @@ public final class FaultInjector {
     }
   }
 
-  /** Numbers turns like the actions of a rule, so that they count as one fault of the scenario. */
+  /**
+   * Returns the id for the restart of one batch in a rolling restart. Batches are numbered like the
+   * occurrences of a recurring fault, so that they all count as one fault of the scenario.
+   */
   private static String turnId(String id, int turn) {
     return FaultRule.idOf(id).equals(id) ? id + "." + turn : id + (1_000_000 + turn);
   }
@@ -296,7 +306,7 @@ public final class FaultInjector {
     }
   }
 
-  /** Handles an effect that has ended by itself, or was abandoned when its action ended. */
+  /** Handles a fault that has ended by itself, or that was abandoned when its duration ran out. */
   private void ended(ActiveFault which, String how) {
     which.done.end = how;
     if (active.contains(which)) {
@@ -327,7 +337,10 @@ public final class FaultInjector {
         : List.of();
   }
 
-  /** Returns the action to record for replays, with a concrete time and concrete targets. */
+  /**
+   * Returns a copy of a fault with a concrete time and concrete targets, to be recorded for
+   * replays.
+   */
   private static FaultAction recorded(FaultAction action, Effect effect, long now) {
     Anchor anchor =
         action.anchor() instanceof Anchor.OnDisk
@@ -433,11 +446,11 @@ public final class FaultInjector {
   }
 
   /**
-   * Heals only a core of members, chosen so that little has to be healed. Cuts, clogs, crashes and
-   * pauses outside the core remain; all other faults end.
+   * Performs a partial recovery: heals only a core of members, chosen so that little has to be
+   * healed. Cuts, clogs, crashes and pauses outside the core remain; all other faults end.
    *
-   * @param size the size of the core, unless the membership has changed
-   * @return the core, sorted
+   * @param size the number of members in the core, unless the membership has changed
+   * @return the members of the core, sorted
    */
   public List<NodeId> healCore(int size) {
     endPending();
@@ -469,8 +482,10 @@ public final class FaultInjector {
   }
 
   /**
-   * Cancels or completes the delayed consequences of faults. The recovery phase must know which
-   * nodes are down, and its bound does not allow for a TCP back-off that grew during a partition.
+   * Clears what faults have left pending before the recovery phase: it cancels waiting faults and
+   * triggers, kills nodes that are still shutting down, and makes TCP retransmit now. The recovery
+   * phase must know which nodes are down, and its deadline does not allow for a TCP back-off that
+   * grew during a partition.
    */
   private void endPending() {
     waitingForLeader.clear();
@@ -485,8 +500,8 @@ public final class FaultInjector {
   }
 
   /**
-   * Returns the injected actions in order, for a replay. Skipped ones are left out, because a
-   * replay might be able to resolve their targets.
+   * Returns the injected faults in order, for a replay. Skipped faults are left out, because a
+   * replay might be able to resolve their targets and would then inject them.
    */
   public List<FaultAction> recording() {
     return done.stream()

@@ -19,7 +19,7 @@ final class FaultLabels {
 
   private FaultLabels() {}
 
-  /** Returns the type name of an effect's events in the trace. */
+  /** Returns the type name under which a fault's events appear in the trace. */
   static TypeName type(Effect effect) {
     return TypeName.of(effect.kind());
   }

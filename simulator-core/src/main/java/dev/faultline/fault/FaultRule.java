@@ -24,12 +24,15 @@ public record FaultRule(
     String id, Schedule schedule, Optional<DurationRange> lasts, Effect effect) {
   private static final Pattern NUMBERED = Pattern.compile(".+\\.[0-9]+");
 
-  /** Returns the id of this rule's n-th action. */
+  /** Returns the id of the n-th fault that this rule generates. */
   String idOf(long number) {
     return id + "." + number;
   }
 
-  /** Returns the id of the rule that produced an action, or else the action's own id. */
+  /**
+   * Given the id of a fault, returns the id of the rule that generated it, or the same id if no
+   * rule did.
+   */
   static String idOf(String action) {
     return NUMBERED.matcher(action).matches()
         ? action.substring(0, action.lastIndexOf('.'))
@@ -69,11 +72,12 @@ public record FaultRule(
   }
 
   /**
-   * Fires with some probability whenever a trigger occurs, with at most one action at a time.
+   * Injects a fault with some probability whenever a trigger occurs. At most one of the rule's
+   * faults is active at a time.
    *
    * @param trigger the event that the rule reacts to
-   * @param chance the probability that an occurrence leads to an action
-   * @param stability the minimum time between the end of one action and the next trigger
+   * @param chance the probability that an occurrence of the trigger leads to a fault
+   * @param stability the minimum time between the end of one fault and the next trigger
    */
   public record Each(
       Trigger trigger, Share chance, Duration stability, Duration from, Optional<Duration> until)

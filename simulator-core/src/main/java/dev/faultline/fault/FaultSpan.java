@@ -32,7 +32,10 @@ public record FaultSpan(
     nodes = List.copyOf(nodes);
   }
 
-  /** Creates a span whose affected nodes are those that it hit. */
+  /**
+   * Creates a fault record in which only the nodes that the fault hit may be suspected because of
+   * it.
+   */
   public FaultSpan(
       String id,
       String kind,
@@ -54,7 +57,7 @@ public record FaultSpan(
         new Affected(nodes, kind.equals("partition")));
   }
 
-  /** Creates a span whose impact lasts until its end. */
+  /** Creates the record of a fault whose impact lasts until the fault ends. */
   public FaultSpan(
       String id,
       String kind,
@@ -66,7 +69,10 @@ public record FaultSpan(
     this(id, kind, label, nodes, from, to, skipped, to);
   }
 
-  /** Whether its nodes are down while it lasts, and start a new incarnation at its end. */
+  /**
+   * Returns whether the fault keeps its nodes down while it lasts, so that they restart when it
+   * ends.
+   */
   public boolean takesNodesDown() {
     return switch (kind) {
       case "crash", "wipe", "kill", "stop", "upgrade" -> true;

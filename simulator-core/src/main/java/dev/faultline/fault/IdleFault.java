@@ -11,7 +11,7 @@ import org.apiguardian.api.API;
  */
 @API(status = API.Status.STABLE)
 public record IdleFault(String id, String label, String why) {
-  /** Returns whether a span is a skipped occurrence of this fault or rule. */
+  /** Returns whether the given fault record is a skipped occurrence of this fault or rule. */
   public boolean covers(FaultSpan span) {
     return !span.skipped().isEmpty()
         && (span.id().equals(id) || FaultRule.idOf(span.id()).equals(id));

@@ -7,8 +7,8 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * Tracks which node was the leader when. It records nothing if terms do not form a single sequence,
- * as with one proposer per key.
+ * Tracks which node was the leader at each time. It records nothing if the system has no single
+ * sequence of terms, for example if each key has its own proposer.
  */
 final class LeaderTracker {
   private static final int OUT_OF_ORDER_LIMIT = 20;

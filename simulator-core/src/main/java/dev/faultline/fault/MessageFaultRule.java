@@ -22,6 +22,8 @@ final class MessageFaultRule implements MessageRule, Effects.Undo {
   private long spent = Long.MAX_VALUE;
 
   /**
+   * Creates a rule for one message fault.
+   *
    * @param type the simple name of the message class to match; null for any
    * @param count the number of messages to affect, at least 1
    */

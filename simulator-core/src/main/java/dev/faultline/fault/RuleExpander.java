@@ -9,7 +9,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** Expands rules into actions, one after the other, as the run goes. */
+/** Generates the individual faults of recurring fault rules, one after another, during the run. */
 public final class RuleExpander {
   private final FaultInjector injector;
   private final Engine engine;
@@ -52,7 +52,10 @@ public final class RuleExpander {
         });
   }
 
-  /** Schedules the next action: after the previous one, the stability period and a random wait. */
+  /**
+   * Schedules the next fault of a random rule. It begins after the previous fault has ended, the
+   * rule's stability period has passed, and a further random wait is over.
+   */
   private void randomly(FaultRule rule, FaultRule.AtRandom random, long number, long after) {
     Distribution waits =
         new Distribution.Exponential(Duration.ofNanos((long) random.rate().meanNanos()));

@@ -7,8 +7,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads and replaces the target of an effect. The target is a component of the effect's record, or
- * of a record nested in it.
+ * Reads and replaces the {@link Target} of an {@link Effect}. The target is a field of the effect's
+ * record, or of a record nested in it.
  */
 final class TargetBinder {
   private TargetBinder() {}

@@ -55,8 +55,8 @@ final class TargetResolver {
   }
 
   /**
-   * Picks a random spare for a replace command that names no replacement; other effects pass
-   * through.
+   * If the fault is a replace command that names no replacement server, fills in a random spare.
+   * Any other fault is returned unchanged.
    *
    * @return empty if a spare is needed and none is up
    */
@@ -70,7 +70,10 @@ final class TargetResolver {
     return Optional.of(effect);
   }
 
-  /** Draws whole sets, using the first node of each as its key. */
+  /**
+   * Picks random sets of nodes, such as zones, among the sets that have a node up, and returns all
+   * their nodes. The random draw identifies each set by its first node.
+   */
   private List<NodeId> drawSets(Target.RandomSets target, String action, long now) {
     List<List<NodeId>> alive =
         target.sets().stream()

@@ -33,7 +33,10 @@ final class TriggerRegistry {
     private final Optional<NodeId> only;
     private final Listener listener;
 
-    /** The occurrence to report, from 1; 0 for every occurrence. */
+    /**
+     * Which occurrence of the trigger notifies the listener, counted from 1; 0 for every
+     * occurrence.
+     */
     private final int nth;
 
     private int seen;
@@ -44,7 +47,10 @@ final class TriggerRegistry {
       this.listener = listener;
     }
 
-    /** Returns the number of occurrences so far; counting stops at the n-th. */
+    /**
+     * Returns how often the trigger has occurred so far. Counting stops at the occurrence that the
+     * listener waits for.
+     */
     int seen() {
       return seen;
     }

@@ -13,8 +13,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Expands a rule that reacts to a trigger. Whether it fires is drawn per occurrence, keyed by node
- * and time, so adding or removing one occurrence does not change the draws of the others.
+ * Generates the faults of a rule that reacts to a trigger. Whether the rule fires is drawn for each
+ * occurrence of the trigger, keyed by node and time, so adding or removing one occurrence does not
+ * change the draws of the others.
  */
 final class TriggeredRuleExpander {
   private static final int DRAWS = 3;
@@ -28,7 +29,7 @@ final class TriggeredRuleExpander {
   private final long until;
   private final Ordinals ordinals = new Ordinals();
 
-  /** The number of occurrences per node; never iterated. */
+  /** How often the trigger has occurred on each node; never iterated. */
   private final Map<NodeId, Integer> seen = new HashMap<>();
 
   private long number;
@@ -73,7 +74,10 @@ final class TriggeredRuleExpander {
     return choices.bits(Decision.STRIKE, who, now, ordinal);
   }
 
-  /** Injects no earlier than the next nanosecond, since the reporting handler has already run. */
+  /**
+   * Schedules the fault for the given time, but no earlier than the next nanosecond, because the
+   * handler that triggered it has already run.
+   */
   private void injectLater(NodeId node, long time, Optional<Duration> lasts) {
     long next = Math.max(engine.now() + 1, time);
     long leaderTimeout = lasts.map(Duration::toNanos).orElse(injector.end());

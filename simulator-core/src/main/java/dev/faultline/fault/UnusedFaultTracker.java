@@ -10,7 +10,10 @@ import java.util.function.Supplier;
 
 /** Tracks the faults of a scenario, to report after the run which of them had no effect. */
 final class UnusedFaultTracker {
-  /** The faults by id. A rule's actions share one entry, also in a replay, which has no rule. */
+  /**
+   * The scenario's faults by id. All faults that one rule generates share an entry, even in a
+   * replay, where they are listed individually.
+   */
   private final Map<String, Item> items = new LinkedHashMap<>();
 
   /**
@@ -78,7 +81,10 @@ final class UnusedFaultTracker {
     return idle;
   }
 
-  /** Merges two skip reasons. A rule that had an effect even once has none. */
+  /**
+   * Combines the reasons why two occurrences of a fault were skipped. The result is empty if either
+   * is, because a rule that had an effect even once does not count as skipped.
+   */
   private static String mergeSkipReasons(String one, String other) {
     return one.isEmpty() ? one : other;
   }

@@ -12,7 +12,10 @@ final class FlushBarrier {
   private final Deque<Flush> open = new ArrayDeque<>();
 
   private static final class Flush {
-    /** The output that was produced after this flush and before the next. */
+    /**
+     * The held-back output, such as message sends, that the program produced after this flush and
+     * before the next.
+     */
     private final List<Runnable> effects = new ArrayList<>();
 
     private boolean isComplete;

@@ -124,6 +124,8 @@ final class HandlerExecutor extends AbstractExecutorService implements Scheduled
   }
 
   /**
+   * Schedules a task on one of the node's timers.
+   *
    * @param origin the task as the library submitted it; the timer is named after its class
    */
   private <T extends @Nullable Object> ScheduledFuture<T> schedule(

@@ -14,7 +14,10 @@ final class HandlerTask<T extends @Nullable Object> extends FutureTask<T>
     implements RunnableScheduledFuture<T> {
   private final HandlerExecutor executor;
 
-  /** The time of the next run. A positive period is a fixed rate, a negative one a fixed delay. */
+  /**
+   * The time of the task's next run. It advances at a fixed rate if the task's period is positive,
+   * and with a fixed delay if the period is negative.
+   */
   private long scheduledTime;
 
   private final long period;
@@ -51,7 +54,10 @@ final class HandlerTask<T extends @Nullable Object> extends FutureTask<T>
     return Long.compare(getDelay(TimeUnit.NANOSECONDS), other.getDelay(TimeUnit.NANOSECONDS));
   }
 
-  /** Never interrupts: a task that is running is only ever cancelled by itself. */
+  /**
+   * Cancels the task without interrupting it. No interrupt is needed, because a running task can
+   * only be cancelled by its own code.
+   */
   @Override
   public boolean cancel(boolean mayInterruptIfRunning) {
     return super.cancel(false);

@@ -23,7 +23,10 @@ public final class Host<M> {
   private final Context<M> context;
   private final HandlerExecutor executor;
 
-  /** The executor of futures. Like the JDK's common pool, it is never shut down. */
+  /**
+   * The executor for the asynchronous stages of futures. Like the JDK's common pool, it is never
+   * shut down.
+   */
   private final HandlerExecutor common;
 
   private final FlushBarrier flushes;

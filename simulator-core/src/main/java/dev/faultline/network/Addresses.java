@@ -4,8 +4,9 @@ import dev.faultline.values.NodeId;
 import org.apiguardian.api.API;
 
 /**
- * The addresses of a message from or to an additional {@linkplain NodeId#session session} of a
- * client. Only programs see them; links, faults and traces use the ids of machines.
+ * The sender and receiver of a message when one of them is an additional {@linkplain NodeId#session
+ * session} of a client. Only node programs see session addresses; links, faults and traces use the
+ * ids of machines.
  *
  * @param machine the sender's machine
  */

@@ -4,7 +4,10 @@ import java.time.Duration;
 
 /** A FIFO queue that transmits messages at a fixed bandwidth. Times are virtual nanoseconds. */
 final class BandwidthQueue {
-  /** Bounds the buffer; otherwise an overload could outlast any recovery phase. */
+  /**
+   * The maximum queueing delay, which bounds the buffer. Without it, the backlog from an overload
+   * could outlast any recovery phase.
+   */
   private static final long MAX_QUEUE_DELAY = Duration.ofMinutes(1).toNanos();
 
   private final Bandwidth bandwidth;

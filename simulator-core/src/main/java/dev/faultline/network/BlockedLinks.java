@@ -5,7 +5,10 @@ import dev.faultline.engine.Event;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The active cuts, which drop messages, and clogs, which hold them until the clog ends. */
+/**
+ * The active link faults: cuts, which drop messages, and clogs, which hold messages until the clog
+ * ends.
+ */
 final class BlockedLinks {
   private record Clog(LinkFilter links, List<Event> held) {
     Clog(LinkFilter links) {
@@ -44,7 +47,10 @@ final class BlockedLinks {
     return false;
   }
 
-  /** Implements {@link Network#keep}. */
+  /**
+   * Restricts all current cuts and clogs to the given links and makes them permanent; see {@link
+   * Network#keep}.
+   */
   void narrowTo(LinkFilter links) {
     cuts.replaceAll(cut -> (a, b) -> cut.covers(a, b) && links.covers(a, b));
     clogs.forEach(this::release);

@@ -13,7 +13,10 @@ import java.util.Map;
  */
 final class BurstLossState {
   private record Key(long link, BurstLoss burst) {
-    /** Hashes only the link: most links have one burst setting, and hashing it would be slow. */
+    /**
+     * Hashes only the link. Most links have a single burst-loss setting, and hashing that setting
+     * too would be slow.
+     */
     @Override
     public int hashCode() {
       return Long.hashCode(link);

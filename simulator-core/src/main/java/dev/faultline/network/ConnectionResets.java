@@ -22,8 +22,9 @@ final class ConnectionResets {
   }
 
   /**
-   * Sends a reset to every listener, because without TCP the network does not track connections. A
-   * reset never overtakes the last messages of the process.
+   * Sends a connection reset from an ended process to every node that listens for broken
+   * connections, because without TCP the network does not track who is connected. A reset never
+   * overtakes the last messages of the process.
    */
   void broadcast(Endpoint closed, long cause) {
     long[] lastArrival = new long[endpoints.size()];
@@ -42,7 +43,10 @@ final class ConnectionResets {
     }
   }
 
-  /** Sends a refusal to the sender of a message, which is still the incarnation that sent it. */
+  /**
+   * Tells the sender of a message that its connection was refused. The sender must not have
+   * restarted since it sent the message.
+   */
   void refuse(Endpoint from, Endpoint to, Object origin, Object message, long cause) {
     if (from.listens()) {
       Addresses ends =
@@ -51,7 +55,10 @@ final class ConnectionResets {
     }
   }
 
-  /** Sends a reset instead of a refusal, for a message whose duplicate may have been delivered. */
+  /**
+   * Tells the sender of a message that its connection was reset. This replaces a refusal if a
+   * duplicate of the message may have been delivered.
+   */
   void reset(Endpoint from, Endpoint to, long cause) {
     if (from.listens()) {
       send(to, from, arrival(to, from), cause, event -> from.disconnected(event, to.id()));

@@ -18,18 +18,18 @@ public record Domain(String name, List<NodeId> nodes, List<String> parts) {
     parts = List.copyOf(parts);
   }
 
-  /** The levels of domains, the widest first. */
+  /** The levels of failure domains, the widest first: region, zone and rack. */
   public enum Extent {
     REGION,
     ZONE,
     RACK;
 
-    /** Returns the singular, such as {@code zone}. */
+    /** Returns the name of this level in the singular, such as {@code zone}. */
     public String word() {
       return name().toLowerCase(Locale.ROOT);
     }
 
-    /** Returns the plural, such as {@code zones}. */
+    /** Returns the name of this level in the plural, such as {@code zones}. */
     public String plural() {
       return word() + "s";
     }

@@ -14,8 +14,8 @@ import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The regions, zones and racks of a network; any level may be left out. A domain lies in the one of
- * the level above that names it or one of its nodes.
+ * The hierarchy of failure domains in a network: regions, zones and racks. Any level may be left
+ * out. A domain's parent is the domain one level up that lists it, or that lists one of its nodes.
  */
 @API(status = API.Status.STABLE)
 public final class Domains {
@@ -70,7 +70,10 @@ public final class Domains {
     }
   }
 
-  /** Makes {@code name} the parent of the widest known ancestor of something that it lists. */
+  /**
+   * Places a node or domain that {@code name} lists under {@code name}, by making {@code name} the
+   * parent of its outermost known ancestor.
+   */
   private void claim(String name, String declaredDomain, String named) {
     List<String> around = path(declaredDomain);
     String widest = around.getFirst();
@@ -106,7 +109,7 @@ public final class Domains {
     return new IllegalArgumentException(extent(name).plural() + "." + name + ": " + why);
   }
 
-  /** Returns the levels that have domains, the widest first. */
+  /** Returns the levels (region, zone, rack) at which domains are declared, the widest first. */
   public List<Extent> extents() {
     return Stream.of(Extent.values()).filter(extent -> !of(extent).isEmpty()).toList();
   }

@@ -44,7 +44,10 @@ public record Geography(
         .dividedBy(2);
   }
 
-  /** A cell of the matrix; a message from the one region to the other takes half of the time. */
+  /**
+   * The round-trip time between two regions. A message from the first region to the second takes
+   * half of it.
+   */
   public record RoundTrip(String from, String to, Duration time) {
     public RoundTrip {
       Require.withinADay("a round trip", time);

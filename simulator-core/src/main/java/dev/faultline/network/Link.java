@@ -34,7 +34,10 @@ final class Link {
     this.isPlain = !fifo && burst == null && duplicate == 0 && corrupt == 0;
   }
 
-  /** Returns this link with noise applied. The last result is cached, as noise rarely changes. */
+  /**
+   * Returns this link's settings with a temporary degradation ({@link Noise}) applied. The last
+   * result is cached, because the degradation rarely changes.
+   */
   Link withNoise(Noise noise) {
     Link known = lastWithNoise;
     if (known == null || lastNoise != noise) {

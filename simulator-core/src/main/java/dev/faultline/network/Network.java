@@ -32,7 +32,10 @@ public final class Network implements Receiver {
   static final byte INTACT = 0;
   private static final byte CORRUPT = 1;
 
-  /** An intact message that is never refused, because it has a duplicate or its sender exited. */
+  /**
+   * The event code for an intact message that is never reported to its sender as refused, because
+   * the message has a duplicate or the sender has exited.
+   */
   private static final byte UNRETURNABLE = 2;
 
   private final Engine engine;
@@ -60,7 +63,10 @@ public final class Network implements Receiver {
   /** The session addresses of the message being sent; null if it goes from machine to machine. */
   private @Nullable Addresses addresses;
 
-  /** The {@link RoutingTable#kindOf kind} of each endpoint, by endpoint index. */
+  /**
+   * The {@link RoutingTable#kindOf routing class} of each endpoint, by endpoint index. Endpoints in
+   * one class have the same routes.
+   */
   private int[] kinds = {};
 
   /** Creates a network without regions, zones and racks. */
@@ -114,7 +120,7 @@ public final class Network implements Receiver {
     return sites;
   }
 
-  /** Returns whether a bandwidth is configured but has not applied to any message so far. */
+  /** Returns whether a bandwidth limit is configured but has not applied to any message so far. */
   public boolean hasIdleBandwidth() {
     return lastQueuedArrival == 0 && settings.hasBandwidth();
   }
@@ -124,7 +130,10 @@ public final class Network implements Receiver {
     return routes.topology();
   }
 
-  /** Handles a node going down. On a power loss, its messages queued for bandwidth are lost. */
+  /**
+   * Handles a node going down. On a power loss, the node's messages that are still waiting for
+   * bandwidth are lost.
+   */
   public void stopped(NodeId node) {
     Endpoint endpoint = directory.get(node);
     if (endpoint == null || !endpoint.isRefusing()) {
@@ -176,7 +185,10 @@ public final class Network implements Receiver {
     return tcp == null ? List.of() : tcp.sockets();
   }
 
-  /** Returns whether a reset gets through. Over TCP it must, or the sender would miss a gap. */
+  /**
+   * Returns whether a connection reset can get from one node to another. Over TCP it always does,
+   * even on a blocked link; otherwise the sender would not learn that messages were lost.
+   */
   boolean carriesReset(Endpoint from, Endpoint to) {
     return tcp != null || blocked.isOpen(from, to);
   }
@@ -299,7 +311,10 @@ public final class Network implements Receiver {
     return link.latency.sample(choices.bits(Decision.DELAY, who, now, ordinal));
   }
 
-  /** The slow path, for message rules, bursts, bandwidth, corruption, duplicates and ordering. */
+  /**
+   * Transmits a message on the slow path, which handles message faults, burst loss, bandwidth
+   * limits, corruption, duplicates and FIFO ordering.
+   */
   private void transmitWithFaults(
       Endpoint from, Endpoint to, Object message, Route route, long who, int ordinal) {
     Link link = route.link();
@@ -392,7 +407,10 @@ public final class Network implements Receiver {
     return share > 0 && Draws.chance(choices.bits(decision, who, now, ordinal), share);
   }
 
-  /** Delays an arrival to keep a FIFO link in order. A crash of either end resets the order. */
+  /**
+   * Returns a message's arrival time, delayed if necessary so that it does not overtake earlier
+   * messages on a FIFO link. Messages sent before a crash of either end are not considered.
+   */
   private long arrival(Link link, long who, int incarnations, long time) {
     if (!link.fifo) {
       return time;
@@ -411,7 +429,10 @@ public final class Network implements Receiver {
         .reduce(lastQueuedArrival, Math::max);
   }
 
-  /** Incarnation numbers only grow, so their sum changes whenever either end crashes. */
+  /**
+   * Returns the sum of both endpoints' incarnation numbers. These numbers only grow, so the sum
+   * changes whenever either endpoint crashes.
+   */
   private static int incarnationSum(Endpoint from, Endpoint to) {
     return from.life() + to.life();
   }
@@ -581,7 +602,10 @@ public final class Network implements Receiver {
     isUnobstructed = blocked.isEmpty() && !anyFifo && !queues.hasUnsent();
   }
 
-  /** Adds noise. Where several overlap, the newest takes precedence for each of its settings. */
+  /**
+   * Starts a temporary degradation of some links. Where several overlap, the newest takes
+   * precedence for each setting that it specifies.
+   */
   public void addNoise(Noise noise) {
     noises.add(noise);
   }

@@ -5,9 +5,11 @@ import dev.faultline.values.Share;
 import java.util.Optional;
 
 /**
- * A temporary degradation of some links. Each value that is present overrides the links' own.
+ * A temporary degradation of some links, such as added latency or loss. Each value that is present
+ * overrides the links' own setting.
  *
- * @param keepsRoute whether distance and bandwidth still apply on top of the latency
+ * @param keepsRoute whether geographic distance and bandwidth limits still apply on top of the
+ *     latency
  */
 public record Noise(
     LinkFilter links,
@@ -17,7 +19,10 @@ public record Noise(
     Optional<Share> corrupt,
     Optional<BurstLoss> burst,
     boolean keepsRoute) {
-  /** Creates noise that also removes distance and bandwidth, as the recovery phase does. */
+  /**
+   * Creates a link override that also removes the latency from geographic distance and the
+   * bandwidth limits, as the recovery phase does.
+   */
   public Noise(
       LinkFilter links,
       Optional<Distribution> latency,

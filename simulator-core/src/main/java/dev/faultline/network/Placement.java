@@ -72,7 +72,10 @@ public final class Placement {
     }
   }
 
-  /** Assigns one node by descending from a domain into its least populated child at each level. */
+  /**
+   * Chooses the failure domain for one node. Starting at {@code from}, it descends into the child
+   * domain with the fewest nodes at each level.
+   */
   private String descend(String from, Extent narrowest, Map<String, Integer> counts) {
     List<String> parts = domains.parts(from);
     if (parts.isEmpty() || domains.extent(parts.getFirst()).compareTo(narrowest) > 0) {
@@ -89,7 +92,8 @@ public final class Placement {
   }
 
   /**
-   * Returns a node's location. Sessions use their client's, the administrator the first server's.
+   * Returns a node's region, zone and rack. A session has the location of its client, and the
+   * administrator node has that of the first server.
    */
   public Locality locality(NodeId node) {
     Locality own = localities.get(node);

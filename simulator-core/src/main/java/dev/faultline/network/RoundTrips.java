@@ -38,8 +38,8 @@ public final class RoundTrips {
   }
 
   /**
-   * Returns the time until enough servers have responded, for each group of nodes with identical
-   * links, in ascending order.
+   * Returns how long a requester waits until enough servers have responded. The result has one
+   * duration for each group of requesters with identical links, in ascending order.
    *
    * @param nodes the requesters, at least one; a server responds to itself immediately
    * @param answers the number of responses needed, at most the number of servers

@@ -3,9 +3,9 @@ package dev.faultline.network;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The path between two kinds of nodes.
+ * The network path between two classes of nodes, as {@link RoutingTable} groups them.
  *
- * @param distanceNanos the latency added to that of the link
+ * @param distanceNanos the latency that geographic distance adds to that of the link
  * @param bandwidth the bandwidth of each pair of nodes
  * @param trunk the queue shared by all traffic between the same two regions
  */

@@ -34,7 +34,10 @@ final class RoutingTable {
 
   private record LinkOverride(Set<NodeId> from, Set<NodeId> to, Link link) {}
 
-  /** The bit sets hold the link classes that cover these nodes as senders and as receivers. */
+  /**
+   * A class of nodes that have the same routes. The bit sets hold the {@link LinkClass} overrides
+   * that apply to these nodes as senders and as receivers.
+   */
   private record Kind(Locality zone, BitSet sends, BitSet receives) {}
 
   RoutingTable(NetworkSettings settings, Placement placement) {
@@ -59,7 +62,10 @@ final class RoutingTable {
         : null;
   }
 
-  /** Returns the number of a node's kind. This is slow, so callers cache the result. */
+  /**
+   * Returns the number of the node's routing class; nodes in one class have the same routes. This
+   * is slow, so callers cache the result.
+   */
   int kindOf(NodeId node) {
     Locality at = distances.locality(node);
     Kind kind = new Kind(new Locality(at.region(), at.zone(), ""), new BitSet(), new BitSet());

@@ -23,9 +23,10 @@ final class SendQueues {
   }
 
   /**
-   * Queues a message. It flows through its link and the trunk at once, so the slower decides.
+   * Queues a message for transmission. It uses the bandwidth of its own link and the bandwidth
+   * shared between regions at the same time, so the slower of the two decides when it leaves.
    *
-   * @return when its last byte has left, virtual nanoseconds, or {@link #OVERFLOW}
+   * @return when its last byte has left, in virtual nanoseconds, or {@link #OVERFLOW}
    */
   long departure(NodeId from, NodeId to, Route route, long number, long bytes, long now) {
     Sender sender = senders.computeIfAbsent(from, first -> new Sender());
@@ -49,7 +50,10 @@ final class SendQueues {
     return departure;
   }
 
-  /** Drops a crashed node's queued messages. The time they reserved on a trunk stays unused. */
+  /**
+   * Drops a crashed node's queued messages. The transmission time that they reserved on a shared
+   * link between regions stays unused.
+   */
   void stopped(NodeId node, long now) {
     Sender sender = senders.remove(node);
     if (sender != null) {

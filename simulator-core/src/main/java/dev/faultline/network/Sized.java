@@ -8,7 +8,10 @@ public interface Sized {
   /** Returns the size on the wire; a message of size 0 does not queue. */
   long bytes();
 
-  /** The size of a message, or else of the outermost one inside it that has one; 0 for none. */
+  /**
+   * Returns the size of a message in bytes. For an envelope without a size, returns the size of the
+   * outermost wrapped message that has one; 0 if none has.
+   */
   static long of(Object message) {
     return switch (message) {
       case Sized sized -> sized.bytes();

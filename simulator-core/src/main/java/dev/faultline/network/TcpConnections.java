@@ -12,7 +12,7 @@ final class TcpConnections {
   private final Engine engine;
   private final long userTimeoutNanos;
 
-  /** The newest socket of each node for each peer, by their indexes. */
+  /** The newest socket for each ordered pair of nodes, keyed by the two nodes' endpoint indexes. */
   private final NavigableMap<Long, TcpSocket> sockets = new TreeMap<>();
 
   TcpConnections(Network network, Engine engine, TcpSettings settings) {
@@ -43,10 +43,10 @@ final class TcpConnections {
   }
 
   /**
-   * Accepts the passive end of a new connection.
+   * Accepts the server side of a new connection.
    *
-   * @return false if the node must first be notified, at this instant, that its old connection
-   *     broke
+   * @return false if the accepting node still had a connection to the same peer; it must first be
+   *     notified, at this instant, that the old connection broke
    */
   boolean accept(TcpSocket socket, long cause) {
     Optional<TcpSocket> old = inUse(socket);

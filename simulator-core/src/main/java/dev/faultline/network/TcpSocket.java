@@ -9,11 +9,15 @@ import java.util.Deque;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One end of a TCP connection, with what it has sent and the other end has not received. Only the
- * first of those messages is in the engine's queue, so none overtakes it (head-of-line blocking).
+ * One end of a TCP connection. It holds the messages that it has sent and the other end has not yet
+ * received. Only the first of them is in the event queue, so no message overtakes it (head-of-line
+ * blocking).
  */
 final class TcpSocket implements Receiver {
-  /** Linux's {@code TCP_RTO_MIN}, which it adds to the round trip, and {@code TCP_RTO_MAX}. */
+  /**
+   * The bounds of the retransmission timeout: Linux's {@code TCP_RTO_MIN}, which is added to the
+   * round-trip time, and {@code TCP_RTO_MAX}.
+   */
   private static final long MIN_RTO = 200_000_000;
 
   private static final long MAX_RTO = 120_000_000_000L;
@@ -43,7 +47,10 @@ final class TcpSocket implements Receiver {
   private final TcpSocket peer;
   private final Deque<Segment> unreceived = new ArrayDeque<>();
 
-  /** The incarnation that owns this end; the passive end is unbound until a message reaches it. */
+  /**
+   * The incarnation of the node that owns this socket. The accepting end of a connection has none
+   * until a message reaches it.
+   */
   private int incarnation = UNBOUND;
 
   /** Whether the process has ended, and the kernel is only sending the remaining segments. */
@@ -58,10 +65,13 @@ final class TcpSocket implements Receiver {
   /** The retransmission timeout; 0 unless the first segment is waiting for a retransmission. */
   private long rto;
 
-  /** A successful retransmission also repairs the losses of what was sent before it. */
+  /**
+   * The time of the last successful retransmission. Segments sent up to then no longer count as
+   * lost, because that retransmission repairs their loss too.
+   */
   private long repairedUpTo = -1;
 
-  /** Creates the active end of a new connection. */
+  /** Creates the initiating end of a new connection. */
   TcpSocket(TcpConnections connections, Endpoint local, Endpoint remote) {
     this.connections = connections;
     this.network = connections.network();
@@ -95,7 +105,10 @@ final class TcpSocket implements Receiver {
     return incarnation == local.life() && !isNotified;
   }
 
-  /** Returns whether the peer can adopt this new connection (TCP simultaneous open). */
+  /**
+   * Returns whether this connection is open but has not reached the peer yet, so that the peer can
+   * use it instead of opening its own (TCP simultaneous open).
+   */
   boolean isConnecting() {
     return isInUse() && !isBroken && peer.incarnation == UNBOUND;
   }
@@ -137,7 +150,10 @@ final class TcpSocket implements Receiver {
     }
   }
 
-  /** Returns whether a segment is acknowledged, which needs both directions and a powered peer. */
+  /**
+   * Returns whether a segment is delivered and acknowledged. It must not be lost, the link must
+   * work in both directions, and the peer's machine must have power.
+   */
   private boolean getsThrough(Segment first) {
     boolean isLost =
         rto > 0

@@ -7,7 +7,7 @@ import org.apiguardian.api.API;
 /** The locations of all nodes, as programs see them. Faults do not change it. */
 @API(status = API.Status.STABLE)
 public interface Topology {
-  /** Creates a network without regions, zones and racks. */
+  /** The topology of a network without regions, zones and racks. */
   Topology FLAT =
       new Topology() {
         @Override

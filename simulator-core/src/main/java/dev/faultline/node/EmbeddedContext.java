@@ -24,8 +24,10 @@ final class EmbeddedContext<N, M> implements Context<N> {
   }
 
   /**
-   * @param name the prefix for the names of timers and stores; empty to share the outer protocol's
-   *     namespace
+   * Creates the context of an inner protocol.
+   *
+   * @param name the prefix for the names of timers, cells and journals; empty to share the outer
+   *     protocol's namespace
    */
   EmbeddedContext(Context<M> outer, Function<N, M> wrap, String name) {
     this.outer = outer;

@@ -38,7 +38,9 @@ final class Inbox implements Receiver {
 
   private long servedNanos;
 
-  /** The part of {@link #servedNanos} that lies in the measurement period. */
+  /**
+   * The part of the total service time ({@link #servedNanos}) that lies in the measurement period.
+   */
   private long busyNanos;
 
   Inbox(Machine<?> machine, ProcessingSpeed speed, World world) {
@@ -49,9 +51,10 @@ final class Inbox implements Receiver {
   }
 
   /**
-   * Queues an entry whose time has come, and handles the next entry if possible.
+   * Adds an event that is due to the inbox, and handles the next waiting event if possible.
    *
-   * @return true if the entry was discarded because the machine is down; otherwise it is kept
+   * @return true if the event was discarded because the machine is down; false if the inbox retains
+   *     it
    */
   boolean offer(Event event, Work work) {
     if (!machine.isUp()) {
@@ -64,7 +67,7 @@ final class Inbox implements Receiver {
     return false;
   }
 
-  /** Handles at most one entry now, and starts the service time of the next. */
+  /** Runs the handler of at most one waiting event now, and starts the service time of the next. */
   void drain() {
     boolean handled = false;
     if (serviceOver && !machine.isPaused()) {
@@ -93,7 +96,10 @@ final class Inbox implements Receiver {
     serviceEnd = engine.schedule(time, this);
   }
 
-  /** Shortens the current service so that it ends no later than if it started now. */
+  /**
+   * Shortens the service time of the event being processed, so that it ends no later than if
+   * processing started now.
+   */
   void hasten() {
     if (inService == null || serviceEnd == null) {
       return;
@@ -127,7 +133,7 @@ final class Inbox implements Receiver {
     return served;
   }
 
-  /** Returns the total service time so far. */
+  /** Returns the total time spent processing inbox entries so far, in nanoseconds. */
   long servedNanos() {
     return servedNanos;
   }

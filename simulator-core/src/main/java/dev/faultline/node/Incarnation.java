@@ -29,7 +29,10 @@ final class Incarnation<M> implements Context<M>, Prefetchable {
   private final World world;
   private final List<NodeTimer> timers = new ArrayList<>(4);
 
-  /** Created lazily, because few programs defer anything. */
+  /**
+   * The actions that the current handler has deferred. The queue is created lazily, because few
+   * programs defer anything.
+   */
   private @Nullable Deque<Runnable> deferred;
 
   private @Nullable SimulatedWorkers<?> workers;

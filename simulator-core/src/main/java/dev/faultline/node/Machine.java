@@ -51,7 +51,10 @@ public final class Machine<M> implements Endpoint, Prefetchable, DiskHost, WorkH
   private final ProcessingSpeed speed;
   private final NodeClock clock;
 
-  /** These parts are created lazily, so that thousands of simple machines fit in the CPU cache. */
+  /**
+   * The disk and the other parts below are created lazily, so that thousands of simple machines fit
+   * in the CPU cache.
+   */
   private @Nullable SimulatedDisk disk;
 
   private @Nullable Inbox inbox;
@@ -70,7 +73,9 @@ public final class Machine<M> implements Endpoint, Prefetchable, DiskHost, WorkH
   private int pauses;
 
   /**
-   * @param index its position among the machines of the run; not part of any random key
+   * Creates the machine of one node.
+   *
+   * @param index its position among the machines of the run; not part of the key of any random draw
    * @param program creates the program of a new incarnation
    * @param serviceTime the time to serve one message; empty for none
    */
@@ -314,7 +319,10 @@ public final class Machine<M> implements Endpoint, Prefetchable, DiskHost, WorkH
     MachineConnections.disconnected(this, event, peer, each -> each.disconnected(peer));
   }
 
-  /** Traces a message as held if it waits for anything other than its own service time. */
+  /**
+   * Records in the trace that a message is delayed, if the machine is paused, slowed or busy with
+   * other work. The message's own service time does not count as a delay.
+   */
   private void traceIfHeld(long message) {
     Tape tape = world.recorder().tape();
     if (tape != null && (isPaused() || speed.delaysHandlers() || !inbox().isEmpty())) {
@@ -484,7 +492,10 @@ public final class Machine<M> implements Endpoint, Prefetchable, DiskHost, WorkH
     }
   }
 
-  /** Returns the node's view, or empty if it throws; that is reported when the run ends. */
+  /**
+   * Returns a snapshot of the node's state, or empty if {@link Node#view} throws; such an exception
+   * is reported when the run ends.
+   */
   private static Optional<Record> safeView(Node<?> running) {
     try {
       return Optional.ofNullable(running.view());
@@ -513,7 +524,10 @@ public final class Machine<M> implements Endpoint, Prefetchable, DiskHost, WorkH
     }
   }
 
-  /** Shortens the current service so that it ends no later than if it started now. */
+  /**
+   * Shortens the service time of the event being processed, so that it ends no later than if
+   * processing started now.
+   */
   public void hasten() {
     if (inbox != null) {
       inbox.hasten();
@@ -535,7 +549,10 @@ public final class Machine<M> implements Endpoint, Prefetchable, DiskHost, WorkH
     return (inbox == null ? 0 : inbox.waiting()) + (current == null ? 0 : current.jobsWaiting());
   }
 
-  /** Returns the messages served from the inbox plus the jobs that this incarnation started. */
+  /**
+   * Returns the number of messages served from the inbox, plus the number of jobs that the current
+   * incarnation has started.
+   */
   public long served() {
     return (inbox == null ? 0 : inbox.served()) + (current == null ? 0 : current.jobsBegun());
   }
@@ -620,7 +637,10 @@ public final class Machine<M> implements Endpoint, Prefetchable, DiskHost, WorkH
     return disk == null ? 0 : disk.syncs();
   }
 
-  /** Returns the total service time or the mean busy time per worker, whichever is greater. */
+  /**
+   * Returns how long the machine has been busy: the total service time of its inbox or the mean
+   * busy time per worker, whichever is greater.
+   */
   public long busyNanos() {
     return Math.max(
         inbox == null ? 0 : inbox.servedNanos(), meter == null ? 0 : meter.busyNanosEach());

@@ -17,7 +17,7 @@ final class MachineConnections {
   private static final TypeName REFUSED = TypeName.of(Signals.REFUSED);
   private static final TypeName DISCONNECTED = TypeName.of(Signals.DISCONNECTED);
 
-  /** The content of such an event in traces. */
+  /** The payload that traces show for a connection event: the peer at the other end. */
   private record Peer(NodeId peer) {}
 
   private MachineConnections() {}

@@ -8,11 +8,15 @@ import dev.faultline.trace.TypeName;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A timer with at most one live queue entry. Restarting it for a later time only stores that time;
- * the entry is rescheduled when it fires.
+ * The implementation of {@link Timer}, which keeps at most one live event in the event queue.
+ * Restarting the timer for a later time only stores that time; the event is rescheduled when it
+ * fires.
  */
 final class NodeTimer implements Timer, Receiver, Prefetchable {
-  /** Nine years: longer than any run, and far from any overflow. */
+  /**
+   * A delay in nanoseconds that stands for "never". It is nine years: longer than any run, and far
+   * from any overflow.
+   */
   private static final long NEVER = 1L << 58;
 
   private final Incarnation<?> incarnation;
@@ -114,7 +118,10 @@ final class NodeTimer implements Timer, Receiver, Prefetchable {
         + (int) (fireTime + machine.clock().elapsed());
   }
 
-  /** Consumes a firing; returns false if the timer was cancelled or restarted in the meantime. */
+  /**
+   * Checks a timer event before the timer's action runs, and marks it as used. Returns false if the
+   * timer was cancelled or restarted in the meantime.
+   */
   boolean consumeFiring(Event event) {
     if (fired != event) {
       return false;

@@ -33,7 +33,10 @@ public interface OwnThread {
     /** Returns the node whose handler is running; null between handlers. */
     @Nullable NodeId acting();
 
-    /** Returns a seeded generator whose draws do not affect those of the node. */
+    /**
+     * Returns a seeded random generator that is separate from the node's own, so that using it does
+     * not change the node's random numbers.
+     */
     RandomGenerator chanceAside();
 
     /**

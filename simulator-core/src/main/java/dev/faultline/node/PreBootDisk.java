@@ -5,7 +5,10 @@ import dev.faultline.disk.Disk;
 import dev.faultline.disk.Journal;
 import java.util.function.Supplier;
 
-/** The disk as a formatter sees it before the first start. The real one is created lazily. */
+/**
+ * The view of a disk that is used to write its initial content before the node first starts. The
+ * underlying simulated disk is created lazily.
+ */
 final class PreBootDisk implements Disk {
   private final Supplier<? extends Disk> disk;
 

@@ -50,8 +50,9 @@ final class RunningHandler {
   }
 
   /**
-   * Returns the handler's generator. It is keyed by the trigger, the time, and the number of
-   * earlier handlers with the same trigger at this instant, whether or not they drew.
+   * Returns the random generator of the running handler. Its seed depends on what triggered the
+   * handler, on the time, and on the number of earlier handlers with the same trigger at this
+   * instant, whether or not those used randomness.
    */
   RandomGenerator random() {
     KeyedRandom current = random;

@@ -13,7 +13,10 @@ import java.time.InstantSource;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
 
-/** The context of an additional session: that of its machine, but with the session's address. */
+/**
+ * The {@link Context} of an additional client session. It delegates to the context of the client's
+ * machine, but uses the session's address.
+ */
 final class SessionContext<M> implements Context<M> {
   private final Incarnation<M> incarnation;
   private final NodeId session;

@@ -11,7 +11,7 @@ import java.time.Duration;
 public final class TimerPhase {
   private TimerPhase() {}
 
-  /** Returns whether periodic timers have a random phase in this run. */
+  /** Returns whether periodic timers first fire after a random delay in this run. */
   public static boolean isDrawn(Context<?> context) {
     return context.semantics().isAtLeast(Semantics.V2);
   }

@@ -56,7 +56,9 @@ public final class World {
   }
 
   /**
-   * @param ordinals numbers equal decisions at one instant
+   * Creates the shared state for the machines of one run.
+   *
+   * @param ordinals numbers random decisions that have the same key at the same instant
    * @param disk the disk settings of all machines
    * @param clock the clock settings of all machines
    * @param hooks receives machine events
@@ -143,7 +145,10 @@ public final class World {
     return handler.node();
   }
 
-  /** Returns a seeded generator for library code; its draws do not affect those of the node. */
+  /**
+   * Returns a seeded random generator for library code. It is separate from the node's own, so
+   * using it does not change the node's random numbers.
+   */
   public RandomGenerator chanceAside() {
     return handler.secondaryRandom();
   }

@@ -29,7 +29,10 @@ public record Chance(
       @About("The time from which the random draws change.") Duration from,
       @About("Any integer; selects the new random draws.") long salt) {}
 
-  /** Fixed speeds of links and servers, with a few change points; see {@link PriorityChoices}. */
+  /**
+   * Gives each link and server a fixed random speed, which may change at a few given times; see
+   * {@link PriorityChoices}.
+   */
   public record Priorities(
       @About("Any integer; selects the speeds.") long salt,
       @About("The times at which a quarter of the links and servers change speed.")

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Simulates bit errors by altering one component of a record through its constructor. */
+/** Simulates bit errors by rebuilding a record, through its constructor, with one field altered. */
 public final class Corruption {
   private Corruption() {}
 

@@ -3,7 +3,10 @@ package dev.faultline.random;
 import dev.faultline.values.Hash;
 import org.apiguardian.api.API;
 
-/** The kinds of random decision. Draws are keyed by name, so a new kind changes no others. */
+/**
+ * The kinds of random decision in a run. Random values depend on the kind's name, not its position,
+ * so adding a kind does not change the values of the others.
+ */
 @API(status = API.Status.STABLE)
 public enum Decision {
   /** Whether a message is lost. */
@@ -45,7 +48,10 @@ public enum Decision {
 
   private final long key = Hash.of(name());
 
-  /** Returns whether {@code when} is an index in a sequence rather than virtual time. */
+  /**
+   * Returns whether decisions of this kind are identified by an index in a sequence rather than by
+   * virtual time; see the parameter {@code when} of {@link Choices#bits}.
+   */
   boolean isNumbered() {
     return switch (this) {
       case BURST, CLOCK, FAULT, OPERATION_TIME, OPERATION -> true;
@@ -66,7 +72,10 @@ public enum Decision {
     };
   }
 
-  /** Returns whether the draw selects a quantile of a distribution of durations. */
+  /**
+   * Returns whether decisions of this kind sample a duration, by selecting a quantile of its
+   * distribution.
+   */
   boolean isDelay() {
     return switch (this) {
       case DELAY, DUPLICATE_DELAY, SERVICE_TIME, SYNC -> true;

@@ -9,8 +9,9 @@ import java.util.List;
 import org.apiguardian.api.API;
 
 /**
- * A distribution of durations. A sample is the quantile of one random number, so that a larger
- * number never gives a shorter duration: a search strategy can steer it.
+ * A probability distribution of durations. Each sample uses one random number as its quantile, so a
+ * larger number never gives a shorter duration. A search strategy can therefore steer samples by
+ * choosing that number.
  */
 @API(status = API.Status.STABLE)
 public sealed interface Distribution {
@@ -57,7 +58,10 @@ public sealed interface Distribution {
     }
   }
 
-  /** Lognormal, the usual shape of network latency, by its median and 99th percentile. */
+  /**
+   * The lognormal distribution, given by its median and 99th percentile. It is the usual shape of
+   * network latency.
+   */
   record Lognormal(Duration median, Duration p99) implements Distribution {
     public Lognormal {
       Require.positive("median", median);
@@ -71,7 +75,10 @@ public sealed interface Distribution {
     }
   }
 
-  /** Pareto: a least duration and a heavy tail; the smaller the shape, the heavier. */
+  /**
+   * The Pareto distribution, which has a minimum duration and a heavy tail. A smaller {@code shape}
+   * gives a heavier tail.
+   */
   record Pareto(Duration least, double shape) implements Distribution {
     public Pareto {
       Require.positive("least", least);

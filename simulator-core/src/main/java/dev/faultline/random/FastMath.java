@@ -8,7 +8,10 @@ import java.util.stream.IntStream;
  * is only called when the estimate is so close to an integer that its error could matter.
  */
 final class FastMath {
-  /** The relative error of an estimate is less than a tenth of this. */
+  /**
+   * The relative margin within which an estimate is too close to an integer to be trusted. An
+   * estimate's relative error is less than a tenth of this.
+   */
   private static final double TOLERANCE = 1e-12;
 
   private static final int STEP_BITS = 7;
@@ -16,7 +19,10 @@ final class FastMath {
   private static final int FRACTION_BITS = 52;
   private static final double LOG_2 = StrictMath.log(2);
 
-  /** The error of an estimate grows with the exponent. */
+  /**
+   * The limit on the exponent's magnitude for using the fast estimate, whose error grows with the
+   * exponent.
+   */
   private static final double MAX_EXPONENT = 50;
 
   private static final double[] POWERS =
@@ -48,7 +54,7 @@ final class FastMath {
     return fraction > error && fraction < 1 - error && estimate < Distribution.MAX_NANOS;
   }
 
-  /** Uses e^x = 2^(steps / STEPS) * e^r, where the remainder r is small. */
+  /** Estimates e^x as 2^(steps / STEPS) * e^r, where the remainder r is small. */
   private static double estimateExp(double x) {
     double steps = Math.rint(x * (STEPS / LOG_2));
     double r = x - steps * (LOG_2 / STEPS);
@@ -57,7 +63,10 @@ final class FastMath {
     return powerOfTwo(whole >> STEP_BITS) * POWERS[whole & (STEPS - 1)] * series;
   }
 
-  /** Uses x = 2^exponent * middle * (1 + r), where the remainder r is small. */
+  /**
+   * Estimates the natural logarithm by writing x as 2^exponent * middle * (1 + r), where the
+   * remainder r is small.
+   */
   private static double estimateLog(double x) {
     int exponent = Math.getExponent(x);
     int step = (int) (Double.doubleToRawLongBits(x) >> (FRACTION_BITS - STEP_BITS)) & (STEPS - 1);

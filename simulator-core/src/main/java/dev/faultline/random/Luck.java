@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * Seeded draws for use before a run starts. Each draw has a name and is a pure function of the seed
- * and that name, so adding a draw does not change the others.
+ * A source of seeded random values for use before a run starts. Each value has a name and is a pure
+ * function of the seed and that name, so adding a value does not change the others.
  */
 public final class Luck {
   private final long key;
@@ -16,20 +16,20 @@ public final class Luck {
   }
 
   /**
-   * Returns the root of the draws for a seed.
+   * Returns the random source for a seed, from which named values are derived with {@code at}.
    *
-   * @param purpose a namespace that separates these draws from others with the same seed
+   * @param purpose a namespace that separates these values from others with the same seed
    */
   public static Luck of(String purpose, long seed) {
     return new Luck(Hash.combine(Hash.of(purpose), seed));
   }
 
-  /** Derives the draw, or group of draws, with the given name. */
+  /** Returns the random source for the value, or group of values, with the given name. */
   public Luck at(String name) {
     return new Luck(Hash.combine(key, Hash.of(name)));
   }
 
-  /** Derives one of several numbered draws with the same name. */
+  /** Returns the random source for one of several numbered values with the same name. */
   public Luck at(String name, int number) {
     return new Luck(Hash.combine(Hash.combine(key, Hash.of(name)), number));
   }
@@ -62,7 +62,10 @@ public final class Luck {
     return values.get(index);
   }
 
-  /** Returns a key derived from the value's text and the number of equal values before it. */
+  /**
+   * Returns a hash that identifies a list element by its text and by the number of equal elements
+   * before it.
+   */
   private static <T> long keyOf(List<T> values, int index) {
     T value = values.get(index);
     long earlier = values.subList(0, index).stream().filter(value::equals).count();

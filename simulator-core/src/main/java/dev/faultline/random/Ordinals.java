@@ -3,16 +3,20 @@ package dev.faultline.random;
 import java.util.Arrays;
 
 /**
- * Numbers decisions that have the same key and the same instant: 0, 1, 2 and so on. Only the
- * current instant is remembered, so nothing is stored per node or per link.
+ * Numbers the random decisions that have the same key at the same instant 0, 1, 2 and so on, so
+ * that each gets its own random value. Only the current instant is remembered, so nothing is stored
+ * per node or per link.
  */
 public final class Ordinals {
-  /** A table up to this size stays in the processor's cache. */
+  /** The largest hash table size that stays in the processor's cache. */
   private static final int CACHE_FRIENDLY_SIZE = 1_024;
 
   private long instant = -1;
 
-  /** The first key of an instant is usually the only one, so it is kept out of the table. */
+  /**
+   * The first decision key seen at the current instant. It is usually the only one, so it is stored
+   * outside the hash table.
+   */
   private long firstKey;
 
   private int firstCount;

@@ -14,7 +14,7 @@ import java.time.Duration;
  * the delays determine the order.
  */
 final class PriorityChoices implements Choices {
-  /** At a change point, one in this many links and servers gets a new priority. */
+  /** Each time that priorities change, one in this many links and servers gets a new priority. */
   private static final int CHANGED_ONE_IN = 4;
 
   private final Choices others;
@@ -23,6 +23,8 @@ final class PriorityChoices implements Choices {
   private final long end;
 
   /**
+   * Creates a source that fixes the delays of each link and server by its priority.
+   *
    * @param others supplies all draws that are not delays
    * @param end the virtual time in nanoseconds from which {@code others} supplies every draw
    */
@@ -40,7 +42,10 @@ final class PriorityChoices implements Choices {
         : others.bits(decision, who, when, ordinal);
   }
 
-  /** Returns the priority set by the latest change point that affects this link or server. */
+  /**
+   * Returns the priority of a link or server at the given time: the one that was set by the latest
+   * priority change that affected it.
+   */
   private long priority(long key, long when) {
     for (int i = changes.length - 1; i >= 0; i--) {
       long drawn = Hash.combine(key, i);

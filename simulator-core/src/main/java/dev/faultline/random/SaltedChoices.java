@@ -3,9 +3,9 @@ package dev.faultline.random;
 import dev.faultline.values.Hash;
 
 /**
- * Forks a run: returns the same draws as another source before a given time, and different ones
- * from then on. Draws of numbered sequences do not change: operations, fault rules, clocks and
- * burst-loss intervals.
+ * Forks a run: returns the same random values as another source before a given time, and different
+ * ones from then on. Values that are keyed by an index rather than by time do not change: those for
+ * operations, fault rules, clocks and burst-loss intervals.
  */
 public final class SaltedChoices implements Choices {
   private final Choices before;
@@ -13,6 +13,8 @@ public final class SaltedChoices implements Choices {
   private final long salt;
 
   /**
+   * Creates a source that diverges from another at the given time.
+   *
    * @param before the source of the draws before the fork
    * @param fromNanos the time of the fork, in virtual nanoseconds
    * @param salt selects the draws after the fork; 0 has no special meaning

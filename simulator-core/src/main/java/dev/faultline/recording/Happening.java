@@ -24,10 +24,10 @@ public sealed interface Happening {
   }
 
   /**
-   * A numbered event.
+   * A numbered event of the run, such as a message arriving, a timer firing or a fault beginning.
    *
-   * @param peer the sender of a message, or whom a fault hits
-   * @param type the message's class, the timer's name, the fault's key
+   * @param peer the sender of a message, or the node that a fault hits
+   * @param type the message's class, the timer's name or the fault's key
    * @param content the message or operation, if it has one
    * @param cause the event that caused it; 0 for the scenario itself
    * @param message the number of the message that arrived; 0 for none

@@ -34,7 +34,10 @@ public class Recording implements Tape {
   /** The number of events kept when only the tail of a run is wanted. */
   private static final int TAIL_EVENTS = 50_000;
 
-  /** With more servers than this the tail is shorter, because a state can mention every server. */
+  /**
+   * The number of servers above which fewer final events of a run are kept, because each node's
+   * recorded state can mention every server.
+   */
   private static final int MANY_SERVERS = 100;
 
   private static final int MIN_TAIL_EVENTS = 500;
@@ -81,6 +84,8 @@ public class Recording implements Tape {
   }
 
   /**
+   * Creates a recording with a size limit.
+   *
    * @param maxEvents the maximum number of events kept
    */
   Recording(int maxEvents) {
@@ -181,7 +186,10 @@ public class Recording implements Tape {
     waiting.remove(message.message());
   }
 
-  /** Keeps only the first reason for which a message was held. */
+  /**
+   * Records that a message is being held back. If this happens several times to one message, only
+   * the first reason is kept.
+   */
   @Override
   public void held(long number, long time, String why) {
     if (!isSkipping()) {
@@ -225,7 +233,7 @@ public class Recording implements Tape {
 
   // Queries.
 
-  /** Returns the number of entries before {@link #happenings} that were dropped. */
+  /** Returns how many old entries were dropped from the start of {@link #happenings}. */
   public long forgotten() {
     return droppedEntries;
   }
@@ -261,12 +269,14 @@ public class Recording implements Tape {
     return Collections.unmodifiableList(facts);
   }
 
-  /** Returns the number of facts before {@link #facts} that were not retained. */
+  /**
+   * Returns how many early facts were not retained and are therefore missing from {@link #facts}.
+   */
   public long skippedFacts() {
     return skippedFacts.values().stream().mapToLong(count -> count[0]).sum();
   }
 
-  /** Returns how many facts of each kind there were, skipped ones too. */
+  /** Returns how many facts of each type were reported, including those that were not retained. */
   public SortedMap<String, Long> factCounts() {
     SortedMap<String, Long> counts = new TreeMap<>();
     skippedFacts.forEach((kind, count) -> counts.merge(kind.getSimpleName(), count[0], Long::sum));
@@ -279,7 +289,7 @@ public class Recording implements Tape {
     return Collections.unmodifiableList(lost);
   }
 
-  /** Returns the changes in the nodes' state views, in order. */
+  /** Returns the changes in the nodes' state snapshots, field by field, in order. */
   public List<StateChange> changes() {
     return Collections.unmodifiableList(states.changes());
   }
@@ -304,7 +314,10 @@ public class Recording implements Tape {
     return Collections.unmodifiableList(stops);
   }
 
-  /** The event in which a client began an operation of the history; 0 for one that never began. */
+  /**
+   * Returns the number of the event in which a client began an operation; 0 if the operation never
+   * began.
+   */
   public long beginning(long operation) {
     return operationStarts.getOrDefault(operation, 0L);
   }

@@ -19,7 +19,10 @@ final class StateTracker {
 
   private final Map<NodeId, Supplier<Optional<Record>>> skipped = new LinkedHashMap<>();
 
-  /** Defers building a view; only each node's last one before {@link #catchUp} is built. */
+  /**
+   * Postpones taking a snapshot of a node's state. When {@link #catchUp} is called, only the latest
+   * postponed snapshot of each node is taken.
+   */
   void skip(NodeId node, Supplier<Optional<Record>> view) {
     skipped.put(node, view);
   }
@@ -34,7 +37,10 @@ final class StateTracker {
     compare(event, node, before, view);
   }
 
-  /** Records the fields that differ; the fields of nested views are flattened. */
+  /**
+   * Records the fields that differ between two snapshots of a node's state. The fields of nested
+   * snapshots are flattened.
+   */
   private void compare(long event, NodeId node, @Nullable Record before, Record now) {
     if (now.equals(before)) {
       return;

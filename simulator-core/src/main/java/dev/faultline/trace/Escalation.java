@@ -1,7 +1,8 @@
 package dev.faultline.trace;
 
 /**
- * A business transaction was set aside for an operator. A limit on that outcome then also sees the
- * transactions whose clients had timed out.
+ * The fact that a business transaction was set aside for an operator to repair (a dead letter).
+ * Reporting it lets a limit on that outcome also count transactions whose clients had already timed
+ * out.
  */
 public interface Escalation extends Fact {}

@@ -14,7 +14,8 @@ import org.apiguardian.api.API;
 public interface Fact {
   /**
    * Describes the fact as a phrase that follows the node's name: {@code "became leader of term 4"}.
-   * Stored failures use this text to describe and to recognise their witness.
+   * A stored failure uses this text to describe and recognise the facts that its scenario must
+   * reach to still test the bug (its witness).
    */
   default String inWords() {
     return FactFormatter.of(this);

@@ -25,15 +25,18 @@ public interface Level extends Fact {
     return false;
   }
 
-  /** Returns whether nodes report views of one quantity, so that the maximum replaces the sum. */
+  /**
+   * Returns whether all nodes report their own view of the same quantity. If so, the run takes the
+   * maximum of their values instead of the sum.
+   */
   default boolean isOpinion() {
     return false;
   }
 
   /**
-   * Returns the column heading in comparisons of systems, such as {@code half done}, or empty for
-   * no column. The column shows the mean time for which a mutating operation is counted in this
-   * gauge.
+   * Returns the heading of this gauge's column in tables that compare systems, such as {@code half
+   * done}; empty for no column. The column shows how long a mutating operation is counted in this
+   * gauge, on average.
    */
   default Optional<String> comparedAs() {
     return Optional.empty();

@@ -16,7 +16,10 @@ public interface Membership extends Fact {
   /** Returns the voting members once the change is committed. */
   List<NodeId> members();
 
-  /** Returns the smallest n such that any n members form every quorum; by default a majority. */
+  /**
+   * Returns how many members must be up for progress: the smallest n such that any n members
+   * satisfy every quorum that the protocol needs. The default is a majority.
+   */
   default int core() {
     return members().size() / 2 + 1;
   }

@@ -26,10 +26,16 @@ final class RecordHasher {
         }
       };
 
-  /** Compiling only pays off after this many records, which a short run never reaches. */
+  /**
+   * The number of hashed records after which a single method handle is built for the class.
+   * Building it only pays off from this number on, which a short run never reaches.
+   */
   private static final int COMPILE_THRESHOLD = 5_000;
 
-  /** The number of runtime classes that are remembered per component. */
+  /**
+   * The number of runtime classes that are remembered for each record component, to give them fast
+   * paths.
+   */
   private static final int PROFILED_CLASSES = 3;
 
   /** The maximum depth of inlining, which is bounded because record types can be recursive. */
@@ -139,7 +145,10 @@ final class RecordHasher {
         reader, ofSimple(shape.type(i)).orElseGet(() -> ofProfiled(i, depth)));
   }
 
-  /** Returns a handle with fast paths for a component's profiled classes, and a fallback. */
+  /**
+   * Returns a handle that hashes a record component, with a fast path for each runtime class seen
+   * in that component so far and a fallback for other classes.
+   */
   private MethodHandle ofProfiled(int component, int depth) {
     MethodHandle hasClass =
         findStatic(RecordHasher.class, "hasClass", boolean.class, Class.class, Object.class);

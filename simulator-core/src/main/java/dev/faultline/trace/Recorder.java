@@ -41,6 +41,8 @@ public final class Recorder {
   private boolean inSyncCallback;
 
   /**
+   * How the recorder treats one class of message or fact.
+   *
    * @param hasher null for a silent fact and for anything that is not a fact
    * @param watched whether an invariant needs an {@link Emitted} for the class
    */
@@ -51,12 +53,15 @@ public final class Recorder {
   private Fact[] facts = new Fact[16];
   private NodeId[] reporters = new NodeId[16];
 
-  /** Hashes are computed inside the handler, so that an unhashable fact fails that handler. */
+  /**
+   * The hashes of the facts that the running handler has reported. They are computed inside the
+   * handler, so that an unhashable fact fails that handler.
+   */
   private long[] hashes = new long[16];
 
   private boolean[] silent = new boolean[16];
 
-  /** The configured tape, or null while it is muted. */
+  /** The trace listener, or null while it is muted. */
   private @Nullable Tape tape;
 
   private boolean wantsDescriptions;
@@ -68,6 +73,8 @@ public final class Recorder {
   private @Nullable String exceeded;
 
   /**
+   * Creates the recorder for one run.
+   *
    * @param withContents whether the contents of messages are hashed into the fingerprint
    * @param maxEvents the maximum number of events in the run
    * @param maxEventsPerInstant the maximum number of events at one instant
@@ -87,7 +94,7 @@ public final class Recorder {
     mute(false);
   }
 
-  /** Mutes or unmutes the tape. */
+  /** Suspends or resumes passing events to the trace listener ({@link Tape}). */
   public void mute(boolean muted) {
     tape = muted ? null : configuredTape;
     wantsDescriptions = withContents || tape != null;
@@ -173,12 +180,12 @@ public final class Recorder {
     unsynced = unsyncedOf;
   }
 
-  /** Returns whether any class is watched. */
+  /** Returns whether an invariant watches any class of message or fact; see {@link #watch}. */
   public boolean isWatching() {
     return watching;
   }
 
-  /** Returns whether messages of this class are watched. */
+  /** Returns whether an invariant watches messages of this class; see {@link #watch}. */
   public boolean watches(Class<?> message) {
     return handling.get(message).watched();
   }
@@ -249,7 +256,7 @@ public final class Recorder {
     fingerprint = Hash.combine(fingerprint ^ now, hash(record));
   }
 
-  /** Returns the tape, or null if there is none or it is muted. */
+  /** Returns the trace listener, or null if there is none or it is muted. */
   public @Nullable Tape tape() {
     return tape;
   }

@@ -9,13 +9,16 @@ import org.jspecify.annotations.Nullable;
 /** A trace listener: receives a run's events as unformatted objects. It cannot affect the run. */
 @API(status = API.Status.STABLE)
 public interface Tape {
-  /** The hold reason for a message that a fault delayed. */
+  /** The reason passed to {@link #held} for a message that a fault delayed. */
   String DELAYED = "a fault delayed it";
 
-  /** The hold reason for a message on a clogged link. */
+  /** The reason passed to {@link #held} for a message that a clog fault holds back on its link. */
   String CLOGGED = "its link was clogged";
 
-  /** The hold reason for a message that TCP retransmitted, or that queued behind one. */
+  /**
+   * The reason passed to {@link #held} for a message that TCP retransmitted, or that queued behind
+   * such a message.
+   */
   String RETRANSMITTED = "it or an earlier one was retransmitted";
 
   /**

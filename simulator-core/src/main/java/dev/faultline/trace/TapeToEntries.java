@@ -7,7 +7,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A tape that formats what happens as trace entries and passes them to a consumer.
+ * A trace listener that formats a run's events as trace entries and passes them to a consumer.
  *
  * @param sink receives each entry
  */

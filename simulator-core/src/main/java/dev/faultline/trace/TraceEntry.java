@@ -11,12 +11,12 @@ public sealed interface TraceEntry {
   long time();
 
   /**
-   * A numbered event.
+   * A numbered event of the run, such as a message arriving, a timer firing or a fault beginning.
    *
    * @param id its number, from 1
    * @param peer the sender of a message
-   * @param type the message's class, the timer's name, the fault's id
-   * @param content the message or operation, in text
+   * @param type the message's class, the timer's name or the fault's id
+   * @param content the message or operation, as text
    * @param cause the event that caused it; 0 for the scenario itself
    * @param message the number of the message that arrived; 0 for none
    */

@@ -89,7 +89,10 @@ public final class RecordShape {
     return Optional.empty();
   }
 
-  /** Returns the {@link Defaults} of a component whose type is a section, optional or not. */
+  /**
+   * Returns the {@link Defaults} constant of a component that is a nested configuration record (a
+   * section) or an {@code Optional} of one; otherwise empty.
+   */
   public Optional<Record> sectionDefaults(int component) {
     Type held =
         types[component] == Optional.class
@@ -101,7 +104,10 @@ public final class RecordShape {
         : Optional.empty();
   }
 
-  /** Reads a section component; returns empty if it is absent or is not a section. */
+  /**
+   * Reads a component that is a nested configuration record (a section). Returns empty if it is
+   * absent or is not a section.
+   */
   public Optional<Record> section(Object record, int component) {
     Object value = read(record, component);
     return sectionDefaults(component)
@@ -118,8 +124,9 @@ public final class RecordShape {
   }
 
   /**
-   * Compares a section of {@code present} with the same section of {@code usual}, or with the
-   * section's defaults if {@code usual} has none. Returns empty if {@code present} has none.
+   * Applies {@code compare} to a nested configuration record (a section) of {@code present} and to
+   * the same section of {@code usual}. If {@code usual} lacks the section, its defaults are used.
+   * Returns empty if {@code present} lacks it.
    */
   public <T> Optional<T> inSection(
       Record present, Record usual, int component, BiFunction<Record, Record, T> compare) {
@@ -142,12 +149,15 @@ public final class RecordShape {
     return names[component];
   }
 
-  /** Returns the scenario key of a component. */
+  /** Returns the key under which a record component is written in scenario files. */
   public String key(int component) {
     return keys[component];
   }
 
-  /** Returns the scenario key of a component: its name, unless {@link Spelled} overrides it. */
+  /**
+   * Returns the key under which a record component is written in scenario files: its name, unless
+   * {@link Spelled} overrides it.
+   */
   public static String key(RecordComponent component) {
     Spelled spelled = component.getAnnotation(Spelled.class);
     return spelled == null ? component.getName() : spelled.value();

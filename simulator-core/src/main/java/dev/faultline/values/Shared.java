@@ -7,7 +7,8 @@ import java.lang.annotation.Target;
 
 /**
  * Marks a setting that describes the service offered to clients, not the protocol's algorithm. When
- * a scenario is compared across protocols, those that have the same setting keep its value.
+ * a scenario is compared across protocols, the setting's value is passed on to every protocol that
+ * also has this setting.
  */
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.RECORD_COMPONENT)

@@ -10,6 +10,8 @@ public final class UnknownWordException extends IllegalArgumentException {
   private final String advice;
 
   /**
+   * Creates the exception for an unknown word in a setting.
+   *
    * @param where the path of the setting, such as {@code steps[1].at}
    * @param known the accepted words, at least one
    */
@@ -17,7 +19,7 @@ public final class UnknownWordException extends IllegalArgumentException {
     this(where, word, known, "");
   }
 
-  /** Also takes advice to show when no accepted word is close. */
+  /** Creates the exception with advice to show if no accepted word is similar to the given one. */
   public UnknownWordException(String where, String word, List<String> known, String advice) {
     super(where + ": expected " + joinWithOr(known) + ", got '" + word + "'");
     this.word = word;

@@ -11,7 +11,10 @@ import java.util.List;
  * on every change instead of sampling, so it schedules no events and misses nothing.
  */
 public final class LoadMeter {
-  /** The last bucket of the histogram of concurrent jobs. */
+  /**
+   * The highest number of concurrent jobs that the histogram distinguishes; this is its last
+   * bucket.
+   */
   private static final int MAX_JOBS = 64;
 
   private final Engine engine;

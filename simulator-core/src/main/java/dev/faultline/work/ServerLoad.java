@@ -46,7 +46,7 @@ public record ServerLoad(
       long delayed,
       double waitedNanos,
       long cancelled) {
-    /** Creates counts with no cancelled jobs. */
+    /** Creates job counts in which no job was cancelled. */
     public Requests(
         long arrived,
         long served,
@@ -120,7 +120,10 @@ public record ServerLoad(
         up);
   }
 
-  /** Sums in list order, because the summation algorithm of streams may differ between JDKs. */
+  /**
+   * Returns the mean of a measurement over a list. It sums in list order, because the summation
+   * algorithm of streams may differ between JDKs.
+   */
   private static <T> double mean(List<T> all, ToDoubleFunction<T> measure) {
     double sum = 0;
     for (T each : all) {

@@ -27,7 +27,10 @@ public final class SimulatedWorkers<J> implements Workers<J> {
   private final long busyBefore;
   private final Deque<QueuedJob<J>> queue = new ArrayDeque<>();
 
-  /** Workers are created lazily, because a pool may have thousands of which few are ever busy. */
+  /**
+   * The workers created so far. They are created lazily, because a pool may have thousands of which
+   * few are ever busy.
+   */
   private final List<Worker> workers = new ArrayList<>();
 
   private final Deque<Worker> idle = new ArrayDeque<>();
@@ -38,7 +41,9 @@ public final class SimulatedWorkers<J> implements Workers<J> {
   private record QueuedJob<J>(J job, long since, long timeout) {}
 
   /**
-   * @param meter the machine's meter, which outlives this pool
+   * Creates the worker pool of one incarnation of a node.
+   *
+   * @param meter measures the machine's load, and outlives this pool
    * @param requireAlive throws if the incarnation that owns the pool may not act
    */
   public SimulatedWorkers(
@@ -140,7 +145,10 @@ public final class SimulatedWorkers<J> implements Workers<J> {
     private @Nullable J job;
     private long cause;
 
-    /** Becomes false when the job's time is up, even if its completion handler is still queued. */
+    /**
+     * Whether this worker is running a job. It becomes false when the job's duration has elapsed,
+     * even if the job's completion handler is still queued.
+     */
     private boolean working;
 
     /** The work remaining at {@code since}, in nanoseconds at normal speed. */

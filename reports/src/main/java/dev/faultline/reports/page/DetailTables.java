@@ -28,10 +28,13 @@ final class DetailTables {
   /** The limit on facts per event: a restarting server may report thousands of similar ones. */
   private static final int MAX_FACTS_PER_EVENT = 100;
 
-  /** Fields with at most this many changes, such as role or term, are kept for the whole run. */
+  /**
+   * A field of a node's state that changes at most this often, such as role or term, has all its
+   * changes kept for the whole run.
+   */
   private static final int MAX_RARE_CHANGES = 500;
 
-  /** Texts are kept for this many of the most recent operations. */
+  /** The number of most recent operations whose descriptions the page keeps. */
   private static final int OPERATIONS = 5_000;
 
   private final Account account;
@@ -100,8 +103,9 @@ final class DetailTables {
   private record Field(NodeId node, String name) {}
 
   /**
-   * Changes in events without details are deferred to the next event with details, so that the
-   * state there is correct.
+   * Builds the table of changes in node state. If the page keeps no details for an event, its
+   * changes to frequently changing fields are moved to a later event that has details, so that the
+   * state shown there is correct.
    */
   private States states() {
     Map<Field, Integer> frequency = new HashMap<>();

@@ -36,7 +36,10 @@ final class NodeIndex {
             .toList();
   }
 
-  /** Returns the id of a named node, which messages and commands use, and otherwise the tier. */
+  /**
+   * Returns the note that the page shows with a node's name. For a node with a display name this is
+   * its id, which messages and commands use; otherwise it is the node's tier.
+   */
   private static String note(NodeId node, PageRun run) {
     return run.names().byNode().containsKey(node)
         ? node.name()
@@ -54,7 +57,7 @@ final class NodeIndex {
     return nodes;
   }
 
-  /** Returns a node's index. Only faults have no node; they get 0. */
+  /** Returns a node's index on the page. Fault events belong to no real node, and get index 0. */
   int of(NodeId node) {
     return indexes.getOrDefault(node, 0);
   }

@@ -109,7 +109,7 @@ record PageData(int format, String program, String title) {
 
   record Check(String name, String verdict, long evaluations, String why, String reason) {}
 
-  /** Texts and node states, as columns of equal length. */
+  /** The page's tables of texts and node states, each stored as columns of equal length. */
   record Details(
       Facts facts,
       Contents contents,

@@ -34,8 +34,9 @@ public final class ReportPage {
   }
 
   /**
-   * In JSON, the character that could close the script element occurs only in strings, where it can
-   * be escaped. The licences of the bundled libraries require their texts to be included.
+   * Builds the HTML page around the JSON data. Every {@code <} in the data is escaped so that it
+   * cannot close the script element; this is safe because JSON has that character only in strings.
+   * The page includes the licence texts of the bundled libraries, as those licences require.
    */
   private static String page(String title, String data) {
     return String.format(

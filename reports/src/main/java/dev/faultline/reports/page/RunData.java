@@ -259,7 +259,10 @@ final class RunData {
         .toList();
   }
 
-  /** A stopped server is back when it has restarted, not when the fault has ended. */
+  /**
+   * Returns the time at which the page shows a fault as over. For a fault that stops servers, this
+   * is when they have restarted, which may be after the fault's own end.
+   */
   private long end(FaultSpan fault) {
     return Restarts.areNeededAfter(fault) && fault.to() <= recorded
         ? Restarts.after(recording, fault).orElse(Math.max(fault.to(), result.end()))

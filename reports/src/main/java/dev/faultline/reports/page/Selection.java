@@ -11,20 +11,26 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Selects the events of a long run that fit on the page. It always keeps the story, the last
- * events, and the events that follow each of the first faults.
+ * Selects the events of a long run that fit on the report page. It always keeps the events of the
+ * run's explanation (its {@link Story}), the last events, and the events that follow each of the
+ * first faults.
  */
 final class Selection {
   /** The most events that are kept with their time, node, type and cause. */
   private static final int MAX_EVENTS = 250_000;
 
-  /** This many of the most recent events also keep their texts. */
+  /**
+   * The number of most recent events that are kept with their details, such as message contents.
+   */
   private static final int MAX_DETAILED_EVENTS = 20_000;
 
   /** The number of events kept after each fault, to show its effect. */
   private static final int EVENTS_AFTER_FAULT = 100;
 
-  /** The most faults whose following events are kept; the story's faults come first. */
+  /**
+   * The maximum number of faults for which the subsequent events are kept. Faults that appear in
+   * the run's explanation take precedence.
+   */
   private static final int MAX_FAULTS = 50;
 
   private final BitSet pinned = new BitSet();
@@ -35,6 +41,8 @@ final class Selection {
   private final String afterFaults;
 
   /**
+   * Selects the events of one run.
+   *
    * @param share the number of runs that share the page's size budget
    */
   Selection(Recording recording, Story story, List<FaultSpan> faults, int share) {
@@ -63,7 +71,7 @@ final class Selection {
     return step.event() > total - steps || pinned.get((int) step.event());
   }
 
-  /** Returns whether the event is kept with its texts. */
+  /** Returns whether the event is kept with its details, such as message contents. */
   boolean details(long event) {
     return event > total - detailed || pinned.get((int) event);
   }

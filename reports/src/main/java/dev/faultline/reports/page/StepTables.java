@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
 
 /** Builds the page's large numeric tables: events, lost messages and operations. */
 final class StepTables {
-  /** The order must match {@code KINDS} in the page's {@code data.ts}. */
+  /** The event kinds, in the same order as {@code KINDS} in the page's {@code data.ts}. */
   private static final List<EventKind> KINDS =
       List.of(
           EventKind.START,

@@ -20,7 +20,8 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * Everything that is known about a run: the input for a story and for the report page.
+ * Everything that is known about a finished run: the input for its explanation (a {@link Story})
+ * and for the report page.
  *
  * @param recording all its events, up to the first violation
  * @param system the servers, including spares
@@ -40,7 +41,7 @@ public record Account(
     rules = List.copyOf(rules);
   }
 
-  /** Creates the account of a scenario that was not shrunk. */
+  /** Creates an instance for a run whose scenario was not shrunk. */
   public Account(
       RunResult result,
       Recording recording,
@@ -83,7 +84,7 @@ public record Account(
     return result.faults().stream().filter(fault -> fault.skipped().isEmpty()).toList();
   }
 
-  /** Returns the effect with which a fault was injected. */
+  /** Returns the {@link Effect}, such as a crash or a partition, that an injected fault applied. */
   Optional<Effect> effect(FaultSpan fault) {
     return result.actions().stream()
         .filter(action -> action.id().equals(fault.id()))
@@ -96,7 +97,10 @@ public record Account(
     return rules.stream().filter(rule -> rule.name().equals(check)).findFirst();
   }
 
-  /** Describes an operation, to follow the client's name: {@code "got k4 = v17"}. */
+  /**
+   * Describes an operation and its result, as a phrase that follows the client's name: {@code "got
+   * k4 = v17"}.
+   */
   public String words(Operation operation) {
     return model()
         .map(model -> model.describe(operation.operation(), result(operation)))

@@ -8,7 +8,10 @@ import java.util.TreeSet;
 
 /** Follows causal chains backwards through a run. */
 public final class Causes {
-  /** Most chains have fewer than 30 events; anything older than this is irrelevant to a story. */
+  /**
+   * The maximum length of a causal chain that is followed. Most chains have fewer than 30 events,
+   * and causes further back do not help to explain a run.
+   */
   private static final int MAX_LENGTH = 60;
 
   private Causes() {}

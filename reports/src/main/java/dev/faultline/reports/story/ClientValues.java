@@ -15,7 +15,10 @@ import org.jspecify.annotations.Nullable;
 
 /** Finds the values that clients wrote or read, in operations and in messages of any protocol. */
 final class ClientValues {
-  /** Longer strings would dominate a sentence and are ignored. */
+  /**
+   * The maximum length of a string that counts as a client's value. Longer ones would dominate a
+   * sentence and are ignored.
+   */
   private static final int MAX_LENGTH = 40;
 
   /** The recursion limit, which ends the search in a message that contains itself. */

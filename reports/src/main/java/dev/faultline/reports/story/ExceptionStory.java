@@ -9,7 +9,10 @@ import dev.faultline.trace.TraceEntry.Reported;
 import java.util.List;
 import java.util.SortedSet;
 
-/** The story of a handler that threw, hung or broke determinism: its event and its causes. */
+/**
+ * Explains a run in which a handler threw, hung or broke determinism, by showing the handler's
+ * event and the events that caused it.
+ */
 final class ExceptionStory {
   private static final String REASON =
       "A program that throws, or never returns, is of no use to whoever relies on it.";

@@ -23,8 +23,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The story of facts that contradict each other: the causal chain of each, and the other facts
- * about the same subject. The full causal past would be nearly the whole run.
+ * Explains a violation in which reported facts contradict each other. It shows the causal chain of
+ * each fact, and other facts about the same subject, such as a log entry. It does not show the full
+ * causal past, which would be nearly the whole run.
  */
 final class FactConflictStory {
   private final Account account;
@@ -66,7 +67,10 @@ final class FactConflictStory {
             .with(subject.name(), FactLabels.of(subject, about)));
   }
 
-  /** Adds evidence that predates the recording to the recorded facts. */
+  /**
+   * Returns the recorded facts, preceded by any facts from the violation's evidence that are older
+   * than the recording.
+   */
   private List<Reported> knownFacts() {
     if (recording.skippedFacts() == 0) {
       return recording.facts();
@@ -80,8 +84,9 @@ final class FactConflictStory {
   }
 
   /**
-   * Collects the causal chain of each piece of evidence, and the other facts with their direct
-   * causes, as far back as the recording goes.
+   * Collects the events to show: the causal chain of each fact in the violation's evidence, and the
+   * other given facts with their direct causes. Events that are older than the recording are left
+   * out.
    */
   private void gatherEvents(List<Reported> about) {
     for (Sighting seen : violation.evidence()) {
@@ -138,7 +143,10 @@ final class FactConflictStory {
     builder.add(first.time(), first.event(), who, first.fact().inWords(), Priority.CAUSE);
   }
 
-  /** Returns whether the fault paused a node in the middle of the evidence's causal chain. */
+  /**
+   * Returns whether the fault paused a node between two of that node's events in the causal chain
+   * of the violation.
+   */
   private boolean pausesChain(FaultSpan fault) {
     List<Long> times =
         chain.stream()
@@ -175,14 +183,20 @@ final class FactConflictStory {
     return fault.nodes().stream().anyMatch(node -> actsAfter(node, fault.from(), about));
   }
 
-  /** A restarted server is relevant only if it did something afterwards. */
+  /**
+   * Returns whether a node reported a relevant fact after the given time. A restarted server
+   * belongs in the explanation only if it did more than restart.
+   */
   private boolean actsAfter(NodeId node, long time, List<Reported> about) {
     return about.stream()
         .filter(fact -> fact.node().equals(node) && fact.time() > time)
         .anyMatch(fact -> subject.isEvidence(fact) || !isRestart(fact));
   }
 
-  /** Returns the leadership facts in the causal chain that are not yet in the story. */
+  /**
+   * Returns the facts about new leaders that lie in the causal chain and are not yet included in
+   * the explanation.
+   */
   private List<Reported> leaders(List<Reported> included) {
     return recording.facts().stream()
         .filter(fact ->

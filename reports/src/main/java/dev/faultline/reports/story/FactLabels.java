@@ -6,7 +6,10 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/** The diagram's labels for the facts about a subject, and the contradiction between them. */
+/**
+ * The labels that a diagram puts on the facts about a violation's subject, such as a log entry. It
+ * also describes how these facts contradict each other.
+ */
 record FactLabels(List<Mark> all) {
   FactLabels {
     all = List.copyOf(all);
@@ -25,7 +28,10 @@ record FactLabels(List<Mark> all) {
             .toList());
   }
 
-  /** Returns the distinct values, the conflicting ones first. */
+  /**
+   * Returns the distinct values that the facts give for the violation's subject, the conflicting
+   * ones first.
+   */
   List<String> values() {
     Set<String> values = new LinkedHashSet<>();
     all.stream().filter(Mark::culprit).map(Mark::value).forEach(values::add);
@@ -35,7 +41,8 @@ record FactLabels(List<Mark> all) {
   }
 
   /**
-   * Describes the conflict within the evidence. A single fact is compared with the previous one.
+   * Describes the two values that conflict in a violation. If the violation cites only one fact,
+   * that fact is compared with the latest earlier one that has another value.
    *
    * @return {@code "term 1 ≠ term 3"}, or an empty string if the values do not differ
    */

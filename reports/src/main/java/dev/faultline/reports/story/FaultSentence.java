@@ -17,7 +17,9 @@ final class FaultSentence {
   private final long grace;
 
   /**
-   * @param until the end of the story, in virtual nanoseconds; anything later is omitted
+   * Creates the description of one fault.
+   *
+   * @param until the end of the explained period, in virtual nanoseconds; anything later is omitted
    */
   FaultSentence(Account account, FaultSpan fault, long until) {
     this.recording = account.recording();

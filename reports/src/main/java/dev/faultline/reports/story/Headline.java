@@ -18,7 +18,10 @@ final class Headline {
     return PRECISE.matcher(SPAN.matcher(message).replaceAll("")).replaceAll("$1");
   }
 
-  /** Rounds instead of truncating, to match a story whose steps show the same figures. */
+  /**
+   * Rounds the durations in a message to two decimals. They are rounded, not truncated, to match
+   * the same durations in the steps of the explanation.
+   */
   static String rounded(String message) {
     return PRECISE
         .matcher(message)

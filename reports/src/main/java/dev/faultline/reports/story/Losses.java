@@ -1,6 +1,6 @@
 package dev.faultline.reports.story;
 
-/** Describes what a stopped server lost, to follow the word "lost" or "losing". */
+/** Describes what a stopped server lost, as a phrase that follows the word "lost" or "losing". */
 public final class Losses {
   private Losses() {}
 

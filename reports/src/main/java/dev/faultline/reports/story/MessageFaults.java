@@ -16,7 +16,10 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/** Describes what faults did to individual messages between the nodes of a story. */
+/**
+ * Describes how faults affected individual messages between the nodes that appear in a run's
+ * explanation.
+ */
 final class MessageFaults {
   private final Recording recording;
   private final Set<NodeId> nodes;
@@ -81,7 +84,10 @@ final class MessageFaults {
         .toList();
   }
 
-  /** Over TCP nothing is lost, so the fault shows as a delay. */
+  /**
+   * Returns the given lost messages or, if there are none, the messages that TCP retransmitted
+   * during the fault. Over TCP, message loss shows only as a delay.
+   */
   private List<AffectedMessage> orRetransmitted(List<AffectedMessage> lost, FaultSpan fault) {
     return lost.isEmpty()
         ? late(

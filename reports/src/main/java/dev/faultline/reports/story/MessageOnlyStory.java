@@ -7,8 +7,9 @@ import java.util.List;
 import java.util.TreeSet;
 
 /**
- * The story of a violation that has only a message, such as too many messages per operation or the
- * finding of a user's own check. Its cause is unknown, so the story lists the faults.
+ * Explains a violation that comes with only an error text and no evidence, such as a limit on
+ * messages per operation or a user's own check. The cause is unknown, so the explanation lists the
+ * run's faults.
  */
 final class MessageOnlyStory {
   private final Account account;

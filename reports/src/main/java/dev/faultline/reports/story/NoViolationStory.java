@@ -10,7 +10,7 @@ import dev.faultline.simulation.RunResult;
 import java.util.List;
 import java.util.TreeSet;
 
-/** The story of a run without a violation, which only lists its faults. */
+/** Describes a run without a violation by listing its faults. */
 final class NoViolationStory {
   private final Account account;
   private final RunResult result;

@@ -6,7 +6,7 @@ import java.util.List;
 
 /** Formats a list of node names for a sentence. */
 final class NodeListText {
-  /** Longer lists are abbreviated. */
+  /** The maximum number of node names in a list; longer lists are abbreviated. */
   private static final int MAX_NAMES = 8;
 
   private NodeListText() {}

@@ -23,15 +23,18 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * The story of a non-linearizable history: the conflicting operations, the writes whose values they
- * read, the messages of each, and the leaders at the time.
+ * Explains a non-linearizable history. It shows the conflicting operations, the writes whose values
+ * they read, the messages of each operation, and the leaders at the time.
  */
 final class OperationConflictStory {
   private static final String REASON =
       "Clients rely on the system to behave as one copy that does one thing at a time."
           + " No order of these operations explains what they saw.";
 
-  /** The most other operations on the same key that are shown beside the conflicting ones. */
+  /**
+   * The maximum number of other operations on the same key that are shown beside the conflicting
+   * ones.
+   */
   private static final int MAX_OTHERS = 8;
 
   private final Account account;
@@ -61,7 +64,10 @@ final class OperationConflictStory {
     this.to = culprits.stream().mapToLong(OperationConflictStory::lastKnown).max().orElseThrow();
   }
 
-  /** Ignores the timeout of an unknown outcome, which may come long after the relevant events. */
+  /**
+   * Returns when an operation completed, or when it was invoked if its outcome is unknown. Its
+   * timeout is not used, because that may come long after the relevant events.
+   */
   private static long lastKnown(Operation operation) {
     return operation.outcome() instanceof Outcome.Unknown
         ? operation.invoked()
@@ -117,7 +123,10 @@ final class OperationConflictStory {
     return traces;
   }
 
-  /** Drops a whole level of detail at a time, because dropping single messages leaves gaps. */
+  /**
+   * Returns the steps of the explanation at the highest level of detail that fits the step limit. A
+   * whole level is dropped at a time, because dropping single messages would leave gaps.
+   */
   private List<Story.Step> steps(
       OperationSentences words, List<Reported> leaders, RelevantFaults relevant) {
     StoryBuilder builder = new StoryBuilder();
@@ -162,7 +171,10 @@ final class OperationConflictStory {
     };
   }
 
-  /** The last update of an accumulated value matters only if all conflicting operations read. */
+  /**
+   * Returns whether an operation only reads. The last update of an accumulated value is included in
+   * the explanation only if all conflicting operations are reads.
+   */
   private boolean isRead(Operation operation) {
     return account.model().orElseThrow().effect(operation.operation(), Account.result(operation))
         instanceof Model.Effect.Nothing;

@@ -19,7 +19,10 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.stream.Collectors;
 
-/** Describes the operations of a story in sentences, including which messages carried values. */
+/**
+ * Describes the client operations in a run's explanation as sentences, including which messages
+ * carried the values that were written or read.
+ */
 final class OperationSentences {
   /** The levels of detail, from most to least. */
   enum Detail {
@@ -35,11 +38,16 @@ final class OperationSentences {
   private final List<OperationTrace> traces;
   private final Set<String> values;
 
-  /** The message types that carry a value at least once; only for these is its absence noted. */
+  /**
+   * The message types that carried a relevant value at least once. Only messages of these types are
+   * described as "without" a value.
+   */
   private final Set<String> carriers = new HashSet<>();
 
   /**
-   * @param values the values that the story is about
+   * Creates the describer for the operations of one explanation.
+   *
+   * @param values the written or read values that the explanation is about
    */
   OperationSentences(
       Account account, SentMessages sentMessages, List<OperationTrace> traces, Set<String> values) {
@@ -54,6 +62,8 @@ final class OperationSentences {
   }
 
   /**
+   * Returns a builder that holds the sentences about the operations, at the given level of detail.
+   *
    * @param culprits the operations that contradict each other
    */
   StoryBuilder describe(Detail detail, List<Operation> culprits) {
@@ -134,7 +144,10 @@ final class OperationSentences {
         .collect(Collectors.joining(", and "));
   }
 
-  /** Describes the timers that sent a message of the story. */
+  /**
+   * Adds a sentence for each timer among the steps whose handler sent a message that is also among
+   * the steps.
+   */
   private static void describeTimers(List<Step> steps, StoryBuilder builder) {
     for (Step timer : steps) {
       if (timer.kind() == EventKind.TIMER
@@ -150,7 +163,10 @@ final class OperationSentences {
     }
   }
 
-  /** Messages that share a sentence: the replies to one request, or one event's broadcast. */
+  /**
+   * Identifies messages that are described in one sentence: the replies to one request, or the
+   * messages that one event broadcast.
+   */
   private record Batch(boolean replies, long sent, String type, String payload) {}
 
   private void describeMessages(OperationTrace trace, List<Step> steps, StoryBuilder builder) {
@@ -217,7 +233,10 @@ final class OperationSentences {
         .anyMatch(wait -> wait.event() == message.event() && wait.why().equals(Tape.RETRANSMITTED));
   }
 
-  /** Names the nodes that did not receive the same broadcast. */
+  /**
+   * Returns a phrase that names the nodes which missed or refused the broadcast that this message
+   * was part of; empty if there are none.
+   */
   private String missed(Step message) {
     Map<Boolean, List<NodeId>> byRefusal =
         sentMessages.of(message.cause()).stream()
@@ -233,7 +252,10 @@ final class OperationSentences {
         + (refusing.isEmpty() ? "" : ", and is refused by " + NodeListText.joined(refusing));
   }
 
-  /** Returns {@code " with v5"}, {@code " without v5"}, or an empty string. */
+  /**
+   * Returns a phrase that says whether a message carried a relevant value: {@code " with v5"},
+   * {@code " without v5"}, or an empty string.
+   */
   private String payload(Step message) {
     SortedSet<String> carried = carried(message);
     if (!carried.isEmpty()) {

@@ -25,7 +25,10 @@ import java.util.stream.Stream;
  * requests, and ends with the reply on which it acts. Later replies are omitted.
  */
 final class OperationTrace {
-  /** The round number for a reply to an earlier operation. */
+  /**
+   * The round number that marks a reply as belonging to an earlier operation, not to the traced
+   * one.
+   */
   private static final long EARLIER = -1;
 
   private final Recording recording;
@@ -35,14 +38,19 @@ final class OperationTrace {
   private final long last;
   private final boolean open;
 
-  /** The events in which the client began a round: the first, and replies that made it send. */
+  /**
+   * The events in which the client began a round of requests: the start of the operation, and each
+   * reply that the client acted on.
+   */
   private final NavigableSet<Long> rounds = new TreeSet<>();
 
   private final List<Step> replies = new ArrayList<>();
   private final SortedSet<Long> events = new TreeSet<>();
 
   /**
-   * @param until the last event of the story
+   * Collects the events of one operation.
+   *
+   * @param until the number of the last event that the explanation covers
    */
   OperationTrace(Recording recording, SentMessages sentMessages, Operation operation, long until) {
     this.recording = recording;
@@ -57,7 +65,10 @@ final class OperationTrace {
     }
   }
 
-  /** An operation that timed out has no final event, so the last event before that is used. */
+  /**
+   * Returns the last event before the operation's completion time, but at most {@code until}. It
+   * stands in for the final event of an operation that timed out, which has none.
+   */
   private long lastUpTo(long until) {
     return TimeSearch.since(operation.completed(), recording.steps(), Step::time).stream()
         .findFirst()
@@ -83,7 +94,10 @@ final class OperationTrace {
     List.copyOf(events).forEach(this::addQuorumOfServer);
   }
 
-  /** A reply that waited, for example for an election, does not have its request as a cause. */
+  /**
+   * Adds the client request that a reply answers, with the request's causal chain. If the reply had
+   * to wait, for example for an election, the request is not among the reply's own causes.
+   */
   private void addRequest(Step reply) {
     NodeId server = reply.peer();
     if (server != null) {
@@ -98,7 +112,10 @@ final class OperationTrace {
     return !sentMessages.of(arrival.event()).isEmpty() || (!open && arrival.event() == last);
   }
 
-  /** Returns whether the client acted on this reply's round, or is still waiting for it. */
+  /**
+   * Returns whether a reply belongs to a round of requests whose result the client acted on, or is
+   * still waiting for.
+   */
   private boolean isRelevant(Step arrival) {
     if (isActedOn(arrival)) {
       return true;
@@ -113,20 +130,29 @@ final class OperationTrace {
                     round(closing) == round && (asked || closing.type().equals(arrival.type()))));
   }
 
-  /** A reply triggered by another client's request, as in a batch, joins the latest round. */
+  /**
+   * Returns the event that began the round of requests to which a reply belongs. A reply that
+   * another client's request triggered, as in a batch, is assigned to the latest round.
+   */
   private long round(Step reply) {
     Long round = rounds.floor(request(reply).map(Step::event).orElse(reply.event() - 1));
     return round == null ? EARLIER : round;
   }
 
-  /** Returns the event that a reply responds to: its nearest cause on the receiving node. */
+  /**
+   * Returns the event that sent the request for a reply: the nearest event in the reply's causal
+   * chain that ran on the node which receives the reply.
+   */
   Optional<Step> request(Step reply) {
     return steps(Causes.of(recording, reply.cause()).reversed().stream())
         .filter(step -> step.node().equals(reply.node()))
         .findFirst();
   }
 
-  /** Adds the other replies of a round that a coordinating server completed in this event. */
+  /**
+   * If a coordinating server completed a quorum in this event, adds the other replies of that
+   * quorum with their causal chains.
+   */
   private void addQuorumOfServer(long event) {
     Step closing = recording.step(event).orElseThrow();
     if (closing.kind() != EventKind.MESSAGE || closing.node().equals(operation.client())) {
@@ -140,7 +166,10 @@ final class OperationTrace {
     }
   }
 
-  /** Requests that a timer retries belong to the round that set the timer. */
+  /**
+   * Returns the event in which a server began the round of requests that a reply answers. Requests
+   * that a timer retries belong to the round that set the timer.
+   */
   private long roundAtServer(Step reply) {
     Optional<Step> sent = request(reply);
     while (sent.isPresent()
@@ -205,7 +234,7 @@ final class OperationTrace {
     return steps(events.stream()).toList();
   }
 
-  /** Returns the replies of the operation's final round. */
+  /** Returns the replies to the operation's final round of requests. */
   List<Step> lastReplies() {
     if (open || replies.isEmpty() || replies.getLast().event() != last) {
       return List.of();

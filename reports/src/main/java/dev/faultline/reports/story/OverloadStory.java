@@ -18,9 +18,9 @@ import java.util.function.IntToDoubleFunction;
 import java.util.stream.IntStream;
 
 /**
- * The story of a loaded system that missed a threshold, or whose goodput did not recover. No single
- * operation shows this, so the story uses measurements: the baseline, the faults, the longest queue
- * and the worst window.
+ * Explains a run in which a system under load missed a threshold, or its goodput did not recover.
+ * No single operation shows this, so the explanation uses measurements: the baseline, the faults,
+ * the longest queue and the worst time window.
  */
 final class OverloadStory {
   private static final String OVERLOAD_REASON =
@@ -97,7 +97,10 @@ final class OverloadStory {
         Story.Picture.of(new TreeSet<>(), List.of(), account.faults()));
   }
 
-  /** Samples the baseline halfway to the first fault, so that the fault cannot affect it. */
+  /**
+   * Describes the system's performance before any fault. It uses the time window halfway to the
+   * first fault, so that the fault cannot affect it.
+   */
   private void describeBaseline() {
     long first = account.faults().stream().mapToLong(FaultSpan::from).min().orElse(0);
     int window = availability.windows().indexOf(first / 2);
@@ -106,7 +109,10 @@ final class OverloadStory {
     }
   }
 
-  /** Prefers faults on the server with the longest queue, and then the longest faults. */
+  /**
+   * Describes a few of the run's faults. It prefers faults on the server with the longest queue,
+   * and then the longest faults.
+   */
   private void describeFaults(Optional<NodeId> busiest) {
     account.faults().stream()
         .sorted(
@@ -186,7 +192,10 @@ final class OverloadStory {
         Priority.SUBJECT);
   }
 
-  /** The verdict may come long after the recovery bound, when goodput has recovered after all. */
+  /**
+   * Adds the sentences that the faults ended and that goodput did not recover in time. The verdict
+   * may come long after the recovery deadline, when goodput has recovered after all.
+   */
   private void describeRecovery() {
     long over = account.faults().stream().mapToLong(FaultSpan::to).max().orElse(result.duration());
     addSentence(over, "All faults are over, and the load continues", Priority.SUBJECT);

@@ -12,7 +12,10 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
 
-/** The nodes of a story in order of appearance, which keeps the diagram's arrows short. */
+/**
+ * The nodes in a run's explanation, in order of first appearance, which keeps the arrows of its
+ * diagram short.
+ */
 final class Participants {
   private final Account account;
   private final Set<NodeId> nodes = new LinkedHashSet<>();
@@ -38,7 +41,10 @@ final class Participants {
     return List.copyOf(nodes);
   }
 
-  /** Orders the lanes so that the servers on each side of the first partition are adjacent. */
+  /**
+   * Returns the nodes in the order of the diagram's rows, arranged so that the servers on each side
+   * of the first partition are adjacent.
+   */
   List<NodeId> lanes(List<FaultSpan> faults) {
     faults.stream()
         .filter(fault -> fault.takesNodesDown() || fault.kind().equals("pause"))

@@ -16,10 +16,11 @@ final class PauseEffects {
   private PauseEffects() {}
 
   /**
-   * Picks, among the facts that name the node, the type that first appeared last. Earlier types
+   * Returns what other nodes concluded about a node while it was paused. Among their facts that
+   * name the paused node, it picks the fact type that was the last to appear, because earlier types
    * tend to result from messages that were still in flight.
    *
-   * @return the first such fact, and equal facts from other nodes; may be empty
+   * @return the first fact of that type, and equal facts from other nodes; may be empty
    */
   static List<Reported> conclusion(Recording recording, FaultSpan pause) {
     Pattern name =

@@ -20,8 +20,9 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Selects the faults that affected a story's nodes while it lasted. A run with random faults has
- * dozens, and most are unrelated. In a shrunk scenario, every fault is relevant.
+ * Selects the faults to mention in a run's explanation: those that affected its nodes during the
+ * period that it covers. A run with random faults has dozens, and most are unrelated. In a shrunk
+ * scenario, every fault is relevant.
  */
 final class RelevantFaults {
   /** If a fault affected more messages than this, the fault is described instead of each one. */
@@ -36,10 +37,13 @@ final class RelevantFaults {
   private final long to;
 
   /**
-   * @param nodes the nodes of the story
+   * Selects the faults for one explanation.
+   *
+   * @param nodes the nodes in the explanation
    * @param from the start of the causal chain, in virtual nanoseconds
-   * @param since when the subject first appears; an earlier crash matters only if it lost writes
-   * @param to the end of the story
+   * @param since when the violation's subject first appears; an earlier crash matters only if it
+   *     lost writes
+   * @param to the end of the explained period
    */
   RelevantFaults(Account account, Collection<NodeId> nodes, long from, long since, long to) {
     this.account = account;
@@ -79,7 +83,10 @@ final class RelevantFaults {
     };
   }
 
-  /** A message cannot be attributed to one of several faults of a kind, so the first is used. */
+  /**
+   * Returns whether a fault is the first of its kind in the list. An affected message cannot be
+   * traced to one of several faults of the same kind, so it is attributed to the first.
+   */
   private static boolean isFirstOfItsKind(FaultSpan fault, List<FaultSpan> meanwhile) {
     return meanwhile.stream()
         .filter(other -> other.kind().equals(fault.kind()))
@@ -87,7 +94,7 @@ final class RelevantFaults {
         .equals(Optional.of(fault));
   }
 
-  /** A wiped disk matters however long ago it happened. */
+  /** Returns whether the fault wiped a disk, which is relevant however long ago it happened. */
   private static boolean isWipe(FaultSpan fault) {
     return fault.kind().equals("wipe");
   }
@@ -100,7 +107,10 @@ final class RelevantFaults {
     return some.stream().anyMatch(nodes::contains);
   }
 
-  /** A clock drift or jump has a lasting effect; disk corruption happens at one instant. */
+  /**
+   * Returns whether a fault still has an effect after it began. Clock drift and clock jumps do,
+   * while disk corruption happens at one instant.
+   */
   private boolean hasLastingEffect(FaultSpan fault) {
     return account
         .effect(fault)
@@ -129,7 +139,11 @@ final class RelevantFaults {
         .anyMatch(message -> reasons.contains(message.why()) && isBetween(message));
   }
 
-  /** Over TCP, a message is retransmitted instead of lost, until its connection breaks. */
+  /**
+   * Returns whether the fault delayed messages of the explanation's nodes through TCP
+   * retransmissions, or broke their connection. Over TCP, a message is retransmitted instead of
+   * lost until its connection breaks.
+   */
   private boolean hasStalled(FaultSpan fault) {
     Predicate<Wait> meanwhile =
         wait ->

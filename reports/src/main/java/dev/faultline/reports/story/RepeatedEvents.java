@@ -39,13 +39,16 @@ final class RepeatedEvents {
    */
   record Repetition(
       NodeId node, long since, long first, long last, String words, long times, double excess) {
-    /** Returns, for example, {@code "had no entry 100 for n1 (453 times in all)"}. */
+    /**
+     * Describes the repetition as a phrase that follows the node's name: {@code "had no entry 100
+     * for n1 (453 times in all)"}.
+     */
     String sentence() {
       return times == 1 ? words : words + " (" + times + " times in all)";
     }
   }
 
-  /** Counts the occurrences before and within the interval. */
+  /** Counts how often one fact or message occurred before the examined interval, and within it. */
   private static final class Count {
     private long before;
     private long within;

@@ -17,7 +17,10 @@ public final class Restarts {
     return fault.takesNodesDown();
   }
 
-  /** Returns the stops that a fault caused, with what each server lost. */
+  /**
+   * Returns a record of each server that a fault took down, with the messages and writes that it
+   * lost.
+   */
   public static List<Stop> before(Recording recording, FaultSpan fault) {
     // A graceful stop may take until the end of the fault.
     long latest = fault.kind().equals("stop") ? fault.to() : fault.from();

@@ -12,13 +12,16 @@ import java.util.Optional;
 
 /** Indexes the messages sent in a time range by their sending event, and tracks the lost ones. */
 final class SentMessages {
-  /** Never iterated. */
+  /** The sent messages, keyed by the event that sent them; never iterated. */
   private final Map<Long, List<Sending>> byEvent = new HashMap<>();
 
-  /** Keyed by message number; never iterated. */
+  /** The lost messages, keyed by message number; never iterated. */
   private final Map<Long, Lost> lost = new HashMap<>();
 
-  /** Both bounds are inclusive, in virtual nanoseconds. */
+  /**
+   * Indexes the messages that were sent between two times. Both bounds are inclusive, in virtual
+   * nanoseconds.
+   */
   SentMessages(Recording recording, long from, long to) {
     for (Happening happening : recording.happenings()) {
       if (happening instanceof Sending sending && sending.time() >= from && sending.time() <= to) {

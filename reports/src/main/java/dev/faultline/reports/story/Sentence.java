@@ -8,17 +8,21 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * A candidate sentence of a story, about one or more nodes.
+ * A candidate sentence for a run's explanation, about one or more nodes.
  *
  * @param who the nodes whose names precede the words; may be empty
- * @param value the subject's value, which the words may omit; may be empty
+ * @param value the value that it gives for the violation's subject, which the words may omit; may
+ *     be empty
  */
 record Sentence(
     long time, List<Long> events, Set<NodeId> who, String words, String value, Priority priority) {
   /** Matches a number that is not part of a name. */
   private static final Pattern NUMBER = Pattern.compile("(?<![\\w.-])\\d+(?![\\w.-])");
 
-  /** Decides which sentences are kept when there are too many; ascending. */
+  /**
+   * The importance of a sentence, from lowest to highest. It decides which sentences are kept when
+   * there are too many.
+   */
   enum Priority {
     CONTEXT,
     LEADER,
@@ -29,7 +33,10 @@ record Sentence(
     CULPRIT
   }
 
-  /** Returns whether other nodes did the same. Culprits merge only with other culprits. */
+  /**
+   * Returns whether another sentence says the same about different nodes, so that the two can be
+   * merged. A sentence that shows the violation merges only with another that does.
+   */
   boolean canMergeWith(Sentence other) {
     return words.equals(other.words)
         && !who.isEmpty()
@@ -49,7 +56,10 @@ record Sentence(
             .equals(NUMBER.matcher(earlier.words).replaceAll("#"));
   }
 
-  /** A sentence without events sorts after the others with the same time. */
+  /**
+   * Returns the number of this sentence's first event, for sorting. Without events it returns the
+   * maximum value, so that the sentence sorts after others with the same time.
+   */
   long firstEvent() {
     return events.isEmpty() ? Long.MAX_VALUE : events.getFirst();
   }

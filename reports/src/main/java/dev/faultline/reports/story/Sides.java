@@ -10,7 +10,10 @@ import java.util.List;
 public final class Sides {
   private Sides() {}
 
-  /** Returns the sides of a partition; empty for other faults, and for cuts without sides. */
+  /**
+   * Returns the groups of nodes into which a partition split the network; empty for other faults,
+   * and for partitions that do not form separate groups.
+   */
   public static List<List<NodeId>> of(Account account, FaultSpan fault) {
     return account.effect(fault).map(effect -> sides(account, fault, effect)).orElse(List.of());
   }

@@ -23,8 +23,8 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * The story of a stalled or slow system: the last success, the faults, and what the servers kept
- * repeating instead of making progress.
+ * Explains a run in which the system stalled or was slow. It shows the last successful operation,
+ * the faults, and what the servers kept repeating instead of making progress.
  */
 final class StallStory {
   static final String LIVENESS = "liveness";
@@ -56,7 +56,10 @@ final class StallStory {
     this.gap = slowest.map(StallStory::gap).orElseGet(this::withoutSuccess);
   }
 
-  /** Returns whether a violation without facts or operations as evidence is about a stall. */
+  /**
+   * Returns whether a violation is about a stall: a failed liveness or latency check, or a failed
+   * availability check with an outage. It is meant for violations that cite no facts or operations.
+   */
   static boolean appliesTo(Account account, Violation violation) {
     return violation.check().equals(LIVENESS)
         || violation.check().startsWith(LATENCY)
@@ -91,8 +94,8 @@ final class StallStory {
   }
 
   /**
-   * Returns the interval without a success that the violation is about: the longest outage for an
-   * availability check, and otherwise the last interval.
+   * Returns the interval without a successful operation that explains the violation: the longest
+   * outage for an availability check, and otherwise the last such interval.
    */
   private Gap withoutSuccess() {
     long end = violation.time();
@@ -103,7 +106,10 @@ final class StallStory {
     return new Gap(from, to, "no success for " + length(from, to));
   }
 
-  /** Without a history, the start of the fault phase's final outage is used. */
+  /**
+   * Returns when the stall began: the completion of the last successful operation or, if the run
+   * kept no operation history, the start of the fault phase's final outage.
+   */
   private long stalledSince(long end) {
     RunResult result = account.result();
     return result.hasHistory()

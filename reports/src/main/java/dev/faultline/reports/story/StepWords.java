@@ -5,11 +5,13 @@ import dev.faultline.trace.Signals;
 import dev.faultline.values.RecordShape;
 import java.util.Optional;
 
-/** Describes what a node did in an event, to follow the node's name. */
+/** Describes what a node did in an event, as a phrase that follows the node's name. */
 public final class StepWords {
   private StepWords() {}
 
-  /** Returns, for example, {@code "handles RequestVote from n2"}. */
+  /**
+   * Describes what the node did in this event, for example {@code "handles RequestVote from n2"}.
+   */
   public static String of(Step step) {
     return switch (step.kind()) {
       case START -> "starts";

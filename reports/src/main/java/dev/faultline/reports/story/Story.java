@@ -24,10 +24,15 @@ public record Story(
     String stack,
     List<Step> steps,
     Picture picture) {
-  /** The usual limit on steps, which keeps a story easy to follow. */
+  /**
+   * The usual maximum number of steps (sentences) in an explanation, which keeps it easy to follow.
+   */
   public static final int MOST_STEPS = 7;
 
-  /** The absolute limit on steps, including all faults and messages. */
+  /**
+   * The absolute maximum number of steps (sentences) in an explanation, including those for faults
+   * and messages.
+   */
   static final int MAX_DETAILED_STEPS = 20;
 
   public Story {
@@ -48,7 +53,7 @@ public record Story(
         picture);
   }
 
-  /** The kind of story, which decides what the report shows first. */
+  /** The kind of problem that is explained, which decides what the report shows first. */
   public enum Opening {
     /** Facts contradict each other. */
     FACTS,
@@ -113,7 +118,10 @@ public record Story(
       return new Picture(events, nodes, "", List.of(), List.of(), "", List.of(), List.of(), faults);
     }
 
-    /** Returns a copy with labelled facts about a subject. */
+    /**
+     * Returns a copy of the diagram that labels the facts about the violation's subject, such as a
+     * log entry.
+     */
     Picture with(String about, FactLabels marked) {
       return new Picture(
           events,
@@ -135,15 +143,15 @@ public record Story(
   }
 
   /**
-   * A labelled fact about the subject.
+   * A fact about the violation's subject, such as a log entry, that the diagram labels.
    *
    * @param value the subject's value according to this fact
-   * @param words describes the fact, to follow the node's name
+   * @param words describes the fact, as a phrase that follows the node's name
    * @param culprit whether it contradicts another fact
    */
   public record Mark(long event, NodeId node, String value, String words, boolean culprit) {}
 
-  /** An operation in the lane of its client. */
+  /** A client operation, drawn as a bar in its client's row of the diagram. */
   public record Bar(Operation operation, boolean culprit) {}
 
   /** An interval without progress, in virtual nanoseconds. */

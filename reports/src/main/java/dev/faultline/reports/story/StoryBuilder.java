@@ -18,7 +18,10 @@ final class StoryBuilder {
     fact(fact, "", priority);
   }
 
-  /** Adds a sentence for a reported fact that gives the subject this value. */
+  /**
+   * Adds a sentence for a reported fact, with the value that the fact gives for the violation's
+   * subject.
+   */
   void fact(Reported fact, String value, Priority priority) {
     List<Long> events = fact.event() > 0 ? List.of(fact.event()) : List.of();
     Set<NodeId> who = new LinkedHashSet<>(List.of(fact.node()));
@@ -76,7 +79,11 @@ final class StoryBuilder {
     }
   }
 
-  /** Picks the oldest sentence of the lowest priority, sparing the subject's introduction. */
+  /**
+   * Returns the sentence to drop next: the oldest one of the lowest priority. Among three or more
+   * sentences of priority {@code SUBJECT} or higher, the oldest is spared, because it introduces
+   * the violation's subject.
+   */
   private static Sentence leastImportant(List<Sentence> included) {
     Priority least =
         included.stream().map(Sentence::priority).min(Comparator.naturalOrder()).orElseThrow();

@@ -5,7 +5,7 @@ import java.util.Optional;
 
 /** Builds the {@link Story} that explains a run. */
 public final class Storyteller {
-  /** The check name of a violation in which a handler never returned. */
+  /** The check name that a violation has if a handler never returned. */
   public static final String HANG = "hang";
 
   private Storyteller() {}

@@ -12,18 +12,18 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * A server replied to a message of the story, and then crashed and lost unsynced writes. The lost
- * writes cause no later event, so the causal chain never includes this.
+ * A reply from a server that then crashed and lost unsynced writes. Lost writes cause no later
+ * event, so this never appears in a causal chain and has to be searched for separately.
  *
- * @param arrival the event in which it handled the message
+ * @param arrival the event in which the server handled the message that it replied to
  * @param reply the type of its reply
  */
 record UnsyncedReply(Step arrival, String reply, FaultSpan crash) {
   /**
-   * Returns the first such reply of a run.
+   * Returns the run's first reply whose server then crashed and lost unsynced writes.
    *
-   * @param senders the events whose messages belong to the story
-   * @param until the end of the story, in virtual nanoseconds
+   * @param senders the events whose messages belong to the explanation
+   * @param until the end of the explained period, in virtual nanoseconds
    */
   static Optional<UnsyncedReply> first(Account account, Set<Long> senders, long until) {
     Recording recording = account.recording();
@@ -63,7 +63,10 @@ record UnsyncedReply(Step arrival, String reply, FaultSpan crash) {
                 .findFirst());
   }
 
-  /** A sync that began earlier does not cover what the handler wrote. */
+  /**
+   * Returns whether the server completed a sync, up to event {@code until}, that it issued in or
+   * after the handler of {@code arrival}. An earlier sync does not cover what that handler wrote.
+   */
   private static boolean isSynced(Recording recording, Step arrival, long until) {
     return TimeSearch.since(arrival.time(), recording.steps(), Step::time).stream()
         .takeWhile(step -> step.event() <= until)

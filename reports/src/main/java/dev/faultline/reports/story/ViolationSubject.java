@@ -21,10 +21,13 @@ final class ViolationSubject {
   private final Optional<Invariant> rule;
   private final Violation violation;
 
-  /** Usually one subject; two if an invariant relates, say, an entry and an election. */
+  /**
+   * The names of the things that the violation is about. There is usually one; there are two if an
+   * invariant relates, say, a log entry and an election.
+   */
   private final List<String> names;
 
-  /** The subject's values according to the evidence. */
+  /** The values that the facts cited by the violation give for its subject. */
   private final List<String> disputed;
 
   ViolationSubject(Account account, Violation violation) {
@@ -44,19 +47,29 @@ final class ViolationSubject {
             .toList();
   }
 
-  /** Returns whether a fact has none of the disputed values, like a third holder of a lock. */
+  /**
+   * Returns whether a fact gives a value that is not part of the conflict, such as a third holder
+   * of a lock.
+   */
   boolean hasUndisputedValue(Reported fact) {
     return names.size() == 1
         && disputed.size() > 1
         && value(fact).filter(disputed::contains).isEmpty();
   }
 
-  /** Returns {@code "entry 15"}; empty if the invariant names no subject, or several. */
+  /**
+   * Returns the name of what the violation is about, such as {@code "entry 15"}; empty if the
+   * invariant names nothing, or several things.
+   */
   String name() {
     return names.size() == 1 ? names.getFirst() : "";
   }
 
-  /** Returns the subject's value in a fact; with several subjects, the one that it concerns. */
+  /**
+   * Returns the value that a fact gives for the violation's subject; empty if the fact is about
+   * something else. If there are several subjects, returns the name of the one that the fact is
+   * about.
+   */
   Optional<String> value(Reported fact) {
     return claim(fact.fact(), fact.node())
         .filter(claim -> names.contains(claim.subject()))
@@ -67,7 +80,10 @@ final class ViolationSubject {
     return rule.flatMap(known -> claim(known, fact, node));
   }
 
-  /** Ignores exceptions, so that a bug in a user's invariant does not suppress the story. */
+  /**
+   * Returns the subject and value that an invariant reads from a fact. Returns empty if the
+   * invariant throws, so that a bug in a user's invariant does not suppress the explanation.
+   */
   static Optional<Claim> claim(Invariant rule, Fact fact, NodeId node) {
     try {
       return Objects.requireNonNull(rule.claim(fact, node));
@@ -84,7 +100,10 @@ final class ViolationSubject {
                 && seen.fact().equals(fact.fact()));
   }
 
-  /** Returns the evidence and the facts about the subject; of too many, the first and last. */
+  /**
+   * Returns the facts that the violation cites, and other facts about the same subject. If there
+   * are too many others, it keeps each node's first fact for each value, and the most recent facts.
+   */
   List<Reported> facts(List<Reported> all) {
     List<Reported> about =
         all.stream().filter(fact -> isEvidence(fact) || value(fact).isPresent()).toList();
