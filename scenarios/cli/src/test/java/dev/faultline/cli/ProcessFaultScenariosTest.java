@@ -78,8 +78,11 @@ class ProcessFaultScenariosTest {
   void fuzzWarnsOfAKeptNetworkWithoutFaultsToo() {
     Shell shell = Shell.in(folder);
     String kept =
-        ROLLOUT.replaceAll("faults: .*", "network: { tcp: true, fifo: true }")
-            + "fuzz: { keep: [network, workload] }";
+        """
+        system: { protocol: raft, nodes: 3 }
+        network: { tcp: true, fifo: true }
+        fuzz: { keep: [network] }
+        """;
     String file = shell.write("kept.yaml", kept).toString();
 
     assertThat(shell.run("fuzz", file, "--seeds", "1", "--no-canary").err())

@@ -88,7 +88,7 @@ public final class FuzzCampaign {
 
   private Strategy strategy(Swarm swarm) {
     boolean within = !plan.beyondBudget() && isWithinBudget(swarm);
-    warnOfOwnFaults(swarm);
+    warnOfKeptSections(swarm);
     LongFunction<Scenario> scenarios = seed -> swarm.scenario(scenario, seed);
     return new ExceptSeeds(
         plan.strategy()
@@ -116,14 +116,11 @@ public final class FuzzCampaign {
     return within;
   }
 
-  /**
-   * Reports the warnings that running the scenario once would give, if some seeds run the
-   * scenario's own faults or workload instead of random ones.
-   */
-  private void warnOfOwnFaults(Swarm swarm) {
+  /** Gives the warnings of a single run if some seeds run the scenario, or all keep parts of it. */
+  private void warnOfKeptSections(Swarm swarm) {
     if (AsWritten.applies(scenario)) {
       warnAsRun(swarm.scenario(scenario, AsWritten.next(plan.settings().seeds().first())));
-    } else if (!scenario.faults().isEmpty() || scenario.workload().isPresent()) {
+    } else if (scenario.fuzz().filter(fuzz -> !fuzz.keep().isEmpty()).isPresent()) {
       warnAsRun(scenario);
     }
   }
