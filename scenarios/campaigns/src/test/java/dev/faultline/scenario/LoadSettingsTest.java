@@ -164,7 +164,7 @@ class LoadSettingsTest {
           workload.open=unlimted | did you mean 'unlimited'?
           workload.open=0 | workload.open: expected a whole number from 1
           workload.arrivals=poison | did you mean 'poisson'?
-          workload.arrivals=constant | workload.arrivals: these need a rate
+          workload.arrivals=constant | workload.arrivals: these also need a rate
           workload.arrivals={ times: [2s, 1s] } | times[1]: expected times in ascending order
           workload.think=1s & workload.rate=1/s | only clients of a closed loop think
           system.protocol=raft | operations of kv carry no work

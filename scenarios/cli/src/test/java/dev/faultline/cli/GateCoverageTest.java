@@ -103,7 +103,7 @@ class GateCoverageTest extends GateScenarios {
                 "faults=[{ at: 12s, slow: { target: s1, factor: 300x } }]",
                 "checks=[{ " + gate + ": \"< 2s\" }]"))
         .startsWith("UNDECIDED")
-        .contains("cannot be told")
+        .contains("cannot be distinguished")
         .doesNotContain("no dip");
   }
 
@@ -156,7 +156,7 @@ class GateCoverageTest extends GateScenarios {
                 "faults=[{ at: 20s, for: 1s, kill: { target: s1 } }]",
                 "checks=[{ requestsLost: \"< 20\" }]"))
         .startsWith("UNDECIDED")
-        .contains("lost later cannot be told");
+        .contains("lost later cannot be distinguished");
   }
 
   @ParameterizedTest

@@ -70,7 +70,10 @@ class ProcessFaultScenariosTest {
     String slow = ROLLOUT.replace("every: 1s", "every: 3500ms") + "fuzz: { keep: " + kept + " }";
     String file = shell.write("slow.yaml", slow).toString();
 
-    assertThat(shell.run("fuzz", file, "--seeds", "1", "--no-canary").err())
+    assertThat(
+            shell
+                .run("fuzz", file, "--seeds", "1", "--no-canary", "--out", folder.toString())
+                .err())
         .containsOnlyOnce("is cut short");
   }
 
@@ -85,7 +88,10 @@ class ProcessFaultScenariosTest {
         """;
     String file = shell.write("kept.yaml", kept).toString();
 
-    assertThat(shell.run("fuzz", file, "--seeds", "1", "--no-canary").err())
+    assertThat(
+            shell
+                .run("fuzz", file, "--seeds", "1", "--no-canary", "--out", folder.toString())
+                .err())
         .containsOnlyOnce("network.fifo has no effect");
   }
 
@@ -94,10 +100,11 @@ class ProcessFaultScenariosTest {
     Shell shell = Shell.in(folder);
     String slow = ROLLOUT.replace("every: 1s", "every: 3500ms");
     String file = shell.write("slow.yaml", slow).toString();
+    String out = folder.resolve("out").toString();
 
-    assertThat(shell.run("sweep", file, "--vary", "workload.clients=1,2").err())
+    assertThat(shell.run("sweep", file, "--vary", "workload.clients=1,2", "--out", out).err())
         .contains("warning: the rolling restart at");
-    assertThat(shell.run("sweep", file, "--vary", "system.nodes=1,3").err())
+    assertThat(shell.run("sweep", file, "--vary", "system.nodes=1,3", "--out", out).err())
         .contains("warning: with nodes=3: the rolling restart at");
   }
 

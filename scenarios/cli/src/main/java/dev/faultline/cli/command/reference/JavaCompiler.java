@@ -12,11 +12,12 @@ import java.net.URL;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
-import java.util.LinkedHashSet;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.Objects;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
@@ -69,24 +70,33 @@ final class JavaCompiler {
 
   /** Returns the class path that the template needs: core, the kit and their annotations. */
   private static String classPath() throws IOException {
-    Set<String> entries = new LinkedHashSet<>();
+    List<Path> entries = new ArrayList<>();
     for (Class<?> type :
         List.of(Protocol.class, DeclaredProtocol.class, API.class, Nullable.class)) {
       entries.add(entryOf(type));
     }
-    return String.join(File.pathSeparator, entries);
+    // In the distribution all jars share a folder. Elsewhere a wildcard could match source jars.
+    Path folder = entries.getFirst().getParent();
+    if (entries.stream()
+        .allMatch(jar -> Files.isRegularFile(jar) && Objects.equals(folder, jar.getParent()))) {
+      return folder + File.separator + "*";
+    }
+    return entries.stream()
+        .distinct()
+        .map(Path::toString)
+        .collect(Collectors.joining(File.pathSeparator));
   }
 
-  /** Returns the class folder of a type, or a wildcard for the folder that contains its jar. */
-  private static String entryOf(Class<?> type) throws IOException {
+  /** Returns the jar or class folder of a type. */
+  private static Path entryOf(Class<?> type) throws IOException {
     String name = type.getName().replace('.', '/') + ".class";
     URL place = type.getResource("/" + name);
     try {
       // The code source may be stale: a class cache remembers where the jars used to be.
       if (place != null && place.openConnection() instanceof JarURLConnection jar) {
-        return Path.of(jar.getJarFileURL().toURI()).getParent() + File.separator + "*";
+        return Path.of(jar.getJarFileURL().toURI());
       }
-      return Path.of(new URI(String.valueOf(place).replace(name, ""))).toString();
+      return Path.of(new URI(String.valueOf(place).replace(name, "")));
     } catch (URISyntaxException e) {
       throw new IllegalStateException(e);
     }
