@@ -132,7 +132,7 @@ class SettingWarningsTest {
     assertThat(warnings(loader.parse(text, "shop", few)))
         .singleElement()
         .asString()
-        .startsWith("opening: the default of 100 runs out, and 'charge' refuses");
+        .startsWith("initialBalance: the default of 100 runs out, and 'charge' refuses");
     assertThat(warnings(loader.parse(text, "shop", List.of("system.config.opening=100"))))
         .isEmpty();
     assertThat(warnings(loader.parse(text, "shop", List.of("workload.keys={ count: 10000 }"))))

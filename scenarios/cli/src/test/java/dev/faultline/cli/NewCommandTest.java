@@ -181,6 +181,7 @@ class NewCommandTest {
     Process javac =
         new ProcessBuilder("sh", "-c", command + " -Xlint:all").redirectErrorStream(true).start();
 
+    assertThat(command).as("a wildcard could match source jars").doesNotContain("/*");
     assertThat(javac.inputReader().lines()).isEmpty();
     assertThat(javac.waitFor()).isZero();
   }
