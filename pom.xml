@@ -388,8 +388,8 @@
           <artifactId>maven-compiler-plugin</artifactId>
           <version>3.16.0</version>
           <configuration>
-            <!-- Forked even where Maven's own JDK would do, so that one set of options serves both. -->
-            <fork>true</fork>
+            <!-- One warm compiler in Maven's JVM serves all modules, with the options in .mvn/jvm.config.
+                 Maven forks only where it needs a newer JDK, and then the -J options apply. -->
             <parameters>true</parameters>
             <showWarnings>true</showWarnings>
             <failOnWarning>${faultline.werror}</failOnWarning>
@@ -658,8 +658,6 @@
               <groupId>org.apache.maven.plugins</groupId>
               <artifactId>maven-compiler-plugin</artifactId>
               <configuration>
-                <!-- One warm compiler for all modules. Maven still forks where it needs a newer JDK. -->
-                <fork>false</fork>
                 <showWarnings>false</showWarnings>
               </configuration>
             </plugin>
